@@ -22,6 +22,7 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.preparing import announce_vote, prepare_vote
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion
+from govern.voting.votes.queries.wording import tell_changes
 from tests.support import budgets, factories
 from tests.support import votes as story
 from tests.support.budgets import adopt, form_of, line, lowering, sent_back
@@ -254,8 +255,18 @@ def test_the_certificate_of_a_change_gives_the_whole_budget_and_the_first_decisi
         numbers.append(carry(house, save_draft(house.actor, 2027, None, text=PLAIN, mover="", subjects=lines)).number)
     first, change = numbers
     assert [gap_of(client.get(f"/votes/{vote_id}/certificate")) for vote_id in (1, 2)] == [40, -10]
-    assert change in text_in(client.get(f"/decisions/{first}"), "changed-by")
-    assert not has(client.get(f"/decisions/{change}"), "changed-by")
+    for view in ("", "/dossier"):
+        assert change in text_in(client.get(f"/decisions/{first}{view}"), "changed-by")
+        assert not has(client.get(f"/decisions/{change}{view}"), "changed-by")
+
+
+def test_the_email_about_a_change_quotes_its_lines_however_long_the_income(house, client):
+    text = "Yes.\n\n" + "\n".join(f"- Source of income, Sponsor {number}: EUR 10.00" for number in range(30))
+    carry(house, save_draft(house.actor, 2027, None, text=text, mover="", subjects=[line("L1", 600), line("L2", 400)]))
+    change = save_draft(house.actor, 2027, None, text=text, mover="", subjects=[line("L2", 350)])
+    [quote] = tell_changes(change)
+    assert "Line L2" in quote.text
+    assert "950.00" in quote.text
 
 
 @pytest.mark.parametrize(("said", "own"), [("keep", 770_00), ("change", 1070_00)])

@@ -1,5 +1,6 @@
 """Next year's budget starts from this year's, and loses no share without a question."""
 
+import lxml.html
 import pytest
 
 from govern.budgets.queries.motions import find_draft, lines_of
@@ -7,9 +8,10 @@ from govern.budgets.rules.income import split_income
 from govern.extensions import db
 from govern.kernel.actor import Role
 from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.routes.wording import motion_text
 from tests.support import budgets, factories
 from tests.support import votes as story
-from tests.support.budgets import adopt, line, lowering, sent_back
+from tests.support.budgets import adopt, form_of, line, lowering, sent_back
 from tests.support.mailbox import Mailbox
 from tests.support.online import work
 from tests.support.pages import figures_in, has, refusal, text_in
@@ -75,6 +77,24 @@ def test_a_sheet_lowers_a_share_only_after_a_question(client, sheet, share):
     assert ("lower than before" in refusal(asked), find_draft(2027)) == (True, None)
     assert sent_back(client, asked, **lowering(asked)).status_code == 303
     assert not has(client.get(DRAFT), "lost-shares")
+
+
+def test_voters_see_which_of_last_years_lines_are_gone(client):
+    sent_back(client, pasted(client, "Item|Amount / Line L1|450 / Fairs|70 / Total|520"))
+    draft = find_draft(2027)
+    drawn = lxml.html.fromstring(motion_text(draft.text, draft.id))
+    [dropped] = drawn.xpath("//*[@class='budget dropped']//li")
+    assert dropped.findtext("bdi") == "Line L2"
+    assert "600.00" in dropped.findtext("span")
+
+
+def test_shares_on_top_are_asked_about_again_with_the_reason_when_the_income_changes(client):
+    sheet = "Item|Amount / Income| / Sponsors|{} / Costs| / Line L1|400 / Line L2|600"
+    page = pasted(client, sheet.format(100))
+    [none] = form_of(page).xpath(".//@value[starts-with(., 'none-')]")
+    assert sent_back(client, page, **{"grant-tourism": none}).status_code == 303
+    assert "answer again" in text_in(pasted(client, sheet.format(400)), "sums")
+    assert sent_back(client, pasted(client, sheet.format(100))).status_code == 303
 
 
 def test_a_tick_holds_only_for_the_shares_beside_it(house, client):

@@ -143,6 +143,8 @@ def test_the_new_vote_starts_from_the_contested_line_and_leaves_another_draft_al
     assert (draft.id, draft.follows_id) == (other_id + 1, contested_id)
     assert [(line.code, line.own_minor, len(line.shares)) for line in lines_of(draft.id)] == [("L3", minor, 1)]
     assert lines_of(other_id) == gala
+    assert "objected to the line" in draft.text
+    assert "An open call" not in draft.text
 
 
 def test_a_line_is_offered_again_when_its_new_vote_has_failed(house, tourism, budget, read):

@@ -130,9 +130,11 @@ def _ask_about_grant(
     options = {value: " + ".join(names) or _("Expected income") for value, names in choices.items()}
     options[_value_of_none(sources)] = _("None: its shares come on top")
     answer = answers.get(GRANT + payer.code, "")
-    if answer not in options:
-        answer = proposed
     text = _("%(name)s: which row of income includes its grant?", name=payer.name)
+    if answer not in options:
+        if answer and not proposed:
+            text += " " + _("The income has changed, so answer again.")
+        answer = proposed
     return Question(GRANT + payer.code, text, options, answer), choices.get(answer, [])
 
 

@@ -70,6 +70,7 @@ def draft(year: int) -> Response:
         mover = drafting.motion.mover
     else:
         title, text = map(in_cluster_language, _first_words(drafting))
+        text = " ".join([*_name_objections(drafting), text])
         mover = ""
     form = DraftForm(formdata=None, question=title, text=text, mover=mover, profile=_usual_rule_code())
     _begin_income(drafting, form)
@@ -120,6 +121,19 @@ def _first_words(drafting: Drafting) -> tuple[messages.Message, messages.Message
         return title, messages.gettext("The %(year)s budget is amended as follows.", year=year)
     title = messages.gettext("Budget %(year)s", year=year)
     return title, messages.gettext("The %(year)s budget is adopted as follows.", year=year)
+
+
+def _name_objections(drafting: Drafting) -> list[str]:
+    """Return sentences that say why lines are voted on again. Grounds and remedies are not for every voter."""
+    sentences = []
+    for objection in drafting.objections:
+        sentence = messages.gettext(
+            "%(department)s objected to the line “%(line)s”.",
+            department=objection.department,
+            line=objection.review.subject_title,
+        )
+        sentences.append(in_cluster_language(sentence))
+    return sentences
 
 
 @bp.post(f"/{YEAR}/draft")

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from fractions import Fraction
+from textwrap import shorten
 from typing import Any
 
 from flask import current_app, has_request_context, request, url_for
@@ -25,6 +26,9 @@ from govern.overview.rules.costs import percent
 from govern.reviews.queries.reviews import ReviewLine
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, list_payers, today_here
+from govern.services.notifications.rules.shape import Part, Quote
+from govern.texts import plain
+from govern.voting.votes.actions.ballot_mails import FIRST_WORDS
 from govern.voting.votes.forms.motions import PassageForm
 from govern.voting.votes.models import Motion
 from govern.voting.votes.routes.wording import Notation, passage_text
@@ -32,6 +36,8 @@ from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.subjects import SubjectDraft
 from govern.web import formats
 from govern.web.amounts import readers_decimal_sign
+
+LINES_QUOTED = 5
 
 
 def _payers() -> Sequence[Department]:
@@ -122,6 +128,24 @@ def sum_up(text: str, motion_id: int) -> str | None:
     return f"{headline}\n\n{rest}"
 
 
+def _tell_change(motion: Motion) -> list[Part]:
+    """Quote a change of an adopted budget for a mail. Its first words alone would end before the changed lines."""
+    words, rows = figures.split(motion.text)
+    lines = [line for line in map(_read_line, rows) if line]
+    if not lines:
+        return []
+    year = year_of(motion)
+    if not read_years({year}, today_here(), reviewed=False, before=motion.id)[year]:
+        return []
+    words, income = split_income(words, get_cluster().currency)
+    quoted = [_in_words(line) for line in lines[:LINES_QUOTED]]
+    if len(lines) > LINES_QUOTED:
+        quoted.append("…")
+    first_words = shorten(plain(words), FIRST_WORDS, placeholder=" …")
+    headline = _write_headline(motion.text, motion.id, income)
+    return [Quote("\n\n".join([first_words, "\n".join(quoted), headline]))]
+
+
 def draw_headline(text: str, motion_id: int) -> Markup | None:
     """Draw a budget's costs, its income and the gap, for a page that shows its lines one by one."""
     income = split_income(text, get_cluster().currency).income
@@ -194,7 +218,8 @@ def draw(text: str, motion_id: int | None, level: int) -> Markup | None:
     lines_by_year = read_years({year, year - 1}, declared_on or today_here(), reviewed=False, before=motion_id)
     plan = {line.code: line for line in lines_by_year[year]}
     whole = overlaid(plan.values(), lines)
-    last_year = {code: line.minor for code, line in match_lines(whole, lines_by_year[year - 1]).items()}
+    continued = match_lines(whole, lines_by_year[year - 1])
+    kept_codes = {line.code for line in continued.values()}
     # Limits and spending are those of today. They help to decide, and would mislead beside an old decision.
     limits = []
     cut = []
@@ -213,7 +238,8 @@ def draw(text: str, motion_id: int | None, level: int) -> Markup | None:
         "cover": cover_lines(whole, income, _payers()),
         "is_undecided": is_undecided,
         "old": plan,
-        "last_year": last_year,
+        "last_year": {code: line.minor for code, line in continued.items()},
+        "dropped": [line for line in lines_by_year[year - 1] if line.minor and line.code not in kept_codes],
         "last_total": sum(line.minor for line in lines_by_year[year - 1]),
         "cut": cut,
         "columns": paid_of([*lines, *replaced], _payers()),
@@ -318,6 +344,7 @@ NOTATION = Notation(
     editor=_editor,
     summed_up=sum_up,
     changed_by=_list_later_decisions,
+    told=lambda motion, _is_held_again: _tell_change(motion),
     is_partial=True,
 )
 
