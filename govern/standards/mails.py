@@ -6,6 +6,8 @@ from flask_babel import gettext
 
 from govern.kernel.actor import Capacity
 from govern.kernel.messages import gettext as _
+from govern.people.accounts.actions.login import accepting_button
+from govern.people.accounts.actions.mails import link_accepts
 from govern.people.accounts.rules.appointments import capacity_key
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import today_here, translated_for
@@ -13,7 +15,7 @@ from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Parts, parts_of
 from govern.standards.queries.editions import list_adopted, list_courses
-from govern.tasks.mails.readers import readers_for_owner
+from govern.tasks.mails.readers import Reader, readers_for_member, readers_for_owner
 from govern.tasks.rules import Owner
 from govern.voting.votes.models import Decision
 
@@ -21,18 +23,16 @@ MailText = tuple[str, Parts, str]
 """Subject, text and button of a mail."""
 
 
-def mail_owner(  # noqa: PLR0913 - a mail and its readers
-    owner: Owner, key: str, path: str, words: Callable[[], MailText], *, but: int = 0, stand_in: bool = True
-) -> None:
+def mail_owner(owner: Owner, key: str, path: str, words: Callable[[], MailText], *, but: int = 0) -> None:
     """Email everybody who answers for a member or body, in their language, with a button that leads to ``path``.
 
     Nobody gets the same ``key`` twice. ``but`` is the id of the user who acted, and so needs no email.
-    ``stand_in``: the secretariat gets it for a member for which nobody acts.
+    The secretariat gets it for a member for which nobody acts.
     """
     for reader in readers_for_owner(owner).values():
         user = reader.user
         stands_in = owner.member_id is not None and reader.role != capacity_key(Capacity.MEMBER, owner.member_id)
-        if user.id != but and (stand_in or not stands_in):
+        if user.id != but:
             with translated_for(user):
                 subject, text, button = words()
                 parts = [subject, *parts_of(text)]  # the text goes on from the subject
@@ -49,6 +49,28 @@ def mail_owner(  # noqa: PLR0913 - a mail and its readers
                     button=(button, link(path, reader.role)),
                     user_id=user.id,
                 )
+
+
+def mail_member(member_id: int, key: str, path: str, words: Callable[[Reader], MailText]) -> None:
+    """Email everybody who answers for a member, or is invited to. The secretariat does not stand in."""
+    for reader in readers_for_member(member_id).values():
+        user = reader.user
+        with translated_for(user):
+            subject, text, label = words(reader)
+            parts = [subject, *parts_of(text)]
+            button = (label, link(path, reader.role))
+            if reader.invitation:
+                parts.append(link_accepts(reader.invitation))
+                button = accepting_button(reader.invitation, path)
+            queue_mail(
+                key=f"{key}:{user.id}",
+                to=user.email,
+                subject=subject,
+                text=parts,
+                button=button,
+                user_id=user.id,
+                secret=reader.invitation is not None,
+            )
 
 
 def say_in_force(decision: Decision) -> str:

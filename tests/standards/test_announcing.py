@@ -4,13 +4,15 @@ from datetime import timedelta
 
 from govern.extensions import db
 from govern.kernel import clock
+from govern.people.accounts.rules.appointments import Awaits
 from govern.people.members.models import Member
 from govern.people.members.signals import roll_changed
 from govern.services.jobs.actions.queue import run_due
 from govern.standards.actions.reminders import plan_reminders
 from govern.standards.models import Standard, Waiting
 from tests.support import factories as make
-from tests.support.commitments import CARE, TODAY, adopt, mails
+from tests.support.commitments import CARE, TODAY, add, adopt, client_of, file, mails
+from tests.support.mailbox import Mailbox
 
 
 def follow(days):
@@ -58,3 +60,19 @@ def test_home_counts_the_clauses_of_a_new_category_on_the_same_day(world):
     db.session.commit()
     run_due()
     assert counted(world["general"]) == 4
+
+
+def test_evidence_that_stops_counting_is_named_and_an_invited_delegate_gets_only_the_due_date(world):
+    member = db.session.get_one(Member, world["lumen"])
+    acting, invited = (make.delegate(member, awaits=awaits).email for awaits in (None, Awaits.PERSON))
+    db.session.commit()
+    for code, title in (("C-01", "Entrance photo"), ("C-05", "Autoclave log"), ("C-09", "Call sheet")):
+        add(client_of(world, "lumen"), world, "lumen", code, files=file(), title=title)
+    text = CARE.replace("C-01 MUST The licence is shown at the entrance.\n\n", "").replace("quarter", "month")
+    adopt(db.session.get_one(Standard, world["care"]), "2.0", text, TODAY)
+    box = Mailbox()
+    follow(0)
+    assert box.one("standard-in-force", to=acting).items == ["- Entrance photo", "- Autoclave log"]
+    mail = box.one("standard-in-force", to=invited)
+    mail.says("1 clause by Thu 18 Feb 2027", "Accept the invitation")
+    mail.never_says("Entrance photo", "Autoclave log")

@@ -1,4 +1,4 @@
-"""Only a checked, running agreement with the right kind of member closes a gap, and a gap is a to-do."""
+"""Only a checked, running agreement with the right kind of member closes a gap, which is a to-do until one runs."""
 
 from datetime import timedelta
 
@@ -24,6 +24,7 @@ from tests.support.commitments import CARE, TODAY, add, adopt, client_of, delega
 from tests.support.pages import refusal, tags, text_in
 
 GAP = (set(), ["You need an agreement for A-01"])
+AWAITS_CHECK = (set(), [])
 COVERED = ({"General Hospital"}, [])
 
 
@@ -62,7 +63,7 @@ def test_a_gap_closes_with_the_check_and_opens_with_the_end(world):
     wrong = add(client_of(world, "lumen"), world, "lumen", "A-01", source=f"member-{world['sorriso']}")
     assert "A-01 does not accept a partner in the category “Clinics”" in refusal(wrong)
     page = agree(world, verdict=None)
-    assert lumen(world) == GAP
+    assert lumen(world) == AWAITS_CHECK
     for verdict, expected in (("accepted", COVERED), ("returned", GAP), ("accepted", COVERED)):
         staff_of(world).post(f"{page}/verdict", data={"verdict": verdict, "note": "Unsigned"})
         assert lumen(world) == expected
@@ -89,7 +90,8 @@ def test_an_agreement_covers_its_own_days_and_only_a_checked_renewal_ends_the_wa
     agree(world, covers_from=day(41), covers_to=day(45))
     renewal = agree(world, verdict=None, covers_from=day(46), covers_to="9999-12-31")
     ending = (COVERED[0], ["Your agreement for A-01 is about to end"])
-    assert [lumen(world, days) for days in (1, 2, 14, 15, 45, 46)] == [GAP, COVERED, COVERED, ending, ending, GAP]
+    assert [lumen(world, days) for days in (1, 2, 14, 15, 45)] == [GAP, COVERED, COVERED, ending, ending]
+    assert lumen(world, 46) == AWAITS_CHECK
     staff_of(world).post(f"{renewal}/verdict", data={"verdict": "accepted"})
     assert lumen(world, 45) == COVERED
 

@@ -17,12 +17,12 @@ from govern.services.cluster.queries import get_set_up_day, today_here
 from govern.services.jobs.actions.queue import enqueue
 from govern.services.jobs.rules import Finish
 from govern.services.notifications.rules.shape import Item, Listing, Part
-from govern.standards.mails import MailText, mail_owner
+from govern.standards.mails import MailText, mail_member
 from govern.standards.models import Announcement
 from govern.standards.queries.commitments import CommitmentLine, Party, list_parties, open_book
 from govern.standards.queries.editions import AdoptedEdition, in_force
 from govern.standards.rules.commitments import Proof
-from govern.tasks.rules import Owner
+from govern.tasks.mails.readers import Reader
 
 FIRST_RUN = "first run"
 
@@ -64,11 +64,11 @@ def announce(arguments: Mapping[str, Any]) -> Finish:
             continue
         for member in list_parties(today, Member.id.in_(arguments["members"])):
             lines = book.lines_of_standard(member, questionnaire)
-            words = partial(_write, adopted, member, lines, book.list_lost_agreements(member, questionnaire))
+            words = partial(_write, adopted, member, lines, book.list_lost_evidence(member, questionnaire))
             key = f"standard-in-force:{_key_of(adopted)}:{member.id}"
             path = f"/standards/commitments/{member.id}" if lines else f"/standards/{adopted.standard.code}"
             # The secretariat knows, and would get an email for each member that has nobody in Govern yet.
-            mails.append(partial(mail_owner, Owner(member_id=member.id), key, path, words, stand_in=False))
+            mails.append(partial(mail_member, member.id, key, path, words))
 
     def write() -> None:
         for send in mails:
@@ -77,7 +77,9 @@ def announce(arguments: Mapping[str, Any]) -> Finish:
     return write
 
 
-def _write(adopted: AdoptedEdition, member: Party, lines: Sequence[CommitmentLine], lost: Sequence[Proof]) -> MailText:
+def _write(
+    adopted: AdoptedEdition, member: Party, lines: Sequence[CommitmentLine], lost: Sequence[Proof], reader: Reader
+) -> MailText:
     subject = _("%(title)s is in force", title=f"{adopted.standard.title} {adopted.edition.label}")
     parts: list[Part] = [_("It applies from %(day)s.", day=shown(adopted.since))]
     # A clause that was left unanswered in the edition before keeps its earlier date.
@@ -93,8 +95,10 @@ def _write(adopted: AdoptedEdition, member: Party, lines: Sequence[CommitmentLin
         parts.append(sentence)
     if not due:
         parts.append(_("%(name)s has no clauses to answer.", name=member.name))
-    agreements = [Item(proof.title, note=proof.name_of_other_side(member.id)) for proof in lost]
-    parts.append(Listing(agreements, _("Agreements that no longer count for the changed clauses")))
+    # The address of somebody who has not accepted may be wrong, so it gets no names of evidence or partners.
+    if reader.invitation is None:
+        items = [Item(proof.title, note=proof.name_of_other_side(member.id)) for proof in lost]
+        parts.append(Listing(items, _("Evidence and agreements that no longer count for changed or deleted clauses")))
     if any(line.offers for line in lines):
         parts.append(_("You can offer your earlier evidence again."))
     return subject, parts, _("Answer") if due else _("View")

@@ -16,7 +16,7 @@ from govern.people.members.queries.register import member_card, on_the_roll
 from govern.services.cluster.queries import day_here
 from govern.standards.models import Answer, Waiting
 from govern.standards.queries.evidence import concerns, is_newest, list_proofs
-from govern.standards.queries.questions import Catalogue, Question, Questionnaire, get_catalogue
+from govern.standards.queries.questions import Catalogue, Difference, Question, Questionnaire, get_catalogue
 from govern.standards.rules.clauses import Clause
 from govern.standards.rules.commitments import ANSWER_PERIOD, WAITING, Choice, Proof, State, last_proof, sort_by_state
 
@@ -30,14 +30,14 @@ Party = Row[*tuple[Any, ...]]
 class CommitmentLine:
     """One question for one member. ``objection``: its last answer, unless that is "we comply".
 
-    ``changed``: it answered what was asked before. ``last_proof``: after it nothing proves the clause.
+    ``answered``: the keys of all that it has answered. ``last_proof``: after it nothing proves the clause.
     ``offers``: what it handed in for the clause in an earlier edition, and can offer again.
     """
 
     question: Question
     state: State
     objection: Answer | None
-    changed: bool
+    answered: frozenset[str]
     proofs: Sequence[Proof]
     last_proof: Proof | None
     offers: Sequence[Proof]
@@ -58,6 +58,18 @@ class CommitmentLine:
     @property
     def waits(self) -> bool:
         return self.state in WAITING
+
+    @property
+    def changed(self) -> bool:
+        """Whether the member has only answered what was asked before."""
+        return self.state is State.OPEN and not self.answered.isdisjoint(self.question.earlier)
+
+    @property
+    def difference(self) -> Difference | None:
+        """What has changed since the answer that it must give again, or the evidence that it can offer again."""
+        if self.offers:
+            return self.question.find_difference(self.offers[0].serves[self.standard_id])
+        return self.question.find_difference(self.answered) if self.changed else None
 
     @property
     def ends_on(self) -> date | None:
@@ -132,7 +144,7 @@ class CommitmentBook(NamedTuple):
                 question=question,
                 state=state,
                 objection=objections.get(question.key),
-                changed=state is State.OPEN and not answered.isdisjoint(question.earlier),
+                answered=answered,
                 proofs=proofs,
                 last_proof=last_proof(counting, self.catalogue.day),
                 offers=self._list_offers(member, question),
@@ -164,16 +176,18 @@ class CommitmentBook(NamedTuple):
             latest.pop(proof.original_id, None)
         return [proof for proof in latest.values() if proof.counts_from(self.catalogue.day)]
 
-    def list_lost_agreements(self, member: Party, questionnaire: Questionnaire) -> list[Proof]:
-        """Return the member's running agreements that do not count for a clause as this edition has it."""
+    def list_lost_evidence(self, member: Party, questionnaire: Questionnaire) -> list[Proof]:
+        """Return the member's running evidence and agreements that do not count for a clause as this edition has it."""
         own = self.proofs.get((member.id, questionnaire.adopted.standard.id), ())
         in_use = {proof.original_id for proof in own if not proof.outdated}
         lost = [proof for proof in own if proof.original_id not in in_use]
         for question in questionnaire.of(member.category_code):
             lost += self._list_left_behind(member, question)
             serving = self.proofs_of(member, question)
-            lost += [proof for proof in serving if not proof.fits(question.clause, member.category_code)]
-        running = [proof for proof in lost if proof.partner_id and proof.counts_from(self.catalogue.day)]
+            # Papers never counted for a clause that needs an agreement, so they are not lost now.
+            agreements = [proof for proof in serving if proof.partner_id]
+            lost += [proof for proof in agreements if not proof.fits(question.clause, member.category_code)]
+        running = [proof for proof in lost if proof.counts_from(self.catalogue.day)]
         return list({proof.original_id: proof for proof in running}.values())
 
     def with_us(self, member_id: int) -> list[Proof]:

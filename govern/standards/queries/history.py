@@ -6,7 +6,10 @@ from dataclasses import dataclass, replace
 from govern import texts
 from govern.services.cluster.queries import today_here
 from govern.standards.queries.editions import AdoptedEdition, Course, in_force, list_adopted
+from govern.standards.rules.changes import Change
+from govern.standards.rules.clause_changes import compare_clause, list_changed_meanings
 from govern.standards.rules.clauses import Clause, read_clauses
+from govern.standards.rules.marks import Substantial, find_substantial
 from govern.standards.rules.pairing import follow_clauses
 from govern.standards.rules.revision_notes import read_notes
 from govern.voting.votes.queries.votes import get_motion
@@ -20,6 +23,8 @@ class ClauseVersion:
     clause: Clause
     parts: Sequence[texts.Part]
     holds: bool
+    other_changes: Sequence[Change]
+    """What has changed for it beside its words."""
 
     @property
     def changed(self) -> bool:
@@ -50,15 +55,27 @@ def history_of(courses: Sequence[Course], code: str) -> list[ClauseVersion]:
             if same := _find_again(clauses[last].code, editions[last], editions[index]):
                 clauses[index] = same
                 last = index
-    versions = []
+    versions: list[ClauseVersion] = []
     words_before = ""
     for index, clause in sorted(clauses.items()):
         adopted = editions[index]
         parts = texts.diff_words(words_before, clause.words)
         holds = adopted.edition.id in in_force_ids
-        versions.append(ClauseVersion(adopted=adopted, clause=clause, parts=parts, holds=holds))
+        others = _list_other_changes(versions[-1], adopted, clause) if versions else []
+        versions.append(ClauseVersion(adopted=adopted, clause=clause, parts=parts, holds=holds, other_changes=others))
         words_before = clause.words
     return versions
+
+
+def _list_other_changes(before: ClauseVersion, adopted: AdoptedEdition, clause: Clause) -> list[Change]:
+    origin = read_notes(adopted.text).origins.get(clause.code)
+    is_asked_again = origin is not None and not origin.keeps_answers
+    meanings = list_changed_meanings(
+        before.clause, clause, before.adopted.text, adopted.text, is_asked_again=is_asked_again
+    )
+    if find_substantial(before.clause, clause) in {Substantial.PROOF, Substantial.PARTNER}:
+        return compare_clause(before.clause, clause) + meanings
+    return meanings
 
 
 def _find_again(code: str, own: AdoptedEdition, other: AdoptedEdition) -> Clause | None:

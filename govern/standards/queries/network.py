@@ -20,16 +20,19 @@ class Cover(NamedTuple):
     """With whom a member has a checked, running agreement that fits a clause.
 
     ``ends_on``: its last day with any partner, if that is near. ``awaits_check``: a further one only lacks the check.
+    ``has_running``: one runs today, checked or not.
     """
 
     member: Party
     partner_ids: frozenset[int]
     ends_on: date | None
     awaits_check: bool
+    has_running: bool
 
     @property
     def needs_action(self) -> bool:
-        return not self.partner_ids or self.ends_on is not None
+        """Whether the member has something to do. A missing check is the checker's to-do."""
+        return not self.has_running or self.ends_on is not None
 
 
 class Partner(NamedTuple):
@@ -131,5 +134,6 @@ def _cover_of(book: CommitmentBook, member: Party, question: Question) -> Cover:
         member=member,
         partner_ids=frozenset(filter(None, partner_ids)),
         ends_on=ends_on,
+        has_running=any(proof.counts_on(day) for proof in fitting),
         awaits_check=any(not proof.verdict and proof.counts_from(day) for proof in fitting),
     )

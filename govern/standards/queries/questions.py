@@ -1,10 +1,11 @@
 """What the standards ask of members. A question lasts, whatever its code, until an edition says to answer again."""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from functools import lru_cache
+from typing import NamedTuple
 
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.standards.queries.editions import (
@@ -15,6 +16,8 @@ from govern.standards.queries.editions import (
     list_adopted,
     list_courses,
 )
+from govern.standards.rules.changes import Change
+from govern.standards.rules.clause_changes import compare_clause, list_changed_meanings
 from govern.standards.rules.clauses import Clause, read_clauses
 from govern.standards.rules.commitments import RequiredKeys
 from govern.standards.rules.marks import substance_of
@@ -22,12 +25,19 @@ from govern.standards.rules.pairing import follow_clauses
 from govern.standards.rules.revision_notes import Origin, read_notes
 
 
+class Difference(NamedTuple):
+    """What has changed for one clause since an ``earlier`` edition."""
+
+    earlier: AdoptedEdition
+    changes: Sequence[Change]
+
+
 @dataclass(frozen=True, slots=True)
 class Question:
     """A clause as members answer it. Answers and evidence name it by ``key``.
 
     ``since`` is the day from which it has bound these members without a break. ``earlier`` has the keys of what was
-    asked before in earlier wordings of it.
+    asked before in earlier wordings of it. ``before`` is the same clause in the edition that this one follows.
     """
 
     adopted: AdoptedEdition
@@ -35,6 +45,19 @@ class Question:
     key: str
     since: date
     earlier: frozenset[str]
+    before: "Question | None" = field(compare=False, repr=False)
+
+    def find_difference(self, keys: Collection[str]) -> Difference | None:
+        """Compare it with the last of its earlier forms that has one of these keys, or return None if none has."""
+        old = self.before
+        while old and (old.key == self.key or old.key not in keys):
+            old = old.before
+        if old is None:
+            return None
+        meanings = list_changed_meanings(
+            old.clause, self.clause, old.adopted.text, self.adopted.text, is_asked_again=True
+        )
+        return Difference(old.adopted, compare_clause(old.clause, self.clause) + meanings)
 
 
 @dataclass(frozen=True, slots=True)
@@ -144,7 +167,7 @@ def _list_marked_questions(adopted: AdoptedEdition, before: Sequence[Question]) 
             if set(old.clause.binds) == set(clause.binds):
                 since = min(old.since, since)
         earlier_keys = (old.earlier | {old.key}) - {key} if old else frozenset()
-        questions.append(Question(adopted=adopted, clause=clause, key=key, since=since, earlier=earlier_keys))
+        questions.append(Question(adopted, clause, key=key, since=since, earlier=earlier_keys, before=old))
     return questions
 
 
@@ -164,9 +187,10 @@ def _list_questions(adopted: AdoptedEdition, before: Sequence[Question], old_key
         since = first_days.get((key, clause.binds), adopted.asked_from)
         earlier_keys: frozenset[str] = frozenset()
         earlier = earlier_clauses.get(clause.code)
-        if earlier and (predecessor := by_code.get(earlier.code)):
+        predecessor = by_code.get(earlier.code) if earlier else None
+        if predecessor:
             earlier_keys = (predecessor.earlier | {predecessor.key}) - {key}
-        questions.append(Question(adopted=adopted, clause=clause, key=key, since=since, earlier=earlier_keys))
+        questions.append(Question(adopted, clause, key=key, since=since, earlier=earlier_keys, before=predecessor))
     return questions
 
 

@@ -21,7 +21,7 @@ from govern.standards.queries.network import list_partner_standings
 from govern.standards.queries.questions import Catalogue
 from govern.standards.routes import labels
 from govern.standards.routes.blueprint import bp
-from govern.standards.routes.notation import Wording
+from govern.standards.routes.notation import wording
 from govern.standards.rules.access import may_answer_clauses, may_read_answers
 from govern.standards.rules.commitments import WARNING_PERIOD, Choice, State
 from govern.web.access import actor, allow
@@ -166,6 +166,7 @@ def _list_page(
         form=form,
         member=member,
         standard_labels=labels,
+        clause_wording=wording(),
         waiting=waiting,
         shown=_fingerprint(waiting),
         answered=[line for line in lines if not line.waits],
@@ -190,7 +191,8 @@ def _clause_page(catalogue: Catalogue, member: Party, line: CommitmentLine, form
         form=form,
         member=member,
         line=line,
-        partners=Wording().partners(line.clause),
+        clause_wording=wording(),
+        partners=wording().partners(line.clause),
         standings=standings,
         tag=STATES[line.state],
         earlier=list_answers(member.id, line.question),

@@ -123,6 +123,7 @@ def clause(standard_id: str, code: str) -> Response:
         versions=versions,
         version=version,
         asked=code,
+        clause_wording=wording,
         proposed=list_proposed(courses, version.clause),
         is_turned=version.clause in turned_round(read_blocks(version.adopted.text)),
         binds=wording.category_names(version.clause.binds),
