@@ -23,12 +23,7 @@ class Difference(NamedTuple):
         return self._without("removed")
 
     def _without(self, left_out: str) -> str:
-        text = ""
-        for kind, words in self.parts:
-            if kind != left_out:
-                gap = "" if words.startswith(tuple(".,;:!?)")) else " "
-                text += gap + words.strip()
-        return text.strip()
+        return "".join(words for kind, words in self.parts if kind != left_out).strip()
 
 
 def list_differences(old: str, new: str) -> list[Difference]:

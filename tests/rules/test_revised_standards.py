@@ -14,6 +14,8 @@ from govern.standards.rules.faults import faults_in
 from govern.standards.rules.levels import Level
 from govern.standards.rules.lineage import Correction, correct, trace
 from govern.standards.rules.marks import find_substantial
+from govern.standards.rules.pairing import follow_passages
+from govern.standards.rules.reading import read_standard
 from govern.standards.rules.revision_notes import Mark, OfMotion, Origin, RevisionNotes, read_notes, with_notes
 
 BELL = "Every room must have a bell."
@@ -119,6 +121,7 @@ def test_an_authors_number_may_be_used_again():
 @pytest.mark.parametrize(
     ("amended", "revised", "restored"),
     [
+        ([BELL, LOG.replace("5", "2")], [BELL, LINEN], [BELL, LOG.replace("5", "2"), LINEN]),
         ([BELL], [LINEN, BELL, LOG], [LINEN, BELL]),
         ([BELL, LOG, LINEN], ["Be kind.", BELL, LOG], ["Be kind.", BELL, LOG, LINEN]),
         ([BELL, LOG.replace("5", "2")], [BELL], [BELL, LOG.replace("5", "2")]),
@@ -132,3 +135,14 @@ def test_an_amendment_that_struck_added_or_reworded_is_put_back(amended, revised
     assert [block.words for block in result] == restored
     assert len({block.clause.code for block in result}) == len(result)
     assert not amendment.is_undone_by(result, blocks_of(*amended))
+
+
+def test_a_comment_does_not_pass_to_another_clause_with_its_number():
+    assert list(follow_passages(text_of(BELL, LOG), text_of(BELL, LINEN))) == ["1.1"]
+
+
+def test_a_rewritten_section_is_proposed_to_bind_whom_it_bound():
+    earlier = f"## Rooms\n\nC-01 BINDS (HOS)\n> {BELL}\n\n## Credits\n\nWritten by the committee."
+    later = f"## Rooms\n\n{LINEN}\n\n## Credits\n\nAdapted from an older code.\n\n{LOG}"
+    _rooms, linen, _credits, adapted, log = read_standard(later).following(earlier).blocks
+    assert (linen.pending.binds, adapted.kind, log.kind) == (("HOS",), "explanation", "open")

@@ -43,6 +43,7 @@ def test_one_added_word_keeps_the_network_and_a_changed_definition_ends_the_evid
     work()
     [call] = [mail for mail in mailbox.take(to=second.delegate.email) if "ballot-link" in mail.text]
     call.says("5 changes", "12 hours", "bed linen daily.", "signed", "2 more")
+    assert call.text.index("12 hours") < call.text.index("bed linen")
     ballot = second.member.get(second.vote)
     rows = rows_of(ballot, "since-edition")
     assert list(rows) == ["1.1", "1.2", "2.2", ""]

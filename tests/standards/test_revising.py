@@ -156,3 +156,11 @@ def test_an_edition_that_a_review_holds_up_hands_on_its_amendments(story):
     story.begin_edition()
     story.upload(FIRST)
     assert f'name="{question}"' in story.page().text
+
+
+def test_a_new_clause_does_not_get_the_code_of_one_under_discussion(story):
+    story.upload("# Code\n\nEvery room must have a bell.")
+    story.announce()
+    story.upload("# Code\n\nLinen must be changed on request.")
+    story.save()
+    assert list(story.words) == ["C-02"]

@@ -10,6 +10,7 @@ from govern.services.notifications.actions.changes import quote_difference
 from govern.services.notifications.rules.shape import Item, Listing, Part
 from govern.standards.queries.revisions import Comparison
 from govern.standards.rules.changes import Change
+from govern.standards.rules.definitions import ChangedTerms
 from govern.standards.rules.revision_notes import Mark
 from govern.texts.differences import Difference, shorten_part
 
@@ -39,7 +40,9 @@ def describe_changes(comparison: Comparison, sides: Sides, *, is_held_again: boo
 
 def _quote(changes: Sequence[Change], sides: Sides) -> list[Item]:
     items = []
-    for change in sorted(changes, key=_rank)[:MOST_QUOTED]:
+    # A clause that is asked again in the same words is explained only by its changed definition.
+    unexplained = " ".join(change.block.words for change in changes if change.is_asked_again and not change.is_reworded)
+    for change in sorted(changes, key=lambda change: _rank(change, unexplained))[:MOST_QUOTED]:
         difference = Difference([shorten_part(part) for part in sides(change)])
         if change.is_reworded or change.numbers:
             items.append(quote_difference(difference))
@@ -51,7 +54,8 @@ def _quote(changes: Sequence[Change], sides: Sides) -> list[Item]:
     return items
 
 
-def _rank(change: Change) -> tuple[bool, ...]:
+def _rank(change: Change, unexplained: str) -> tuple[bool, ...]:
     """Put first what changes a duty, since a text often begins with its own number and date."""
     is_wording = change.origin is not None and change.origin.mark is Mark.WORDING
-    return not change.is_reworded, is_wording, change.block.clause is None
+    explains = change.old and change.new and ChangedTerms([change.old], [change.new]).find_in(unexplained)
+    return not explains, not change.is_reworded, is_wording, change.block.clause is None

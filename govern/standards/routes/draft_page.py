@@ -147,8 +147,10 @@ def _choices(draft: Draft, form: PreviewForm) -> dict[str, Any]:
 
 
 def taken_codes(draft: Draft) -> set[str]:
-    """Return the codes that the draft, or any adopted edition of its standard, has used."""
+    """Return the codes that the draft, its motion or any adopted edition of its standard, has used."""
     taken = {block.point.code for block in read_blocks(draft.text) if block.point}
+    if draft.motion:
+        taken.update(clause.code for clause in read_clauses(draft.motion.text))
     for adopted in list_adopted(wording().courses):
         if adopted.standard.id == draft.standard.id:
             taken.update(clause.code for clause in adopted.clauses)

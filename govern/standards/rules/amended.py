@@ -8,7 +8,7 @@ from govern import texts
 from govern.standards.rules.blocks import Block, Kind, clause_block, explanation, heading, read_blocks
 from govern.standards.rules.changes import Change, list_changes, spell_links
 from govern.standards.rules.codes import free_code
-from govern.standards.rules.pairing import code_of_block, pair, pair_with_codes
+from govern.standards.rules.pairing import code_of_block, pair
 from govern.texts.markers import without_marker
 
 _DETAILS = ("level", "binds", "bases", "why", "judged", "proof", "partner", "partner_categories")
@@ -49,11 +49,7 @@ class Amended:
             for at, paired in pair(version, blocks).items():
                 if paired == place:
                     return at
-        # The number of a paragraph that was added or struck belongs to another one in a text without the amendment.
-        if change.old and change.new:
-            for at, paired in pair_with_codes(self.after, blocks).items():
-                if paired == change.new_at:
-                    return at
+        # Its number proves nothing: restoring it there could overwrite another clause.
         return None
 
     def restore(self, revised: Sequence[Block], current: Sequence[Block]) -> list[Block]:

@@ -1,12 +1,22 @@
 """What a text that is brought anew takes over from the one it replaces. Pure."""
 
 import re
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from govern.standards.rules.audiences import list_subjects
-from govern.standards.rules.blocks import Block, Kind, ask_about, clause_block, explanation, open_block
+from govern.standards.rules.audiences import NOBODY, Audience, list_subjects
+from govern.standards.rules.blocks import (
+    Block,
+    Kind,
+    as_explanation,
+    ask_about,
+    clause_block,
+    explanation,
+    open_block,
+    sounds_binding,
+)
 from govern.standards.rules.clauses import Clause
 from govern.standards.rules.faults import turned_round
 from govern.standards.rules.pairing import code_of_block, pair
@@ -40,6 +50,7 @@ def inherit(found: Sequence[Block], earlier: Sequence[Block], in_force: Sequence
         if block.kind is Kind.EXPLANATION:
             explanations[heading, block.text.strip()] = block
     taken = {block.point.code for block in found if block.point}
+    audiences = _list_lost_audiences(predecessors, set(pairs.values()))
     result = []
     for index, (heading, block) in enumerate(zip(_headings_above(found), found, strict=True)):
         explained = explanations.get((heading, block.text.strip()))
@@ -47,6 +58,8 @@ def inherit(found: Sequence[Block], earlier: Sequence[Block], in_force: Sequence
         old = earlier[pairs[index]].point if index in pairs else None
         if explained and has_same_lead and not block.clause:
             result.append(explained)
+        elif old is None and (audience := audiences.get(heading)):
+            result.append(_like_its_section(block, audience))
         elif old is None or block.point is None or not block.point.written:
             result.append(block)
         else:
@@ -56,6 +69,35 @@ def inherit(found: Sequence[Block], earlier: Sequence[Block], in_force: Sequence
             is_same_place = heading == old_headings[pairs[index]]
             result.append(_successor(block, clause, earlier[pairs[index]], is_same_place=is_same_place))
     return result
+
+
+def _list_lost_audiences(predecessors: Sequence[Placed], paired: set[int]) -> dict[str, Audience | None]:
+    """Return by heading whom each section bound of which no clause is left to show it."""
+    sections = defaultdict(list)
+    for heading, block in predecessors:
+        if heading and block.kind is not Kind.HEADING:
+            sections[heading].append(block)
+    alive = {predecessors[index].heading for index in paired if predecessors[index].block.clause}
+    return {heading: _find_common_audience(blocks) for heading, blocks in sections.items() if heading not in alive}
+
+
+def _find_common_audience(section: Sequence[Block]) -> Audience | None:
+    """Return whom a whole section was chosen to bind, or None if its paragraphs differ or are not confirmed."""
+    chosen = {Audience(frozenset(block.clause.binds)) for block in section if block.clause}
+    if len(chosen) > 1 or any(block.pending for block in section):
+        return None
+    return chosen.pop() if chosen else NOBODY
+
+
+def _like_its_section(block: Block, audience: Audience) -> Block:
+    """Propose for a new paragraph whom its section bound before. One that sounds like a duty stays open."""
+    if block.pending is None or block.pending.binds:
+        return block
+    if not audience.is_nobody:
+        return open_block(replace(block.pending, binds=tuple(sorted(audience.categories))), block.suggested)
+    if block.lead or sounds_binding(block.words):
+        return block
+    return as_explanation(block)
 
 
 def _list_predecessors(found: Sequence[Block], draft: Sequence[Block], in_force: Sequence[Block]) -> list[Placed]:

@@ -110,5 +110,5 @@ def follow_passages(old_text: str, new_text: str) -> dict[str, texts.Clause]:
     """Return, by the key of each stored passage, the same one in the next version, for its comments to move with it."""
     old = texts.split(old_text)
     new = texts.split(new_text)
-    pairs = pair_with_codes([read_block(each.text) for each in old], [read_block(each.text) for each in new])
+    pairs = pair([read_block(each.text) for each in old], [read_block(each.text) for each in new])
     return {old[place].key: new[at] for at, place in pairs.items()}
