@@ -29,9 +29,9 @@ def test_no_label_uses_a_synonym(labels):
     assert [label for label in labels if SYNONYMS.match(label)] == []
 
 
-def test_only_imports_and_records_on_paper_are_undone(labels):
+def test_only_what_the_glossary_names_is_undone(labels):
     others = {label for label in labels if re.match(r"Undo\b", label) and "import" not in label}
-    assert others == {"Undo", "Undo requested by"}
+    assert others == {"Undo", "Undo requested by", "Undo ending it", "Undo the amendment"}
 
 
 @pytest.mark.parametrize("word", PORTUGUESE)

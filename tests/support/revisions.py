@@ -99,7 +99,7 @@ class Story:
         assert answer.status_code == 303, refusal(answer)
 
     def upload(self, text):
-        submit(self.office, self.draft, "edition-form", file=(BytesIO(text.encode()), "code.md"))
+        submit(self.office, self.draft, "edition-form", file=(BytesIO(text.encode()), "code.txt"))
 
     def save(self, **fields):
         submit(self.office, self.draft, "source-form", **fields)

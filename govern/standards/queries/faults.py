@@ -48,7 +48,7 @@ def _find_unfinished(courses: Sequence[Course], motion: Motion) -> list[str]:
     if course is None or not course.is_editable:
         return []
     if course.edition.revision:
-        return [_("A revised text is waiting. Choose “Edit the text”, then confirm it or discard it.")]
+        return [_("A revised text is waiting. Choose “Edit the text”, then confirm it or delete it.")]
     earlier = find_earlier(courses, course.edition)
     follows = read_notes(motion.text).follows
     if follows and (earlier is None or earlier.edition.label != follows):

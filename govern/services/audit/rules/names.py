@@ -170,7 +170,7 @@ ACTIONS = {
     "edition.drafted": _("Edition of a standard drafted"),
     "edition.moved": _("Edition of a standard put to the vote"),
     "edition.revised": _("Draft edition changed"),
-    "edition.revision_discarded": _("Revised text discarded"),
+    "edition.revision_discarded": _("Revised text deleted"),
     "edition.revision_drafted": _("Revised text drafted"),
     "elected.declined": _("Elected candidate declined the seat"),
     "elected.seated": _("Elected candidate took the seat"),
