@@ -24,6 +24,9 @@ def draft(petra):
     page.get_by_label("Row 6, Own share").fill("8000.00")
     page.get_by_label("Row 6, Department of Health").fill("")
     petra.press("Put to the vote")
+    # The Department of Health has lost its share, so the page asks first.
+    page.get_by_label("Yes, lower these shares").check()
+    petra.press("Put to the vote")
 
 
 def open_it(petra):

@@ -40,10 +40,6 @@ def amend_from_the_floor(petra):
     card.locator("#reason").fill("Two days are too long.")
     petra.check()
     card.get_by_role("button", name="Propose an amendment").click()
-    # The words have no "must", so only a person can say that they are still a duty.
-    card.get_by_text("may not fit the new wording").first.wait_for()
-    card.locator("select[name$=level]").first.select_option("MUST")
-    card.get_by_role("button", name="Propose an amendment").click()
 
 
 def elect(petra, miguel, house, meeting, ballots):

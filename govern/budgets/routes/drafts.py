@@ -179,7 +179,7 @@ def save_draft(year: int) -> Response:
         flash_message(
             _("The rule is not saved with a draft. Choose it again when you put the draft to the vote."), kind="warn"
         )
-    return redirect(_address("budgets.draft", year), code=303)
+    return redirect(url_for("budgets.draft", **_name_draft(year)), code=303)
 
 
 def _usual_rule_code() -> str:
@@ -195,10 +195,10 @@ def draft_sums(year: int) -> Response:
     return _draft_page(drafting, DraftForm(), drafting.typed(), fragment="sums")
 
 
-def _address(endpoint: str, year: int) -> str:
-    """Return an address that names the same draft as this request does."""
+def _name_draft(year: int) -> dict[str, Any]:
+    """Return the values with which an address names the same draft as this request does."""
     motion_id = request.args.get("motion", type=int)
-    return url_for(endpoint, year=year, motion=motion_id, follows=request.args.get("follows", type=int))
+    return {"year": year, "motion": motion_id, "follows": request.args.get("follows", type=int)}
 
 
 def _find_prepared_vote(motion: Motion | None) -> Vote | None:
@@ -463,8 +463,7 @@ def _draft_page(
         swap=wants_fragment() and fragment == "sums",
         form=form.offer(offered_rules({"budget"})),
         year=drafting.year,
-        save_url=_address("budgets.save_draft", drafting.year),
-        sums_url=_address("budgets.draft_sums", drafting.year),
+        this_draft=_name_draft(drafting.year),
         objections=drafting.objections,
         shares=drafting.shares_question(form, grid),
         payers={payer.id: payer for payer in drafting.payers},
