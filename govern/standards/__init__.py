@@ -3,8 +3,9 @@
 A *standard* has *editions*, and an edition is a text of headings, explanations and *clauses*. Each clause has a *code*,
 an *audience* that it binds as it is worded, an optional *level* (duty, ban, advice for or against, or permission)
 and a *source*: an article of an *instrument*, such as a law or a licence regulation, with its *relation* to that.
-A member *commits* itself to a *question*, which is the words, the
-test and the proof of a clause, whatever its code. It complies, *dissents*, or *requests* an exception or an exemption.
+A member *commits* itself to a *question*, which is what a clause asks, whatever its code. It complies, *dissents*, or
+*requests* an exception or an exemption. The *notes* of a revised text say which earlier clause each one was, and its
+*mark* whether the question goes on or must be answered again. A *revision* waits beside a motion until it is confirmed.
 *Evidence* covers a period. A *checker* who is no competitor accepts evidence and grants requests.
 
 The state of an edition follows from the vote on it, the reviews and the clock: it is a draft, at the vote, adopted, in

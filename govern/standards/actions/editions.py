@@ -73,10 +73,10 @@ def revise_edition(  # noqa: PLR0913 - the fields of an edition
 ) -> None:
     """Change a draft; RuleBrokenError once it was moved."""
     _check_draft(edition)
-    describe_edition(actor, edition, label=label, text=text_to_store(text), from_on=from_on, months=months)
+    store_edition(actor, edition, label=label, text=text_to_store(text), from_on=from_on, months=months)
 
 
-def describe_edition(  # noqa: PLR0913 - the fields of an edition
+def store_edition(  # noqa: PLR0913 - the fields of an edition
     actor: Actor, edition: Edition, *, label: str, text: str, from_on: date | None, months: int | None
 ) -> None:
     """Store and log the fields of an edition whose vote has not opened."""

@@ -16,7 +16,7 @@ from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
-from govern.standards.actions.editions import describe_edition, name_subject, revise_edition, title_of_motion
+from govern.standards.actions.editions import name_subject, revise_edition, store_edition, title_of_motion
 from govern.standards.models import Revision
 from govern.standards.queries.amendments import list_lapsing, list_threatened, read_last_moved
 from govern.standards.queries.editions import Draft, find_earlier, list_courses
@@ -181,7 +181,7 @@ def set_number_and_start(actor: Actor, draft: Draft, *, label: str, from_on: dat
     edition = draft.edition
     if (label, from_on, months) == (edition.label, edition.from_on, edition.months):
         return
-    describe_edition(actor, edition, label=label, text=edition.text, from_on=from_on, months=months)
+    store_edition(actor, edition, label=label, text=edition.text, from_on=from_on, months=months)
     if motion := draft.motion:
         subjects = [name_subject(edition, each) if each.kind == "standard" else each for each in subjects_of(motion.id)]
         words = split(motion.text).words

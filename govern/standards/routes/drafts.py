@@ -77,6 +77,7 @@ def draft(standard: Standard) -> Response:
         if latest.is_given_up and ("again" in request.form or list_stranded(courses)):
             copy_to_correct(actor(), get_vote_detail(latest.vote.id))
             return redirect(url_for(".edition", draft_id=latest.edition.id), code=303)
+        # The button was pressed twice, and the first press has taken it up.
         if latest.is_editable and "again" in request.form:
             return redirect(url_for(".edition", draft_id=latest.edition.id), code=303)
     label = next_label([course.edition.label for course in courses])
@@ -116,7 +117,7 @@ def revise(draft: Draft) -> Response:
         start_writing()
         # The file was read without the lock, so the draft may have changed since the form was checked.
         db.session.expire_all()
-        get_draft(draft.edition.id)
+        get_draft(draft.edition.id)  # refuses if its vote has opened meanwhile
         guarded(form, draft).check_seen()
         values = {name: form[name].data for name in ("label", "from_on", "months")}
         if reading and values["label"] == draft.edition.label:

@@ -118,6 +118,7 @@ def _merge(base: str, first: str, second: str) -> str | None:
     changes_as_whole = figures.is_line(base) or texts.is_coded(base)
     if changes_as_whole and _hash_unnumbered(first) not in {_hash_unnumbered(base), _hash_unnumbered(second)}:
         return None
+    # A clause that was only renumbered can still be struck, though both changes touch its number.
     if changes_as_whole and not second:
         return ""
     return texts.carry(base, first, second)
