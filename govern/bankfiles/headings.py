@@ -5,7 +5,8 @@ from collections.abc import Collection, Mapping, Sequence
 from functools import lru_cache
 
 from govern.bankfiles.currencies import SIGNS, currency_in
-from govern.tables.headings import key_of, words_of
+from govern.tables.headings import key_of
+from govern.words import words_of
 
 HEADINGS = words_of("bank")
 FIELDS = tuple(HEADINGS)

@@ -18,8 +18,9 @@ from govern.moving_in.rules.rows import Row, read_rows
 from govern.moving_in.signals import TableKind, table_kinds
 from govern.services.cluster.queries import get_cluster, written_here
 from govern.tables.doubts import check_not_garbled
-from govern.tables.headings import columns_by, key_of, understood_by, words_of
+from govern.tables.headings import columns_by, key_of, understood_by
 from govern.tables.sheet import Sheet, read_sheet
+from govern.words import words_of
 
 MOST_ROWS = 2000
 """Of one file, which is stored while the browser and all other writers wait."""

@@ -24,7 +24,7 @@ class TableKind(Generic[Item]):
     """A kind of table that can be imported. Its texts are messages of ``govern.kernel.messages``."""
 
     key: str
-    """Its name in addresses, and its section in ``govern/tables/headings.toml``."""
+    """Its name in addresses, and its table in ``govern.words``."""
     title: str
     lead: str
     columns: Sequence[Column]

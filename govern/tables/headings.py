@@ -1,11 +1,10 @@
-"""What headings say: the words are data, in ``headings.toml``."""
+"""What headings say: the words are data, in ``govern.words``."""
 
-import tomllib
 from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import lru_cache
-from importlib.resources import files
 from typing import Any
 
+import govern.words
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import plain_words
@@ -34,11 +33,9 @@ class UndecidedError(InputError):
     """A table leaves open what a map can say: its columns, the order of its days, its decimal mark."""
 
 
-@lru_cache
 def words_of(kind: str) -> dict[str, frozenset[str]]:
     """Return the known headings of each field, for one kind of table."""
-    named = tomllib.loads((files("govern.tables") / "headings.toml").read_text(encoding="utf-8"))[kind]
-    return {name: frozenset(" ".join(words.split()).split(", ")) for name, words in named.items()}
+    return govern.words.words_of(kind)
 
 
 @lru_cache(maxsize=4096)

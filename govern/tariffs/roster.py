@@ -7,11 +7,12 @@ from datetime import date
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.tables.days import order_in, read_day, rough_day
-from govern.tables.headings import columns_by, understood_by, words_of
+from govern.tables.headings import columns_by, understood_by
 from govern.tables.sheet import Cell, Sheet, read_sheet
 from govern.tariffs.payers import CONTINENTAL, POINTS, UNKNOWN, Payer, with_decimal_point
 from govern.tariffs.places import slug
 from govern.tariffs.reading import is_money
+from govern.words import words_of
 
 COLUMNS = words_of("roster")
 DAYS = ("joined", "left", "founded")

@@ -29,7 +29,7 @@ from govern.paper_decisions.rules import LONGEST_NUMBER, LONGEST_TEXT, LONGEST_T
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import day_here, get_set_up_day, in_cluster_language, today_here
-from govern.tables.headings import key_of, words_of
+from govern.tables.headings import key_of
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.rules.access import may_write_bylaws
 from govern.voting.votes.models import Decision, Vote
@@ -38,6 +38,7 @@ from govern.voting.votes.queries.decisions import list_entries_behind
 from govern.voting.votes.queries.wording import readable
 from govern.voting.votes.routes.labels import OUTCOMES
 from govern.voting.votes.rules.decisions import BY_DECISION, ActKind, standing_act
+from govern.words import words_of
 
 COLUMNS = (
     Column("number", _("Number"), hint=_("Without one, a decision is listed under its date."), longest=LONGEST_NUMBER),

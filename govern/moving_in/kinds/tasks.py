@@ -16,13 +16,14 @@ from govern.moving_in.signals import Cells, Made, Options, TableKind
 from govern.people.bodies.queries import list_bodies
 from govern.people.members.queries.register import list_roll
 from govern.services.cluster.queries import today_here
-from govern.tables.headings import key_of, words_of
+from govern.tables.headings import key_of
 from govern.tasks.actions.earlier import remove_earlier_tasks, take_over_task
 from govern.tasks.forms import LONGEST, LONGEST_TITLE, owner_named
 from govern.tasks.models import Task, TaskDraft
 from govern.tasks.queries.owners import list_other_owners
 from govern.tasks.queries.tasks import list_readable
 from govern.tasks.rules import SECRETARIAT, TO_DO, Owner, TaskState, may_assign_tasks, owner_of
+from govern.words import words_of
 
 COLUMNS = (
     Column("title", _("Task"), required=True, longest=LONGEST_TITLE),

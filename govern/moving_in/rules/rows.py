@@ -12,8 +12,9 @@ from govern.kernel.currency import Money
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.tables.days import day_parts, order_of, read_day
-from govern.tables.headings import key_of, words_of
+from govern.tables.headings import key_of
 from govern.tables.sheet import Cell, Sheet, with_line_breaks
+from govern.words import words_of
 
 YEARS = range(1800, 2200)
 """A day outside these years is a slip."""
@@ -169,7 +170,7 @@ def _read_amount(text: str, notation: Notation) -> Money:
 
 
 def find_meaning(text: str, section: str) -> str | None:
-    """Return the key under which a section of ``headings.toml`` lists this word, or None."""
+    """Return the key under which a table of ``govern.words`` lists this word, or None."""
     for meaning, words in words_of(section).items():
         if key_of(text) in words:
             return meaning

@@ -10,7 +10,8 @@ from govern.kernel.actor import Actor, Capacity
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.tables.headings import key_of, words_of
+from govern.tables.headings import key_of
+from govern.words import words_of
 
 
 class BodyKind(StrEnum):

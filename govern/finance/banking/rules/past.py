@@ -16,8 +16,9 @@ from govern.finance.banking.rules.matching import opening_day_of
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.tables.days import order_in, read_day
-from govern.tables.headings import columns_by, key_of, understood_by, words_of
+from govern.tables.headings import columns_by, key_of, understood_by
 from govern.tables.sheet import Cell, Sheet
+from govern.words import words_of
 
 HEADINGS = words_of("payments")
 understood = understood_by(HEADINGS)

@@ -10,8 +10,9 @@ from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.people.members.rules.import_turnover import turnover_in
 from govern.people.members.rules.persons import PERSON_FIELDS
-from govern.tables.headings import key_of, said_columns, understood_by, words_of
+from govern.tables.headings import key_of, said_columns, understood_by
 from govern.tables.sheet import Sheet
+from govern.words import words_of
 
 COUNTED = words_of("counted")
 """For each thing that is counted (in the singular), the headings that mean it. Any other heading stands for itself."""

@@ -35,9 +35,10 @@ from govern.people.members.rules.persons import (
 )
 from govern.people.members.rules.units import is_count, most_of
 from govern.tables.days import order_in, rough_day
-from govern.tables.headings import key_of, words_of
+from govern.tables.headings import key_of
 from govern.tables.sheet import Cell, Sheet
 from govern.tariffs.reading import is_money
+from govern.words import words_of
 
 FORMER = words_of("members_cells")["former"]
 """What a column of statuses says of an organisation that is no longer a member."""
