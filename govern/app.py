@@ -14,11 +14,12 @@ from govern.extensions import Migrations, babel, csrf, db, htmx, login_manager
 from govern.features import FEATURES, Package
 from govern.kernel.catalogues import SOURCE
 from govern.kernel.clock import zone_of
+from govern.kernel.local_country import country_found_by
 from govern.kernel.local_time import zone_found_by, zone_here
 from govern.kernel.writing import MEGABYTE
 from govern.people.accounts.rules.sign_in import SESSION_LIFETIME
 from govern.services.audit.handlers import watch_session
-from govern.services.cluster.queries import find_zone
+from govern.services.cluster.queries import find_chosen_country, find_zone
 from govern.services.deletions.handlers import watch_keys
 from govern.web import (
     access,
@@ -55,6 +56,7 @@ def create_app(settings: Settings | None = None, *, features: Sequence[Package] 
         extension.init_app(app)
     babel.init_app(app, locale_selector=choose_locale, timezone_selector=zone_here)
     zone_found_by(_find_zone)
+    country_found_by(_find_country)
     with app.app_context():
         database.prepare(db.engine)
     watch_commits()  # first, so that the log sees what deferred calls change
@@ -107,9 +109,17 @@ def choose_locale() -> str:
     return language_asked_for(request)
 
 
-def _find_zone() -> tzinfo | None:
+def _has_database() -> bool:
     # The pages of the first start are an application of their own, without a database.
-    if not has_app_context() or "sqlalchemy" not in current_app.extensions:
+    return has_app_context() and "sqlalchemy" in current_app.extensions
+
+
+def _find_country() -> str:
+    return find_chosen_country() if _has_database() else ""
+
+
+def _find_zone() -> tzinfo | None:
+    if not _has_database():
         return None
     if not request:
         return find_zone()

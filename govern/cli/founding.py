@@ -15,6 +15,8 @@ from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.catalogues import languages
 from govern.kernel.clock import is_zone
+from govern.kernel.conventions import currency_of
+from govern.kernel.countries import country_code
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.models import User
@@ -24,6 +26,7 @@ from govern.services.cluster.queries import find_cluster, in_cluster_language, t
 @click.command(hidden=True)  # the part of setup that came first; scripts still call it
 @click.option("--name", help="Name of the cluster.")
 @click.option("--zone", help="Time zone in which its deadlines are meant, such as Europe/Lisbon.")
+@click.option("--country", help="Its country, such as MX: sets paper and formats, and proposes the currency.")
 @click.option("--currency", help="Currency of its books, such as EUR.")
 @click.option("--admin-email", help="E-mail address of the first administrator.")
 @click.option("--admin-name", help="Full name of the first administrator.")
@@ -45,6 +48,7 @@ def found(  # noqa: PLR0913 - one per answer
     admin_email: str | None,
     admin_name: str | None,
     locale: str | None,
+    country: str | None = None,
 ) -> str:
     """Found the cluster unless it is there; returns a sign-in link, "" when it is there and nobody asks for one."""
     upgrade_database(app)
@@ -53,7 +57,11 @@ def found(  # noqa: PLR0913 - one per answer
         founded = find_cluster()
         if founded is not None:
             return _again(app, founded.name, admin_email)
+        country = _country(country) if country else ""
+        if currency is None:
+            currency = currency_of(country, clock.now().date()) or None
         answers = {
+            "country": country,
             "name": answer("--name", "Name of the cluster", name, _text),
             "zone": answer("--zone", "Time zone, such as Europe/Lisbon", zone, _zone),
             "currency": answer("--currency", "Currency, such as EUR", currency, _currency),
@@ -104,7 +112,7 @@ def _again(app: Flask, cluster: str, email: str | None) -> str:
 
 
 def add_cluster(answers: Mapping[str, str], *, email: str, person: str) -> User:
-    """Add the cluster (name, zone, currency, locale), its assembly and its first administrator. The caller commits."""
+    """Add the cluster with this profile, its assembly and its first administrator. The caller commits."""
     from govern.people.accounts.actions.people import add_user, appoint
     from govern.people.bodies.actions.bodies import add_body
     from govern.people.bodies.rules import BodyKind
@@ -115,6 +123,7 @@ def add_cluster(answers: Mapping[str, str], *, email: str, person: str) -> User:
     found_cluster(
         COMMAND_LINE,
         name=answers["name"],
+        country=answers.get("country", ""),
         zone=answers["zone"],
         currency=answers["currency"],
         locale=answers["locale"],
@@ -173,6 +182,13 @@ def _zone(text: str) -> str:
     if not is_zone(text):
         raise click.UsageError(f"{text} is no time zone. Use a name of the IANA list, such as Europe/Lisbon.")
     return text
+
+
+def _country(text: str) -> str:
+    code = country_code(text)
+    if not code:
+        raise click.UsageError(f"{text} is no country. Use its two letters of ISO 3166, such as PT.")
+    return code
 
 
 def _currency(text: str) -> str:

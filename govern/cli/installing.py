@@ -22,6 +22,7 @@ from govern.kernel.errors import RuleBrokenError
 @click.option("--mail-from", help="Address that mails come from.  [default: the name at the mail server]")
 @click.option("--name", help="Name of the cluster.")
 @click.option("--zone", help="Time zone in which its deadlines are meant, such as Europe/Lisbon.")
+@click.option("--country", help="Its country, such as MX: sets paper and formats, and proposes the currency.")
 @click.option("--currency", help="Currency of its books, such as EUR.")
 @click.option("--admin-email", help="E-mail address of the first administrator.")
 @click.option("--admin-name", help="Full name of the first administrator.")

@@ -12,6 +12,7 @@ from typing import Any
 from babel import Locale
 from markupsafe import Markup, escape
 
+from govern.kernel.conventions import Style, style_of
 from govern.kernel.currency import Money
 from govern.kernel.writing import Writer
 
@@ -64,6 +65,11 @@ class _Source(Writer):
     """Writes what is stored: sentences inside sentences stay English, too."""
 
     __slots__ = ()
+
+    @property
+    def style(self) -> Style:
+        """Ignore the country: stored sentences are compared and hashed."""
+        return style_of(self.locale, "")
 
     def value(self, value: Any) -> str:
         return str.__str__(value) if isinstance(value, Message) else super().value(value)

@@ -1,4 +1,4 @@
-"""How values are written for people, in a language and the cluster's time zone.
+"""How values are written for people, in a language and the cluster's country and time zone.
 
 House style: "EUR 12,000.00", "Tue 24 Nov 2026", "Tue 24 Nov 2026, 16:00". Nothing here computes with floats.
 """
@@ -15,12 +15,11 @@ from babel.dates import format_date, format_time, get_timezone_location
 from babel.lists import format_list
 from babel.numbers import format_decimal
 
+from govern.kernel.conventions import Style, style_of
 from govern.kernel.currency import Money, exponent
+from govern.kernel.local_country import chosen_country
 from govern.kernel.local_time import time_here
 
-DAY = "EEE d MMM y"
-DAYS = {"pt": "d MMM y (EEEEEE)", "es": "d MMM y", "tr": "d MMM y"}
-"""Where a weekday in front does not fit into a sentence: Portuguese says "em 24 dez.", but "na quinta"."""
 HOUR = "HH:mm"
 SMALL_I = {"tr": str.maketrans({"İ": "i", "I": "ı"})}
 CAPITAL_I = {"tr": str.maketrans({"i": "İ"})}
@@ -41,9 +40,13 @@ class Writer:
 
     locale: Locale
 
+    @property
+    def style(self) -> Style:
+        return style_of(self.locale, chosen_country())
+
     def amount(self, minor: int, currency: str) -> str:
         """``minor`` units of ``currency`` as a grouped number without the code: "12,000.00"; decimals by ISO 4217."""
-        return _decimal_text(minor, exponent(currency), self.locale)
+        return _decimal_text(minor, exponent(currency), self.style.locale)
 
     def money(self, minor: int, currency: str) -> str:
         """``minor`` units of ``currency`` on one line: "EUR 12,000.00"; where the sign follows, "12 000,00 €"."""
@@ -54,16 +57,16 @@ class Writer:
 
     def sign_after(self, currency: str) -> str:
         """The sign of ``currency`` where this language writes it after an amount, else ""."""
-        follows = self.locale.currency_formats["standard"].pattern.endswith("¤")
-        return self.locale.currency_symbols.get(currency, currency) if follows else ""
+        follows = self.style.locale.currency_formats["standard"].pattern.endswith("¤")
+        return self.style.locale.currency_symbols.get(currency, currency) if follows else ""
 
     def number(self, value: int) -> str:
-        return _decimal_text(value, 0, self.locale)
+        return _decimal_text(value, 0, self.style.locale)
 
     def percent(self, part: int, whole: int) -> str:
         """``part`` of ``whole`` with one decimal, rounded down: "97.8%"."""
         per_mille = part * 1000 // whole if whole else 0
-        number = _decimal_text(per_mille, 1, self.locale)
+        number = _decimal_text(per_mille, 1, self.style.locale)
         sign_leads = self.locale.percent_formats[None].pattern.startswith("%")  # as in Turkish
         return f"%{number}" if sign_leads else f"{number}%"
 
@@ -81,15 +84,16 @@ class Writer:
         """Bytes in the units that limits are stated in: "25.0 MB", "12 kB"."""
         if count < MEGABYTE:
             return f"{self.number(max(1, count // KILOBYTE))} kB"
-        return f"{_decimal_text(count * 10 // MEGABYTE, 1, self.locale)} MB"
+        return f"{_decimal_text(count * 10 // MEGABYTE, 1, self.style.locale)} MB"
 
     def day(self, value: date) -> str:
         """A calendar day: "Tue 24 Nov 2026"; of an instant, the day it has in the zone."""
-        return day_text(self.local(value), day_pattern(self.locale), self.locale)
+        style = self.style
+        return day_text(self.local(value), style.day, style.locale)
 
     def hour(self, value: datetime) -> str:
         """The time of an aware instant in the zone: "16:00"."""
-        return _hour_text(time_here(value).time().replace(second=0, microsecond=0), self.locale)
+        return _hour_text(time_here(value).time().replace(second=0, microsecond=0), self.style)
 
     def moment_text(self, value: datetime) -> str:
         """An aware instant as plain text: "Tue 24 Nov 2026, 16:00"."""
@@ -99,7 +103,12 @@ class Writer:
         """The end of something as plain text: midnight belongs to the day that ends ("Tue 24 Nov 2026, 24:00")."""
         if time_here(value).time() != time.min:
             return self.moment_text(value)
-        return f"{self.day(value - timedelta(microseconds=1))}, 24:00"
+        return f"{self.day(value - timedelta(microseconds=1))}, {self.end_of_day()}"
+
+    def end_of_day(self) -> str:
+        """The hour at which a day ends. A clock of twelve hours has no 24:00, and its 12:00 AM begins the day."""
+        style = self.style
+        return _hour_text(time(23, 59), style) if style.twelve_hours else "24:00"
 
     def local(self, value: date) -> date:
         """The calendar day: a date as it is, an aware instant in the zone."""
@@ -113,7 +122,7 @@ class Writer:
             return self.money(value.minor, value.currency)
         if isinstance(value, Decimal):  # a plain number, with the decimals it has
             places = max(0, -int(value.as_tuple().exponent))
-            return _decimal_text(int(value.scaleb(places)), places, self.locale)
+            return _decimal_text(int(value.scaleb(places)), places, self.style.locale)
         if isinstance(value, date):
             return self.moment_text(value) if isinstance(value, datetime) else self.day(value)
         if isinstance(value, int) and abs(value) >= LEAST_GROUPED:
@@ -129,18 +138,19 @@ def city_of(zone: str, locale: Locale) -> str:
     return get_timezone_location(zone, locale=locale, return_city=True)
 
 
-def day_pattern(locale: Locale) -> str:
-    return DAYS.get(locale.language, DAY)
-
-
 @lru_cache(maxsize=REMEMBERED)
 def day_text(day: date, pattern: str, locale: Locale) -> str:
     return str(format_date(day, pattern, locale))
 
 
 @lru_cache(maxsize=REMEMBERED)
-def _hour_text(hour: time, locale: Locale) -> str:
-    return str(format_time(hour, HOUR, locale=locale))
+def _hour_text(hour: time, style: Style) -> str:
+    if not style.twelve_hours:
+        return str(format_time(hour, HOUR, locale=style.locale))
+    digits = format_time(hour, "h:mm", locale=style.locale)
+    # Without the dots of "p. m.", or a sentence that ends in a time would have two full stops.
+    half = "".join(filter(str.isalpha, format_time(hour, "a", locale=style.locale)))
+    return f"{digits}\N{NO-BREAK SPACE}{half}"
 
 
 @lru_cache(maxsize=REMEMBERED)

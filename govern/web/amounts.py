@@ -5,19 +5,19 @@ from contextlib import suppress
 from typing import TypeVar
 
 from babel.numbers import get_decimal_symbol
-from flask_babel import get_locale
 from flask_babel import gettext as _
 
 from govern.bankfiles.cells import GROUP, decimal_of, digits_of, figure_of, minor_of
 from govern.bankfiles.currencies import same_currency
 from govern.kernel.currency import exponent
 from govern.kernel.errors import InputError
+from govern.web import formats
 
 K = TypeVar("K", bound=Hashable)
 
 
 def readers_decimal_sign() -> str:
-    return "," if get_decimal_symbol(get_locale()) == "," else "."
+    return "," if get_decimal_symbol(formats.current().style.locale) == "," else "."
 
 
 def read_amounts(typed: Mapping[K, str], currency: str, decimal: str = "") -> tuple[dict[K, int], dict[K, str]]:

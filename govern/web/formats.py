@@ -64,15 +64,15 @@ class Formats(Writer):
 
     def day_short(self, value: date) -> str:
         """The same without weekday and year: "24 Nov"."""
-        return day_text(self.local(value), "d MMM", self.locale)
+        return day_text(self.local(value), self.style.day_short, self.style.locale)
 
     def full_day(self, value: date) -> str:
         """A day long ago or far ahead, whose weekday says nothing: "24 Nov 2019"."""
-        return day_text(self.local(value), "d MMM y", self.locale)
+        return day_text(self.local(value), self.style.full_day, self.style.locale)
 
     def month_short(self, value: date) -> str:
         """The month alone: "Nov"."""
-        return day_text(self.local(value), "LLL", self.locale)
+        return day_text(self.local(value), "LLL", self.style.locale)
 
     def day_number(self, value: date) -> str:
         """The day of the month alone: "24"."""
@@ -135,6 +135,7 @@ def init_app(app: Flask) -> None:
     for name in FILTERS:
         install(name)
     app.add_template_filter(lambda value: "" if value is None else current().until(value, clock.now()), "until")
+    app.add_template_global(lambda: current().end_of_day(), "end_of_day")
     app.add_template_filter(direction)
     app.add_template_filter(in_fours)
     app.add_template_filter(groups_by_name)

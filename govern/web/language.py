@@ -1,9 +1,11 @@
 """The language of a visitor who is not signed in."""
 
+from babel import localedata
+from babel.numbers import get_decimal_symbol
 from werkzeug.datastructures import LanguageAccept
 from werkzeug.wrappers import Request
 
-from govern.kernel.catalogues import SOURCE, languages
+from govern.kernel.catalogues import REGIONS, SOURCE, languages
 
 
 def language_asked_for(request: Request, default: str = SOURCE) -> str:
@@ -18,5 +20,16 @@ def language_asked_for(request: Request, default: str = SOURCE) -> str:
         main_language = wish.partition("-")[0]
         accepted = LanguageAccept([(wish, quality), (main_language, quality)])
         if found := accepted.best_match(languages()):
-            return found
+            return _with_same_numbers(found, exact)
     return default
+
+
+def _with_same_numbers(language: str, wish: str) -> str:
+    """Prefer the variant of a language that writes decimals as the wished region does: Mexico's for es_419."""
+    for variant, texts in REGIONS.items():
+        if texts != language:
+            continue
+        regional = localedata.normalize_locale(wish)
+        if regional and get_decimal_symbol(regional) == get_decimal_symbol(variant):
+            return variant
+    return language

@@ -27,7 +27,9 @@ from flask_babel import force_locale
 
 from govern.config import ROOT
 from govern.kernel import pango
+from govern.kernel.conventions import LETTER_PAPER
 from govern.kernel.errors import GovernError
+from govern.kernel.local_country import chosen_country
 from govern.web import pdf_child
 from govern.web.assets import asset
 
@@ -216,5 +218,6 @@ def render_print(template: str, *, language: str, notice: str = "", **context: A
 
 
 def _render(template: str, language: str, **context: Any) -> str:
+    on_letter = chosen_country() in LETTER_PAPER
     with force_locale(language):
-        return current_app.jinja_env.get_template(template).render(language=language, **context)
+        return current_app.jinja_env.get_template(template).render(language=language, on_letter=on_letter, **context)

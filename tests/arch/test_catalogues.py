@@ -70,7 +70,18 @@ def test_a_kind_of_cost_is_known_by_its_name_in_each_catalogue(language):
         assert action_named(catalogues.catalogue(language).gettext(name.one)) is action
 
 
-@pytest.mark.parametrize(("wish", "language"), [("es-MX,en", "es_MX"), ("es-CO,en", "es"), ("tr-TR", "tr")])
+@pytest.mark.parametrize(
+    ("wish", "language"),
+    [
+        ("es-MX,en", "es_MX"),
+        ("es-419", "es_MX"),
+        ("es-us", "es_MX"),
+        ("es-DO", "es_MX"),
+        ("es-ZZ", "es"),
+        ("es-CO,en", "es"),
+        ("tr-TR", "tr"),
+    ],
+)
 def test_a_visitor_gets_the_language_of_the_browser(wish, language):
     assert language_asked_for(EnvironBuilder(headers={"Accept-Language": wish}).get_request()) == language
 

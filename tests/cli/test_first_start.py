@@ -225,3 +225,11 @@ def test_founding_stores_the_address_for_commands_and_later_starts(start, machin
     browser.submit(link, **LAKE)
     stored = config.load({"GOVERN_INSTANCE": str(machine / "instance")})
     assert (stored.origin, stored.proxies) == ("http://govern.example.org", 1)
+
+
+@pytest.mark.parametrize(("sent", "stored"), [("", ("CH", "CHF")), ("MX", ("MX", "MXN"))])
+def test_the_country_follows_the_zone_and_proposes_the_currency(start, sent, stored):
+    browser, link = start()
+    browser.submit(link, **LAKE | {"country": sent, "currency": ""})
+    [form] = lxml.html.fromstring(browser.get("/settings/profile").text).xpath("//main//form")
+    assert (form.fields["country"], form.fields["currency"]) == stored

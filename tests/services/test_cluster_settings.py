@@ -111,6 +111,11 @@ def test_holidays_are_added_pasted_and_removed(petra):
     [
         ("2027-04-25 Freedom Day", HolidayDraft(4, 25, 2027, "Freedom Day")),
         ("25.04.2027; Freedom  Day", HolidayDraft(4, 25, 2027, "Freedom Day")),
+        ("16/09/2027 Independencia", HolidayDraft(9, 16, 2027, "Independencia")),
+        ("1 de mayo de 2027 Día del Trabajo", HolidayDraft(5, 1, 2027, "Día del Trabajo")),
+        ("1 Mayıs", HolidayDraft(5, 1)),
+        ("July 4th, 2027", HolidayDraft(7, 4, 2027)),
+        ("25-12", HolidayDraft(12, 25)),
         ("12-25", HolidayDraft(12, 25)),
         ("1.1. New Year", HolidayDraft(1, 1, None, "New Year")),
         ("02-29, Leap day", HolidayDraft(2, 29, None, "Leap day")),
@@ -120,7 +125,21 @@ def test_a_line_of_the_list(line, draft):
     assert parse_holidays(line) == [draft]
 
 
-@pytest.mark.parametrize("line", ["2027-02-29", "2027-13-01", "45.01.", "1234-1-1", "2027-04-255", "Easter"])
+@pytest.mark.parametrize(
+    "line",
+    [
+        "2027-02-29",
+        "2027-13-01",
+        "45.01.",
+        "1234-1-1",
+        "2027-04-255",
+        "1 May 27",
+        "May 1-3",
+        "01/05/27",
+        "May 2027",
+        "Easter",
+    ],
+)
 def test_a_line_that_is_no_day(line):
     with pytest.raises(InputError, match="Line 1"):
         parse_holidays(line)

@@ -6,21 +6,36 @@ from flask_wtf.file import FileField, FileRequired
 from wtforms import BooleanField, Field, PasswordField, RadioField, SelectField, StringField
 from wtforms.validators import Length, ValidationError
 
+from govern.kernel import clock
+from govern.kernel.conventions import currency_of
+from govern.kernel.countries import country_of_zone
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.forms import LONGEST_NAME, an_email, secret
 from govern.people.accounts.rules.sign_in import check_password
-from govern.services.cluster.forms import LONG, a_currency, a_zone
+from govern.services.cluster.forms import LONG, CountryField, a_currency, a_zone
 from govern.web.forms import Required, text_value
 
 
 class FoundingForm(FlaskForm):
     cluster = StringField(_l("Cluster name"), [Required(), Length(max=LONG)])
     zone = StringField(_l("Time zone"), [Required(), a_zone])
-    currency = StringField(_l("Currency"), [Required(), a_currency])
+    country = CountryField(without=_l("Same as the time zone"))
+    currency = StringField(_l("Currency"))
     locale = SelectField(_l("Language"))
     name = StringField(_l("Your name"), [Required(), Length(max=LONGEST_NAME)])
     email = StringField(_l("Email address"), [Required(), an_email])
     password = PasswordField(_l("Password"))
+
+    @property
+    def chosen_country(self) -> str:
+        """Return "" for the form of an earlier release, which founds the cluster that it always did."""
+        if self.country.sent is None:
+            return ""
+        return self.country.sent or country_of_zone(text_value(self.zone))
+
+    def validate_currency(self, field: Field) -> None:
+        field.data = text_value(field) or currency_of(self.chosen_country, clock.now().date())
+        a_currency(self, field)
 
     def validate_password(self, field: Field) -> None:
         try:

@@ -28,6 +28,8 @@ from govern.extensions import babel, db, htmx
 from govern.kernel import clock
 from govern.kernel.actor import Capacity
 from govern.kernel.catalogues import languages
+from govern.kernel.conventions import currency_of
+from govern.kernel.countries import country_names, country_of_zone
 from govern.kernel.errors import GovernError, InputError
 from govern.kernel.writing import MEGABYTE
 from govern.people.accounts.forms import secret
@@ -142,12 +144,15 @@ def found() -> Response:
             else:
                 (user_id,) = installation.list_administrators()
                 return _let_in(user_id, "installation.mail")
-        return page("first_start/found.html", form=form, zones=clock.list_zones(), shortest=SHORTEST_PASSWORD)
+        zones = {zone: country_of_zone(zone) for zone in clock.list_zones()}
+        currencies = {country: currency_of(country, clock.now().date()) for country in country_names()}
+        return page("first_start/found.html", form=form, zones=zones, currencies=currencies, shortest=SHORTEST_PASSWORD)
 
 
 def _found(form: FoundingForm) -> None:
     profile = {
         "name": text_value(form.cluster),
+        "country": form.chosen_country,
         "zone": text_value(form.zone),
         "currency": text_value(form.currency),
         "locale": text_value(form.locale),

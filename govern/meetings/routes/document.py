@@ -1,7 +1,6 @@
 """Uploading, reading and removing the secretary's documents, and what remains of those that were taken apart."""
 
 from flask import redirect, request, url_for
-from flask_babel import format_decimal
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
@@ -34,6 +33,7 @@ from govern.services.attachments.rules.places import Holder
 from govern.services.files.routes import send_file
 from govern.texts.files import LARGEST_DOCUMENT
 from govern.voting.votes.queries.access import barred_for
+from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, accepted, editing, submitted, text_value
 from govern.web.pages import page
@@ -95,7 +95,7 @@ def minutes_file_limits() -> str:
             "Word, OpenDocument, PDF or text. Up to %(size)s MB, %(pages)s pages of PDF and %(characters)s characters.",
             size=LARGEST_DOCUMENT // MEGABYTE,
             pages=MOST_PDF_PAGES,
-            characters=format_decimal(LONGEST_DOCUMENT),
+            characters=formats.current().number(LONGEST_DOCUMENT),
         )
     )
 

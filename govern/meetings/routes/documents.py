@@ -142,7 +142,7 @@ def _withhold(issued: Issued, found: Minutes, hidden: Sequence[ItemLine]) -> Iss
     parts = dict(issued.wording.parts)
     del parts[SIGNING]
     parts.pop(OTHER_TEXT, None)
-    with as_issued(issued.wording.language):
+    with as_issued(issued.wording):
         context = _context(found)
         for line in hidden:
             parts.pop(document_part(line.item.position), None)

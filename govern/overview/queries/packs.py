@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import digest
 from govern.kernel.errors import NotFoundError
+from govern.kernel.local_country import chosen_country
 from govern.kernel.messages import gettext as _
 from govern.kernel.writing import MEGABYTE
 from govern.meetings.models import AgendaItem, Meeting
@@ -72,6 +73,8 @@ def describe_pack(actor: Actor, meeting: Meeting) -> dict[str, Any]:
         vote_words += [[vote.detail.motion.title, vote.detail.text, list(vote.options)] for vote in votes]
 
     heading = [meeting.title, meeting.starts_at, meeting.ends_at, meeting.shown_place, get_cluster().locale]
+    if country := chosen_country():
+        heading.append(country)
     arguments: dict[str, Any] = {
         "meeting": meeting.id,
         "items": items,

@@ -422,6 +422,7 @@ class ImportRun(Model):
 
     ``content`` waits here between check and application and is dropped then; ``mapping`` is the map given with it.
     ``refused_rows``: [row, field, why] of what was left out, as stored messages.
+    ``fees``: by code of category, the amount that the file gave all its members; the first fee scale proposes it.
     """
 
     __tablename__ = "import_run"
@@ -439,6 +440,7 @@ class ImportRun(Model):
     unchanged: Mapped[int] = mapped_column(default=0)
     refused: Mapped[int] = mapped_column(default=0)
     refused_rows: Mapped[str] = mapped_column(default="[]", server_default="[]")
+    fees: Mapped[str] = mapped_column(default="{}", server_default="{}")
     applied_at: Mapped[datetime | None] = mapped_column(Instant)
     undone_at: Mapped[datetime | None] = mapped_column(Instant)
 

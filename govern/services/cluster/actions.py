@@ -35,6 +35,7 @@ def found_cluster(  # noqa: PLR0913 - one keyword per field of the profile
     name: str,
     zone: str,
     currency: str,
+    country: str = "",
     legal_form: str = "",
     territory: str = "",
     founded_on: date | None = None,
@@ -46,6 +47,7 @@ def found_cluster(  # noqa: PLR0913 - one keyword per field of the profile
     cluster = Cluster(
         id=1,
         name=name,
+        country=country,
         zone=zone,
         currency=currency,
         legal_form=legal_form,
@@ -56,6 +58,7 @@ def found_cluster(  # noqa: PLR0913 - one keyword per field of the profile
     )
     db.session.add(cluster)
     db.session.flush()
+    queries.remember_country(country)
     record(actor, "cluster.founded", "cluster", 1, after={"name": name, "zone": zone, "currency": currency})
     signals.founded.send(actor)
 
@@ -73,6 +76,7 @@ def change_profile(  # noqa: PLR0913 - one keyword per field of the profile
     locale: str,
     help_email: str,
     competition_statement: str = "",
+    country: str | None = None,
 ) -> None:
     """Change the cluster's profile. Refuse another currency once a tariff or the books hold amounts in this one."""
     values = {
@@ -80,6 +84,7 @@ def change_profile(  # noqa: PLR0913 - one keyword per field of the profile
         "legal_form": tidy_spaces(legal_form),
         "territory": tidy_spaces(territory),
         "founded_on": founded_on,
+        "country": cluster.country if country is None else country,
         "zone": zone,
         "currency": currency,
         "locale": locale,
@@ -98,6 +103,7 @@ def change_profile(  # noqa: PLR0913 - one keyword per field of the profile
             after[field] = value
             setattr(cluster, field, value)
     db.session.flush()
+    queries.remember_country(cluster.country)
     if after:
         record(actor, "cluster.changed", "cluster", cluster.id, before=before, after=after)
     if "name" in after:
@@ -140,7 +146,7 @@ def add_holiday(actor: Actor, *, month: int, day: int, year: int | None = None, 
 
 def import_holidays(actor: Actor, text: str) -> tuple[int, int]:
     """Add the days of a pasted list; returns (added, listed already). InputError naming each line that is no day."""
-    drafts = parse_holidays(text)
+    drafts = parse_holidays(text, queries.country_here())
     known = queries.holiday_keys()
     fresh = {draft.key: draft for draft in drafts if draft.key not in known}
     for draft in fresh.values():
@@ -149,10 +155,11 @@ def import_holidays(actor: Actor, text: str) -> tuple[int, int]:
 
 
 def _add_holiday(actor: Actor, draft: HolidayDraft) -> None:
-    holiday = Holiday(**asdict(draft))
+    values = {"month": draft.month, "day": draft.day, "year": draft.year, "name": draft.name}
+    holiday = Holiday(**values)
     db.session.add(holiday)
     db.session.flush()
-    record(actor, "holiday.added", "holiday", holiday.id, after=asdict(draft))
+    record(actor, "holiday.added", "holiday", holiday.id, after=values)
 
 
 def remove_holiday(actor: Actor, holiday: Holiday) -> None:

@@ -16,7 +16,7 @@ from govern.kernel.clock import is_zone
 from govern.services.cluster.queries import today_here
 from govern.services.cluster.rules.settings import Extra
 from govern.web.dates import DateField
-from govern.web.forms import CheckboxList, EditForm, Required, text_value
+from govern.web.forms import CheckboxList, EditForm, Required, countries, text_value
 
 LONG = 300
 
@@ -94,11 +94,24 @@ class ExtrasForm(EditForm):
         return self
 
 
+class CountryField(SelectField):
+    """The cluster's country; ``without`` names the empty choice. Forms of earlier releases do not send it."""
+
+    def __init__(self, without: str, **kwargs: Any) -> None:
+        choices = countries() | {"": str(without)}
+        super().__init__(_l("Country"), [Optional()], choices=choices, default="", **kwargs)
+
+    @property
+    def sent(self) -> str | None:
+        return text_value(self) if self.raw_data else None
+
+
 class ProfileForm(EditForm):
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
     legal_form = StringField(_l("Legal form"), [Length(max=LONG)])
     territory = StringField(_l("Territory"), [Length(max=LONG)])
     founded_on = DateField(_l("Founded on"), [Optional()])
+    country = CountryField(without=_l("Not chosen"))
     zone = StringField(_l("Time zone"), [DataRequired(_l("Enter a time zone, such as Europe/Lisbon.")), a_zone])
     currency = StringField(_l("Currency"), [DataRequired(_l("Enter a currency, such as EUR.")), a_currency])
     locale = SelectField(_l("Language"))

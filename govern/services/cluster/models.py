@@ -26,6 +26,7 @@ class Logo(Model):
 class Cluster(Model):
     """The one cluster this installation serves (row 1).
 
+    ``country``: "" until one is chosen; see ``country_here``.
     ``competition_statement``: what is read out in meetings of competitors, "" for the usual words.
     ``extras``: those that are switched on, with spaces between. ``logo_sha256``: None without a logo.
     """
@@ -38,6 +39,7 @@ class Cluster(Model):
     legal_form: Mapped[str] = mapped_column(default="")
     territory: Mapped[str] = mapped_column(default="")
     founded_on: Mapped[date | None]
+    country: Mapped[str] = mapped_column(default="", server_default="")
     zone: Mapped[str]
     currency: Mapped[str]
     locale: Mapped[str] = mapped_column(default="en")

@@ -7,7 +7,7 @@ from datetime import date, datetime, tzinfo
 from typing import Any, NamedTuple, Protocol
 
 from flask_babel import force_locale
-from sqlalchemy import ColumnElement, Row, Select, nulls_first, select
+from sqlalchemy import ColumnElement, Row, Select, literal_column, nulls_first, select
 from sqlalchemy.orm import make_transient_to_detached
 
 from govern import database
@@ -33,6 +33,8 @@ CLUSTER_COLUMNS = (
 )
 """What ``cluster_of`` needs of a joined row."""
 _PROFILE_KEY = "cluster profile"
+_COUNTRY_KEY = "cluster country"
+_COUNTRY = Compiled(select(Cluster.country))
 _ZONE = Compiled(select(Cluster.zone))
 
 
@@ -44,6 +46,7 @@ class ClusterProfile(NamedTuple):
     legal_form: str
     territory: str
     founded_on: date | None
+    country: str
     zone: str
     currency: str
     locale: str
@@ -89,6 +92,7 @@ def get_cluster() -> Cluster:
     cluster = fetch(Cluster, 1)
     # The session's identity map holds rows only weakly. This reference spares later calls the statement.
     db.session.info["cluster"] = cluster
+    remember_country(cluster.country)
     return cluster
 
 
@@ -121,8 +125,33 @@ def _list_zone_changes() -> list[tuple[datetime, str]]:
 
 
 def country_here() -> str:
-    """Return the country for which the cluster's time zone is named; "" for none."""
-    return country_of_zone(get_cluster().zone)
+    """Return the cluster's country: the chosen one, or else that for which its time zone is named; "" for none."""
+    cluster = get_cluster()
+    return cluster.country or country_of_zone(cluster.zone)
+
+
+def remember_country(country: str) -> None:
+    """Keep the chosen country for this request or job, in which every amount and date asks for it."""
+    db.session.info[_COUNTRY_KEY] = country
+
+
+def find_chosen_country() -> str:
+    """Return the country in the profile, or "". Others ask ``local_country.chosen_country``."""
+    known = db.session.info
+    if _COUNTRY_KEY not in known:
+        # The page or command that reports a missing or broken database writes numbers too. Each driver has own errors.
+        with suppress(Exception):
+            remember_country(_read_country())
+    return str(known.get(_COUNTRY_KEY, ""))
+
+
+def _read_country() -> str:
+    if not db.session().in_transaction():  # as in find_zone
+        rows = _COUNTRY.all_at_once({})
+        return str(rows[0].country) if rows else ""
+    # Before an upgrade the column may be missing, and naming it would end PostgreSQL's transaction.
+    row = db.session.connection().execute(select(literal_column("*")).select_from(Cluster)).first()
+    return str(getattr(row, "country", ""))
 
 
 def written_here(given: Mapping[str, Any]) -> Written:
@@ -135,6 +164,7 @@ def find_cluster() -> Cluster | None:
     _adopt_known_profile()
     cluster = db.session.get(Cluster, 1)
     db.session.info["cluster"] = cluster  # kept as by get_cluster
+    remember_country(cluster.country if cluster else "")
     return cluster
 
 
@@ -178,6 +208,7 @@ def find_logo() -> bytes | None:
 def cluster_of(row: Row[*tuple[Any, ...]]) -> ClusterProfile:
     """Return the profile from a row with ``CLUSTER_COLUMNS``. In a reading request ``get_cluster`` is then free."""
     profile = ClusterProfile(*(getattr(row, _PREFIX + name) for name in ClusterProfile._fields))
+    remember_country(profile.country)
     if database.is_reading():
         db.session.info[_PROFILE_KEY] = profile
     return profile

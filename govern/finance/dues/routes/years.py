@@ -42,9 +42,8 @@ from govern.finance.invoices.rules.sender import Sender, check_payable, may_be_p
 from govern.finance.ledger.queries.periods import closed_through
 from govern.finance.ledger.rules.periods import check_open
 from govern.kernel import messages
-from govern.kernel.countries import country_of_zone
 from govern.kernel.errors import InputError
-from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.cluster.queries import country_here, get_cluster, today_here
 from govern.services.files.actions.exports import start_export
 from govern.services.files.models import ExportJob
 from govern.web.access import actor, allow
@@ -143,7 +142,7 @@ def issue_form(**given: Any) -> YearIssueForm:
     form = YearIssueForm(**given) if may_be_paid(sender) else FirstIssueForm(**given)
     form.issued_on.data = form.issued_on.data or today_here()
     if isinstance(form, FirstIssueForm) and not form.is_submitted():
-        form.fill(replace(sender, country=sender.country or country_of_zone(get_cluster().zone)))
+        form.fill(replace(sender, country=sender.country or country_here()))
     return form
 
 

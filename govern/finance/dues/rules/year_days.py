@@ -3,11 +3,11 @@
 import re
 from typing import NamedTuple
 
+from govern.kernel.conventions import MONTH_FIRST
 from govern.tariffs.aliases import month_and_day
 from govern.tariffs.reading import year_day
 
 IN_DIGITS = re.compile(r"([0-9]{1,2}) ?([-/.]) ?([0-9]{1,2})\.?")
-MONTH_FIRST = frozenset({"US", "CA", "PH", "JP", "KR", "CN", "TW", "HU"})
 
 
 class TypedDay(NamedTuple):

@@ -181,7 +181,7 @@ def e_invoice_file(invoice: Invoice) -> tuple[str, bytes]:
 
 
 def _e_invoice(invoice: Invoice, wording: Wording, orders: Sequence[NamedOrder]) -> bytes:
-    with as_issued(wording.language):
+    with as_issued(wording):
         # Where a country was missing at the issue, there can be an e-invoice once the register has it.
         xml = wording.files[0].content if wording.files else write_xml(get_paper(invoice).e_invoice)
         if not orders:

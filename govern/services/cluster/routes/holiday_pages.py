@@ -1,5 +1,7 @@
 """Keep the list of public holidays."""
 
+from datetime import date
+
 from flask_babel import gettext as _
 from flask_babel import ngettext
 from werkzeug.wrappers import Response
@@ -8,7 +10,9 @@ from govern.services.cluster import actions, queries
 from govern.services.cluster.forms import HolidayForm, HolidayListForm
 from govern.services.cluster.models import Holiday
 from govern.services.cluster.routes.blueprint import bp, redirect_to
+from govern.services.cluster.rules.holidays import LEAP_YEAR, parse_holidays
 from govern.services.cluster.rules.settings import may_change_settings
+from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, date_value, flash_message, submitted, text_value
 from govern.web.pages import page
@@ -61,8 +65,21 @@ def import_holidays() -> Response:
             flash_message(_("These dates are already in the list."))
         else:
             flash_message(ngettext("%(num)s day added.", "%(num)s days added.", added))
+        _warn_of_doubts(text_value(form.days))
         return redirect_to("cluster.holidays")
     return _holidays(HolidayForm(formdata=None, prefix="one"), form)
+
+
+def _warn_of_doubts(text: str) -> None:
+    """Say how the first dates were read that could be two days. The list shows the others."""
+    doubtful = [draft for draft in parse_holidays(text, queries.country_here()) if draft.doubtful]
+    for draft in doubtful[:3]:
+        doubt = _(
+            "%(text)s was read as %(day)s. If you meant another day, write the month as a word.",
+            text=draft.doubtful,
+            day=formats.current().day_short(date(LEAP_YEAR, draft.month, draft.day)),
+        )
+        flash_message(doubt, kind="warn")
 
 
 @bp.post("/holidays/<int:holiday_id>/remove")

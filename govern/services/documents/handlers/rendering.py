@@ -8,6 +8,7 @@ from typing import Any
 from flask import current_app
 from flask_babel import force_locale, get_locale
 
+from govern.kernel.local_country import chosen_country, written_as_in
 from govern.services.cluster.queries import get_cluster
 from govern.services.documents.rules.wording import MAIN, Copy, EmbeddedFile, Wording
 from govern.web.pdf import Attachment, Document, render_document, render_print
@@ -16,10 +17,12 @@ FRAME = "documents/issued.html"
 
 
 @contextmanager
-def as_issued(language: str | None = None) -> Iterator[None]:
-    """Inside, words are the cluster's, whoever is signed in. ``language``: that of an earlier document."""
+def as_issued(earlier: Wording | None = None) -> Iterator[None]:
+    """Inside, language and country are the cluster's, whoever is signed in, or those of an ``earlier`` document."""
     cluster = get_cluster()
-    with force_locale(language or cluster.locale):
+    language = earlier.language if earlier else cluster.locale
+    country = earlier.country if earlier else cluster.country
+    with force_locale(language), written_as_in(country):
         yield
 
 
@@ -34,6 +37,7 @@ def draft_wording(
     return Wording(
         file_name=file_name,
         language=str(get_locale()),
+        country=chosen_country(),
         sender_name=sender.seller,
         sender_address=sender.address,
         title=draft_block(template, "title", **context),
@@ -62,7 +66,7 @@ def draft_part(template: str, **context: Any) -> str:
 def pdf_document(copy: Copy) -> Document:
     """Return what becomes the PDF of a copy; the same copy always gives the same bytes."""
     wording = copy.issued.wording
-    with as_issued(wording.language):
+    with as_issued(wording):
         html = render_document(FRAME, **_frame_context(copy))
     attachments = [Attachment(*file) for file in (*wording.files, *copy.files)]
     return Document(html, attachments, wording.xmp, signable=True)
@@ -70,7 +74,7 @@ def pdf_document(copy: Copy) -> Document:
 
 def print_html(copy: Copy, notice: str = "") -> str:
     """Return a copy as a page to print; ``notice`` stands above it on the screen only."""
-    with as_issued(copy.issued.wording.language):
+    with as_issued(copy.issued.wording):
         return render_print(FRAME, notice=notice, **_frame_context(copy))
 
 

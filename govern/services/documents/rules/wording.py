@@ -26,7 +26,8 @@ class Wording:
 
     ``file_name`` has no ending. ``parts``: the text, by name and in order; most documents have only ``MAIN``.
     ``xmp``: further RDF descriptions for the metadata of the PDF. ``disproved``: the record that it was drafted from
-    fails its own check, so it is not fixed until that is restored.
+    fails its own check, so it is not fixed until that is restored. ``country``: the one that the cluster had chosen,
+    which decides the paper and how the dates of additions are written.
     """
 
     file_name: str
@@ -41,6 +42,7 @@ class Wording:
     files: Sequence[EmbeddedFile] = ()
     xmp: Sequence[str] = ()
     disproved: bool = False
+    country: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,6 +96,8 @@ def with_parts(issued: Issued, parts: Mapping[str, str]) -> Issued:
 def pack_wording(wording: Wording) -> bytes:
     """Return the wording as it is stored: compressed JSON."""
     stored = asdict(wording)
+    if not wording.country:  # as earlier releases stored it
+        del stored["country"]
     stored["files"] = [file._asdict() | {"content": b64encode(file.content).decode()} for file in wording.files]
     return zlib.compress(json.dumps(stored).encode())
 

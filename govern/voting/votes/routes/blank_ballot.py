@@ -13,6 +13,7 @@ from markupsafe import Markup
 
 from govern.kernel import clock
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
+from govern.kernel.local_country import chosen_country
 from govern.voting.votes.forms.ballots import BallotForm
 from govern.voting.votes.queries.access import find_ground
 from govern.voting.votes.queries.ballots import find_plain_voter
@@ -33,6 +34,7 @@ class Version(NamedTuple):
 
     vote_id: int
     language: str
+    country: str
     role_in_links: str
     role_in_forms: str
 
@@ -61,7 +63,8 @@ def describe_blank_ballot(vote_id: int) -> dict[str, Any] | None:
         return None
     if voter.vote_has_conflicts and find_ground(me, get_vote(vote_id)) is not None:
         return None
-    common = _get_common_parts(Version(vote_id, str(get_locale()), role_for_links(), role_for_forms()))
+    version = Version(vote_id, str(get_locale()), chosen_country(), role_for_links(), role_for_forms())
+    common = _get_common_parts(version)
     return {"voter": voter, "common": common, "vote_labels": labels}
 
 

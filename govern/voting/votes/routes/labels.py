@@ -122,7 +122,7 @@ def percent(part: Fraction, whole: Fraction) -> str:
     full, tenths = divmod(int(part * 1000 / whole), 10)
     if not tenths:
         return f"{full}%"
-    return f"{full}{get_decimal_symbol(formats.current().locale)}{tenths}%"
+    return f"{full}{get_decimal_symbol(formats.current().style.locale)}{tenths}%"
 
 
 @dataclass(frozen=True, slots=True)
