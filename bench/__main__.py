@@ -17,6 +17,7 @@ from bench.moving import moving_rows
 from bench.pages import ledger_rows, page_rows
 from bench.recounts import recount_rows, verify_rows
 from bench.revisions import revision_rows
+from bench.sheets import sheet_rows
 from bench.standards import standard_rows
 from bench.starting import start_rows
 from bench.unit import unit_milliseconds
@@ -28,6 +29,7 @@ PARTS: dict[str, tuple[Callable[[int], Iterator[Row]], int, int]] = {
     "ledger": (ledger_rows, 10_000, 100),
     "standards": (standard_rows, 240, 40),
     "revisions": (revision_rows, 600, 200),
+    "sheets": (sheet_rows, 500, 200),
     "recount": (recount_rows, 1_000_000, 20_000),
     "verify": (verify_rows, 200_000, 10_000),
     "documents": (document_rows, 100, 10),

@@ -61,17 +61,17 @@ def _revise(client: FlaskClient, code: str, clauses: int) -> float:
 
 def _time_pages(client: FlaskClient, draft: str, duties: list[str]) -> float:
     began = time.process_time()
-    fields = _read_form(client.get(draft).text, "edition-form")
+    fields = read_form(client.get(draft).text, "edition-form")
     fields["text"] = "\n\n".join(duties)
     revised = client.post(draft, data=fields, follow_redirects=True)
-    moved = client.post(f"{draft}/vote", data=_read_form(revised.text, "source-form"))
+    moved = client.post(f"{draft}/vote", data=read_form(revised.text, "source-form"))
     vote = client.get(moved.location.rpartition("/")[0])
     if vote.text.count("data-change=") != REWORDED:
         raise RuntimeError("the vote does not show the reworded clauses")
     return (time.process_time() - began) * KILO
 
 
-def _read_form(page: str, form_id: str) -> MultiDict[str, str]:
+def read_form(page: str, form_id: str) -> MultiDict[str, str]:
     form: Any = html.fromstring(page).find(f".//form[@id='{form_id}']")
     return MultiDict(form.form_values())
 

@@ -125,3 +125,14 @@ class StatementBooking(Model):
     leg_id: Mapped[int] = mapped_column(ForeignKey("budget_booking.leg_id"), primary_key=True)
     statement_id: Mapped[int] = mapped_column(ForeignKey("use_statement.id"), index=True)
     minor: Mapped[int] = mapped_column(BigInteger)
+
+
+class WaitingSheet(Model):
+    """A sheet that somebody is correcting and has not saved as a draft. ``fields``: the form around it, as JSON."""
+
+    __tablename__ = "budget_sheet"
+
+    user_id: Mapped[int] = mapped_column(ForeignKey("user.id", ondelete="CASCADE"), primary_key=True)
+    # The address of the draft, because a year can have several.
+    address: Mapped[str] = mapped_column(primary_key=True)
+    fields: Mapped[str]

@@ -47,6 +47,7 @@ their commitments."""
 NOT_CERTIFIED = {
     "secrets and counters of signing in": "sign_in_session sign_in_link recovery_code rate_window rescue",
     "who was told by email, which certificates and sealed minutes fix": "notice_party notice_mail",
+    "a sheet that is being corrected": "budget_sheet",
     "work under way": "job submission stuck_work making making_part import_progress mail vote_reminder untold_result",
     "waits for its preview": "minutes_upload minutes_notes standard_revision",
     "what a waiting mail is worded from": "account_notice",

@@ -8,7 +8,6 @@ from types import SimpleNamespace
 
 import lxml.html
 import pytest
-from openpyxl import Workbook
 from werkzeug.datastructures import MultiDict
 
 from govern.budgets.actions.drafts import save_draft
@@ -37,7 +36,7 @@ from govern.voting.votes.queries.subjects import subjects_of
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.budgets import adopt, form_of, line, sent_back
-from tests.support.pages import figures, figures_in, has, notices, refusal, text_in
+from tests.support.pages import figures, figures_in, has, refusal, text_in
 from tests.support.reviews import decide
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
@@ -227,7 +226,7 @@ def test_an_amount_typed_beside_those_of_the_page_may_have_other_signs(house):
 
 def test_cells_copied_from_a_spreadsheet_become_lines_without_its_sums(house):
     page = take(house, cells=GERMAN)
-    assert figures(notices(page, "ok", "sheet"))[:2] == ["36,000.00"] * 2, "its total, and the sum of its lines"
+    assert figures_in(page, "sheet-totals")[1:] == ["36,000.00"] * 2, "its total, and the sum of its lines"
     assert "Kostenart" in text_in(page, "left-out"), "it has no kind of cost of the list"
     (found,) = subjects_of(find_draft(2027).id)
     assert (found.code, found.title, found.cost) == ("L2", "Kampagne", "")
@@ -272,7 +271,7 @@ def test_a_sponsor_in_a_sheet_gets_a_share_and_neither_a_review_nor_a_liaison(ho
     cells = "Title\tAmount\tSun Air\ttourism\nFairs\t100\t45\t40\nOffice\t10\t-\t-\nTotal\t110\t45\t40\n"
     rule, staff = house.rule.code, house.staff
     asked = sent_back(client, client.get("/budgets/2027/draft"), cells=cells)
-    assert (asked.status_code, "Sun Air" in text_in(asked, "question-shares")) == (422, True)
+    assert (asked.status_code, "Sun Air" in text_in(asked, "question-shares")) == (200, True)
     preview = sent_back(client, asked, **{"column-2-sun-air": "new-private"})
     assert sent_back(client, preview, profile=rule, propose="1").location.startswith("/votes/1/opening?closes_on=")
     (sponsor,) = {each.id for each in list_payers()} - {each.id for each in list_departments()}
@@ -295,9 +294,7 @@ def test_an_exported_budget_reads_back(house, kind):
     db.session.commit()
     assert figures_in(house.client.get("/budgets/2026"), "groups") == ["900.00", "1,000.05"]
     file = house.client.get(f"/budgets/2026/export?file={kind}").data
-    assert (
-        figures(notices(take(house, file=(io.BytesIO(file), f"budget.{kind}")), "ok", "sheet"))[:2] == ["1,900.05"] * 2
-    )
+    assert figures_in(take(house, file=(io.BytesIO(file), f"budget.{kind}")), "sheet-totals")[1:] == ["1,900.05"] * 2
     assert subjects_of(find_draft(2027).id) == lines
 
 
@@ -421,26 +418,6 @@ def test_the_department_reads_which_part_it_pays_and_what_its_agreement_allows(a
     assert "Department of Health:" not in said
 
 
-def test_a_workbook_names_its_sheets_and_another_one_can_be_read(house):
-    book, file, client = Workbook(), io.BytesIO(), house.client
-    for name, rows in {
-        "Capital": [("Van", 900)],
-        "Running": [("Rent", 70), ("Post", 5), ("Total", 75)],
-        "Log": [("x", 1)] * 301,
-    }.items():
-        sheet = book.create_sheet(name)
-        for row in [("Title", "Amount"), *rows]:
-            sheet.append(row)
-    book.save(file)
-    first = sent_back(client, client.get("/budgets/2027/draft"), file=(io.BytesIO(file.getvalue()), "b.xlsx"))
-    second = sent_back(client, first, sheet="Running")
-    for page, read, other in ((first, "Capital", "Running"), (second, "Running", "Capital")):
-        assert lxml.html.fromstring(page.text).xpath("//button[@name='sheet']/@value") == [other]
-        assert (f"“{read}”" in page.text, "Log (too large" in page.text) == (True, True)
-    assert sent_back(client, second).status_code == 303
-    assert [each.own_minor for each in subjects_of(find_draft(2027).id)] == [70_00, 5_00]
-
-
 def test_the_treasurer_sees_where_a_draft_stands_and_is_led_only_to_what_opens(app, house):
     client = app.test_client().as_user(factories.officer(Role.TREASURER).id, "office")
     rule = house.rule.code
@@ -465,39 +442,24 @@ UNKNOWN = (
 
 
 @pytest.mark.slow
-def test_the_treasurer_answers_and_marks_and_voters_read_groups_income_and_gap(house):
+def test_the_treasurer_corrects_a_sheet_and_voters_read_groups_income_and_gap(house):
     client, rule = house.client, house.rule.code
-    asked = sent_back(client, client.get("/budgets/2027/draft"), cells=UNKNOWN, profile=rule)
-    assert lxml.html.fromstring(asked.text).xpath("//*[@type='radio'][@checked]") == []
-    asked = sent_back(client, asked, propose="1")
-    assert (asked.status_code, find_draft(2027)) == (422, None)
-
-    answers = {"answer-section-3-3": "income", "answer-section-5-6": "cost", "answer-section-8-9": "cost"}
-    read = sent_back(client, asked, **answers)
+    read = sent_back(client, client.get("/budgets/2027/draft"), cells=UNKNOWN, profile=rule)
     assert not has(read, "groups")
     read = sent_back(client, read, **{"answer-groups": "yes"})
     assert figures_in(read, "groups") == ["7,000.00", "3,800.00"]
-    # Row 9 is unticked, and the button is one that would save: the sheet is read again first.
-    form = form_of(read)
-    fields = [field for field in form.form_values() if field != ("ticked", "row-9")]
-    unticked = client.post(form.action, data=MultiDict([*fields, ("propose", "1")]))
+    # Row 9 is left out, and the button is one that would save: the sheet is read again first.
+    shorter = sent_back(client, read, propose="1", **{"row-9": "out"})
     assert find_draft(2027) is None
     total, berlin, madrid, income, gap = "10,000.00", "7,000.00", "3,000.00", "9,000.00", "1,000.00"
-    assert figures_in(unticked, "sums") == [total, berlin, madrid, income, gap]
+    assert figures_in(shorter, "sums") == [total, berlin, madrid, income, gap]
 
-    assert sent_back(client, unticked, propose="1").status_code == 303
+    assert sent_back(client, shorter, propose="1").status_code == 303
     assert figures_in(client.get("/votes/1"), "proposal")[:5] == [total, income, gap, berlin, madrid]
     assert "Source of income, Dues: EUR 9,000.00" in find_draft(2027).text, "it is fingerprinted with the text"
     text = find_draft(2027).text
     assert sent_back(client, client.get("/budgets/2027/draft")).status_code == 303
     assert find_draft(2027).text == text
-
-
-def test_marks_are_dropped_when_the_cells_change(house):
-    first = sent_back(house.client, house.client.get("/budgets/2027/draft"), cells="Title\tAmount\nRent\t70")
-    answered = sent_back(house.client, first, **{"answer-section-2-2": "cost"})
-    changed = sent_back(house.client, answered, cells="Title\tAmount\nDues\t70")
-    assert (answered.status_code, changed.status_code) == (200, 422)
 
 
 def test_a_change_begins_with_the_adopted_income_and_a_wrong_one_is_refused(house):
@@ -531,19 +493,6 @@ def test_the_income_follows_the_sheet_and_its_answers_unless_it_was_typed(house)
     assert income(sent_back(client, typed_in, cells=without)) == "500"
 
 
-def test_a_row_that_is_ticked_again_has_its_mark_back(house):
-    client = house.client
-    sheet = "Title\tAmount\nRent\t70\nGala\t20\nPost\t5\nTotal\t95"
-    marked = sent_back(client, sent_back(client, client.get("/budgets/2027/draft"), cells=sheet), **{"row-3": "income"})
-    form = form_of(marked)
-    fields = [field for field in form.form_values() if field != ("ticked", "row-3")]
-    unticked = client.post(form.action, data=MultiDict(fields))
-    assert figures_in(unticked, "sums") == ["75.00"]
-    ticked = client.post(form.action, data=MultiDict([*form_of(unticked).form_values(), ("ticked", "row-3")]))
-    assert figures_in(ticked, "sums") == ["75.00", "20.00", "55.00"]
-    assert sent_back(client, unticked).status_code == 303
-
-
 def test_the_mail_of_a_vote_has_the_costs_of_the_whole_year_beside_the_income(house):
     adopt(house, "Budget 2027", line("L1", 900), line("L2", 50))
     text = "Long words. " * 40 + "\n\n- Expected income: EUR 800.00"
@@ -562,18 +511,6 @@ def test_the_copy_of_a_withdrawn_budget_is_the_draft_of_its_year(house):
     db.session.commit()
     assert find_draft(2027) == copy
     assert figures_in(house.client.get("/budgets/2027/draft"), "all-lines") == ["4,000.00"]
-
-
-def test_a_sheet_in_thousands_is_not_taken_without_a_warning(house):
-    begun = house.client.get("/budgets/2027/draft")
-    for heading, is_warned in (
-        ("予算額(千円)", True),
-        ("Amount in thousands", True),
-        ("tis. Kč", True),
-        ("Amount", False),
-    ):
-        read = sent_back(house.client, begun, cells=f"Title\t{heading}\nRent\t70\nA million steps\t5\nTotal\t75")
-        assert ('id="large-unit"' in read.text) == is_warned
 
 
 def test_a_csv_file_is_read_in_the_encoding_of_the_country():

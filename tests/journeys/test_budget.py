@@ -37,7 +37,7 @@ def test_from_a_sheet_to_an_open_vote_in_seven_clicks(house, visitor):
     page.get_by_label("Um ficheiro CSV, Excel ou ODS").set_input_files(
         {"name": "orçamento.csv", "mimeType": "text/csv", "buffer": SHEET.encode("cp1252")}
     )
-    assert len(TOTAL.findall(page.get_by_text("A folha indica").inner_text())) == 2
+    assert len(TOTAL.findall(page.locator("#sheet-totals").inner_text())) == 2
     petra.check()
     page.locator("[name=lower_shares]").check()
     petra.press("Pôr à votação")

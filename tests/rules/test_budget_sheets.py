@@ -12,7 +12,7 @@ from openpyxl import Workbook
 
 from govern.budgets.forms.grid import list_shortened, sheet_rows
 from govern.budgets.rules.groups import join_title, split_title
-from govern.budgets.rules.marks import untick
+from govern.budgets.rules.marks import OF_ROWS, untick
 from govern.budgets.rules.sheet_files import MOST_ROWS, Setting, as_text, find_rows, find_sheets
 from govern.budgets.rules.sheets import read_budget
 from govern.kernel.errors import InputError
@@ -38,7 +38,7 @@ def book(rows, percent=()):
 
 
 def named_rows(reading):
-    said = [*reading.faults, *(question.text for question in reading.open_questions)]
+    said = [*reading.faults, *reading.differences]
     return [int(found[1]) for text in said if (found := re.match(r"Row (\d+)", str(text)))]
 
 
@@ -53,20 +53,19 @@ def euros(reading):
     return [sum(line.shares.values()) // 100 for line in reading.lines]
 
 
-def asked(reading):
-    return [question.key for question in reading.open_questions]
-
-
-def answered(sheet, *answers):
-    """Read a sheet, giving these answers to its open questions in turn. There must be as many of both."""
-    chosen = {}
-    for answer in answers:
-        found = read(sheet, **chosen)
-        assert found.lines == ()
-        chosen[asked(found)[0]] = answer
+def corrected(sheet, corrections=""):
+    """Read a sheet with corrections such as "row-3=sum accept". It must need no further answer."""
+    chosen = dict(each.split("=") for each in corrections.split() if each != "accept")
     found = read(sheet, **chosen)
-    assert (asked(found), found.faults) == ([], [])
+    if "accept" in corrections:
+        assert found.is_stopped
+        found = read(sheet, **chosen, accept=found.acceptance)
+    assert not found.is_stopped, (found.faults, found.differences)
     return found
+
+
+def is_flagged(reading):
+    return bool(reading.is_stopped or reading.guessed or reading.is_column_guessed)
 
 
 @pytest.mark.parametrize(
@@ -99,7 +98,7 @@ def answered(sheet, *answers):
     ],
 )
 def test_what_the_sheet_proves_is_not_asked(sheet, lines, income):
-    found = answered(sheet)
+    found = corrected(sheet)
     assert (euros(found), found.stated, found.income) == (lines, sum(lines) * 100, income and income * 100)
 
 
@@ -111,58 +110,62 @@ NO_TOTAL_OF_INCOME = (
     "Item|Amount / Income / Dues|60 / Grants|42 / Administration / Office|45 / Phone|2 / "
     "Travel costs / Flights|3 / Hotels|1 / Total travel costs|4"
 )
+LESS = (
+    "Item|Amount / Income / Dues|50 / Less: discount|-2 / Total income|48 / "
+    "Costs / Staff|30 / Fair|20 / Less: recharged|-4 / Total costs|46"
+)
 MONTHS = "Item|Jan|Feb|Mar|Total / Office|10|10|10|30 / Travel|5|5|6|16 / Total|15|15|16|46"
 
 
 @pytest.mark.parametrize(
-    ("sheet", "answers", "lines", "income"),
+    ("sheet", "corrections", "lines", "income"),
     [
-        (SUPPORT, ["income", "cost"], [45, 35, 20], 102),
-        (NO_TOTAL_OF_INCOME, ["income", "cost", "cost"], [45, 2, 3, 1], 102),
-        (
-            "Title|Amount / Dues|90 / Total income|90 / Income tax|5 / General expenses|8",
-            ["cost"],
-            [5, 8],
-            90,
-        ),
-        (
-            "Concepto|Cantidad / Cuotas|+ 50 € / Seguro|- 20 € / Banco|-5 € / Balance|25",
-            ["income", "cost"],
-            [20, 5],
-            50,
-        ),
-        ("Kind|Title|Amount / income|Dues|50 / promotion|Fairs|20 / |Total|70", ["income", "cost"], [20], 50),
-        ("Use|Cost / Servers|40 / Total budget|40 / In pounds|35", ["out"], [40], None),
-        ("Rate|20 / Item|Cost / Stand|40 / Hall|7 / Total|47", ["out", "cost"], [40, 7], None),
-        ("Title|Amount / Fairs|12 / Campaign|18 / Xx|30", ["sum"], [12, 18], None),
-        ("Title|Amount / Office|30 / Fairs|12 / Campaign|18", ["line", "cost"], [30, 12, 18], None),
-        ("Title|Amount / Fairs|10 / Office|TBD", ["out", "cost"], [10], None),
-        ("Title|Amount / Fairs|10 / Office|4 / Total|15", ["out", "cost"], [10, 4], None),
-        ("Title|Amount / Rent|70 / Total costs|70 / Income / Dues|55 / Gifts|30 / Xx|15", ["out"], [70], 85),
-        ("Item|Cost / Grants|9 / Office / Rent|7", ["income", "cost"], [7], 9),
-        ("|FY27|Actual 26 / Dues|9|8 / Total income|9|8 / Rent|7|5 / Total costs|7|5 / P/L|2|3", ["out"], [7], 9),
-        ("Item|Amount / Rent|70 / Total costs|70 / Dues|90 / Total income|90 / Total|20", [], [70], 90),
-        ("Item||2027|2027 / ||Fund A|Fund B / Rent|(1)|70|3 / Post||5|9 / Total||75|12", ["part"], [73, 14], None),
-        ("Item|Price|Qty|Total / Web|18|12|216 / Name|8|1|8", ["cost"], [216, 8], None),
-        ("Item|Amount / Rent|70 / Post|5 / Total|75 / Total|150", ["out"], [70, 5], None),
-        ("Item|Income|Costs / Dues|50 / Gifts|9 / Aid|TBD / Rent||30", ["out"], [30], 59),
-        (MONTHS, [], [30, 16], None),
-        ("Item|Xx|Yy|Total / Office|10|20|30 / Post|5|11|16 / Total|15|31|46", ["skip"], [30, 16], None),
-        ("Item|Income|Costs / Dues|50 / Gifts|9 / Rent||30 / Total|60|30", ["out"], [30], 59),
-        ("Item|Amount / Income / Dues|9 / Costs / Rent|7 / Post|1 / In the bank / Savings|50", ["out"], [7, 1], 9),
-        ("Item|Jan|Feb / Office|10|12 / Travel|6|5 / Total|16|17", ["part"], [22, 11], None),
-        ("Item|Draft|Final / Office|10|12 / Post|6|5 / Total|16|17", ["column-2-final"], [12, 5], None),
-        ("Item|Xx|Yy|Zz / Fairs|100|0.5|50 / Post|60|0.5|30 / Total|160||80", ["column-1-xx"], [100, 60], None),
-        (
-            "Item|Hours|Xx / Talks|11|440 / Films|2|100 / Total|13|541",
-            ["column-2-xx", "out", "cost"],
-            [440, 100],
-            None,
-        ),
+        (SUPPORT, "", [45, 35, 20], 102),
+        (NO_TOTAL_OF_INCOME, "accept", [45, 2, 3, 1], 102),
+        ("Title|Amount / Dues|90 / Total income|90 / Income tax|5 / General expenses|8", "", [5, 8], 90),
+        ("Concepto|Cantidad / Cuotas|+ 50 € / Seguro|- 20 € / Banco|-5 € / Balance|25", "", [20, 5], 50),
+        ("Kind|Title|Amount / income|Dues|50 / promotion|Fairs|20 / |Total|70", "accept", [20], 50),
+        ("Use|Cost / Servers|40 / Total budget|40 / In pounds|35", "row-4=out", [40], None),
+        ("Rate|20 / Item|Cost / Stand|40 / Hall|7 / Total|47", "", [40, 7], None),
+        ("Title|Amount / Fairs|12 / Campaign|18 / Xx|30", "", [12, 18], None),
+        ("Title|Amount / Fairs|12 / Campaign|18 / Xx|30", "row-4=cost", [12, 18, 30], None),
+        ("Title|Amount / Office|30 / Fairs|12 / Campaign|18", "", [30, 12, 18], None),
+        ("Title|Amount / Fairs|10 / Office|TBD", "accept", [10], None),
+        ("Title|Amount / Fairs|10 / Office|4 / Total|15", "accept", [10, 4], None),
+        ("Title|Amount / Rent|70 / Total costs|70 / Income / Dues|55 / Gifts|30 / Xx|15", "row-7=sum", [70], 85),
+        ("Item|Cost / Grants|9 / Office / Rent|7", "", [7], 9),
+        ("|FY27|Actual 26 / Dues|9|8 / Total income|9|8 / Rent|7|5 / Total costs|7|5 / P/L|2|3", "", [7], 9),
+        ("Item|Amount / Rent|70 / Total costs|70 / Dues|90 / Total income|90 / Total|20", "", [70], 90),
+        ("Item||2027|2027 / ||Aa|Bb / Rent|(1)|70|3 / Post||5|9 / Total||75|12", "amounts=part", [73, 14], None),
+        ("Item|Price|Qty|Total / Web|18|12|216 / Name|8|1|8", "", [216, 8], None),
+        ("Item|Amount / Rent|70 / Post|5 / Total|75 / Total|150", "row-5=out", [70, 5], None),
+        ("Item|Income|Costs / Dues|50 / Gifts|9 / Aid|TBD / Rent||30", "income-4=out", [30], 59),
+        (MONTHS, "", [30, 16], None),
+        ("Item|Xx|Yy|Total / Office|10|20|30 / Post|5|11|16 / Total|15|31|46", "shares=skip", [30, 16], None),
+        ("Item|Income|Costs / Dues|50 / Gifts|9 / Rent||30 / Total|60|30", "accept", [30], 59),
+        ("Item|Income|Costs / Dues|50 / Fair|9|4 / Rent||30", "row-3=cost-out", [30], 59),
+        ("Xx|Yy|Zz|Ww / Rent|30|Dues|50 / Post|4|Aid|9", "column-3-ww=income", [30, 4], 59),
+        ("Item|Amount / Income / Dues|9 / Costs / Rent|7 / Post|1 / Bank / Savings|50", "row-7=below-out", [7, 1], 9),
+        ("Item|Jan|Feb / Office|10|12 / Travel|6|5 / Total|16|17", "amounts=part", [22, 11], None),
+        ("Item|Draft|Final / Office|10|12 / Post|6|5 / Total|16|17", "amounts=column-1-draft", [10, 6], None),
+        ("Item|2026|2027 / Office|10|12 / Post|6|5 / Total|16|17", "amounts=column-1-2026", [10, 6], None),
+        ("Item|Hours|Xx / Talks|11|440 / Films|2|100 / Total|13|541", "amounts=column-2-xx accept", [440, 100], None),
+        ("Xx|Yy / In / Aa|50 / Bb|7 / Out / Cc|12 / Dd|5", "row-2=rows-income", [12, 5], 57),
+        ("Xx|Yy / In / Aa|50 / Bb|7 / Out / Cc|12 / Dd|5", "row-2=rows-out row-4=cost", [7, 12, 5], None),
+        ("Xx|Yy / Cc|12 / Dd|5 / Aa|50 / Bb|7", "row-4=below-income", [12, 5], 57),
+        ("Xx||Yy / Aa||12 / |of which Bb|5 / Cc||50 / |of which Dd|7", "row-2=level", [12, 50], None),
+        ("Plan|2027 / |EU / Income / Aa|9 / Bb|4 / |13 / Costs / Cc|7 / Dd|1 / |8", "", [7, 1], 13),
+        (LESS, "", [30, 16], 48),
+        (LESS.replace("-", ""), "", [30, 16], 48),
+        (LESS.replace("Less:", ""), "", [30, 16], 48),
+        (LESS.replace("Less:", "").replace("-", ""), "row-4=less row-9=less", [30, 16], 48),
+        ("Item|Amount / Costs / Rent|-70 / Refund|9 / Post|-5 / Total costs|-66", "", [61, 5], None),
+        ("Item|Amount / Rent|70 / Less waste|9 / Total|79", "", [70, 9], None),
+        ("Kalem|Tutar (bin TL) / Fuar|450 / Kira|300 / Toplam|750", "unit=1000", [450_000, 300_000], None),
     ],
 )
-def test_what_the_sheet_does_not_prove_is_asked(sheet, answers, lines, income):
-    found = answered(sheet, *answers)
+def test_a_sheet_goes_in_with_few_corrections(sheet, corrections, lines, income):
+    found = corrected(sheet, corrections)
     assert (euros(found), found.income) == (lines, income and income * 100)
 
 
@@ -183,12 +186,26 @@ def test_what_the_sheet_does_not_prove_is_asked(sheet, answers, lines, income):
 )
 def test_what_does_not_add_up_is_named_with_its_row(sheet, row):
     found = read(sheet)
-    assert (named_rows(found)[0], found.lines) == (row, ())
+    assert (named_rows(found)[0], found.is_stopped) == (row, True)
 
 
-def test_a_negative_cost_is_refused():
-    found = read("Title|Amount / Fairs|10 / Refund|-3", **{"section-2-2": "cost", "section-3-3": "cost"})
+def test_no_more_is_subtracted_than_there_is():
+    found = read("Title|Amount / Fairs|10 / Refund|13", **{"row-3": "less"})
     assert (named_rows(found), found.lines) == ([3], ())
+
+
+def test_accepting_one_difference_accepts_no_other():
+    sheet = "Title|Amount / Fairs|10 / Office|4 / Total|15"
+    assert read(sheet, **corrected(sheet, "accept").marks, **{"row-3": "out"}).is_stopped
+
+
+@pytest.mark.parametrize(
+    "unit", ["bin TL", "BİN TL", "予算額(千円)", "thousands", "tis. Kč", "k€", "em milhares", "en miles"]
+)
+def test_thousands_need_an_answer(unit):
+    sheet = "Title|Amount ({}) / Rent|70 / A million steps|5 / Bin collection / Total|75"
+    assert read(sheet.format(unit)).is_stopped
+    assert corrected(sheet.format(unit), "unit=1").total == corrected(sheet.format("EUR")).total == 75_00
 
 
 def test_any_row_can_be_unticked_or_marked():
@@ -216,7 +233,7 @@ def test_any_row_can_be_unticked_or_marked():
     ],
 )
 def test_a_line_keeps_its_group(sheet):
-    assert [split_title(line.title) for line in answered(sheet).lines] == [
+    assert [split_title(line.title) for line in corrected(sheet).lines] == [
         ("Berlin", "Travel"),
         ("Berlin", "Stand"),
         ("Madrid", "Travel"),
@@ -237,22 +254,22 @@ def test_a_workbook_without_formats_writes_half_as_a_fraction():
 
 def test_shares_are_per_cent_of_the_total_or_the_rest_of_it():
     rows = [("Code", "Title", "Total", "Own share", "Department of Tourism"), ("A1", "Fairs", 24000, 0.5, 0.5)]
-    found = answered(book([*rows, ("A2", "Office", 38000, 1, 0)], ["D2", "E2", "D3", "E3"]), "cost")
+    found = corrected(book([*rows, ("A2", "Office", 38000, 1, 0)], ["D2", "E2", "D3", "E3"]))
     assert [line.shares for line in found.lines] == [{"own": 12_000_00, "tourism": 12_000_00}, {"own": 38_000_00}]
-    assert answered("Title|Amount|tourism / Fairs|24|10", "cost").lines[0].shares == {"own": 14_00, "tourism": 10_00}
-    assert answered("Title|Amount|Tourism % / Fairs|0.03|50", "cost").lines[0].shares == {"own": 2, "tourism": 1}
+    assert corrected("Title|Amount|tourism / Fairs|24|10").lines[0].shares == {"own": 14_00, "tourism": 10_00}
+    assert corrected("Title|Amount|Tourism % / Fairs|0.03|50").lines[0].shares == {"own": 2, "tourism": 1}
 
 
 def test_results_of_formulas_are_rounded_so_that_the_total_stays():
     found = read(book([("Title", "Amount"), *((name, 40000 / 3) for name in "XYZ"), ("Total", 40000)]))
     assert [line.shares["own"] for line in found.lines] == [13_333_33, 13_333_34, 13_333_33]
-    assert answered("Title|Amount / Fairs|13,333.333", "cost").total == 13_333_33
+    assert corrected("Title|Amount / Fairs|13,333.333").total == 13_333_33
 
 
 def test_a_column_that_sounds_like_a_payer_is_asked_for():
     sheet = "Title|Amount|City of Aurel|Notes / Fairs|24|10|two of them / Total|24|10"
-    assert asked(read(sheet)) == ["shares"]
-    assert read(sheet).lines == ()
+    assert [question.key for question in read(sheet).questions] == ["shares"]
+    assert read(sheet).is_stopped
     assert read(sheet, **{"column-2-city-of-aurel": "city"}).lines[0].shares == {"own": 14_00, "city": 10_00}
 
 
@@ -306,12 +323,10 @@ def test_the_total_is_the_sheets_own_or_something_is_asked():
             rows[at] = (*rows[at][:2], rows[at][2] + rng.choice([1, 50_000]), rows[at][3])
         content = written(rng, rows)
         found = read(content)
-        if found.is_stopped:
-            assert found.lines == (), seed
-        else:
+        if not found.is_stopped:
             assert found.total == found.stated == sum(rows[-1][2:]), seed
             assert is_spoiled or len(found.lines) == len(lines), seed
-            assert len(found.kinds) == len(rows) + 1, seed
+            assert len(found.table.kinds) == len(rows) + 1, seed
             assert read(as_text(find_rows(content, SETTING)).encode()) == found, seed
             taken += not is_spoiled
     assert taken >= 140
@@ -356,7 +371,7 @@ def drawn_with_words(rng):
 
 
 @pytest.mark.slow
-def test_unknown_words_give_the_same_result_or_a_question():
+def test_unknown_words_give_the_same_result_or_are_pointed_out():
     def result(reading):
         return [(line.row, line.shares) for line in reading.lines], reading.income
 
@@ -365,13 +380,13 @@ def test_unknown_words_give_the_same_result_or_a_question():
         rng = random.Random(seed)  # noqa: S311 - seeded
         sheet, spent = (GROUPS, 100_000) if seed < 20 else drawn_with_words(rng)
         known = read(sheet)
-        assert known.is_stopped or known.total == spent * 100, sheet
+        assert is_flagged(known) or known.total == spent * 100, sheet
         for share in (1, 0.4):
             renamed = in_unknown_words(rng, sheet, share)
             unknown = read(renamed)
-            assert unknown.is_stopped or unknown.total == spent * 100, renamed
-            assert unknown.is_stopped or known.is_stopped or result(unknown) == result(known), renamed
-            outcomes[known.is_stopped, unknown.is_stopped] += 1
+            assert is_flagged(unknown) or unknown.total == spent * 100, renamed
+            assert is_flagged(unknown) or is_flagged(known) or result(unknown) == result(known), renamed
+            outcomes[is_flagged(known), is_flagged(unknown)] += 1
     assert min(outcomes[False, False], outcomes[False, True]) > 50, "both must happen"
 
 
@@ -408,7 +423,7 @@ def test_a_damaged_file_is_read_or_refused_at_once():
 
 def test_a_sheet_beyond_the_limits_is_refused():
     for sheet in (" / ".join(["Fairs|1"] * (MOST_ROWS + 1)), "Fairs" + "|1" * 60):
-        with pytest.raises(InputError, match="300 rows and 60 columns"):
+        with pytest.raises(InputError, match="600 rows and 60 columns"):
             read(sheet)
 
 
@@ -419,34 +434,64 @@ NAMELESS_SUMS = (
 )
 
 
-def answer_all(sheet):
-    """Answer every question with the first answer that counts a cost, and return the reading."""
-    found = read(sheet)
-    while found.open_questions and not found.faults:
-        question = found.open_questions[0]
-        answer = "cost" if "cost" in question.options else next(iter(question.options))
-        found = read(sheet, **{**found.waiting, **found.marks, question.key: answer})
-    return found
-
-
-def test_an_unticked_line_leaves_the_sums_and_the_answers_as_they_are():
-    before = answered(NAMELESS_SUMS, "sum", "income", "cost")
-    after = read(NAMELESS_SUMS, **untick(before.marks, ["row-13"]))
-    assert (before.total, after.total, after.income) == (16_251_00, 15_851_00, 25_300_00)
-    assert after.marks == {**before.marks, "row-13": "out"}
+def test_income_in_unknown_words_does_not_pass_as_costs_and_one_heading_corrects_it():
+    assert read(NAMELESS_SUMS).is_stopped
+    found = corrected(NAMELESS_SUMS, "row-2=rows-income")
+    assert (found.total, found.income) == (16_251_00, 25_300_00)
+    assert corrected(NAMELESS_SUMS, "row-2=rows-income row-13=out accept").total == 15_851_00
 
 
 @pytest.mark.slow
-def test_unticking_any_line_lowers_the_total_by_just_that_line_or_asks():
+def test_after_any_corrections_every_amount_is_in_the_draft_or_a_total_or_listed_as_left_out():
+    taken = 0
+    for seed in range(400):
+        rng = random.Random(seed)  # noqa: S311 - seeded
+        beside = "Item|Income|Costs / Dues|50 / Fair|12|15 / Aid|-8|-3 / Office||30 / Total|54|42"
+        sheet = rng.choice([LESS, beside, *[drawn_with_words(rng)[0]] * 4])
+        sheet = in_unknown_words(rng, sheet, rng.choice([0, 0, 0.4, 1]))
+        rows = dict(enumerate((row.split("|") for row in sheet.split(" / ")), 1))
+        keys = [f"{part}-{row}" for row in rows for part in ("row", "row", "income")]
+        chosen = {key: rng.choice(sorted(OF_ROWS)) for key in rng.sample(keys, rng.randint(0, 6))}
+        chosen["amounts"] = rng.choice(["", rng.choice(read(sheet).columns[1:]).key])
+        found = read(sheet, **chosen)
+        if found.faults:
+            continue
+        expected = Counter()
+        roles = {column.place: column.role for column in found.columns}
+        for row, cells in list(rows.items())[1:]:
+            for place, cell in enumerate(cells[1:], 1):
+                minor = abs(int(cell or 0)) * 100
+                if not minor or roles[place] == "skip":
+                    continue
+                table = found.beside if roles[place] == "income" else found.table
+                kind = table.kinds[row]
+                if kind in {"income", "cost"}:
+                    expected[kind] += minor
+                elif kind == "less":
+                    expected[table.sides[row].kind] -= minor
+                elif kind == "sum":
+                    assert abs(table.ours[row]) == minor or row in named_rows(found), seed
+                else:
+                    assert row in found.left_out, seed
+                if table is found.table and chosen.get(f"row-{row}") in {"income", "cost", "less", "out"}:
+                    assert kind == chosen[f"row-{row}"], seed
+        assert (found.total, found.income or 0) == (expected["cost"], expected["income"]), seed
+        assert found.totals.ours == {side: expected[side] for side in ("income", "cost")}, seed
+        taken += 1
+    assert taken > 280
+
+
+@pytest.mark.slow
+def test_unticking_any_line_lowers_the_total_by_just_that_line_or_says_so():
     outcomes = Counter()
     for seed in range(120):
         rng = random.Random(seed)  # noqa: S311 - seeded
         sheet = in_unknown_words(rng, drawn_with_words(rng)[0], rng.choice([0, 0.4, 1]))
-        before = answer_all(sheet)
+        before = read(sheet)
         for line in before.lines:
             after = read(sheet, **untick(before.marks, [f"row-{line.row}"]))
-            assert after.is_stopped or after.total == before.total - sum(line.shares.values()), (sheet, line.row)
-            outcomes[after.is_stopped] += 1
+            assert is_flagged(after) or after.total == before.total - sum(line.shares.values()), (sheet, line.row)
+            outcomes[after.total != before.total - sum(line.shares.values())] += 1
     assert outcomes[False] > max(400, 10 * outcomes[True])
 
 
@@ -455,7 +500,7 @@ def test_a_row_that_spoils_a_sum_can_be_unticked():
     assert euros(named) == [70, 5]
     nameless = "Xx|Yy / Rent|1203 / Rate|7 / Post|51 / Zz|1254"
     chosen = {"section-2-5": "cost", "row-3": "out"}
-    assert asked(read(nameless, **chosen)) == ["row-5"]
+    assert read(nameless, **chosen).guessed == {5}
     assert euros(read(nameless, **chosen, **{"row-5": "sum"})) == [1203, 51]
 
 
@@ -465,30 +510,27 @@ def test_the_heading_of_all_costs_names_no_group(last):
         "Uraian|Xx / BELANJA / Gaji|3000 / Sewa|1501 / Jumlah Operasional|4501 / Pameran|2000 / Brosur|503 / "
         f"Jumlah Promosi|2503 / Cadangan|1000 / {last}|8004"
     )
-    groups = [split_title(line.title).group for line in answer_all(sheet).lines]
+    groups = [split_title(line.title).group for line in read(sheet).lines]
     assert groups == ["Operasional", "Operasional", "Promosi", "Promosi", ""]
 
 
-def test_columns_with_one_heading_are_told_apart_by_letter_and_sum():
-    (question,) = read("Item|Total|Total / Office|10|12 / Post|6|5 / Total|16|17").questions
-    first, second, _both = map(str, question.options.values())
-    assert re.search(r"\(B\).*16\.00", first)
-    assert re.search(r"\(C\).*17\.00", second)
+def test_a_guess_among_columns_is_pointed_out():
+    assert read("Item|Total|Total / Office|10|12 / Post|6|5 / Total|16|17").is_column_guessed
 
 
 def test_a_column_is_the_kind_of_cost_only_if_its_words_are_in_the_list():
     sheet = "Category|Title|Amount / {}|Fairs|7 / {}|Office|5 / |Total|12"
-    listed = answered(sheet.format("promotion", "administration")).lines
+    listed = corrected(sheet.format("promotion", "administration")).lines
     assert [(line.title, line.cost) for line in listed] == [("Fairs", "promotion"), ("Office", "administration")]
-    other = answered(sheet.format("Field", "Lab")).lines
+    other = corrected(sheet.format("Field", "Lab")).lines
     assert [(*split_title(line.title), line.cost) for line in other] == [("Field", "Fairs", ""), ("Lab", "Office", "")]
 
 
 def test_a_total_that_adds_income_to_costs_proves_nothing_about_the_income():
     sheet = "Title|Amount / Mitgliedsbeiträge|5000 / Grants|2100 / Rent|3000 / IT|1000 / Total|11100"
-    assert euros(answered(sheet, "income", "income")) == [3000, 1000]
-    assert euros(answered(sheet, "income", "cost")) == [2100, 3000, 1000]
-    assert asked(read(sheet.replace("Total", "Total costs"))) == []
+    assert euros(corrected(sheet, "accept")) == [3000, 1000]
+    assert euros(corrected(sheet, "row-3=cost accept")) == [2100, 3000, 1000]
+    assert corrected(sheet.replace("Total", "Total costs")).income is None
 
 
 @pytest.mark.parametrize(
@@ -501,12 +543,11 @@ def test_a_total_that_adds_income_to_costs_proves_nothing_about_the_income():
     ],
 )
 def test_a_line_without_an_amount_is_no_group(sheet):
-    assert sorted(line.title for line in answered(sheet).lines) == ["Fairs", "Rent", "Staff"]
+    assert sorted(line.title for line in corrected(sheet).lines) == ["Fairs", "Rent", "Staff"]
 
 
-def test_all_questions_come_at_once_and_one_answer_makes_the_rest_costs():
+def test_the_answers_of_earlier_releases_keep_their_meaning():
     sheet = "Item|Draft|Final / In / Aa|50|57 / Out / Bb|10|12 / Cc|6|5 / Total|15|18 / Dd|3|4 / Balance|1|1"
-    assert asked(read(sheet)) == ["amounts", "row-7", "section-3-3", "section-5-6", "section-8-8", "row-9"]
     answers = {"amounts": "column-2-final", "row-7": "out", "row-9": "out", "section-3-3": "income", "rest": "cost"}
     found = read(sheet, **answers)
     assert (euros(found), found.income) == ([12, 5, 4], 57_00)
@@ -515,7 +556,7 @@ def test_all_questions_come_at_once_and_one_answer_makes_the_rest_costs():
 def test_a_marked_line_with_its_amount_in_another_column_is_told_the_way_out():
     sheet = "Item|Notes|Amount / Rent|70 / see the lease / Post|5 / Total||75"
     chosen = {"row-2": "line", "row-4": "line"}
-    assert named_rows(read(sheet, **chosen)) == [2, 4]
+    assert named_rows(read(sheet, **chosen)) == [2, 4, 5]
     assert euros(read(sheet, **chosen, **{"column-1-notes": "part"})) == [70, 5]
 
 
@@ -534,7 +575,7 @@ def test_a_result_without_its_usual_name_raises_a_question_only_if_it_is_wrong(e
     sheet = "Item|Amount / Income / Dues|50 / Gifts|20 / |70 / Costs / Fairs|60 / Rent|35 / |95 / "
     reading = read(sheet + ending.format(-25))
     assert (reading.total, reading.income) == (95_00, 70_00)
-    assert read(sheet + ending.format(-26)).is_stopped
+    assert corrected(sheet + ending.format(-26), "accept").total == 95_00
 
 
 @pytest.mark.parametrize(("figure", "stated"), [(95, 95_00), (5, None)])

@@ -58,6 +58,10 @@ class Drafting:
         return [subject for subject in self.subjects if subject.kind == figures.BUDGET_LINE]
 
     @property
+    def known(self) -> list[Costed]:
+        return overlaid(self.last_year, self.plan, self.saved)
+
+    @property
     def columns(self) -> dict[str, str]:
         return payers_of(self.payers, [*self.plan, *self.saved, *self.last_year])
 
@@ -69,8 +73,8 @@ class Drafting:
         """Read rows that Govern has written, in the reader's language."""
         return read_grid(rows, self.columns, list_kinds(self.limits), self.taken, readers_decimal_sign())
 
-    def typed(self) -> Grid:
-        return read_typed_grid(request.form, self.columns, list_kinds(self.limits), self.taken)
+    def typed(self, form: DraftForm) -> Grid:
+        return read_typed_grid(form.sent, self.columns, list_kinds(self.limits), self.taken)
 
     def income_table(self, form: DraftForm, grid: Grid) -> IncomeTable:
         sharing = {payer_id for line in grid.lines for payer_id in line.shares}
@@ -79,7 +83,7 @@ class Drafting:
 
     def shares_question(self, form: DraftForm, grid: Grid) -> SharesQuestion:
         replaced = read_replaced(text_value(form.replaced), self.payers)
-        return ask_about_shares(request.form, grid.lines, self.start, replaced)
+        return ask_about_shares(form.sent, grid.lines, self.start, replaced)
 
     def changes(self, lines: Sequence[SubjectDraft]) -> list[SubjectDraft]:
         """Return what must be voted on so that the year has just ``lines``: an adopted one that is gone gets nothing.

@@ -1,17 +1,19 @@
 """The form around the draft of a budget: its motion, and a sheet to read its lines from."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from functools import cached_property
 
 from flask import request
 from flask_babel import lazy_gettext as _l
 from flask_wtf.file import FileField
+from werkzeug.datastructures import MultiDict
 from wtforms import HiddenField, SelectField, StringField, TextAreaField
 from wtforms.validators import Length, Optional
 
 from govern.budgets.forms.income import Entered, typed_income, written_income
 from govern.budgets.rules.income import Income
 from govern.budgets.rules.marks import Marks, untick
+from govern.budgets.rules.sheet_files import as_text
 from govern.kernel.canonical import digest
 from govern.voting.votes.forms.motions import LONGEST_TEXT, LONGEST_TITLE
 from govern.web.forms import EditForm, Required, choices_to_pick, text_value
@@ -40,30 +42,50 @@ class DraftForm(EditForm):
     # A draft is saved without a rule, and the page of a prepared vote does not ask for one.
     profile = SelectField(_l("Rule"), [Optional()], default="")
     income_hint = ""
+    has_waiting_sheet = False
+
+    @classmethod
+    def restore(cls, fields: Mapping[str, list[str]]) -> "DraftForm":
+        """Return the form as if these fields had just been sent."""
+        sent: MultiDict[str, str] = MultiDict(fields)
+        form = cls(formdata=sent)
+        form.sent = sent
+        return form
+
+    @cached_property
+    def sent(self) -> MultiDict[str, str]:
+        return request.form
+
+    def to_restore(self, chosen: Marks) -> dict[str, list[str]]:
+        """Return the fields from which the sheet in ``cells`` is read again, with these marks."""
+        passing = (ANSWER, "row-", "column-", "sheet", "shown", "ticked", "csrf_token")
+        fields = {name: values for name, values in self.sent.lists() if not name.startswith(passing)}
+        fields |= {ANSWER + key: [value] for key, value in chosen.items()}
+        fields |= {"sheet-name": list(self.workbook), "sheet-cells": list(self.workbook.values())}
+        return fields | {"cells": [self.cells.data or ""], "marked": [self.fingerprint({})]}
 
     @cached_property
     def workbook(self) -> dict[str, str]:
         """Return the cells of each sheet of the last file by name, where it had several. The page carries them."""
         if self.file.data:
             return {}
-        return dict(zip(request.form.getlist("sheet-name"), request.form.getlist("sheet-cells"), strict=False))
+        return dict(zip(self.sent.getlist("sheet-name"), self.sent.getlist("sheet-cells"), strict=False))
 
     @property
-    def sheet(self) -> str:
-        """Return the name of the sheet that is in ``cells``, or "" once somebody has changed them."""
-        words = text_value(self.cells).split()
-        for name, cells in self.workbook.items():
-            if words and cells.split() == words:
-                return name
-        return ""
+    def sheets(self) -> list[str]:
+        """Return the names of the sheets that are in ``cells``, as far as nobody has changed them."""
+        words = " ".join(text_value(self.cells).split())
+        return [
+            name for name, cells in self.workbook.items() if cells and f" {' '.join(cells.split())} " in f" {words} "
+        ]
 
     @property
     def asks_for_vote(self) -> bool:
-        if "propose" in request.form:
+        if "propose" in self.sent:
             return True
         # The form of 24 December 2026 had no such button: choosing a rule put the draft to the vote.
         # It is the only one that has the cells without the question.
-        is_early_form = "cells" in request.form and "question" not in request.form
+        is_early_form = "cells" in self.sent and "question" not in self.sent
         return is_early_form and bool(self.profile.data)
 
     def offer(self, rules: Sequence[tuple[str, str]]) -> "DraftForm":
@@ -72,18 +94,22 @@ class DraftForm(EditForm):
 
     def chosen(self) -> dict[str, str]:
         """Return what a person said of the columns and rows of the sheet, and the answers to its questions."""
-        if self.file.data or "sheet" in request.form:
+        if self.file.data or "sheet" in self.sent:
             # The marks on the page are those of the sheet before.
             return {}
-        chosen = {key: value for key, value in request.form.items() if key.startswith("column-") and value}
+        return self.marks_of_cells()
+
+    def marks_of_cells(self) -> dict[str, str]:
+        chosen = {key: value for key, value in self.sent.items() if key.startswith("column-") and value}
         if self.marked.data != self.fingerprint({}):
             # In cells that were changed, a number may mean another row.
             return chosen
-        chosen |= {key: value for key, value in request.form.items() if key.startswith("row-") and value}
-        for key, value in request.form.items():
-            if key.startswith(ANSWER):
+        chosen |= {key: value for key, value in self.sent.items() if key.startswith("row-") and value}
+        for key, value in self.sent.items():
+            if key.startswith(ANSWER) and value:
                 chosen[key.removeprefix(ANSWER)] = value
-        unticked = set(request.form.get("shown", "").split()) - set(request.form.getlist("ticked"))
+        # The pages of earlier versions have a tick for each row.
+        unticked = set(self.sent.get("shown", "").split()) - set(self.sent.getlist("ticked"))
         return untick(chosen, unticked)
 
     def fingerprint(self, chosen: Marks) -> str:
@@ -93,7 +119,7 @@ class DraftForm(EditForm):
 
     @cached_property
     def entered(self) -> Entered:
-        return typed_income(request.form)
+        return typed_income(self.sent)
 
     @property
     def has_typed_income(self) -> bool:
@@ -102,7 +128,7 @@ class DraftForm(EditForm):
     @property
     def asks_about_grants(self) -> bool:
         """Return False for the page of an earlier version, whose one amount of income excludes the shares."""
-        return "source" in request.form
+        return "source" in self.sent
 
     def fill_in_income(self, income: Income | None, currency: str) -> None:
         """Replace the rows of income. Answers about grants stay, and hold as far as their rows do."""
@@ -115,10 +141,15 @@ class DraftForm(EditForm):
         """Return the file or the cells that were sent and are not in the grid yet, or None."""
         if self.file.data:
             return bytes(self.file.data.read())
-        if cells := self.workbook.get(request.form.get("sheet", "")):
+        if cells := self.workbook.get(self.sent.get("sheet", "")):
             return cells.encode()
+        added = self.sent.get("sheet-added", "")
+        if cells := self.workbook.get(added):
+            # It goes below, so that the rows that are marked keep their numbers. Its name may say "Income".
+            above = (self.cells.data or "").rstrip("\r\n")
+            return f"{above}\n{as_text([(1, [added])])}{cells}".encode()
         # Cells or marks that were changed are read again even on "Save", which would otherwise lose them silently.
-        is_new = "read" in request.form or self.taken.data != self.fingerprint(self.chosen())
+        is_new = "read" in self.sent or self.taken.data != self.fingerprint(self.chosen())
         if is_new and text_value(self.cells):
             return (self.cells.data or "").encode()
         return None

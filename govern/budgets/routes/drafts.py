@@ -12,20 +12,23 @@ from flask_login import current_user
 from werkzeug.wrappers import Response
 
 from govern.budgets.actions import drafts as draft_actions
+from govern.budgets.actions.sheets import drop_sheet, keep_sheet
 from govern.budgets.forms.drafting import Drafting, find_motion, get_drafting
 from govern.budgets.forms.drafts import DraftForm
 from govern.budgets.forms.grid import Grid, column_of, keep_shares, list_shortened, sheet_rows, written_rows
 from govern.budgets.forms.income import sheet_income
+from govern.budgets.forms.marking import NEW_PRIVATE, NEW_PUBLIC, offer_marks, read_marks
 from govern.budgets.forms.shares import read_replaced, write_replaced
 from govern.budgets.queries.income import cover_lines, find_adopted_income, find_dues
 from govern.budgets.queries.limits import breaches_of, breaches_with
 from govern.budgets.queries.plans import overlaid, paid_of
+from govern.budgets.queries.sheets import find_sheet_fields
 from govern.budgets.queries.spending import list_usage
 from govern.budgets.routes.blueprint import YEAR, bp
-from govern.budgets.rules import columns, marks
+from govern.budgets.rules import columns
 from govern.budgets.rules.access import may_manage_budgets
 from govern.budgets.rules.income import Income, Source, split_income, write_income
-from govern.budgets.rules.limits import Costed, list_kinds, total
+from govern.budgets.rules.limits import list_kinds, total
 from govern.budgets.rules.revisions import list_inherited, match_lines
 from govern.budgets.rules.sheet_files import Rows, Setting, as_text, find_rows, find_sheets, fit_rows
 from govern.budgets.rules.sheets import Reading, read_budget
@@ -53,15 +56,15 @@ from govern.web.pages import page
 from govern.web.shell import wants_fragment
 from govern.web.transaction import reads_first
 
-NEW_PUBLIC = "new-public"
-NEW_PRIVATE = "new-private"
-"""Roles of a sheet's column that add a payer for it."""
-
 
 @bp.get(f"/{YEAR}/draft")
 @allow(may_manage_budgets)
 def draft(year: int) -> Response:
+    """Show the saved draft, or with ``?sheet=`` the sheet that was being corrected."""
     drafting = get_drafting(year)
+    waiting = find_sheet_fields(actor(), _address(year))
+    if waiting and "sheet" in request.args:
+        return _resume(drafting, DraftForm.restore(waiting))
     currency = current_user.cluster.currency
     if drafting.motion:
         title = drafting.motion.title
@@ -73,6 +76,7 @@ def draft(year: int) -> Response:
         text = " ".join([*_name_objections(drafting), text])
         mover = ""
     form = DraftForm(formdata=None, question=title, text=text, mover=mover, profile=_usual_rule_code())
+    form.has_waiting_sheet = waiting is not None
     _begin_income(drafting, form)
     grid = drafting.grid(written_rows(drafting.start, currency))
     return _draft_page(drafting, _guard(form, drafting.motion), grid)
@@ -143,10 +147,13 @@ def save_draft(year: int) -> Response:
     """Show the lines of a new sheet; or save the grid, and put it to the vote where that is asked and allowed."""
     drafting = get_drafting(year)
     form = _guard(DraftForm().offer(offered_rules({"budget"})), drafting.motion)
+    if "discard" in request.form:
+        drop_sheet(actor(), _address(year))
+        return redirect(_address(year), code=303)
     content = form.new_sheet()
     if content is not None:
         return _preview(drafting, form, content)
-    grid = drafting.typed()
+    grid = drafting.typed(form)
     # Asked before saving, because a new text can cancel the notice of a prepared vote.
     vote_before = _find_prepared_vote(drafting.motion)
     had_notice = vote_before is not None and vote_before.announced_at is not None
@@ -154,7 +161,7 @@ def save_draft(year: int) -> Response:
     if form.validate_on_submit():
         motion = attempt(form, lambda: _save(drafting, form, grid))
     if motion is None:
-        return _draft_page(drafting, form, grid)
+        return _draft_page(drafting, form, grid, _read_again(drafting, form))
     vote = _find_prepared_vote(motion)
     if vote is not None:
         say_saved(get_vote_detail(vote.id), announced=had_notice)
@@ -171,7 +178,7 @@ def save_draft(year: int) -> Response:
     else:
         vote = attempt(form, lambda: prepare_vote(actor(), motion, chosen_rule(form.profile.data)))
         if vote is None:
-            return _draft_page(drafting, form, grid)
+            return _draft_page(drafting, form, grid, _read_again(drafting, form))
         return _to_opening(vote, year)
     # A rule is stored with a vote, and a draft has none yet.
     is_own_choice = len(offered_rules({"budget"})) > 1 and form.profile.data not in {"", _usual_rule_code()}
@@ -179,7 +186,7 @@ def save_draft(year: int) -> Response:
         flash_message(
             _("The rule is not saved with a draft. Choose it again when you put the draft to the vote."), kind="warn"
         )
-    return redirect(url_for("budgets.draft", **_name_draft(year)), code=303)
+    return redirect(_address(year), code=303)
 
 
 def _usual_rule_code() -> str:
@@ -192,13 +199,18 @@ def _usual_rule_code() -> str:
 def draft_sums(year: int) -> Response:
     """Show the sums of what is typed, and the limits that it breaks. Nothing is saved."""
     drafting = get_drafting(year)
-    return _draft_page(drafting, DraftForm(), drafting.typed(), fragment="sums")
+    form = DraftForm()
+    return _draft_page(drafting, form, drafting.typed(form), fragment="sums")
 
 
 def _name_draft(year: int) -> dict[str, Any]:
     """Return the values with which an address names the same draft as this request does."""
     motion_id = request.args.get("motion", type=int)
     return {"year": year, "motion": motion_id, "follows": request.args.get("follows", type=int)}
+
+
+def _address(year: int, sheet: int | None = None) -> str:
+    return url_for("budgets.draft", **_name_draft(year), sheet=sheet)
 
 
 def _find_prepared_vote(motion: Motion | None) -> Vote | None:
@@ -240,6 +252,7 @@ def _save(drafting: Drafting, form: DraftForm, grid: Grid) -> Motion:
     if not lines:
         raise InputError(_("These are the adopted lines. Change at least one of them."))
     drafting.shares_question(form, grid).check()
+    drop_sheet(actor(), _address(drafting.year))
     other_subjects = [subject for subject in drafting.subjects if subject.kind != figures.BUDGET_LINE]
     return draft_actions.save_draft(
         actor(),
@@ -278,13 +291,13 @@ def _preview(drafting: Drafting, form: DraftForm, content: bytes) -> Response:
     if form.meanwhile:
         # Reading saves nothing. The old mark stays, so that a second writer is stopped when it saves.
         form.mark = request.form[form.mark_name]
-    known = overlaid(drafting.last_year, drafting.plan, drafting.saved)
-    setting = _setting_for(drafting, known)
+    setting = _setting_for(drafting)
     try:
         rows = _rows_in(form, content, setting)
     except InputError as refused:
-        return _draft_page(drafting, form, drafting.typed(), Reading(faults=list(refused.faults)))
-    chosen = _chosen_marks(drafting, form)
+        form.has_waiting_sheet = find_sheet_fields(actor(), _address(drafting.year)) is not None
+        return _draft_page(drafting, form, drafting.typed(form), Reading(faults=list(refused.faults)))
+    chosen = read_marks(drafting, form)
     # The file is not kept. Its cells go into the form, where they can be corrected and read again.
     form.cells.data = as_text(rows)
     form.cells.raw_data = None
@@ -294,23 +307,56 @@ def _preview(drafting: Drafting, form: DraftForm, content: bytes) -> Response:
     if of_new_payers and not reading.is_stopped:
         added = attempt(form, lambda: _add_payers(of_new_payers))
         if added is None:
-            return _draft_page(drafting, form, drafting.typed(), replace(reading, lines=()))
+            return _draft_page(drafting, form, drafting.typed(form), replace(reading, faults=form.form_errors))
         drafting = replace(drafting, payers=list_payers(ended=True))
         reading = read_budget(rows, setting, chosen | added)
+    fields = form.to_restore(offer_marks(reading, drafting).sent_back)
+    response = _show_reading(drafting, form, reading)
+    # Last of all, so that nobody waits for the write lock while a long sheet is drawn.
+    keep_sheet(actor(), _address(drafting.year), fields)
+    response.headers["HX-Replace-Url"] = _address(drafting.year, sheet=1)
+    return response
+
+
+def _resume(drafting: Drafting, form: DraftForm) -> Response:
+    # With the mark of that time, saving is stopped if somebody else has saved since.
+    form.mark = form.sent.get(form.mark_name, "")
+    reading = _read_again(drafting, form)
+    if reading is None:
+        return redirect(_address(drafting.year))
+    if any(column.role.startswith((NEW_PUBLIC, NEW_PRIVATE)) for column in reading.columns):
+        # A payer is added only when the form is sent.
+        return _draft_page(drafting, form, drafting.typed(form), reading)
+    return _show_reading(drafting, form, reading)
+
+
+def _read_again(drafting: Drafting, form: DraftForm) -> Reading | None:
+    """Return the sheet that a form carries, with its corrections, or None."""
+    if not text_value(form.cells):
+        return None
+    setting = _setting_for(drafting)
+    try:
+        rows = find_rows((form.cells.data or "").encode(), setting)
+    except InputError:
+        return None
+    return read_budget(rows, setting, read_marks(drafting, form))
+
+
+def _show_reading(drafting: Drafting, form: DraftForm, reading: Reading) -> Response:
     _follow_income(drafting, form, reading)
     if reading.is_stopped:
         # The grid still has the lines from before, which must not be saved as those of this sheet.
         form.taken.data = ""
-        return _draft_page(drafting, form, drafting.typed(), reading)
-    form.taken.data = form.fingerprint(reading.marks)
-    typed = drafting.typed().lines
+        return _draft_page(drafting, form, drafting.typed(form), reading)
+    form.taken.data = form.fingerprint(offer_marks(reading, drafting).sent_back)
+    typed = drafting.typed(form).lines
     _note_replaced(drafting, form, typed)
     stored = drafting.start
-    if not request.form.get("marked"):
+    if not form.sent.get("marked"):
         # No sheet has been read before this one, so what the grid holds was typed.
         stored = overlaid(stored, typed)
     lines = keep_shares(reading, stored, typed)
-    grid_rows = sheet_rows(lines, known, list_kinds(drafting.limits), setting.currency)
+    grid_rows = sheet_rows(lines, drafting.known, list_kinds(drafting.limits), current_user.cluster.currency)
     return _draft_page(drafting, form, drafting.grid(grid_rows), reading)
 
 
@@ -329,15 +375,16 @@ def _note_replaced(drafting: Drafting, form: DraftForm, typed: Sequence[SubjectD
     form.replaced.data = write_replaced(lines, drafting.payers)
 
 
-def _compare_shares(drafting: Drafting, grid: Grid) -> list[tuple[str, int, int]]:
+def _compare_shares(drafting: Drafting, form: DraftForm, grid: Grid) -> list[tuple[str, int, int]]:
     """Return the name of each payer with its shares before and after a sheet was read."""
-    before = dict(paid_of(drafting.start or drafting.typed().lines, drafting.payers))
+    before = dict(paid_of(drafting.start or drafting.typed(form).lines, drafting.payers))
     after = dict(paid_of(grid.lines, drafting.payers))
     return [(payer.name, minor, after.get(payer, 0)) for payer, minor in before.items()]
 
 
-def _setting_for(drafting: Drafting, known: Sequence[Costed]) -> Setting:
+def _setting_for(drafting: Drafting) -> Setting:
     """Return what a sheet is read for. A payer's column may be headed by its name or its code."""
+    known = drafting.known
     names = {}
     for payer in drafting.payers:
         if column_of(payer.id) in drafting.columns:
@@ -350,24 +397,6 @@ def _setting_for(drafting: Drafting, known: Sequence[Costed]) -> Setting:
         titles={line.title for line in known},
         kinds=[*list_kinds(drafting.limits), *(line.cost for line in known if line.cost)],
     )
-
-
-def _chosen_marks(drafting: Drafting, form: DraftForm) -> dict[str, str]:
-    """Return the marks and answers that were chosen, those of rows and columns as far as they are on offer."""
-    offered = _roles(drafting)
-    chosen = {}
-    for key, role in form.chosen().items():
-        if key.startswith("row-"):
-            if role in {*_marks(), marks.OUT}:
-                chosen[key] = role
-        elif not key.startswith("column-"):
-            chosen[key] = role
-        elif role in {NEW_PUBLIC, NEW_PRIVATE}:
-            # No two columns may have the same role, but each of several may be a new payer.
-            chosen[key] = f"{role} {key}"
-        elif role in offered:
-            chosen[key] = role
-    return chosen
 
 
 def _rows_in(form: DraftForm, content: bytes, setting: Setting) -> Rows:
@@ -388,36 +417,6 @@ def _add_payers(new: Sequence[columns.Column]) -> dict[str, str]:
         payer = add_payer(actor(), name=column.heading.strip("%() "), public=column.role.startswith(NEW_PUBLIC))
         roles[column.key] = column_of(payer.id)
     return roles
-
-
-def _roles(drafting: Drafting) -> dict[str, str]:
-    """Return what a column of a sheet can be, with the words for each."""
-    return {
-        columns.UNDECIDED: _("Choose"),
-        columns.CODE: _("Code"),
-        columns.TITLE: _("Title"),
-        columns.GROUP: _("Group"),
-        columns.COST: _("Kind of cost"),
-        columns.TOTAL: _("Line total"),
-        columns.PART: _("Part of the amount"),
-        columns.INCOME: _("Income"),
-        **drafting.columns,
-        columns.OWN: _("Own share"),
-        NEW_PUBLIC: _("A new payer: public money"),
-        NEW_PRIVATE: _("A new payer: private money"),
-        columns.SKIP: _("Leave it out"),
-    }
-
-
-def _marks() -> dict[str, str]:
-    """Return what a row of a sheet can be, with the words for each."""
-    return {
-        marks.LINE: _("Line"),
-        marks.COST: _("Cost"),
-        marks.INCOME: _("Income"),
-        marks.HEADING: _("Group heading"),
-        marks.SUM: _("Sum"),
-    }
 
 
 def _describe_earlier(drafting: Drafting, grid: Grid) -> dict[str, Any]:
@@ -453,8 +452,8 @@ def _draft_page(
     if grid.lines:
         breaches = breaches_with(drafting.year, drafting.plan, changes, drafting.limits, drafting.motion)
         gone = [line for line in changes if not total(line)]
-    chosen = form.chosen() if request.method == "POST" else {}
-    status = 422 if reading and reading.is_stopped else 200
+    # A sheet that is still being corrected is no error, and its corrections are stored.
+    status = 422 if reading and not reading.rows else 200
     table = drafting.income_table(form, grid)
     return page(
         "budgets/draft.html",
@@ -470,13 +469,12 @@ def _draft_page(
         inherited=list_inherited(grid.lines, drafting.start) if reading else [],
         grid=grid,
         reading=reading,
-        chosen=chosen,
-        roles=_roles(drafting),
-        marks=_marks(),
+        chosen=form.marks_of_cells(),
+        marking=offer_marks(reading, drafting) if reading and reading.rows else None,
         shortened=list_shortened(reading.lines) if reading else [],
         table=table,
         cover=cover_lines(grid.lines, table.income, drafting.payers),
-        compared=_compare_shares(drafting, grid) if reading and reading.lines else [],
+        compared=_compare_shares(drafting, form, grid) if reading and not reading.is_stopped else [],
         public=public_share,
         breaches=breaches,
         gone=gone,

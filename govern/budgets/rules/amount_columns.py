@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from math import isclose, prod
+from typing import NamedTuple
 
 from govern.budgets.rules import marks
 from govern.budgets.rules.amounts import make_reader
@@ -23,14 +24,14 @@ from govern.budgets.rules.columns import (
 )
 from govern.budgets.rules.marks import Marks, Question, ask
 from govern.budgets.rules.sheet_files import Rows, Setting
-from govern.budgets.rules.sums import FINE, lay_out, to_minor
-from govern.kernel.currency import Money, exponent
+from govern.budgets.rules.sums import FINE, lay_out
+from govern.kernel.currency import exponent
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 
 AMOUNTS = "amounts"
 SHARES = "shares"
-"""The keys of the two questions about columns."""
+"""The keys of the choice of the amounts, and of the question about shares."""
 PAYERS = "payers"
 NEAR = 3
 """How many columns a count may stand from its price."""
@@ -42,21 +43,13 @@ ROUNDING = 0.011
 class Figures:
     """A column with its figures by row, in major units. ``sums``: the rows in which it adds up several lines.
 
-    ``total``: what its lines add up to. ``has_only_sums``: each of its rows is named as a sum or a result.
+    ``has_only_sums``: each of its rows is named as a sum or a result.
     """
 
     column: Column
     values: Mapping[int, float]
     sums: frozenset[int]
-    total: Money
     has_only_sums: bool
-
-    @property
-    def name(self) -> str:
-        """Return its name with its sum, because several columns may have the same heading."""
-        if not self.values:
-            return self.column.name
-        return _("%(column)s: %(amount)s", column=self.column.name, amount=self.total)
 
     def is_sum_of(self, parts: Sequence["Figures"]) -> bool:
         """Return whether each of its figures is what these columns give together in that row."""
@@ -78,27 +71,30 @@ class Figures:
         return all(abs(self.values[row]) <= abs(whole.values[row]) + ROUNDING for row in shared_rows)
 
 
-def settle_columns(
-    columns: Sequence[Column], rows: Rows, setting: Setting, chosen: Marks
-) -> tuple[list[Column], list[Question]]:
-    """Return the columns with one for the amounts and the others left out.
+class Settled(NamedTuple):
+    """``is_guess``: several columns could hold the amounts. ``questions``: whether others are the shares of payers."""
 
-    While a question is open they have their likeliest roles, so that the rows can be asked about on the same page.
-    """
-    settled, questions = _settle_by_rows(columns, rows, setting, chosen)
+    columns: list[Column]
+    questions: list[Question]
+    is_guess: bool
+
+
+def settle_columns(columns: Sequence[Column], rows: Rows, setting: Setting, chosen: Marks) -> Settled:
+    """Return the columns with one for the amounts, as chosen or else the likeliest, and the others left out."""
+    key = chosen.get(AMOUNTS, "")
+    if key not in chosen and any(column.key == key for column in columns):
+        columns = [replace(column, role=TOTAL) if column.key == key else column for column in columns]
+        chosen = {**chosen, key: TOTAL}
+    settled = _settle_by_rows(columns, rows, setting, chosen)
     ticked = [(row, cells) for row, cells in rows if not marks.is_unticked(row, chosen)]
-    if len(ticked) == len(rows) or all(question.answer for question in questions):
-        return settled, questions
-    # An unticked row may be what keeps the columns from adding up.
-    by_ticked, remaining = _settle_by_rows(columns, ticked, setting, chosen)
-    if remaining:
-        return settled, questions
-    return by_ticked, []
+    if len(ticked) == len(rows) or not settled.is_guess:
+        return settled
+    # A row that is left out may be what keeps the columns from adding up.
+    by_ticked = _settle_by_rows(columns, ticked, setting, chosen)
+    return settled if by_ticked.is_guess else by_ticked
 
 
-def _settle_by_rows(
-    columns: Sequence[Column], rows: Rows, setting: Setting, chosen: Marks
-) -> tuple[list[Column], list[Question]]:
+def _settle_by_rows(columns: Sequence[Column], rows: Rows, setting: Setting, chosen: Marks) -> Settled:
     kept_rows = [(row, cells) for row, cells in rows if marks.mark_of(row, chosen) != marks.HEADING]
     with_amounts = [column for column in columns if column.role == UNDECIDED or column.role not in NO_AMOUNTS]
     measured = [_measure(column, columns, kept_rows, setting, chosen) for column in with_amounts]
@@ -110,6 +106,7 @@ def _settle_by_rows(
         whole = _find_product(unsettled, (_measure(column, columns, kept_rows, setting, chosen) for column in left_out))
     roles: dict[int, str] = {}
     questions = []
+    is_guess = False
     if not payers and _are_indented(unsettled, chosen):
         whole = None
         roles = {each.column.place: PART for each in unsettled}
@@ -119,18 +116,18 @@ def _settle_by_rows(
         columns = [
             replace(column, role=SKIP) if column in [each.column for each in strays] else column for column in columns
         ]
-        question = _ask_amounts(unsettled, chosen)
-        questions.append(question)
-        whole = next((each for each in unsettled if each.column.key == question.answer), None)
-        if not question.answer:
-            whole = max(unsettled, key=lambda each: (each.column.role == TOTAL, len(each.sums), each.column.place))
-        elif question.answer == PART:
+        if chosen.get(AMOUNTS) == PART:
             roles = {each.column.place: PART for each in unsettled}
+        else:
+            whole = max(unsettled, key=_rank)
+            is_guess = len(unsettled) > 1
     elif any(each.column.role == PART for each in payers) and whole and _are_apart([whole, *payers]):
         roles = {each.column.place: SKIP for each in unsettled} | {whole.column.place: PART}
         whole = None
     if whole is not None:
         others = [each for each in unsettled if each is not whole]
+        if whole.column.key not in chosen and any(len(each.values) > 2 * len(whole.values) for each in others):
+            is_guess = True
         roles = {each.column.place: SKIP for each in others} | {whole.column.place: TOTAL}
         if shares := _find_possible_shares(whole, others, payers, setting):
             question = _ask_shares(shares, chosen)
@@ -143,7 +140,7 @@ def _settle_by_rows(
         settled.append(replace(column, role=role))
     if whole is not None:
         settled = _with_titles_of(whole.column, settled, rows, chosen)
-    return settled, questions
+    return Settled(settled, questions, is_guess)
 
 
 def _with_titles_of(amounts: Column, columns: Sequence[Column], rows: Rows, chosen: Marks) -> list[Column]:
@@ -183,9 +180,8 @@ def _measure(column: Column, columns: Sequence[Column], rows: Rows, setting: Set
     layout = lay_out(items)
     sums = [span.sum.row for span in layout.spans if len(span.lines) > 1]
     sums += [span.sum.row for span in layout.doubts if len(span.lines) == len(layout.lines) > 1]
-    total = to_minor(sum(line.total for line in layout.lines))
     has_only_sums = bool(values) and all(item.label is not Label.LINE for item in items if item.total)
-    return Figures(column, values, frozenset(sums), Money(total, setting.currency), has_only_sums)
+    return Figures(column, values, frozenset(sums), has_only_sums)
 
 
 def _are_indented(columns: Sequence[Figures], chosen: Marks) -> bool:
@@ -275,14 +271,15 @@ def _names_payer(heading: str, setting: Setting) -> bool:
     return any(mentions(heading, name) or mentions(name, heading) for name in names)
 
 
-def _ask_amounts(candidates: Sequence[Figures], chosen: Marks) -> Question:
-    options = {each.column.key: each.name for each in candidates}
-    options[PART] = _("The sum of all of them")
-    return ask(AMOUNTS, _("Which column contains the amounts?"), options, chosen)
+def _rank(figures: Figures) -> tuple[int, ...]:
+    """Return how likely a column holds the amounts: by its heading, then by its sums and different figures."""
+    column = figures.column
+    is_budget = speaks_of("budget", column.heading)
+    return column.role == TOTAL, is_budget, bool(figures.sums), len(set(figures.values.values())), column.place
 
 
 def _ask_shares(shares: Sequence[Figures], chosen: Marks) -> Question:
-    names = [each.name for each in shares]
+    names = [each.column.name for each in shares]
     text = _("Do these columns say who pays a share: %(names)s?", names=names)
     options = {SKIP: _("No, leave them out"), PAYERS: _("Yes, I will say who pays")}
     return ask(SHARES, text, options, chosen)

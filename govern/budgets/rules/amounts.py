@@ -129,7 +129,7 @@ class RowReader:
             return Item(row=row, title="", label=Label.LINE)
         if len(texts) == 1 and not is_dash(texts[0]) and not any(map(str.isdecimal, texts[0])):
             return replace(item, unread=texts[0][:LONGEST_FIGURE])
-        if not title and not code:
+        if not title and not code and mark not in marks.LINES:
             label = Label.SUBTOTAL
         elif mark in marks.LINES or title in self.setting.titles:
             # A line of an earlier budget is a line, even if its title sounds like a sum.
@@ -221,7 +221,7 @@ class RowReader:
         # The decimals are read apart, because ``minor_of`` refuses fractions of a minor unit.
         whole_minor = minor_of(replace(figure, body=whole), mark, currency, "")
         decimals_minor = Fraction(f"0.{decimals}0") * 10 ** exponent(currency)
-        return round(Fraction(whole_minor + decimals_minor) * FINE) * (figure.sign or 1)
+        return round(Fraction(whole_minor + decimals_minor) * FINE * self.setting.unit) * (figure.sign or 1)
 
     def shared(self, item: Item) -> Item:
         """Return a line whose shares add up to its total, or refuse it."""
@@ -235,6 +235,5 @@ class RowReader:
             total = Money(to_minor(item.total), self.setting.currency)
             added = Money(to_minor(item.total - rest), self.setting.currency)
             raise InputError(_("Its total is %(total)s, but its shares add up to %(sum)s.", total=total, sum=added))
-        if not item.title:
-            raise InputError(_("Enter a title."))
-        return replace(item, amounts=shares | {TOTAL: item.total})
+        # A row without words can be given its name among the lines.
+        return replace(item, title=item.title or item.code or str(item.row), amounts=shares | {TOTAL: item.total})

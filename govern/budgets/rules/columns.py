@@ -196,7 +196,14 @@ def find_columns(
         places = [place for place, role in roles.items() if role == single_role]
         roles |= dict.fromkeys(places[:-1], SKIP)
     guessed = [Column(place, headings[place], role, has_words=place in texts) for place, role in roles.items()]
-    return [replace(column, role=chosen.get(column.key) or column.role) for column in _with_income_side(guessed)]
+    return _as_chosen(_with_income_side(guessed), chosen)
+
+
+def _as_chosen(columns: Sequence[Column], chosen: Mapping[str, str]) -> list[Column]:
+    """Return the columns with their chosen roles. Choosing one takes the role from the column that was read so."""
+    taken = {chosen.get(column.key) for column in columns} & {CODE, TITLE, GROUP, COST, INCOME}
+    freed = [replace(column, role=SKIP) if column.role in taken else column for column in columns]
+    return [replace(column, role=chosen.get(column.key) or column.role) for column in freed]
 
 
 def _with_income_side(columns: Sequence[Column]) -> Sequence[Column]:

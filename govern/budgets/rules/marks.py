@@ -8,11 +8,21 @@ INCOME = "income"
 LINE = "line"
 HEADING = "heading"
 SUM = "sum"
+LESS = "less"
 OUT = "out"
-"""What a row or a section can be marked as. A LINE is a cost or income, as its section is."""
-LINES = (COST, INCOME, LINE)
-TEXT = "text"
-"""What a row without figures is read as, unless it is marked as the HEADING of a group."""
+"""What a row can be marked as. A LINE is a cost or income, as its section is; LESS is subtracted from one."""
+SIDES = (INCOME, COST)
+LINES = (COST, INCOME, LINE, LESS)
+COST_OUT = "cost-out"
+"""Leaves out the cost of a row, but not the income beside it."""
+
+INCOME_FROM_HERE = "below-income"
+END = "below-out"
+FROM_HERE = {INCOME_FROM_HERE: INCOME, "below-cost": COST, END: OUT}
+WITH_ROWS = {"rows-income": INCOME, "rows-cost": COST, "rows-out": OUT}
+LEVEL = "level"
+"""Marks that carry other rows: those below, those of a heading or a sum, or those that are indented otherwise."""
+OF_ROWS = frozenset({*LINES, HEADING, SUM, OUT, COST_OUT, LEVEL, *FROM_HERE, *WITH_ROWS})
 
 KEPT = "-kept"
 """Ends the key under which an unticked row keeps its mark."""
@@ -41,19 +51,24 @@ def key_of_row(row: int) -> str:
     return f"row-{row}"
 
 
+def key_of_income(row: int) -> str:
+    return f"income-{row}"
+
+
 def untick(marks: Marks, keys: Collection[str]) -> dict[str, str]:
-    """Return the marks with these rows left out. Each keeps what it was marked as, for when it is ticked again."""
+    """Return the marks without the rows that were unticked on the page of an earlier version."""
     kept = {key + KEPT: marks[key] for key in keys if marks.get(key, OUT) != OUT}
     return {**marks, **kept, **dict.fromkeys(keys, OUT)}
 
 
 def is_unticked(row: int, marks: Marks) -> bool:
-    return marks.get(key_of_row(row)) == OUT
+    return marks.get(key_of_row(row)) in {OUT, COST_OUT}
 
 
 def mark_of(row: int, marks: Marks) -> str:
-    """Return what a row is marked as, whether it is ticked or not."""
+    """Return what a row itself is marked as, whether it is ticked or not."""
     key = key_of_row(row)
     if is_unticked(row, marks):
         key += KEPT
-    return marks.get(key, "")
+    mark = marks.get(key, "")
+    return mark if mark in {*LINES, HEADING, SUM} else ""

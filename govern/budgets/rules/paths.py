@@ -25,6 +25,7 @@ def find_paths(items: Sequence[Item], layout: Layout, *, by_headings: bool = Fal
         name = _name_group(wide_heading) if wide_heading else _name_span(span, items, layout)
         named_spans.append((span.rows, name))
     coded = [item for item in items if item.code and not item.total]
+    line_rows = layout.line_rows
     paths = {}
     heading = ""
     of_column = ""
@@ -33,7 +34,7 @@ def find_paths(items: Sequence[Item], layout: Layout, *, by_headings: bool = Fal
         of_column = item.group or of_column
         if item.is_heading and (by_headings or item.mark == marks.HEADING):
             heading = _name_group(item) or heading
-        elif item in layout.lines:
+        elif item.row in line_rows:
             names = [name for rows, name in named_spans if item.row in rows]
             by_code = [_name_group(other) for other in coded if other.row < item.row and other.heads(item)]
             path = [of_column] if of_column else [*by_code, *names, heading]

@@ -14,18 +14,16 @@ from govern.kernel.texts import plain_words
 from govern.tables.doubts import check_not_garbled
 from govern.tables.headings import Understood
 from govern.tables.sheet import WORKBOOKS, Row, Written, doubt_about, read_rows, read_workbook
+from govern.words import any_of, words_of
 
-MOST_ROWS = 300
+MOST_ROWS = 600
 MOST_COLUMNS = 60
 LONGEST_FIGURE = 40
 MOST_SHEETS = 50
 LONGEST_WORKBOOK = 100_000
 """How many bytes of a workbook's sheets are kept in the form to choose from."""
-_LARGE_UNIT = re.compile(
-    r"[千万萬億][円元]|[천만]\s?원|['\u2019$£€]000|\b(000s|[kt]eur|[kt]chf|tsd|tausend|tis|tys|tkr|mio|mln|[kt](sek|nok|dkk|usd))\b|\b[kt]€"
-    r"|\b(thousands?|millions?|lakhs?|crores?|milhares|milhões|milliers|miles de|millones)\b",
-    re.IGNORECASE,
-)
+_UNIT_WORDS = any_of(words_of("budget_units")["large"])
+_LARGE_UNIT = re.compile(rf"[千万萬億][円元]|[천만]\s?원|['\u2019$£€]000|\b{_UNIT_WORDS}(?!\w)")
 
 Rows = Sequence[tuple[int, Cells]]
 """The cells of each row, with its number in the sheet."""
@@ -36,6 +34,7 @@ class Setting:
     """What a sheet is read for. ``payers``: the names of each by its role; ``titles``: what is known to be a line.
 
     ``kinds``: the kinds of cost that agreements and earlier lines name. ``country``: whose encoding a CSV file has.
+    ``unit``: what its amounts are multiplied by.
     """
 
     year: int
@@ -44,6 +43,7 @@ class Setting:
     titles: Collection[str] = ()
     kinds: Collection[str] = ()
     country: str = ""
+    unit: int = 1
 
 
 def find_rows(content: bytes, setting: Setting) -> Rows:

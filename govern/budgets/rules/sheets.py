@@ -1,13 +1,11 @@
-"""Read the lines of a budget out of a treasurer's sheet. What the sheet does not prove is asked. Pure."""
+"""Read the lines of a budget out of a treasurer's sheet. Marks correct what is misread. Pure."""
 
-from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from itertools import combinations, product, takewhile
 
 from govern.budgets.rules import marks
-from govern.budgets.rules.amount_columns import AMOUNTS, settle_columns
+from govern.budgets.rules.amount_columns import settle_columns
 from govern.budgets.rules.amounts import RowReader, in_row, make_reader, name_of_row
 from govern.budgets.rules.columns import (
     COST,
@@ -29,26 +27,28 @@ from govern.budgets.rules.columns import (
     is_note,
     known_headings,
     label_of,
-    speaks_of,
 )
+from govern.budgets.rules.deductions import subtract, with_sign
 from govern.budgets.rules.groups import BETWEEN, join_title
 from govern.budgets.rules.limits import kind_of
-from govern.budgets.rules.marks import Marks, Question, key_of_row
+from govern.budgets.rules.marks import Marks, Question, ask
 from govern.budgets.rules.paths import find_paths
-from govern.budgets.rules.sections import LONGEST_NAME, REST, SECTION, Section, find_sections, settle_sections
 from govern.budgets.rules.sheet_files import Rows, Setting, find_large_unit
-from govern.budgets.rules.sides import IncomeSide, read_income_side
-from govern.budgets.rules.sums import FINE, Balance, Item, Layout, add_up, describe_difference, describe_doubt, to_minor
-from govern.budgets.rules.unticked import Structure, find_structure, find_uncovered_sums, without_sums
-from govern.kernel.currency import Money
+from govern.budgets.rules.sides import read_income_side
+from govern.budgets.rules.sums import FINE, Item, add_up, to_minor
+from govern.budgets.rules.tables import Table, read_table
+from govern.budgets.rules.totals import Totals, compare_totals
+from govern.budgets.rules.unticked import Structure
+from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.overview.rules.costs import action_named
 
 GROUPS = "groups"
 """The key of the choice to take rows without figures as the headings of groups."""
-MOST_OPEN = 8
-"""Up to so many open sections, every way of answering them is tried."""
+UNIT = "unit"
+ACCEPT = "accept"
+"""The keys of the answers about thousands, and about totals that differ."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,27 +64,36 @@ class SheetLine:
 
 @dataclass(slots=True)
 class Reading:
-    """What a sheet says. With ``faults`` or an open question it has no lines.
+    """What a sheet says. Its lines must not be saved while it ``is_stopped``.
 
-    ``marks``: what the treasurer chose. ``kinds``: what each row was read as, where that is known. ``stated``: the
-    sheet's own total of its costs in minor units, or None where it has none. ``earned``: its rows of income.
-    ``waiting``: answers to questions that cannot be put while the reading is stopped.
+    ``marks``: what the treasurer chose. ``beside``: the table of income, where that has a column of its own.
+    ``earned``: the rows of income. ``groups``: headings without a sum, which can be taken as groups.
     """
 
     rows: Rows = ()
     marks: Marks = field(default_factory=dict)
     columns: Sequence[Column] = ()
-    waiting: Marks = field(default_factory=dict)
-    kinds: dict[int, str] = field(default_factory=dict)
+    is_column_guessed: bool = False
+    table: Table = field(default_factory=Table)
+    beside: Table | None = None
+    totals: Totals = field(default_factory=Totals)
     lines: Sequence[SheetLine] = ()
-    stated: int | None = None
     earned: Sequence[SheetLine] = ()
+    groups: Sequence[str] = ()
     questions: list[Question] = field(default_factory=list)
     faults: list[str] = field(default_factory=list)
 
     @property
+    def tables(self) -> list[Table]:
+        return [self.table, self.beside] if self.beside else [self.table]
+
+    @property
     def total(self) -> int:
         return sum(sum(line.shares.values()) for line in self.lines)
+
+    @property
+    def stated(self) -> int | None:
+        return self.totals.stated.get(marks.COST)
 
     @property
     def income(self) -> int | None:
@@ -93,25 +102,39 @@ class Reading:
         return sum(sum(line.shares.values()) for line in self.earned)
 
     @property
-    def open_sections(self) -> list[Question]:
-        return [question for question in self.open_questions if question.key.startswith(SECTION)]
+    def guessed(self) -> set[int]:
+        return {row for table in self.tables for row in table.guessed}
 
     @property
-    def large_unit(self) -> str:
-        """Return a heading or note by which the amounts may be thousands or millions, or ""."""
-        return find_large_unit([(row, cells) for row, cells in self.rows if self.kinds.get(row) not in marks.LINES])
+    def left_out(self) -> set[int]:
+        """Return the rows with a figure among the amounts that is neither counted nor a total."""
+        rows = set()
+        for column in self.columns:
+            if column.is_aside or column.role == TITLE:
+                continue
+            table = self.beside if self.beside and column.role == INCOME else self.table
+            for row, cells in self.rows:
+                cell = cells[column.place]
+                has_figure = cell != column.heading and any(sign.isdecimal() and int(sign) for sign in cell)
+                if has_figure and row not in table.counted and row not in table.ours:
+                    rows.add(row)
+        return rows
 
     @property
-    def open_questions(self) -> list[Question]:
-        return [question for question in self.questions if not question.answer]
+    def differences(self) -> list[str]:
+        """Return where the draft would not be what the sheet says."""
+        return [*(text for table in self.tables for text in table.unread.values()), *self.totals.differences]
+
+    @property
+    def acceptance(self) -> str:
+        """Return the answer that accepts just these differences, with just these totals."""
+        compared = [[sorted(table.unread), sorted(map(list, table.ours.items()))] for table in self.tables]
+        return digest([self.totals.ours, compared])
 
     @property
     def is_stopped(self) -> bool:
-        return bool(self.faults or self.open_questions)
-
-    def mark_under(self, key: str) -> str:
-        """Return what a row or a column is marked as, also while the row is unticked."""
-        return self.marks.get(key + marks.KEPT) or self.marks.get(key, "")
+        is_unaccepted = bool(self.differences) and self.marks.get(ACCEPT) != self.acceptance
+        return bool(self.faults) or is_unaccepted or not all(question.answer for question in self.questions)
 
 
 def read_budget(rows: Rows, setting: Setting, chosen: Marks | None = None) -> Reading:
@@ -128,22 +151,48 @@ def read_budget(rows: Rows, setting: Setting, chosen: Marks | None = None) -> Re
     below = [(row, cells) for row, cells in rows if row > heading_row]
     named = find_columns(headings, [cells for _row, cells in below], known, setting.year, chosen)
     named = [_check_kinds(column, named, below, setting, chosen) for column in named]
-    columns, questions = settle_columns(named, below, setting, chosen)
-    reading = Reading(rows=rows, columns=columns, questions=questions)
-    is_guessed = any(question.key == AMOUNTS for question in reading.open_questions)
+    columns, questions, is_guess = settle_columns(named, below, setting, chosen)
+    columns = _with_other_columns(columns, headings, rows, chosen)
+    reading = Reading(rows=rows, marks=chosen, columns=columns, questions=questions, is_column_guessed=is_guess)
     reading.faults += _column_faults(columns)
-    if not reading.faults:
-        reader = make_reader(below, columns, setting)
-        items = list(_read_items(reading, reader, heading_row, chosen))
-        side = read_income_side(below, columns, setting, chosen)
-        reading.faults += side.faults
-        reading.questions += side.questions
-        _take_lines(reading, items, side, reader, chosen)
-    if is_guessed:
-        # What is wrong in a column that nobody has chosen yet may never matter.
-        reading.faults = []
-        reading.columns = named
-    return _with_marks(reading, chosen)
+    if reading.faults:
+        return reading
+    setting = replace(setting, unit=_ask_about_unit(reading, heading_row))
+    reader = make_reader(below, columns, setting)
+    reading.beside = read_income_side(below, columns, setting, chosen)
+    reading.table = read_table(rows, reader, heading_row, chosen, marks.COST if reading.beside else "")
+    reading.totals = compare_totals(reading.tables, setting.currency)
+    try:
+        _take_lines(reading, reader, chosen)
+    except InputError as refused:
+        reading.faults += refused.faults
+    return reading
+
+
+def _with_other_columns(columns: Sequence[Column], headings: Cells, rows: Rows, chosen: Marks) -> list[Column]:
+    """Add the columns that have nothing below their heading, so that the whole sheet is shown."""
+    by_place = {column.place: column for column in columns}
+    for place, heading in enumerate(headings):
+        if place not in by_place and any(cells[place] not in {"", heading} for _row, cells in rows):
+            column = Column(place, heading, SKIP)
+            by_place[place] = replace(column, role=chosen.get(column.key, SKIP))
+    return [by_place[place] for place in sorted(by_place)]
+
+
+def _ask_about_unit(reading: Reading, heading_row: int) -> int:
+    """Ask where a heading, a total or a note speaks of thousands. Return what the amounts are multiplied by."""
+    no_lines = []
+    for row, cells in reading.rows:
+        if row <= heading_row or not any(map(is_figure, cells)) or label_of(name_of_row(cells)) is not Label.LINE:
+            no_lines.append((row, cells))
+    words = find_large_unit(no_lines)
+    if not words:
+        return 1
+    text = _("The sheet says “%(words)s”. How are its amounts written?", words=words)
+    options = {"1": _("In full"), "1000": _("In thousands"), "1000000": _("In millions")}
+    question = ask(UNIT, text, options, reading.marks)
+    reading.questions.append(question)
+    return int(question.answer or 1)
 
 
 def _check_kinds(column: Column, columns: Sequence[Column], rows: Rows, setting: Setting, chosen: Marks) -> Column:
@@ -160,18 +209,6 @@ def _check_kinds(column: Column, columns: Sequence[Column], rows: Rows, setting:
     return replace(column, role=GROUP if is_before_title and not has_groups else SKIP)
 
 
-def _with_marks(reading: Reading, chosen: Marks) -> Reading:
-    """Note the marks and answers that have a row, a column or a question to belong to."""
-    keys = {key_of_row(row) + ending for row, _cells in reading.rows for ending in ("", marks.KEPT)}
-    keys |= {column.key for column in reading.columns}
-    answers = {question.key: question.answer for question in reading.questions if question.answer}
-    if reading.is_stopped:
-        shown = keys | {question.key for question in reading.questions}
-        reading.waiting = {key: value for key, value in chosen.items() if key not in {*shown, REST}}
-    reading.kinds |= {row: marks.OUT for row, _cells in reading.rows if marks.is_unticked(row, chosen)}
-    return replace(reading, marks={key: value for key, value in chosen.items() if key in keys} | answers)
-
-
 def _column_faults(columns: Sequence[Column]) -> Iterator[str]:
     """Yield what keeps the columns from being read: one is undecided, missing or there twice."""
     names: dict[str, list[str]] = {}
@@ -186,91 +223,41 @@ def _column_faults(columns: Sequence[Column]) -> Iterator[str]:
             yield _("These columns mean the same thing: %(same)s. Keep one of them.", same=same)
 
 
-def _read_items(reading: Reading, reader: RowReader, heading_row: int, chosen: Marks) -> Iterator[Item]:
-    """Yield the rows that can be read, and note a fault for each other one that is ticked."""
-    of_amounts = [column.place for column in reading.columns if column.role not in NO_AMOUNTS]
-    for row, cells in reading.rows:
-        is_unticked = marks.is_unticked(row, chosen)
-        if row == heading_row:
-            yield reader.read_headings(row, cells)
-            continue
-        try:
-            item = reader.read(row, cells, marks.mark_of(row, chosen))
-        except InputError as refused:
-            if is_unticked:
-                continue
-            if row > heading_row or marks.mark_of(row, chosen):
-                reading.faults += [in_row(row, fault) for fault in refused.faults]
-            item = Item(row=row, title=name_of_row(cells), label=label_of(name_of_row(cells)))
-        if row < heading_row and not item.mark and not any(cells[place] for place in of_amounts):
-            item = replace(item, amounts={})
-        # Words above the table are its title, in whatever column they stand.
-        unread = "" if row < heading_row else item.unread
-        yield replace(item, unread=unread, is_unticked=is_unticked)
-
-
-def _take_lines(
-    reading: Reading, all_items: Sequence[Item], side: IncomeSide, reader: RowReader, chosen: Marks
-) -> None:
-    """Fill in the lines of a reading and what each row is, or else all its questions and faults."""
-    currency = reader.setting.currency
-    all_items = _with_untitled_results(all_items)
-    results = [item for item in all_items if item.label is Label.RESULT and item.total and not item.mark]
-    # A result takes no part in the sums, but it ends the section above it.
-    structure = find_structure([replace(item, amounts={}) if item in results else item for item in all_items])
-    structure = _without_difference(structure, side)
-    structure, sections = _settle_rows(reading, structure, chosen, currency)
-    if reading.faults:
-        return
-    layout = structure.layout
-    balances = _list_balances(sections, side.lines, reading)
-    _compare_results(reading, results, balances, currency)
-    ticked = [line for line in layout.lines if not line.is_unticked]
-    if ticked:
-        _ask_about_last_line(reading, layout, sections, ticked[-1])
-    if reading.is_stopped:
-        return
-    costs = _without_minus(_of_kind(marks.COST, ticked, reading), reading)
-    earned = _without_minus([*_of_kind(marks.INCOME, ticked, reading), *side.lines], reading)
-    shared = _share_lines(costs, reader, reading)
+def _take_lines(reading: Reading, reader: RowReader, chosen: Marks) -> None:
+    """Fill in the lines and the income of a reading. Raise InputError where they cannot be part of a budget."""
+    costs = _net_lines(reading.table, marks.COST, reader.shared)
+    earned = [line for table in reading.tables for line in _net_lines(table, marks.INCOME, _with_own_rest)]
     if not costs:
-        reading.faults.append(_("No cost lines were found in the sheet."))
-    if reading.faults:
-        return
-    reading.kinds |= {line.row: marks.INCOME for line in earned if reading.kinds.get(line.row) != marks.COST}
-    reading.stated = _find_stated_total(costs, layout) or _find_total_aside(costs, reading.rows, reader)
-    reading.lines = _group_lines(reading, shared, structure, chosen)
+        raise InputError(_("No cost lines were found in the sheet."))
+    if reading.stated is None and (aside := _find_total_aside(costs, reading.rows, reader)):
+        reading.totals.stated[marks.COST] = aside
+    reading.lines = _group_lines(reading, costs, Structure(reading.table.items, reading.table.layout), chosen)
     if earned:
-        reading.earned = list(_rounded([_with_own_rest(line) for line in earned], {line.row: () for line in earned}))
+        reading.earned = list(_rounded(earned, {line.row: () for line in earned}))
 
 
-def _with_untitled_results(items: Sequence[Item]) -> Sequence[Item]:
-    """Call the last rows a result where they have no title, and are the difference of two sums that hold all lines."""
-    upwards = [item for item in reversed(items) if item.total]
-    last = list(takewhile(lambda item: not (item.title or item.code) and item.total == upwards[0].total, upwards))
-    if not last:
-        return items
-    layout = find_structure([item for item in items if item not in last]).layout
-    for first, second in combinations(layout.spans, 2):
-        balance = Balance(abs(first.sum.total), abs(second.sum.total))
-        if balance.is_stated_by(last[0]) and [*first.lines, *second.lines] == layout.lines:
-            return [replace(item, label=Label.RESULT) if item in last else item for item in items]
-    return items
-
-
-def _without_difference(structure: Structure, side: IncomeSide) -> Structure:
-    """Leave out a last "Total" that adds nothing up, where it is the sheet's sum of income less another of its sums."""
-    items, layout = structure
-    if not layout.misfits or not layout.lines:
-        return structure
-    last = layout.misfits[-1].sum
-    sums = [span.sum for span in layout.spans]
-    incomes = [*side.sums, *(item for item in sums if item.label is Label.TOTAL_INCOME)]
-    balances = [Balance(abs(income.total), abs(costs.total)) for income, costs in product(incomes, sums)]
-    is_below_all = last.row > layout.lines[-1].row and not last.mark
-    if is_below_all and any(balance.is_stated_by(last) for balance in balances):
-        return without_sums(items, [last])
-    return structure
+def _net_lines(table: Table, side: str, share: Callable[[Item], Item]) -> list[Item]:
+    """Return the lines of a side with everybody's share, less the rows that are subtracted."""
+    lines: list[Item] = []
+    deductions: list[Item] = []
+    faults = []
+    for item in table.lines_of(side):
+        try:
+            shared = share(with_sign(item, 1))
+        except InputError as refused:
+            faults += [in_row(item.row, fault) for fault in refused.faults]
+            continue
+        if any(to_minor(fine) < 0 for fine in shared.amounts.values()):
+            faults.append(in_row(item.row, _("A payer's share cannot be negative.")))
+        elif item.total < 0:
+            deductions.append(shared)
+        else:
+            lines.append(shared)
+    if faults:
+        raise InputError(faults)
+    lines, bearers = subtract(lines, deductions)
+    table.bearers |= bearers
+    return lines
 
 
 def _with_own_rest(income: Item) -> Item:
@@ -285,94 +272,8 @@ def _group_lines(reading: Reading, costs: Sequence[Item], structure: Structure, 
     headed = list(_rounded(costs, find_paths(*structure, by_headings=True)))
     pairs = zip(headed, proved, strict=True)
     names = [line.title.split(BETWEEN)[-2] for line, other in pairs if len(line.title) > len(other.title)]
-    if not names:
-        return proved
-    shown = [name[:LONGEST_NAME] for name in dict.fromkeys(names)]
-    text = _("These rows have no subtotal: %(names)s. Use them as groups?", names=shown)
-    answer = "yes" if chosen.get(GROUPS) == "yes" else "no"
-    reading.questions.append(Question(GROUPS, text, {"no": _("No"), "yes": _("Yes")}, answer))
-    return headed if answer == "yes" else proved
-
-
-def _of_kind(kind: str, lines: Sequence[Item], reading: Reading) -> list[Item]:
-    return [line for line in lines if reading.kinds[line.row] == kind]
-
-
-def _list_balances(sections: Sequence[Section], income_beside: Sequence[Item], reading: Reading) -> list[Balance]:
-    """Return income and costs as the sheet has them and then without the unticked lines, for each way to answer."""
-    lines = [line for section in sections for line in section.lines]
-    unanswered = [section for section in sections if any(not reading.kinds[line.row] for line in section.lines)]
-    unanswered = unanswered[:MOST_OPEN]
-    balances = []
-    for answers in product((marks.INCOME, marks.COST), repeat=len(unanswered)):
-        tried = {line.row: kind for section, kind in zip(unanswered, answers, strict=True) for line in section.lines}
-        for counted in (lines, [line for line in lines if not line.is_unticked]):
-            sums = Counter({marks.INCOME: add_up(income_beside)[TOTAL]})
-            for line in counted:
-                sums[reading.kinds[line.row] or tried.get(line.row, marks.COST)] += line.total
-            balances.append(Balance(abs(sums[marks.INCOME]), abs(sums[marks.COST])))
-    return balances
-
-
-def _settle_rows(
-    reading: Reading, structure: Structure, chosen: Marks, currency: str
-) -> tuple[Structure, list[Section]]:
-    """Fill in what each row is, and the questions about those of which that is not known.
-
-    So that one page has all questions, go on as if each wrong sum were left out and each doubt were a sum.
-    """
-    while structure.layout.misfits:
-        # A row that could not be read is missing from the sums, which are not to blame for that.
-        if not reading.faults:
-            _ask_about_misfits(reading, structure.layout, currency)
-        structure = without_sums(structure.items, [misfit.sum for misfit in structure.layout.misfits])
-    items, layout = structure
-    reading.kinds = {item.row: item.mark or marks.TEXT for item in items if item.is_heading}
-    reading.kinds |= {span.sum.row: marks.SUM for span in layout.spans}
-    reading.kinds |= {item.row: marks.OUT for item in items if item.amounts and not item.total}
-    _ask_about_rows(reading, structure, currency)
-    asked = [doubt for doubt in layout.doubts if not doubt.sum.is_unticked]
-    sections = find_sections(items, Layout(layout.lines, layout.spans + asked))
-    if len(sections) == 1 and any(column.role == INCOME for column in reading.columns):
-        reading.kinds |= {line.row: marks.INCOME if line.mark == marks.INCOME else marks.COST for line in layout.lines}
-        return structure, sections
-    in_cost_column = bool(layout.lines) and _is_headed_cost(layout.lines[0], reading)
-    kinds, questions = settle_sections(sections, items, chosen, currency, in_cost_column=in_cost_column)
-    reading.kinds |= kinds
-    reading.questions += questions
-    return structure, sections
-
-
-def _is_headed_cost(line: Item, reading: Reading) -> bool:
-    """Return whether a line stands below the headings, and these call its amount a cost."""
-    for column in reading.columns:
-        if column.role == TOTAL and speaks_of("costs", column.heading):
-            return any(row < line.row and cells[column.place] == column.heading for row, cells in reading.rows)
-    return False
-
-
-def _ask_about_misfits(reading: Reading, layout: Layout, currency: str) -> None:
-    for misfit in layout.misfits:
-        text = describe_difference(misfit, currency)
-        if misfit.sum.mark == marks.SUM:
-            reading.faults.append(text)
-        else:
-            _ask_if_line(reading, misfit.sum, text)
-
-
-def _ask_if_line(reading: Reading, item: Item, text: str) -> None:
-    options = {marks.LINE: _("It is a line"), marks.OUT: _("Leave it out")}
-    reading.questions.append(Question(key_of_row(item.row), text, options))
-
-
-def _find_stated_total(costs: Sequence[Item], layout: Layout) -> int | None:
-    """Return the sheet's own sum of just these costs, or None. It may still count lines that were unticked."""
-    rows = {line.row for line in costs}
-    unticked = {line.row for line in layout.lines if line.is_unticked}
-    for span in reversed(layout.spans):
-        if span.rows - unticked == rows and not span.sum.is_unticked:
-            return to_minor(abs(span.sum.total))
-    return None
+    reading.groups = list(dict.fromkeys(names))
+    return headed if chosen.get(GROUPS) == "yes" else proved
 
 
 def _find_total_aside(costs: Sequence[Item], rows: Rows, reader: RowReader) -> int | None:
@@ -387,82 +288,6 @@ def _find_total_aside(costs: Sequence[Item], rows: Rows, reader: RowReader) -> i
                 if to_minor(reader.read_amount(figures[0])) == minor:
                     return minor
     return None
-
-
-def _ask_about_rows(reading: Reading, structure: Structure, currency: str) -> None:
-    """Ask about each row that may be a sum, and each amount that is words."""
-    items, layout = structure
-    for doubt in (*layout.doubts, *find_uncovered_sums(structure)):
-        if doubt.sum.is_unticked:
-            continue
-        text = describe_doubt(doubt)
-        options = {marks.SUM: _("It is their sum"), marks.LINE: _("It is a line")}
-        reading.questions.append(Question(key_of_row(doubt.sum.row), text, options))
-    for item in items:
-        if item.unread and (item.is_unticked or layout.covers(item.row)):
-            # A sum around it shows that it counts for nothing.
-            reading.kinds[item.row] = marks.OUT
-        elif item.unread:
-            fault = _("%(text)s is not an amount in %(currency)s.", text=item.unread, currency=currency)
-            text = in_row(item.row, fault)
-            options = {marks.HEADING: _("It is the heading of a group"), marks.OUT: _("Leave it out")}
-            reading.questions.append(Question(key_of_row(item.row), text, options))
-
-
-def _without_minus(lines: Sequence[Item], reading: Reading) -> list[Item]:
-    """Return lines that are all written with a minus without it. Note a fault for any other negative amount."""
-    if all(line.total < 0 for line in lines):
-        lines = [replace(line, amounts={role: -fine for role, fine in line.amounts.items()}) for line in lines]
-    for line in lines:
-        if any(amount < 0 for amount in line.amounts.values()):
-            fault = _("A line cannot be negative. Subtract the amount from the line it reduces.")
-            reading.faults.append(in_row(line.row, fault))
-    return list(lines)
-
-
-def _share_lines(costs: Sequence[Item], reader: RowReader, reading: Reading) -> list[Item]:
-    """Return the lines with everybody's share, and note a fault for each whose shares do not add up."""
-    if reading.faults:
-        return []
-    lines = []
-    for item in costs:
-        try:
-            lines.append(reader.shared(item))
-        except InputError as refused:
-            reading.faults += [in_row(item.row, fault) for fault in refused.faults]
-    return lines
-
-
-def _compare_results(reading: Reading, results: Sequence[Item], balances: Sequence[Balance], currency: str) -> None:
-    """Leave out each row that is called a result and is income less costs. Ask about any other."""
-    for result in results:
-        if result.is_unticked or any(balance.is_stated_by(result) for balance in balances):
-            reading.kinds[result.row] = marks.SUM
-            continue
-        text = _(
-            "Row %(row)s says %(theirs)s, but income less costs is %(ours)s.",
-            row=result.row,
-            theirs=Money(to_minor(result.total), currency),
-            ours=Money(to_minor(balances[-1].left), currency),
-        )
-        if reading.open_sections:
-            text = _("Row %(row)s, “%(name)s”, does not equal income less costs.", row=result.row, name=result.title)
-        _ask_if_line(reading, result, text)
-
-
-def _ask_about_last_line(reading: Reading, layout: Layout, sections: Sequence[Section], last: Item) -> None:
-    """Ask about a last line that no sum counts, if it is as much as the other income less the other costs."""
-    if last.mark or layout.covers(last.row) or reading.kinds[last.row] == marks.OUT:
-        return
-    if any(question.key == key_of_row(last.row) for question in reading.questions):
-        return
-    others = [replace(section, lines=[line for line in section.lines if line != last]) for section in sections]
-    balances = _list_balances(others, (), reading)
-    if any(balance.income and balance.costs and balance.is_stated_by(last) for balance in balances):
-        text = _("Row %(row)s, “%(name)s”, equals income less costs.", row=last.row, name=last.title)
-        # As a section of its own it has a question already, with the same way to leave it out.
-        if not any(question.key == Section([last], names=()).key for question in reading.questions):
-            _ask_if_line(reading, last, text)
 
 
 def _rounded(lines: Sequence[Item], paths: Mapping[int, Sequence[str]]) -> Iterator[SheetLine]:

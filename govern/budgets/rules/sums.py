@@ -26,6 +26,11 @@ def to_minor(fine: int) -> int:
     return (fine + FINE // 2) // FINE
 
 
+def is_same(one: int, other: int) -> bool:
+    """Return whether two amounts agree to the minor unit. A deficit or a sum of costs may have no minus."""
+    return to_minor(abs(one)) == to_minor(abs(other))
+
+
 @dataclass(frozen=True, slots=True)
 class Item:
     """A row of the sheet by its number. ``amounts``: by payer, and TOTAL; none where it is a heading.
@@ -77,9 +82,13 @@ class Span:
     def is_above(self) -> bool:
         return self.sum.row < self.lines[0].row
 
+    @property
+    def last_row(self) -> int:
+        return max(self.sum.row, self.lines[-1].row)
+
     def reaches(self, row: int) -> bool:
         """Return whether a row stands between the sum and the farthest of its lines."""
-        return min(self.sum.row, self.lines[0].row) <= row <= max(self.sum.row, self.lines[-1].row)
+        return min(self.sum.row, self.lines[0].row) <= row <= self.last_row
 
 
 @dataclass(slots=True)
@@ -95,25 +104,13 @@ class Layout:
     misfits: list[Span] = field(default_factory=list)
     doubts: list[Span] = field(default_factory=list)
 
+    @property
+    def line_rows(self) -> set[int]:
+        return {line.row for line in self.lines}
+
     def covers(self, row: int) -> bool:
         """Return whether a sum that adds up reaches over a row that is not itself."""
         return any(span.reaches(row) and span.sum.row != row for span in self.spans)
-
-
-@dataclass(frozen=True, slots=True)
-class Balance:
-    """The income and the costs of a sheet, both without a minus."""
-
-    income: int
-    costs: int
-
-    @property
-    def left(self) -> int:
-        return self.income - self.costs
-
-    def is_stated_by(self, item: Item) -> bool:
-        """Return whether a row is as much as what is left. One that is named "Deficit" may have no minus."""
-        return to_minor(abs(self.left)) == to_minor(abs(item.total))
 
 
 def lay_out(items: Sequence[Item]) -> Layout:
@@ -164,6 +161,8 @@ def _find_unnamed_sums(items: Sequence[Item], sums: Collection[int], least: int)
     for item in items:
         if item.is_heading or item.row in sums:
             breaks.add(len(lines))
+        elif item.total and item.mark in marks.LINES:
+            lines.append(item)
         elif item.total:
             run = _find_run(item, lines[::-1])
             start = len(lines) - len(run)
@@ -172,7 +171,7 @@ def _find_unnamed_sums(items: Sequence[Item], sums: Collection[int], least: int)
             if len(run) == 1:
                 # Two equal amounts in a row are common, so a single line must be all that its group has.
                 is_whole = start == max(breaks)
-            if len(run) >= least and is_whole and item.mark not in marks.LINES:
+            if len(run) >= least and is_whole:
                 breaks.add(len(lines))
                 yield item.row
             else:
@@ -273,7 +272,7 @@ def _find_difference(item: Item, lines: Sequence[Item]) -> str | None:
     """Return the first column in which a sum differs from its lines. Costs with a minus may have a sum without."""
     added = add_up(lines)
     roles = (TOTAL, *item.amounts)
-    return next((role for role in roles if to_minor(abs(item.amounts[role])) != to_minor(abs(added[role]))), None)
+    return next((role for role in roles if not is_same(item.amounts[role], added[role])), None)
 
 
 def describe_difference(misfit: Span, currency: str) -> str:
@@ -290,8 +289,3 @@ def describe_difference(misfit: Span, currency: str) -> str:
         last=rows[-1],
         ours=Money(to_minor(add_up(misfit.lines)[role]), currency),
     )
-
-
-def describe_doubt(doubt: Span) -> str:
-    figures = {"row": doubt.sum.row, "name": doubt.sum.title, "first": min(doubt.rows), "last": max(doubt.rows)}
-    return _("Row %(row)s, “%(name)s”, equals the total of rows %(first)s to %(last)s. Is it their sum?", **figures)

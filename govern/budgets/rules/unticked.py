@@ -28,7 +28,8 @@ def find_structure(items: Sequence[Item]) -> Structure:
         return without_sums(items, wrong_sums)
     # The fewest rows are tried first: any other may be a line that a sum without a name needs.
     trials = [[item] for item in unticked[:MOST_TRIES]]
-    trials += [[item for item in unticked if span.reaches(item.row)] for span in best.layout.misfits[:MOST_TRIES]]
+    misfits = [span for span in best.layout.misfits if span.lines]
+    trials += [[item for item in unticked if span.reaches(item.row)] for span in misfits[:MOST_TRIES]]
     for dropped in [*trials, unticked]:
         if not best.layout.misfits:
             break
@@ -41,7 +42,8 @@ def find_structure(items: Sequence[Item]) -> Structure:
 
 def without_sums(items: Sequence[Item], wrong_sums: Sequence[Item]) -> Structure:
     """Lay a sheet out without the figures of these sums. Each still ends its section."""
-    return find_structure([replace(item, amounts={}) if item in wrong_sums else item for item in items])
+    rows = {item.row for item in wrong_sums}
+    return find_structure([replace(item, amounts={}) if item.row in rows else item for item in items])
 
 
 def find_uncovered_sums(structure: Structure) -> list[Span]:

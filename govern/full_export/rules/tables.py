@@ -117,6 +117,7 @@ LEFT_OUT = {
     ): "patient_answer",
     _("Requests to erase personal data."): "erasure",
     _("The files that were imported. The resulting data is in the tables."): """
+        budget_sheet
         minutes_upload table_import import_run import_change import_progress saved_mapping past_import past_payment""",
     _("Data that Govern keeps only for internal use, such as the search index."): """
         job submission stuck_work making making_part search_document server_event setup_skip seal_failure roll_block

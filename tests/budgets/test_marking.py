@@ -1,0 +1,105 @@
+"""The page on which a treasurer corrects how her sheet is read."""
+
+import io
+
+import pytest
+from openpyxl import Workbook
+
+from govern.budgets.actions.drafts import save_draft
+from govern.budgets.queries.motions import find_draft, lines_of
+from govern.budgets.rules.sheet_files import MOST_ROWS
+from govern.extensions import db
+from govern.kernel.actor import Role
+from tests.support import budgets, factories
+from tests.support.budgets import form_of, line, sent_back
+from tests.support.pages import figures_in, has
+
+house = budgets.house
+DRAFT = "/budgets/2027/draft"
+RELOAD = f"{DRAFT}?sheet=1"
+SHEET = "Xx|Yy / In / Aa|50 / Bb|7 / Out / Cc|12 / Dd|5"
+
+
+@pytest.fixture
+def client(app, house):
+    house.actor = house.staff
+    db.session.commit()
+    return app.test_client().as_user(house.staff_user.id, "staff")
+
+
+def pasted(client, sheet):
+    return sent_back(client, client.get(DRAFT), cells=sheet.replace(" / ", "\n").replace("|", "\t"))
+
+
+def saved(client, page):
+    assert sent_back(client, page).status_code == 303
+    return [each.own_minor // 100 for each in lines_of(find_draft(2027).id)]
+
+
+def test_corrections_survive_a_reload_and_an_error_until_the_draft_is_saved(client):
+    changed = sent_back(client, pasted(client, SHEET), mover="Board", **{"row-2": "rows-income", "row-7": "less"})
+    assert has(client.get(DRAFT), "waiting-sheet")
+    reloaded = client.get(changed.headers["HX-Replace-Url"])
+    refused = sent_back(client, reloaded, text="")
+    assert refused.status_code == 422
+    bad_file = sent_back(client, reloaded, file=(io.BytesIO(b"PK\x03\x04"), "b.xlsx"))
+    for page in (changed, reloaded, refused, sent_back(client, bad_file, read="1")):
+        assert figures_in(page, "sheet-totals") == ["57.00", "7.00"]
+        assert form_of(page).fields["mover"] == "Board"
+    assert saved(client, reloaded) == [7]
+    assert not has(client.get(RELOAD), "sheet-rows")
+
+
+def test_a_sheet_waits_only_for_its_own_reader_and_can_be_removed(app, client):
+    page = pasted(client, SHEET)
+    treasurer = factories.officer(Role.TREASURER).id
+    db.session.commit()
+    assert not has(app.test_client().as_user(treasurer, "office").get(RELOAD), "sheet-rows")
+    sent_back(client, page, discard="1")
+    assert not has(client.get(RELOAD), "sheet-rows")
+
+
+def test_a_sheet_that_waited_does_not_replace_a_newer_draft_unseen(house, client):
+    pasted(client, SHEET)
+    save_draft(house.actor, 2027, None, text="Yes.", mover="", subjects=[line("L1", 9)])
+    db.session.commit()
+    assert has(sent_back(client, client.get(RELOAD)), "meanwhile")
+
+
+def test_nothing_is_saved_before_thousands_and_a_differing_total_are_answered(client):
+    page = sent_back(client, pasted(client, "Kalem|Tutar (bin TL) / Fuar|45 / Kira|30 / Toplam|76"))
+    page = sent_back(client, sent_back(client, page, **{"answer-unit": "1000"}))
+    assert (find_draft(2027), figures_in(page, "sheet-totals")[1:]) == (None, ["75,000.00", "76,000.00"])
+    tick = form_of(page).inputs["answer-accept"].get("value")
+    assert saved(client, sent_back(client, page, **{"answer-accept": tick})) == [45_000, 30_000]
+
+
+def test_marks_are_dropped_when_the_cells_change(client):
+    marked = sent_back(client, pasted(client, SHEET), **{"row-3": "out"})
+    assert figures_in(marked, "rows-left-out") == ["3"]
+    assert saved(client, sent_back(client, marked, cells="Title\tAmount\nRent\t70\nPost\t5")) == [70, 5]
+
+
+def test_the_ticks_and_answers_of_an_earlier_release_keep_their_meaning(client):
+    earlier = {"shown": "row-6 row-7", "ticked": "row-6", "row-7": "line", "answer-section-3-4": "income"}
+    assert saved(client, sent_back(client, pasted(client, SHEET), **earlier)) == [12]
+
+
+def test_another_sheet_of_a_workbook_is_read_instead_or_as_well(client):
+    book, file = Workbook(), io.BytesIO()
+    for name, rows in {
+        "Capital": [("Van", 900)],
+        "Running": [("Rent", 70), ("Post", 5), ("Total", 75)],
+        "Income": [("Fairs", 60), ("Shop", 30), ("Total", 90)],
+        "Log": [("x", 1)] * MOST_ROWS,
+    }.items():
+        sheet = book.create_sheet(name)
+        for row in [("Title", "Amount"), *rows]:
+            sheet.append(row)
+    book.save(file)
+    first = sent_back(client, client.get(DRAFT), file=(io.BytesIO(file.getvalue()), "b.xlsx"))
+    assert form_of(first).xpath(".//button[@name='sheet']/@value") == ["Running", "Income"]
+    sent_back(client, sent_back(client, first, sheet="Running"), **{"sheet-added": "Income"})
+    both = client.get(RELOAD)
+    assert figures_in(both, "sheet-totals") == ["90.00", "90.00", "75.00", "75.00"]
+    assert saved(client, both) == [70, 5]
