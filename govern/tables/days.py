@@ -66,6 +66,7 @@ YEAR_DIGITS = 4
 CENTURY = 100
 SPLIT_YEAR = 80
 ORDERS = ("ymd", "dmy", "mdy")
+WHICH_ORDER = _("The dates in the file do not show whether the day or the month comes first. Specify the order.")
 _SERIAL = re.compile(r"([1-6]\d{4})(?:[.,]\d+)?")
 
 
@@ -161,9 +162,7 @@ def order_of(days: Iterable[Day], given: str) -> str:
         return "dmy"
     if second_over:
         return "mdy"
-    raise UndecidedError(
-        _("The dates in the file do not show whether the day or the month comes first. Specify the order.")
-    )
+    raise UndecidedError(WHICH_ORDER)
 
 
 def resolve(day: Day, order: str, where: str) -> date:
@@ -257,3 +256,13 @@ def order_in(cells: Iterable[str | date]) -> str:
         return order_of(undecided, "")
     except InputError:
         return ""
+
+
+def needs_order(cells: Iterable[str | date]) -> bool:
+    """Tell whether only a person can say if these days begin with the day or with the month."""
+    days = [day_parts(cell) for cell in cells if isinstance(cell, str)]
+    try:
+        order_of(filter(None, days), "")
+    except InputError as fault:
+        return isinstance(fault, UndecidedError)
+    return False

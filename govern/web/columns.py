@@ -9,7 +9,7 @@ from flask_wtf import FlaskForm
 
 from govern.bankfiles.cells import decimal_of, figure_of
 from govern.kernel.errors import InputError
-from govern.tables.days import order_in
+from govern.tables.days import WHICH_ORDER, order_in
 from govern.tables.sheet import Sheet
 from govern.web.encodings import ENCODINGS, answers_encoding, encoding_page, save_chosen_encoding
 from govern.web.forms import accepted
@@ -50,6 +50,7 @@ def columns_page(
         rows=sheet.rows[:ROWS_SHOWN],
         taken=taken,
         choices=choices,
+        asks_order=list(shown.get("unclear") or ()) == [WHICH_ORDER],
         **shown,
     )
 

@@ -161,4 +161,7 @@ def test_the_first_page_offers_the_browsers_time_zone(tmp_path, browser):
         page = context.new_page()
         page.goto(govern.address + link)
         assert page.get_by_label("Time zone").input_value() == "America/Chicago"
+        assert [page.input_value(field) for field in ("#country", "#currency")] == ["US", "USD"]
+        page.select_option("#country", "MX")
+        assert page.input_value("#currency") == "MXN"
         govern.stop()

@@ -77,7 +77,8 @@ def test_columns_are_named_by_hand_and_the_map_serves_the_next_file(app, house):
 def test_what_is_left_out_stays_out_and_days_and_figures_are_read_as_chosen(app, house):
     client = app.test_client().as_user(house, "staff")
     at = send(client, "Name,Type,Country,Joined,Beds\nAlpha,Clinic,Spain,01/07/2021,1.000\n").location
-    told = client.get(at).text
+    assert has(client.get(at), "unclear")
+    told = client.post(f"{at}/apply").text
     assert ("01/07/2021" in text_in(told, "refused"), "Joined on" in told, "joined_on" in told) == (True, True, False)
     said = {
         "heading": ["Name", "Type", "Country", "Joined", "Beds"],

@@ -145,12 +145,15 @@ def test_one_invitation_accepts_both_appointments(lite_app, house, seat_first):
     if seat_first:
         invite_to_seat(house)
     invite_for_member(house)
-    [mail] = Mailbox().take(to=TOM)
+    box = Mailbox()
+    [mail] = box.take(to=TOM)
     path = urlsplit(mail.button).path
     tom = lite_app.test_client()
     form = lxml.html.fromstring(tom.get(path).text).get_element_by_id("accept")
     assert tom.post(path, data=dict(form.form_values())).status_code == 303
     assert [appointment.awaits for appointment in posts_of_tom()] == [None, None]
+    [receipt] = box.take(to=TOM)
+    receipt.says("You have also accepted:")
 
 
 def test_an_invitation_accepts_nothing_unticked_and_nothing_of_others(lite_app, house):

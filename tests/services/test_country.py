@@ -1,5 +1,6 @@
 """The cluster's country decides paper and formats, and leaves alone what was issued before."""
 
+from dataclasses import replace
 from datetime import UTC, date, datetime
 from io import BytesIO
 
@@ -22,6 +23,7 @@ from govern.services.documents.rules.wording import Addition, Copy
 from govern.web import formats, pdf
 from govern.web.amounts import read_amount
 from tests.support.bills import bill_year
+from tests.support.dues import SENDER
 
 PROFILE = {"name": "Salud", "zone": "America/Mexico_City", "currency": "MXN", "locale": "es"}
 
@@ -99,3 +101,8 @@ def test_a_holiday_that_could_be_two_days_is_said_back(small_cluster, country, t
     answer = secretary.post("/settings/holidays/import", data={"days": typed}, follow_redirects=True)
     assert f"{typed} was read as {said}." in answer.text
     assert list_holidays(2027, 2027) == {date(2027, *day)}
+
+
+def test_a_tax_number_is_printed_with_its_punctuation(small_cluster):
+    bill_year(small_cluster, replace(SENDER, tax_category="E", vat_id="12.345.678/0001-95"))
+    assert "12.345.678/0001-95" in get_issued(DOCUMENT, 1).wording.foot

@@ -457,7 +457,10 @@ OFFERED = {
     "members.assign_class": ("/members/4", "/members/4/class"),
     "members.imports": ("/members/imports/{written_import}", "/members/imports/{written_import}/undo"),
     "moving_in.minutes": ("/meetings/old-minutes", "/meetings/old-minutes/{old_minutes}"),
-    "moving_in.table": ("/move-in/imports/{waiting_table}", "/move-in/imports/{waiting_table}/cancel"),
+    "moving_in.table moving_in.type_offices": (
+        "/move-in/imports/{waiting_table}",
+        "/move-in/imports/{waiting_table}/cancel",
+    ),
     "patients.new_round": ("/patients/2025", "/patients/2025/edit", "/patients/2025/withdrawal"),
     "patients.add_note": ("/patients/", "/patients/2024/note"),
     "proxies.new meetings.proxies": ("/votes/proxies", "/votes/proxies/{proxy}/revoke"),

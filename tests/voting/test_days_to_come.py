@@ -48,8 +48,9 @@ def test_a_day_typed_anew_wins_over_the_question(petra):
     assert db.session.scalars(select(Task.due_on)).one() == date(2026, 12, 24)
 
 
-def test_a_meeting_is_asked_about_too(petra):
-    plan = {"body": 1, "title": "Assembly", "day": "2026-01-15", "starts": "10:00", "ends": "12:00", "mode": "hybrid"}
+@pytest.mark.parametrize("typed", ["2026-01-15", "2072-01-15"])
+def test_a_meeting_is_asked_about_too(petra, typed):
+    plan = {"body": 1, "title": "Assembly", "day": typed, "starts": "10:00", "ends": "12:00", "mode": "hybrid"}
     asked = petra.post("/meetings/new", data=plan)
     assert "Did you mean 2027?" in asked.text
     assert petra.post("/meetings/new", data=plan | {"day-meant": next(iter(answers(asked.text)))}).status_code == 303

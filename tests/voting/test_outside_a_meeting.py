@@ -115,10 +115,12 @@ def test_setting_up_asks_once_and_new_rules_follow_the_answer(app, house):
     assert read_setup(today_here()).is_open("rules")
     assert "Quorum: at least half" in text_in(clerk.get(address), "body-1")
     assert clerk.post(address, data={"outside_1": "never"}).status_code == 422
+    assert clerk.post(address, data={"outside_1": "all_agree", "notice_1": "15"}).status_code == 303
     for _press in range(2):
         assert clerk.post(address, data={"outside_1": "all_agree"}).status_code == 303
     assert [terms_of(rule).outside_meeting for rule in stored(RuleProfile)] == ["same", "all_agree"]
     assert "outside" not in stored(RuleProfile)[0].terms
+    assert stored(RuleProfile)[0].body.notice_days == 15
     assert not read_setup(today_here()).is_open("rules")
     for like, proposed in (("budget", "all_agree"), ("election", "advice")):
         assert fields_of(clerk.get(f"/votes/rules/new?like={like}"))["outside_meeting"] == proposed

@@ -25,7 +25,7 @@ from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TEXT, LONGEST_TIT
 from govern.meetings.forms.lists import read_names
 from govern.meetings.rules.lifecycle import ItemKind, Mode
 from govern.meetings.rules.planning import PostedNotice
-from govern.services.cluster.forms import DayToCome
+from govern.services.cluster.forms import MeetingDay
 from govern.voting.votes.forms.competition import CompetitionForm
 from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required
@@ -72,7 +72,7 @@ class TimeForm(BodyForm):
 
 class MeetingForm(TimeForm, EditForm):
     body = SelectField(_l("Body that is meeting"), coerce=int)
-    day = DayToCome(_l("Day"), validators=[Required()], may_pass=True)
+    day = MeetingDay(_l("Day"), validators=[Required()], may_pass=True)
     starts = TimeField(_l("Starts at"), validators=[Required()])
     ends = TimeField(_l("Ends at"), validators=[Required()])
     mode = SelectField(_l("How people take part"), choices=[SelectChoice(m.value, text) for m, text in MODES.items()])

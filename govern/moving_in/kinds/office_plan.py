@@ -10,7 +10,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.messages import gettext as _
-from govern.moving_in.rules.plans import CellError, Plan, in_column, member_id_in
+from govern.moving_in.rules.plans import Answer, CellError, Plan, Proposal, in_column, member_id_in
 from govern.moving_in.rules.rows import Row, find_meaning
 from govern.moving_in.rules.seating import (
     PlannedBody,
@@ -42,6 +42,9 @@ from govern.people.members.rules.lookup import index_by_code_and_name
 from govern.people.members.rules.periods import last_day
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.tables.headings import key_of
+
+KEEPS_BOOKS = "keeps_books"
+"""Among the answers about a row: its holder gets the role of treasurer beside the seat."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,6 +135,14 @@ def _find_officer(row: Row) -> str | None:
     if find_meaning(first_word, "officers") == Role.AUDITOR and not is_substitute:
         return Role.AUDITOR
     return find_meaning(row["office"], "officers")
+
+
+def _offer_books(proposal: Proposal, row: Row) -> Proposal:
+    """Add the answer that gives the role too. It is never preselected, because a title alone gives no rights."""
+    seat_only = proposal.answers[proposal.chosen]
+    words = _("%(seat)s, and the role of treasurer", seat=seat_only.words)
+    answers = {**proposal.answers, KEEPS_BOOKS: Answer(words, {**seat_only.cells, KEEPS_BOOKS: "yes"})}
+    return replace(proposal, answers=answers, chosen=KEEPS_BOOKS if row.values.get(KEEPS_BOOKS) else proposal.chosen)
 
 
 class _Planner:
@@ -291,12 +302,24 @@ class _Planner:
 
         if body not in self.bodies:
             self.bodies.append(body)
-        if seat not in body.seats:
+        is_new = seat not in body.seats
+        offers_books = is_new and self._may_keep_books(office)
+        if is_new:
             body.seats.append(seat)
-            self.plan.proposals.append(propose_seat(row, seat))
+            proposal = propose_seat(row, seat)
+            self.plan.proposals.append(_offer_books(proposal, row) if offers_books else proposal)
         self._note_handover(body, seat, tenure)
         seat.tenures.append(tenure)
-        self._add(replace(office, role=Role.CHAIR if seat.facts.is_chair else Role.SEAT, body=body, seat=seat))
+        role = Role.CHAIR if seat.facts.is_chair else Role.SEAT
+        self._add(replace(office, role=role, body=body, seat=seat), offers_books=offers_books)
+        if offers_books and row.values.get(KEEPS_BOOKS):
+            self._plan_officer(replace(office, stays=False))
+
+    def _may_keep_books(self, office: Office) -> bool:
+        """Tell whether a seat's row names today's treasurer, who has no row for that role."""
+        is_running = office.last is None or office.last >= self.today
+        has_second_row = key_of(office.row["name"]) in self.without_body
+        return _find_officer(office.row) == Role.TREASURER and is_running and not has_second_row
 
     def _note_handover(self, body: PlannedBody, seat: PlannedSeat, tenure: Tenure) -> None:
         staying = seat.find_previous(tenure)
@@ -340,7 +363,7 @@ class _Planner:
             held = [other.label for other in others if member_id in _counts_for(other, other.find_holder(from_today))]
             check_share(body.most_seats, self.member_names[member_id], held, tenure.name)
 
-    def _add(self, office: Office) -> None:
+    def _add(self, office: Office, *, offers_books: bool = False) -> None:
         row = office.row
         remarks: list[str] = [_("previous holder") if self.has_ended(row) else _("to be invited")]
         shown = {"email": office.email, "last_day": office.last}
@@ -354,7 +377,9 @@ class _Planner:
             if office.body.stays and office.last and not office.stays and not self.has_ended(row):
                 remarks.append(_("leaves on the last day, unless “Stays until replaced” says yes"))
             has_second_row = key_of(row["name"]) in self.without_body
-            if _find_officer(row) and not self.has_ended(row) and not has_second_row:
+            if offers_books:
+                remarks.append(_("choose below whether they also get the role of treasurer"))
+            elif _find_officer(row) and not self.has_ended(row) and not has_second_row:
                 remarks.append(
                     _(
                         "sits in the body only: to let them read the books, add a second row with the same office "

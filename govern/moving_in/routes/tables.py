@@ -17,6 +17,7 @@ from govern.moving_in.models import TableImport
 from govern.moving_in.queries import Upload, get_kind, get_upload
 from govern.moving_in.routes.blueprint import bp
 from govern.moving_in.rules.access import may_import_table
+from govern.moving_in.rules.rows import MOST_TYPED
 from govern.moving_in.signals import TableKind
 from govern.people.members.forms.importing import UploadForm
 from govern.services.cluster.routes.setting_up import to_next_step
@@ -117,6 +118,7 @@ def preview_page(upload: Upload, form: ImportForm) -> Response:
         ignored=ignored,
         left_out=sheet.left_out,
         most=ROWS_SHOWN,
+        may_edit=upload.kind.key == "offices" and len(sheet.rows) <= MOST_TYPED,
     )
 
 

@@ -21,6 +21,7 @@ from govern.web.forms import CheckboxList, EditForm, Required, countries, text_v
 LONG = 300
 
 SHORT = 20
+YEARS_PLANNED = 10
 LONGEST_LIST = 20_000
 LONGEST_STATEMENT = 1000
 
@@ -43,6 +44,21 @@ class DayToCome(DateField):
         self.proposed = in_year_to_come(self.data, today)
         self.may_keep = self.may_pass
         raise StopValidation(_("This date has passed. Did you mean %(year)s?", year=self.proposed.year))
+
+
+class MeetingDay(DayToCome):
+    """Also asks about a year for which nobody plans yet, such as 2072 for 2027."""
+
+    def pre_validate(self, form: Any) -> None:
+        super().pre_validate(form)
+        today = today_here()
+        if self.data is None or self.meant or self.data.year <= today.year + YEARS_PLANNED:
+            return
+        self.proposed = in_year_to_come(self.data, today)
+        self.may_keep = True
+        raise StopValidation(
+            _("The year %(typed)s is unlikely. Did you mean %(year)s?", typed=self.data.year, year=self.proposed.year)
+        )
 
 
 def in_year_to_come(day: date, today: date) -> date:
@@ -74,7 +90,10 @@ EXTRAS = {
         _l("Adopt a budget line by line, and see what is left of it. You will also need to use the books."),
     ),
     Extra.BOOKS: (_l("Books"), _l("Expenses, balance sheet and annual accounts.")),
-    Extra.MINISTRIES: (_l("Ministries"), _l("Departments review decisions that affect their funding or licences.")),
+    Extra.MINISTRIES: (
+        _l("Ministries"),
+        _l("Ministries and other public departments review decisions that affect their funding or licences."),
+    ),
     Extra.COLLEGES: (_l("Colleges"), _l("Groups of members that vote separately.")),
     Extra.WEIGHTS: (_l("Votes by dues"), _l("Members that pay more have more votes.")),
     Extra.DIRECT_DEBITS: (_l("Direct debits"), _l("Collect dues in euros from members' bank accounts.")),

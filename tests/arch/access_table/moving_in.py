@@ -13,6 +13,7 @@ TABLE = {
     "people.uninvited": ("may_invite_holders", STAFF),
     "opening_address.take": ("may_manage_dues", STAFF),
     "moving_in.index": ("may_move_in", STAFF),
+    "moving_in.type_offices": ("may_invite_holders", STAFF),
     "moving_in.table": ("may_import_table", STAFF, KIND),
     "moving_in.template": ("may_import_table", STAFF, KIND),
     "moving_in.show": ("may_import_table", STAFF, WAITING),

@@ -48,14 +48,17 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
         "terms",
         _l("Fee scale"),
         Shape(
-            (Spot("name", _l("Name")), Spot("due", _l("Due"), "day", hint=_l("For example, 1 March."))),
-            (Rows("rules", _l("Who pays what"), _l("Add a row"), RULE, _l("Row")),),
             (
+                Spot("name", _l("Name")),
+                Spot("due", _l("Due"), "day", hint=_l("For example, 1 March.")),
                 Spot(
                     "vote_suspended_after",
                     _l("Days overdue before the vote is suspended"),
                     hint=_l("Leave empty for 90."),
                 ),
+            ),
+            (Rows("rules", _l("Who pays what"), _l("Add a row"), RULE, _l("Row")),),
+            (
                 Spot(
                     "exclusion_after", _l("Days overdue before exclusion is proposed"), hint=_l("Leave empty for 180.")
                 ),

@@ -39,6 +39,7 @@ from govern.finance.dues.rules.scenarios import Shock, apply_shock, named_in, un
 from govern.finance.dues.rules.small_amount import usual_small_amount
 from govern.kernel.currency import major_text
 from govern.people.members.queries.categories import list_categories
+from govern.people.members.queries.imports import list_imported_fees
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.cluster.routes.setting_up import to_next_step
 from govern.tariffs import FORMAT, over_the_cap, slug
@@ -56,10 +57,11 @@ YEAR = re.compile(r"\b20\d\d\b")
 
 
 def _blank_tariff(year: int) -> str:
-    """Return a tariff to begin with: for each category a fixed part and a price for what it counts, all 0."""
+    """Return a tariff to begin with: for each category the member list's fee or 0, and 0 for what it counts."""
+    fees = list_imported_fees()
     rules: list[dict[str, object]] = []
     for category in list_categories():
-        components: list[dict[str, object]] = [{"fixed": 0}]
+        components: list[dict[str, object]] = [{"fixed": fees.get(category.code, 0)}]
         if category.unit:
             components.append({"per_unit": slug(category.unit), "amount": 0})
         rules.append({"name": category.name, "for": {"category": category.code}, "components": components})

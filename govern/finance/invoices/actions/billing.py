@@ -31,7 +31,7 @@ def set_billing(actor: Actor, sender: Sender, *, from_day: date) -> Billing:
     clean = replace(
         sender,
         country=country_code(sender.country) or sender.country,
-        vat_id=compact(sender.vat_id),
+        vat_id=sender.vat_id.strip().upper() if compact(sender.vat_id) else "",
         iban=iban,
         account=account,
         tax_rate=sender.tax_rate if sender.tax_category == TAXED else 0,

@@ -219,7 +219,8 @@ def _seller(party: ET.Element, sender: Sender) -> None:
         _add(_add(party, "ram:SpecifiedLegalOrganization"), "ram:ID", sender.registration)  # BT-30
     _address(party, sender.address, country_code(sender.country) or sender.country)
     if sender.vat_id:
-        _add(_add(party, "ram:SpecifiedTaxRegistration"), "ram:ID", sender.vat_id).set("schemeID", "VA")  # BT-31
+        registration = _add(party, "ram:SpecifiedTaxRegistration")
+        _add(registration, "ram:ID", compact(sender.vat_id)).set("schemeID", "VA")  # BT-31
 
 
 def _buyer(party: ET.Element, invoice: EInvoice) -> None:

@@ -255,12 +255,19 @@ def invitation_reminder(user: User, held: Appointment, token: str) -> None:
         )
 
 
-def appointed(
-    user: User, appointment: Appointment, label: str, *, again: bool = False, given_up: Sequence[Appointment] = ()
+def appointed(  # noqa: PLR0913 - one keyword for each thing that the email may add
+    user: User,
+    appointment: Appointment,
+    label: str,
+    *,
+    again: bool = False,
+    given_up: Sequence[Appointment] = (),
+    also: Sequence[Appointment] = (),
 ) -> None:
     """Tell somebody for whom it acts, from which day on, and which votes wait for it already.
 
     ``again``: the appointment had ended, and goes on after all. ``given_up``: the seats that end for this one.
+    ``also``: what the person accepted with it.
     """
     occasion = int(clock.now().timestamp())
     key = f"appointed:{appointment.id}:{occasion}" if again else f"appointed:{appointment.id}"
@@ -280,13 +287,15 @@ def appointed(
             last_day = _("The last day is %(day)s.", day=shown(appointment.valid_to))
             text = f"{text} {last_day}"
         old_seats = [Item(appointment_text(old)) for old in given_up]
+        other_roles = [Item(appointment_text(other), note=span(other)) for other in also]
+        ballots = [part for held in (appointment, *also) for part in list_ballots(user, held)]
         queue_mail(
             key=key,
             to=user.email,
             subject=subject,
-            text=[text, Listing(old_seats, _("You give up:"))],
+            text=[text, Listing(old_seats, _("You give up:")), Listing(other_roles, _("You have also accepted:"))],
             button=(_("Sign in"), config.address("/sign-in")),
-            more=list_ballots(user, appointment),
+            more=ballots,
             user_id=user.id,
             secret=True,
         )

@@ -123,6 +123,7 @@ def _apply(  # noqa: PLR0913 - the file, and the answers to its preview
     run.created = len(plan.created)
     run.changed = len(plan.changed)
     run.unchanged = plan.unchanged
+    run.fees = canonical_text(plan.fees)
     run.refused = len(plan.refused)
     run.refused_rows = canonical_text(packed([(fault.row, fault.field, fault.why) for fault in plan.refused]))
     db.session.flush()

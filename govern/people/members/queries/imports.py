@@ -90,6 +90,15 @@ def list_runs() -> Sequence[ImportRun]:
     return db.session.scalars(select(ImportRun).order_by(ImportRun.id.desc()).limit(RUNS_SHOWN)).all()
 
 
+def list_imported_fees() -> dict[str, str]:
+    """Return, by code of category, the annual fee on which the imported member lists agree."""
+    fees: dict[str, str] = {}
+    for stored in db.session.scalars(select(ImportRun.fees).where(ImportRun.undone_at.is_(None))):
+        for code, fee in json.loads(stored).items():
+            fees[code] = fee if fees.get(code, fee) == fee else ""
+    return {code: fee for code, fee in fees.items() if fee}
+
+
 def list_mappings(kind: str) -> dict[str, dict[str, Any]]:
     """Return the saved maps of columns for files of this kind, by name."""
     statement = select(SavedMapping).where(SavedMapping.kind == kind).order_by(Folded(SavedMapping.name))

@@ -31,6 +31,7 @@ from govern.people.members.rules.import_columns import columns_of, understood
 from govern.people.members.rules.import_plan import Plan, RowFault
 from govern.services.cluster.queries import today_here, written_here
 from govern.services.cluster.signals import next_setup_page
+from govern.tables.days import WHICH_ORDER
 from govern.tables.sheet import read_sheet
 from govern.web.access import actor, allow
 from govern.web.columns import columns_page, save_chosen_columns
@@ -82,6 +83,8 @@ def _import_page(run: ImportRun, form: ApplyForm) -> Response:
             plan = plan_of(run.content, json.loads(run.mapping), today=today_here())
         except InputError as unclear:  # the columns cannot be told apart: somebody has to say which is which
             return _columns_page(run, unclear.faults)
+        if plan.needs_date_order and not form.errors:
+            return _columns_page(run, [WHICH_ORDER])
     likenesses = {}
     if plan is not None:
         form.ask_about_duplicates(plan, ROWS_SHOWN)

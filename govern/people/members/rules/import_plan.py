@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any
 
 from govern.kernel.messages import gettext as _
-from govern.kernel.texts import fold, plain_words
+from govern.kernel.texts import fold
 from govern.people.members.rules.addresses import PostalAddress
 from govern.people.members.rules.duplicates import Likeness, Lookalikes
 from govern.people.members.rules.import_cells import COUNTS, DAYS, FLAGS, JOINED, LEFT, is_unknown, understand
@@ -20,6 +20,7 @@ from govern.people.members.rules.import_columns import (
     with_turnover,
     without_running_numbers,
 )
+from govern.people.members.rules.import_fees import names_fee, read_fees
 from govern.people.members.rules.import_turnover import Amounts, decimal_in, has_millions
 from govern.people.members.rules.persons import (
     EMAIL,
@@ -34,7 +35,7 @@ from govern.people.members.rules.persons import (
     people_in_rows,
 )
 from govern.people.members.rules.units import is_count, most_of
-from govern.tables.days import order_in, rough_day
+from govern.tables.days import needs_order, order_in, rough_day
 from govern.tables.headings import key_of
 from govern.tables.sheet import Cell, Sheet
 from govern.tariffs.reading import is_money
@@ -58,7 +59,6 @@ SOME_RENAMED = 4
 """A list counts as at least this long when its renamings are judged, so that a short one may rename two members."""
 NO_CATEGORY = _("Without category")
 """The category of new members when the file has no column for it. Like every new category it has no college."""
-DUES_WORDS = frozenset({"fee", "fees", "dues", "subscription", "quota", "cuota", "aidat", "aidati", "beitrag"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,11 +123,14 @@ class Plan:
     """Row of a member to be created -> the member, or the earlier row, that it is likely to repeat."""
     left_out: list[RowFault] = field(default_factory=list)
     """The rows that somebody has confirmed to be duplicates."""
+    needs_date_order: bool = False
+    fees: dict[str, str] = field(default_factory=dict)
+    """Code of a category -> the annual fee that the file gives all its new members."""
 
     @property
     def leaves_out_dues(self) -> bool:
         """Tell whether a column that was left out seems to hold what each member pays."""
-        return any(DUES_WORDS.intersection(plain_words(heading)) for heading in self.ignored_columns)
+        return any(map(names_fee, self.ignored_columns))
 
     def report(self) -> dict[str, Any]:
         """Return what ``govern import members --json`` prints. Programs read it, so its keys must stay."""
@@ -188,7 +191,9 @@ def plan_import(  # noqa: PLR0913 - the file, the register, and what was said ab
         if planner.may_be_money():
             decimal = given.get("decimal") or decimal_in(column, currency)
             amounts = Amounts(decimal, currency)
-    order = given.get("date_order") or _guess_date_order(sheet, columns)
+    dates = _list_dates(sheet, columns)
+    order = given.get("date_order") or order_in(dates)
+    plan.needs_date_order = not order and needs_order(dates)
     for line in sheet.left_out:
         why = _("'%(text)s' is left out: %(why)s", text=line.text, why=line.why)
         plan.warned.append(RowFault(line.row, "name", why))
@@ -222,6 +227,10 @@ def plan_import(  # noqa: PLR0913 - the file, the register, and what was said ab
     uncounted = {key_of(name) for name in plan.new_categories.values()} - counted_categories
     plan.warned[:] = [fault for fault in plan.warned if blank_units.get(fault) not in uncounted]
     planner.refuse_mass_renaming()
+    category_of_row = {
+        change.row: change.category for change in plan.created if change.category and LEFT not in change.values
+    }
+    plan.fees = read_fees(sheet, columns.ignored, category_of_row, Amounts(given.get("decimal", ""), currency))
     return plan
 
 
@@ -242,13 +251,13 @@ def _join_street(values: dict[str, Any], columns: Columns) -> None:
     values[name] = " ".join(parts).strip()
 
 
-def _guess_date_order(sheet: Sheet, columns: Columns) -> str:
-    """Tell from all dates of the file together whether the day or the month comes first."""
+def _list_dates(sheet: Sheet, columns: Columns) -> list[Cell]:
+    """Return all dates of the file, which together tell whether the day or the month comes first."""
     places = [columns.index[name] for name in DAYS if name in columns.index]
     dates: list[Cell] = []
     for _row, cells in sheet.rows:
         dates += [cells[place] for place in places]
-    return order_in(dates)
+    return dates
 
 
 def _rows_by_member(sheet: Sheet, columns: Columns) -> Iterator[tuple[int, Sequence[Cell], list[PersonCells]]]:

@@ -1,11 +1,12 @@
-"""The question, for several rules at once, what holds outside a meeting."""
+"""The questions, for several bodies at once, what holds outside a meeting and how much notice a meeting needs."""
 
 from collections.abc import Sequence
 
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from wtforms import SelectField
+from wtforms import Field, IntegerField, SelectField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+from wtforms.validators import NumberRange, Optional
 
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import terms_of
@@ -16,11 +17,18 @@ def field_name(rule: RuleProfile) -> str:
     return f"outside_{rule.body_id}"
 
 
+def notice_name(rule: RuleProfile) -> str:
+    return f"notice_{rule.body_id}"
+
+
 def outside_form(rules: Sequence[RuleProfile]) -> FlaskForm:
-    """Return a form with one choice for each of these rules, which belong to different bodies."""
+    """Return a form with both questions for each of these rules, which belong to different bodies."""
     choices = [SelectChoice(*choice) for choice in OUTSIDE_MEETING.items()]
-    fields = {
+    fields: dict[str, Field] = {
         field_name(rule): SelectField(_l("Outside a meeting"), choices=choices, default=terms_of(rule).outside_meeting)
         for rule in rules
     }
+    for rule in rules:
+        checks = [Optional(), NumberRange(0, 366, _l("Enter 0 to 366 days."))]
+        fields[notice_name(rule)] = IntegerField(_l("Days' notice of a meeting"), checks, default=rule.body.notice_days)
     return type("OutsideForm", (FlaskForm,), fields)()
