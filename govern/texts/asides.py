@@ -15,6 +15,7 @@ class Why(StrEnum):
     DELETED = "deleted"
     INSERTED = "inserted"
     HYPHEN = "broken at the end of a line"
+    CORRECTED = "corrected"
 
 
 class Aside(NamedTuple):

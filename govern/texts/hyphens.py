@@ -24,7 +24,7 @@ class Hyphens:
     """Mends the broken words of one text, and collects its guesses in ``asides``."""
 
     def __init__(self, text: str) -> None:
-        self.words = set(_WORD.findall(text.lower()))
+        self.words = {word.lower() for word in _WORD.findall(text)}
         joined = {word.replace(BREAK, "") for word in self.words if BREAK in word}
         # Most word processors break a word only at a hyphen that it has anyway.
         self.breaks_syllables = bool(joined & self.words) or len(self.words) < SHORT_TEXT
@@ -37,6 +37,8 @@ class Hyphens:
 
     def _mend_word(self, found: re.Match[str]) -> str:
         word = found[0]
+        if BREAK not in word:
+            return word
         # Portuguese repeats a true hyphen on the next line.
         if f"{BREAK}-" in word:
             return word.replace(BREAK, "")

@@ -4,6 +4,7 @@ import re
 from typing import NamedTuple
 
 from govern.texts.words import BULLETS
+from govern.words import any_of, words_of
 
 ARTICLE = "article"
 CHAPTER = "chapter"
@@ -16,9 +17,9 @@ _ROMAN = r"(?=[ivxl])(?:xl|l?x{0,3})(?:ix|iv|v?i{0,3})"
 _SPANISH_ORDINALS = ("primer", "segund", "tercer", "cuart", "quint", "sext", "séptim", "octav", "noven", "décim")
 """Without their endings: minutes count "PRIMERO.-", and contracts "PRIMERA.-"."""
 _PATTERNS = {
-    ARTICLE: r"(?i:artigo|article|art[ií]culo|madde|art\.|section|cláusula|clause|regra|rule|standard)\s*"
-    rf"(\d{{1,3}}(?:\.\d{{1,3}})*){_ORDINAL}(?:-[A-Z]\b)?{_AFTER_NAME}",
-    CHAPTER: rf"(?i:capítulo|chapter|parte?|título|secção|sección|bölüm|anexo|annex|appendix)"
+    ARTICLE: rf"{any_of(words_of('texts')['article'])}\s*"
+    rf"(\d{{1,3}}(?:\.\d{{1,3}})*){_ORDINAL}(?:[-/][A-Z]\b| (?:bis|ter)\b)?{_AFTER_NAME}",
+    CHAPTER: rf"{any_of(words_of('texts')['chapter'])}"
     rf"\s+(\d{{1,3}}|[IVXL]+|[A-Z]){_AFTER_NAME}",
     "section sign": rf"(?i:parágrafo|§)\s*(\d{{1,3}}|(?i:único)){_ORDINAL}{_AFTER_NAME}",
     DOTTED: rf"(\d{{1,3}}(?:\.\d{{1,2}})+)(?:[.)]?\s+{_DASH}\s+|[.)]\s+|\t\s*|\s+(?![a-zà-ÿ\d%€]|EUR\b|USD\b))",
@@ -30,6 +31,7 @@ _PATTERNS = {
     "capital letter": r"\(?([A-Z])[.)]\s+",
     BULLET: rf"[{BULLETS}\u2013\u2014\u25e6\u25cf]\s+()",
 }
+_NUMBER_OF_HEADING = re.compile(r"(\d{1,3}(?:\.\d{1,3})*)[.)]?(?:$|\s+(?=[A-ZÀ-ÝİŞ]))")
 _MARKERS = {style: re.compile(pattern) for style, pattern in _PATTERNS.items()}
 
 
@@ -50,6 +52,14 @@ def read_marker(line: str) -> Marker | None:
                 label = str(_SPANISH_ORDINALS.index(label) + 1)
             return Marker(style, label, found.end())
     return None
+
+
+def read_heading_marker(heading: str) -> Marker | None:
+    """Return the marker of a heading, which may be a number and nothing else, or have no dot after it."""
+    marker = read_marker(heading)
+    if marker is None and (found := _NUMBER_OF_HEADING.match(heading)):
+        return Marker(DOTTED if "." in found[1] else "number", found[1], found.end())
+    return marker
 
 
 def without_marker(text: str) -> str:

@@ -15,21 +15,24 @@ from govern.texts.clauses import is_coded
 from govern.texts.hyphens import BREAK, Hyphens
 from govern.texts.markers import ARTICLE, BULLET, CHAPTER, DOTTED, Marker, read_marker, without_marker
 from govern.texts.words import plain, table_lines
+from govern.words import any_of, words_of
 
 LONGEST_HEADING = 90
 MOST_WORDS_OF_PLAIN_HEADING = 7
 """For a line without a number, bold type or capitals."""
+MOST_TITLES = 3
+"""Lines above an article: the number of a chapter, its title, and that of the article."""
 DEEPEST = 8
 """Lists within lists; what is nested deeper stands beside the deepest."""
 _HEADING = re.compile(r"(#{1,6})\s+(?=\S)")
-_FOOT = re.compile(
-    r"(?i)(?:.{0,90}\b)?(?:page|página|pág\.) \d+ ?(?:of|de|/) ?\d+\W{0,3}|\W{0,3}(?:page|página) \d+\W{0,3}"
-)
+_WORDS = words_of("texts")
+_PAGE = any_of(_WORDS["page"])
+_FOOT = re.compile(rf"(?i)(?:.{{0,90}}\b)?{_PAGE} \d+ ?(?:of|de|/) ?\d+\W{{0,3}}|\W{{0,3}}{_PAGE} \d+\W{{0,3}}")
 _DRAWN = re.compile(r"(?:\\?[_*=:-]\s*){3,}")
 _UNDERLINE = re.compile(r"(?:={3,}|-{3,})\s*")
 _BOLD = re.compile(r"\*\*([^*]+)\*\*|__([^_]+)__")
 _STORED = re.compile(r"[A-Z]{1,3}-?\d{1,3}\s+SHALL\b")
-_FOLLOWING = re.compile(r"(?i)\b(?:following|follows|below|seguintes?|abaixo)\b[^.]{0,60}\.$")
+_FOLLOWING = re.compile(rf"\b{any_of(_WORDS['following'])}\b[^.]{{0,60}}\.$")
 _DAY = re.compile(r"[0-3]?\d\.\s+(?P<month>[^\W\d]{3,})\b(?P<dot>\.)?")
 """As in "1. desember" or "1. des."."""
 _ALSO_WORDS = frozenset({"may", "set", "out", "des", "dez", "mar", "ago"})
@@ -40,7 +43,7 @@ _LEADS_TO_DATE = re.compile(
 """Neither a heading nor a point of a list ends in such a word."""
 SHORTEST_SENTENCE = 5
 """Words. Fewer above an empty line are rather a heading."""
-_GOES_ON = (",", " and", " or", " e", " ou")
+_GOES_ON = (",", *(f" {word}" for word in _WORDS["and"] | _WORDS["or"]))
 _STOPS = (".", ":", ";", "!", "?")
 
 
@@ -321,7 +324,27 @@ def _with_headings(paragraphs: list[Paragraph], is_sentence: Callable[[str], obj
             guessed.append(len(result))
         result.append(paragraph)
     _undo_doubtful_headings(result, guessed)
+    _rank_titles_of_articles(result, {paragraphs[index].line for index in title_indexes})
     return result
+
+
+def _rank_titles_of_articles(paragraphs: list[Paragraph], title_lines: set[int]) -> None:
+    """Make headings of the few short lines that stand between the end of one article and the next."""
+    titles: list[Paragraph] = []
+    has_ended = True
+    for paragraph in paragraphs:
+        if paragraph.line in title_lines and not paragraph.marker and plain(paragraph.text)[:1].isalpha():
+            if not paragraph.rank:
+                titles.append(paragraph)
+            continue
+        style = _style(paragraph)
+        if has_ended and style.startswith((ARTICLE, CHAPTER)) and len(titles) <= MOST_TITLES:
+            for title in titles:
+                names_article = title is titles[-1] and not paragraph.rank
+                title.rank = 3 if names_article else 2
+        titles = []
+        # Below a colon such lines are a list, and below the heading of an article they are its text.
+        has_ended = style == CHAPTER or (not paragraph.rank and paragraph.text.endswith("."))
 
 
 def _undo_doubtful_headings(paragraphs: list[Paragraph], guessed: list[int]) -> None:

@@ -21,6 +21,8 @@ BLOCKS = {"P", "H", "H1", "H2", "H3", "H4", "H5", "H6", "Title", "LI", "TR", "TO
 WHOLE_BLOCKS = {"TR", "TOCI", "Note", "FENote"}
 """Tags whose paragraphs are not told apart."""
 _LINE = re.compile(r"[^\s\u200b](?:[^\r\n]*[^\s\u200b])?")
+_RAISED = "⁰¹²³⁴⁵⁶⁷⁸⁹"
+_LAST_FIGURES = re.compile(r"(?<=[^\s\d])[0-9]{1,3}\b")
 Tag = tuple[int, str, int]
 """The number of a block on its page, its role, and how many lists it is in."""
 NO_TAG = (0, "", 0)
@@ -66,7 +68,7 @@ def _line(text_page: Any, found: re.Match[str], tags: dict[int, Tag]) -> dict[st
     _small, size, _large = sorted(_size_of(text_page, sign) for sign in signs)
     return {
         # A space without width would hide a marker.
-        "words": found[0].replace("\u200b", ""),
+        "words": _with_raised_figures(text_page, found).replace("\u200b", ""),
         "top": _baseline_of(text_page, first),
         "bottom": _baseline_of(text_page, last),
         "size": size,
@@ -75,6 +77,20 @@ def _line(text_page: Any, found: re.Match[str], tags: dict[int, Tag]) -> dict[st
         "role": role,
         "depth": depth,
     }
+
+
+def _with_raised_figures(text_page: Any, line: re.Match[str]) -> str:
+    """Return the words of a line, in which a small raised number after a word stays raised."""
+
+    def write_figures(found: re.Match[str]) -> str:
+        place = line.start() + found.start()
+        before, figure = (raw.FPDFText_GetCharIndexFromTextIndex(text_page, at) for at in (place - 1, place))
+        is_higher = _baseline_of(text_page, figure) > _baseline_of(text_page, before) + 1
+        if is_higher and _size_of(text_page, figure) < _size_of(text_page, before):
+            return "".join(_RAISED[int(digit)] for digit in found[0])
+        return found[0]
+
+    return _LAST_FIGURES.sub(write_figures, line[0])
 
 
 def _baseline_of(text_page: Any, sign: int) -> float:

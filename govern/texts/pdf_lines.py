@@ -5,6 +5,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
+from unicodedata import normalize
 
 from govern.texts.markers import read_marker
 from govern.texts.outline import LONGEST_HEADING
@@ -14,6 +15,10 @@ LARGER = 1.12
 """Shares of the usual size of type, beyond which a line is in small print or stands out."""
 GAP = 1.25
 """How much wider than between lines the space between paragraphs is, at least."""
+MOST_LINES = 500
+"""A page with more is a table or a drawing, and keeps its order."""
+_NOTE_MARK = re.compile(r"(?:(?<=[^\W\d]{3})|(?<=[.,;:)”]))[⁰¹²³⁴⁵⁶⁷⁸⁹]+")
+"""A raised number after a word. After a unit, as in "m²", it is a power."""
 _RAISED = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
 _NOTE = re.compile(r"(\d{1,3})(?:\s+|$|(?=[^\W\d]))")
 OWN_BULLET = re.compile(r"[\ue000-\uf8ff]\s+|o\s+(?=[A-Z])")
@@ -41,6 +46,35 @@ def usual_size(pages: Sequence[Sequence[Line]]) -> float:
         for line in lines:
             signs[line.size] += len(line.words)
     return max(signs, key=signs.__getitem__, default=0)
+
+
+def in_reading_order(lines: Sequence[Line]) -> list[Line]:
+    """Move the lines that were drawn later, as headings in frames are, into the gaps where they stand on the page."""
+    if len(lines) > MOST_LINES:
+        return list(lines)
+    ordered: list[Line] = []
+    for run in _runs_downwards(lines):
+        # What stands beside other lines is a second column or the cell of a table.
+        if any(abs(line.top - other.top) <= max(line.size, other.size) for line in run for other in ordered):
+            ordered += run
+            continue
+        place = 0
+        for line in run:
+            while place < len(ordered) and ordered[place].top > line.top:
+                place += 1
+            ordered.insert(place, line)
+            place += 1
+    return ordered
+
+
+def _runs_downwards(lines: Sequence[Line]) -> Iterator[list[Line]]:
+    run = list(lines[:1])
+    for before, line in pairwise(lines):
+        if line.top > before.bottom + max(before.size, line.size):
+            yield run
+            run = []
+        run.append(line)
+    yield run
 
 
 def cut_footnotes(lines: list[Line], size: float) -> tuple[list[Line], dict[str, str]]:
@@ -93,6 +127,16 @@ def with_raised_signs(lines: Sequence[Line], notes: dict[str, str]) -> list[Line
         longer = max(before, line, key=lambda piece: len(piece.words))
         joined[-1] = replace(longer, words=before.words + words, top=before.top, bottom=bottom)
     return joined
+
+
+def with_note_marks(line: Line, notes: dict[str, str]) -> Line:
+    """Return a line with the marks of these footnotes set apart from their words."""
+
+    def write_mark(found: re.Match[str]) -> str:
+        number = normalize("NFKC", found[0])
+        return f" [{number}]" if number in notes else found[0]
+
+    return replace(line, words=_NOTE_MARK.sub(write_mark, line.words))
 
 
 def write_pages(pages: Sequence[Sequence[Line]], size: float) -> str:

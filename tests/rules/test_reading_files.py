@@ -162,3 +162,41 @@ def test_a_table_of_one_column_is_only_a_frame(name, frame, paragraph):
     with ZipFile(file, "w") as archive:
         archive.writestr(name, frame.format("".join(map(paragraph.format, articles))))
     assert read_file(file.getvalue()).text.split("\n\n") == articles
+
+
+def test_left_and_right_pages_may_have_different_headers():
+    pages = []
+    for page in range(6):
+        header = f"Ward rules | {page + 11}" if page % 2 else "Harbour Health"
+        pages.append([(820, 12, header), (700, 12, f"{page + 1}. {SENTENCE}")])
+    text, asides = read_file(_pdf(*pages))
+    assert text.split("\n") == [f"{number}. {SENTENCE.strip()}" for number in range(1, 7)]
+    assert {words for _why, words in asides} == {"Harbour Health", *(f"Ward rules | {page}" for page in (12, 14, 16))}
+
+
+def test_a_title_that_begins_two_pages_of_many_is_no_header():
+    titles = ["Proof", "Rooms", "Proof", "Meals", "Staff"]
+    text, asides = read_file(_pdf(*([(800, 12, title), (700, 12, SENTENCE)] for title in titles)))
+    assert (text.count("Proof"), asides) == (2, ())
+
+
+def test_contents_without_dots_are_left_out_and_headings_drawn_last_keep_their_place():
+    titles = ["Capítulo I Altas", "Capítulo II Camas", "Capítulo III Quejas"]
+    contents = [(800, 12, "Índice"), *((780 - 20 * at, 12, f"{title} 2") for at, title in enumerate(titles))]
+    articles = [(700 - 100 * at, 12, f"Artículo {at + 1}. Cada hotel debe cumplir.") for at in range(3)]
+    chapters = [(740 - 100 * at, 16, title) for at, title in enumerate(titles)]
+    reading = read_standard(read_file(_pdf(contents, articles + chapters)))
+    assert [block.text for block in reading.blocks[::2]] == titles
+    assert [block.point.code for block in reading.blocks[1::2]] == ["1", "2", "3"]
+    assert [words for _why, words in reading.asides] == [words for _height, _size, words in contents]
+
+
+def test_the_mark_of_a_footnote_does_not_stick_to_its_word():
+    raised = ") Tj /F 8 Tf 3 Ts (1) Tj /F 12 Tf 0 Ts ("
+    content = _pdf([(800, 12, f"Each hotel must keep records{raised} for form B1."), (60, 8, "1 On paper.")])
+    assert read_file(content).text == "Each hotel must keep records [1] for form B1.\n\n[1] On paper."
+
+
+def test_a_broken_word_is_mended_beside_a_turkish_capital():
+    [block] = read_standard("İdare belgeyi sakla-\nmak zorundadır.").blocks
+    assert block.text == "İdare belgeyi saklamak zorundadır."
