@@ -155,7 +155,7 @@ def test_each_paragraph_gets_the_nearest_choice_and_saving_again_changes_nothing
 
 
 @pytest.mark.parametrize(
-    ("more", "codes"), [("", ["5.1", "5.2"]), ("## 5.1 Tea\n\nAll must pay.", ["C-01", "C-02", "5.1"])]
+    ("more", "codes"), [("", ["5.1", "5.2"]), ("## 5.1 Tea\n\nAll must pay.", ["5", "C-01", "5.1"])]
 )
 def test_paragraphs_without_a_number_are_counted_in_their_section_unless_the_author_counts_there(more, codes):
     assert [clause.code for clause in clauses_of(f"## 5. Other\n\nTea is free.\n\nAll must wash.\n\n{more}")] == codes

@@ -27,13 +27,15 @@ from govern.standards.queries.revisions import (
     text_to_store,
     words_of_version,
 )
-from govern.standards.rules.blocks import Block, read_asides, read_blocks, without_asides, write_blocks
+from govern.standards.rules.blocks import Block, read_blocks, without_asides, write_blocks
 from govern.standards.rules.clauses import read_clauses
+from govern.standards.rules.corrections import LineCorrection, follow, read_corrections, with_blocks
 from govern.standards.rules.faults import still_open
 from govern.standards.rules.lineage import Correction, hand_on_proofs
 from govern.standards.rules.pairing import follow_passages
 from govern.standards.rules.reading import Reading
 from govern.standards.rules.revision_notes import read_notes, with_notes
+from govern.texts.asides import Aside
 from govern.voting.votes.actions.motions import revise_motion
 from govern.voting.votes.models import Motion
 from govern.voting.votes.queries.subjects import subjects_of
@@ -55,16 +57,41 @@ class Decisions:
     confirmed: bool = False
 
 
+@dataclass(frozen=True, slots=True)
+class Corrected:
+    """The paragraphs of a draft before and after a correction, and what is then kept beside them."""
+
+    before: Sequence[Block]
+    blocks: Sequence[Block]
+    corrections: Sequence[LineCorrection]
+    asides: Sequence[Aside]
+
+
 def bring_text(actor: Actor, draft: Draft, reading: Reading) -> None:
     """Put a whole new text in the place of the draft's. That of a motion waits to be confirmed."""
     # This supplies the sources and proofs that a wrong file has put out of the draft.
     fallback = ""
+    earlier = find_earlier(list_courses(today_here()), draft.edition)
     if draft.motion and draft.is_waiting:
         fallback = split(draft.motion.text).words
-    elif earlier := find_earlier(list_courses(today_here()), draft.edition):
+    elif earlier:
         fallback = earlier.text
-    text = reading.following(draft.text, fallback).text
+    # A motion has no corrections beside its text, but the draft that it was made from still has them.
+    corrections = read_corrections(draft.text) or read_corrections(draft.edition.text)
+    if earlier and not corrections:
+        corrections = read_corrections(earlier.edition.text)
+    text = reading.following(draft.text, fallback, corrections).text
     _store(actor, draft, annotate(draft.edition, text, draft.text))
+
+
+def correct_draft(actor: Actor, draft: Draft, corrected: Corrected, decisions: Decisions) -> None:
+    """Store a draft whose lines were corrected. That of a motion waits to be confirmed."""
+    # The marks on the page name clauses by the codes that they had before the correction.
+    previous = annotate(draft.edition, write_blocks(corrected.before), draft.text, decisions.corrections)
+    corrections = follow(corrected.corrections, corrected.blocks, corrected.blocks)
+    text = text_to_store(write_blocks(corrected.blocks, [*corrected.asides, *corrections]))
+    text = annotate(draft.edition, text, previous)
+    _store(actor, draft, _settle_amendments(draft, text, decisions))
 
 
 def write_draft(actor: Actor, draft: Draft, blocks: Sequence[Block], decisions: Decisions | None = None) -> None:
@@ -75,7 +102,7 @@ def write_draft(actor: Actor, draft: Draft, blocks: Sequence[Block], decisions: 
     text = draft.text
     # The same paragraphs may be laid out differently when they are written anew, which would be a change.
     if [block.stored for block in blocks] != [block.stored for block in read_blocks(text)]:
-        text = text_to_store(write_blocks(blocks, read_asides(text)))
+        text = text_to_store(with_blocks(text, blocks))
     text = annotate(draft.edition, text, draft.text, decisions.corrections)
     if draft.motion:
         lock_motion(draft.motion.id)
@@ -116,7 +143,7 @@ def _settle_amendments(draft: Draft, text: str, decisions: Decisions) -> str:
         is_kept = threatened.amendment.id in decisions.keep
         if is_kept:
             blocks = threatened.amended.restore(read_blocks(text), read_last_moved(courses, draft.edition))
-            text = annotate(draft.edition, text_to_store(write_blocks(blocks, read_asides(text))), text)
+            text = annotate(draft.edition, text_to_store(with_blocks(text, blocks)), text)
         elif threatened.amendment.id in decisions.undo:
             notes = read_notes(text)
             text = with_notes(text, replace(notes, undone=notes.undone | {threatened.name}))

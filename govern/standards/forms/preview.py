@@ -5,14 +5,15 @@ from dataclasses import replace
 
 from flask import request
 from flask_babel import lazy_gettext as _l
-from wtforms import BooleanField, HiddenField, StringField
-from wtforms.validators import Length, Optional, Regexp
+from wtforms import BooleanField, HiddenField, IntegerField, StringField
+from wtforms.validators import Length, NumberRange, Optional, Regexp
 
 from govern import texts
 from govern.standards.forms.paragraphs import PARAGRAPH_KINDS, SourceForm
 from govern.standards.rules.audiences import EVERY_MEMBER, NOBODY, Audience
 from govern.standards.rules.blocks import Block
 from govern.standards.rules.choices import TEXT, Choice
+from govern.standards.rules.corrections import Action
 from govern.standards.rules.levels import Level
 
 EDIT = "edit"
@@ -80,6 +81,17 @@ class PreviewForm(SourceForm):
             if value in list(Level):
                 levels[at] = Level(value)
         return levels
+
+
+class CorrectionForm(PreviewForm):
+    """The same page, sent by a button that corrects a line. An action without a line is for the selected ones.
+
+    ``aside`` and ``aside_at``: which of the words left out of the file come back, and below how many paragraphs.
+    """
+
+    correction = HiddenField(validators=[Regexp(rf"(({'|'.join(Action)})( \d+ -?\d+)?|undo \d{{1,5}}|insert)\Z")])
+    aside = IntegerField(validators=[Optional(), NumberRange(min=0)])
+    aside_at = IntegerField(validators=[Optional(), NumberRange(min=0)])
 
 
 def _read_audience(name: str, value: str, categories: Collection[str]) -> Audience:

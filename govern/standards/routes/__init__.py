@@ -4,6 +4,7 @@ from govern.standards.routes import (
     checks,
     commitments,
     comparisons,
+    corrections,
     drafts,
     evidence,
     founding,

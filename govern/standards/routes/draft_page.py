@@ -3,6 +3,7 @@
 from dataclasses import asdict, replace
 from typing import Any
 
+from flask import request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
@@ -17,10 +18,13 @@ from govern.standards.routes.notation import wording
 from govern.standards.routes.revision import describe_revision
 from govern.standards.rules.access import may_manage_standards
 from govern.standards.rules.audiences import CategoryNames
-from govern.standards.rules.blocks import Block, read_asides, read_blocks, with_source
+from govern.standards.rules.blocks import Block, read_blocks, with_source
 from govern.standards.rules.choices import TEXT, list_choices, list_questions, resolve, settle
 from govern.standards.rules.clauses import Basis, Relation, common_bases, read_clauses
+from govern.standards.rules.corrections import read_corrections, read_file_asides
 from govern.standards.rules.faults import lacks_source, says_opposite, still_open, stray_duties, turned_round
+from govern.standards.rules.lines import list_like, list_lines
+from govern.texts.asides import Why
 from govern.voting.bylaws.rules.access import may_write_bylaws
 from govern.web.access import actor
 from govern.web.pages import page
@@ -82,13 +86,13 @@ def draft_page(draft: Draft, whole: EditionForm | None = None, source: PreviewFo
         is_ready=bool(clauses) and not all_faults,
         faults=[fault for fault in all_faults if fault not in asked_elsewhere],
         strays={block.stored for block in stray_duties(blocks)},
-        asides=read_asides(text),
         course=course,
         may_record=may_write_bylaws(actor()),
         may_add_law=may_manage_standards(actor()),
         clause_wording=clause_wording,
         standard_labels=labels,
         **_naming(draft),
+        **_corrections(draft),
         **_choices(draft, source),
         **describe_revision(clause_wording.courses, draft, _as_proposed(draft, source), was_sent=source.is_for(text)),
     )
@@ -127,6 +131,25 @@ def _naming(draft: Draft) -> dict[str, Any]:
     return {"asks_name": True, "name_hint": hint}
 
 
+def _corrections(draft: Draft) -> dict[str, Any]:
+    """Return what the page needs to correct lines. ``?corrected=`` is the number of the correction just made."""
+    corrections = read_corrections(draft.text)
+    asides = read_file_asides(draft.text)
+    number = request.args.get("corrected", -1, type=int)
+    latest = corrections[number] if 0 <= number < len(corrections) else None
+    has_no_lost_words = {Why.PICTURE, Why.INSERTED, Why.HYPHEN}
+    return {
+        "asides": asides,
+        "returnable": [(at, words) for at, (why, words) in enumerate(asides) if words and why not in has_no_lost_words],
+        "corrections": corrections,
+        "latest": latest,
+        "latest_number": number,
+        "like_lines": list_like(read_blocks(draft.text), latest) if latest else [],
+        "list_lines": list_lines,
+        "correct_url": url_for("standards.correct_lines", draft_id=draft.edition.id),
+    }
+
+
 def _choices(draft: Draft, form: PreviewForm) -> dict[str, Any]:
     """Return what the page needs to ask whom the text binds. Choices that were just refused are shown again."""
     blocks = read_blocks(draft.text)
@@ -148,7 +171,8 @@ def _choices(draft: Draft, form: PreviewForm) -> dict[str, Any]:
 
 def taken_codes(draft: Draft) -> set[str]:
     """Return the codes that the draft, its motion or any adopted edition of its standard, has used."""
-    taken = {block.point.code for block in read_blocks(draft.text) if block.point}
+    may_come_back = [correction.before for correction in read_corrections(draft.text)]
+    taken = {block.point.code for block in (*read_blocks(draft.text), *may_come_back) if block.point}
     if draft.motion:
         taken.update(clause.code for clause in read_clauses(draft.motion.text))
     for adopted in list_adopted(wording().courses):

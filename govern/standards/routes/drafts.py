@@ -177,7 +177,16 @@ def _free_code(draft: Draft) -> str:
 def _save_preview(
     draft: Draft, form: PreviewForm, blocks: Sequence[Block], *, confirm: bool, for_vote: bool = False
 ) -> None:
-    """Store the paragraphs, with the name and source that the preview sent. ``confirm`` checks any name."""
+    """Store the paragraphs, with the name and source that the preview sent."""
+    blocks = take_name_and_source(draft, form, blocks, confirm=confirm, for_vote=for_vote)
+    decisions = read_decisions(blocks, confirmed=confirm) if form.is_for(draft.text) else None
+    write_draft(actor(), draft, blocks, decisions)
+
+
+def take_name_and_source(
+    draft: Draft, form: PreviewForm, blocks: Sequence[Block], *, confirm: bool, for_vote: bool = False
+) -> Sequence[Block]:
+    """Name the standard as the preview says, and return the paragraphs with its source. ``confirm`` checks any name."""
     is_renamed = text_value(form.title) != draft.standard.title
     if form.title.raw_data and asks_name(draft) and (confirm or is_renamed):
         name_standard(actor(), draft.standard, text_value(form.title))
@@ -189,11 +198,10 @@ def _save_preview(
         is_named = for_vote or draft.motion is not None
     if form.basis and is_named:
         blocks = with_source(blocks, form.basis)
-    decisions = read_decisions(blocks, confirmed=confirm) if form.is_for(draft.text) else None
-    write_draft(actor(), draft, blocks, decisions)
+    return blocks
 
 
-def _answered(draft: Draft, form: PreviewForm, *, confirm: bool = True) -> list[Block]:
+def read_answers(draft: Draft, form: PreviewForm, *, confirm: bool = True) -> list[Block]:
     """Return the paragraphs of a draft as its page sent them. Only what was shown can be confirmed."""
     blocks = list(read_blocks(draft.text))
     was_shown = bool(form.shown.data)
@@ -244,7 +252,7 @@ def set_kind(draft: Draft) -> Response:
         at = _find_paragraph(read_blocks(draft.text), int(place), mark)
 
     def act() -> None:
-        blocks = _with_kind(draft, _answered(draft, form, confirm=False), at, kind)
+        blocks = _with_kind(draft, read_answers(draft, form, confirm=False), at, kind)
         _save_preview(draft, form, blocks, confirm=False)
 
     if not accepted(form, act):
@@ -314,7 +322,7 @@ def add_source(draft: Draft) -> Response:
     def act() -> None:
         if form.basis is None and not form.shown.data:
             raise InputError(_("Choose how it relates to the law."))
-        _save_preview(draft, form, _answered(draft, form), confirm=True)
+        _save_preview(draft, form, read_answers(draft, form), confirm=True)
 
     if form.validate_on_submit() and accepted(form, act):
         if draft.is_waiting:
@@ -336,7 +344,7 @@ def move(draft: Draft) -> Response:
     form = _source_form()
 
     def act() -> Vote:
-        _save_preview(draft, form, _answered(draft, form), confirm=True, for_vote=True)
+        _save_preview(draft, form, read_answers(draft, form), confirm=True, for_vote=True)
         return put_to_vote(actor(), draft.standard, draft.edition, without_clauses=bool(form.without_clauses.data))
 
     vote = attempt(form, act) if form.validate_on_submit() else None
@@ -355,7 +363,7 @@ def record_adoption(draft: Draft) -> Response:
     form = _source_form()
 
     def act() -> None:
-        _save_preview(draft, form, _answered(draft, form), confirm=True)
+        _save_preview(draft, form, read_answers(draft, form), confirm=True)
         check_ready(draft.edition, without_clauses=bool(form.without_clauses.data), on_paper=True)
 
     if form.validate_on_submit() and accepted(form, act):

@@ -9,6 +9,7 @@ from govern.standards.forms.paragraphs import LEVEL_NAMES, RELATION_NAMES
 from govern.standards.queries.editions import AdoptedEdition, Course
 from govern.standards.queries.stakes import Stake
 from govern.standards.rules.clauses import Clause
+from govern.standards.rules.corrections import Action
 from govern.standards.rules.laws import Reach
 from govern.standards.rules.levels import Level
 from govern.standards.rules.marks import Substantial
@@ -34,6 +35,19 @@ ASIDES = {
     Why.HYPHEN: lazy("Broken at the end of a line. Check the spelling"),
     Why.INSERTED: lazy("Inserted as a tracked change, and now in the text"),
 }
+CORRECT = {
+    Action.HEADING: lazy("Make a heading"),
+    Action.TEXT: lazy("Not a heading"),
+    Action.JOIN: lazy("Join to the line above"),
+    Action.LEAVE_OUT: lazy("Leave out"),
+}
+CORRECTED = {
+    Action.HEADING: lazy("Now a heading"),
+    Action.TEXT: lazy("No longer a heading"),
+    Action.JOIN: lazy("Joined to the line above"),
+    Action.LEAVE_OUT: lazy("Left out of the text"),
+}
+UNCORRECT = {Action.JOIN: lazy("Separate again"), Action.LEAVE_OUT: lazy("Put back")}
 SUBSTANTIAL = {
     Substantial.LEVEL: lazy("Its level has changed."),
     Substantial.FIGURE: lazy("A figure or period has changed."),

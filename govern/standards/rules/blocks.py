@@ -224,7 +224,8 @@ def find_lead(blocks: Sequence[Block], at: int) -> str:
 
 def lead_of_heading(words: str, points: Sequence[str]) -> str:
     """Return a heading if the points right below it need it, as "Lying" needs "Unacceptable conduct", and else ""."""
-    if not without_marker(texts.plain(words).strip()):
+    title = without_marker(texts.plain(words).strip())
+    if not any(sign.isalpha() for sign in title):
         return ""
     for point in points:
         marker = read_marker(texts.plain(point).strip())

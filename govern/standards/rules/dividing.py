@@ -19,12 +19,12 @@ from govern.standards.rules.sections import with_codes
 from govern.standards.rules.suggestions import is_sentence
 from govern.texts.markers import ARTICLE, BULLET, CHAPTER, DOTTED, without_marker
 from govern.texts.outline import Paragraph, read_outline
+from govern.words import any_of, words_of
 
-_ALTERNATIVES = re.compile(r"(?i)\b(?:one (?:or more )?of|either|unless|except|if|uma? d[oa]s|salvo)\b")
+_WORDS = words_of("texts")
+_ALTERNATIVES = re.compile(rf"\b{any_of(_WORDS['alternatives'])}\b")
 _QUALIFIES = re.compile(
-    r"(?i)except\b|unless\b|provided that\b|excep?tua|exce[pt]+o\b|salvo\b"
-    r"|(?:however, )?(?:this|that|it|the above|o disposto n|ist?s?o|est[ae]|tal)[^.]{0,60}?"
-    r"(?:does not apply|do not apply|applies only|only applies|não se aplica|só se aplica|não é aplicável)"
+    rf"{any_of(_WORDS['exception'])}\b|(?:\w+, )?{any_of(_WORDS['this'])}[^.]{{0,60}}?{any_of(_WORDS['limits'])}"
 )
 """How a paragraph begins that narrows the clause above it."""
 

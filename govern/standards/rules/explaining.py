@@ -7,26 +7,23 @@ from govern import texts
 from govern.kernel.texts import plain_words
 from govern.standards.rules.blocks import Block, Kind, ends_in_colon, sounds_binding
 from govern.standards.rules.levels import Level, levels_in
-from govern.texts.markers import read_marker, without_marker
+from govern.texts.markers import ARTICLE, read_marker, without_marker
 from govern.texts.outline import LONGEST_HEADING
+from govern.words import any_of, words_of
 
-_SUBJECTS = (
-    r"preamble|preface|foreword|introduction|background|overview|purpose|scope|about(?: this \w+)?|definitions|glossary"
-    r"|references|acknowledge?ments?|attribution|credits|(?:table of )?contents|(?:version|revision|document) history"
-    r"|signatures?|signatories"
-    r"|preambulo|prefacio|introducao|apresentacao|objec?to|objec?tivos?|ambito(?: de aplicacao)?|definicoes|glossario"
-    r"|referencias|indice|sumario|assinaturas|preambule|praambel|introduccion|table des matieres"
-    r"|definiciones|ambito de aplicacion|amac|kapsam|tanimlar"
-)
-_HEADING = re.compile(rf"(?:\d+ )?(?:d[oa]s? )?(?:{_SUBJECTS})(?: (?:and|e|y|ve) (?:{_SUBJECTS}))?")
+_WORDS = words_of("texts")
+_SUBJECT = any_of(_WORDS["explaining"] | _WORDS["glossary"] | _WORDS["contents"])
+_HEADING = re.compile(rf"(?:\d+ )?(?:(?:d[oa]s?|del) )?{_SUBJECT}(?:(?: {any_of(_WORDS['and'])})? {_SUBJECT}){{0,3}}")
+_OWN_TITLE = re.compile(r"\(?([^.:)]{1,60})[.:)]")
 _REMARK = re.compile(
-    r"(?i)(?:notes?|notas?|examples?|exemplos?|comment|commentary)(?: \d+)?:|\[\d+\] |©|copyright\b"
-    r"|(?:version|edition|versão|edição|last (?:updated|revised)|adopted|approved|aprovado|effective|dated?)\b"
-    r"[^.]{0,90}\d.{0,40}$"
+    rf"(?i){any_of(_WORDS['remark'])}(?: \d+)?:|\[\d+\] |©|copyright\b"
+    rf"|{any_of(_WORDS['edition'] | _WORDS['dated'])}\b[^.]{{0,90}}\d.{{0,40}}$"
+    # Markdown lists the addresses of its links like this.
+    r"|\[[^\]]{1,80}\]: https?:"
 )
 _DEFINES = re.compile(r"(?i)\bshall mean\b|^.{0,300}\bto be interpreted as described\b")
-_GLOSSARY = re.compile(r"\b(?:definitions|glossary|definicoes|glossario|definiciones|tanimlar)\b")
-_MEANS = r"(?:means|refers to|significa)\b"
+_GLOSSARY = re.compile(rf"\b{any_of(_WORDS['glossary'])}\b")
+_MEANS = rf"{any_of(_WORDS['means'])}\b"
 _ENTRY = re.compile(rf"(?P<term>[^.:]{{1,80}}?)(?::| [-\u2013\u2014] | {_MEANS})")
 _MARKED_TERM = re.compile(rf"[*_\"“«]+[^*_\"”»]{{1,80}}[*_\"”»]+ {_MEANS}")
 
@@ -38,10 +35,20 @@ def is_explanation(block: Block, heading: str) -> bool:
         return True
     if any(level is not Level.MAY for level in levels_in(words)):
         return False
-    if _HEADING.fullmatch(" ".join(plain_words(heading))):
+    if any(_HEADING.fullmatch(" ".join(plain_words(title))) for title in (heading, _own_title(block))):
         return True
     is_label = ends_in_colon(words) and "\n" not in block.text
     return is_label or bool(_REMARK.match(words)) or not any(sign.isalpha() for sign in words)
+
+
+def _own_title(block: Block) -> str:
+    """Return the words with which an article begins, as in "Article 1. Purpose. This code ...", or ""."""
+    words = texts.plain(block.text).strip()
+    marker = read_marker(words)
+    if marker is None or marker.style != ARTICLE:
+        return ""
+    found = _OWN_TITLE.match(words, marker.end)
+    return found[1] if found else ""
 
 
 def _is_definition(block: Block, heading: str) -> bool:

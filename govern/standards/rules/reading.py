@@ -16,15 +16,18 @@ from govern.standards.rules import blocks
 from govern.standards.rules.blocks import Block, Kind
 from govern.standards.rules.choices import settle
 from govern.standards.rules.clauses import CODES, Relation
+from govern.standards.rules.correcting import Corrector
+from govern.standards.rules.corrections import LineCorrection, follow
 from govern.standards.rules.dividing import divide, read_stored
 from govern.standards.rules.inheriting import inherit
 from govern.standards.rules.levels import levels_in, states_level
 from govern.standards.rules.proposals import list_audiences
 from govern.standards.rules.revision_notes import without_notes
-from govern.standards.rules.sections import codes_by_place
+from govern.standards.rules.sections import codes_by_place, renumber
 from govern.texts.asides import Aside, Brought, Why
 from govern.texts.limits import too_long, too_many_paragraphs
 from govern.texts.outline import Paragraph, read_outline
+from govern.words import any_of, words_of
 
 LONGEST = 500_000
 """Signs of a text that can be voted on: statutes of well over 100 pages."""
@@ -33,11 +36,10 @@ LONGEST_STORED = 1_000_000
 SHORTEST_LINE = 40
 """Signs that the lines of the longest text have on average."""
 MOST_PARAGRAPHS = 5000
-_EDITION = re.compile(
-    r"\b(?:version|edition|versão|edição|versión|edición|sürüm|versiyon)\b\W{0,3}(\d+(?:\.\d+)*)", re.IGNORECASE
-)
-_HEAD = re.compile(r"---[ \t]*\n((?:[\w-]+:.*\n)(?:.*\n){0,98}?)(?:---|\.\.\.)[ \t]*(?:\n|$)")
-_HEAD_FIELD = re.compile(r"^(title|code|edition|version):[ \t]*(.+)$", re.IGNORECASE | re.MULTILINE)
+_EDITION = re.compile(rf"\b{any_of(words_of('texts')['edition'])}\b\W{{0,5}}(\d+(?:\.\d+)*)")
+_HEAD = re.compile(r"(?:---|\+{3})[ \t]*\n([\w-]+(?::| ?=).*\n(?:.*\n){0,98}?)(?:---|\.{3}|\+{3})[ \t]*(?:\n|$)")
+"""The front matter of a Markdown file, in YAML or TOML."""
+_HEAD_FIELD = re.compile(r"^(title|code|edition|version)(?::| ?=)[ \t]*(.+)$", re.IGNORECASE | re.MULTILINE)
 _SOURCE = re.compile(r"\[(?P<relation>[^\[\]:]+)(?=[:\]])[^\[\]]*\](?!\()")
 _TERM = re.compile(r"(\*\*|__)(?P<term>[^*_]+?)\s*(?::\s*\1|\1\s*:|\1(?=\s+means\b))")
 _LIKE_CODE = re.compile(r"(?P<series>[A-Z]{1,3}-)\d{1,3}\s")
@@ -80,9 +82,16 @@ class Reading:
             "asides": [{"why": why.value, "text": words} for why, words in self.asides],
         }
 
-    def following(self, earlier: str, in_force: str = "") -> "Reading":
-        """Return the same in the place of a stored text, whose clauses hand on their codes, sources and proofs."""
-        return replace(self, blocks=inherit(self.blocks, blocks.read_blocks(earlier), blocks.read_blocks(in_force)))
+    def following(self, earlier: str, in_force: str = "", corrections: Sequence[LineCorrection] = ()) -> "Reading":
+        """Return the same in the place of a stored text, whose clauses hand on their codes, sources and proofs.
+
+        The ``corrections`` of an earlier file are made again, or each would show as a change.
+        """
+        corrector = Corrector(self.blocks)
+        corrector.repeat(corrections)
+        corrected = renumber(self.blocks, corrector.blocks, set()) if corrections else self.blocks
+        found = inherit(corrected, blocks.read_blocks(earlier), blocks.read_blocks(in_force))
+        return replace(self, blocks=found, asides=[*self.asides, *follow(corrector.corrections, corrected, found)])
 
     def check(self) -> None:
         """Raise InputError with each line that was refused."""

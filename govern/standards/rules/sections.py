@@ -1,16 +1,21 @@
 """The sections of a text, and the codes that paragraphs get from their place. Pure.
 
 Point b of section 3.2 is 3.2.b. The only paragraph of section 5 is 5. Several without a number are 5.1, 5.2 and so on,
-unless the author has such numbers.
+unless the author has such numbers. A number that stands in the text is never given to another paragraph.
 """
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from govern import texts
-from govern.standards.rules.blocks import Block, Kind, leads_at, open_block
-from govern.standards.rules.codes import is_code
-from govern.texts.markers import ARTICLE, CHAPTER, DOTTED, Marker, read_marker
+from govern.kernel.texts import fold
+from govern.standards.rules.blocks import Block, clause_block, leads_at, open_block
+from govern.standards.rules.codes import free_code, is_code, next_code
+from govern.texts.markers import ARTICLE, CHAPTER, DOTTED, Marker, read_heading_marker, read_marker
+
+_INSERTED = re.compile(r"\D*[\d.]+ ?[º°]?(?:[-/]([A-Z])| (?i:(bis|ter)))\b")
+"""What tells an article that was inserted later, as "3-A" or "3 Bis", from the one before it."""
 
 
 def list_headings_above(blocks: Sequence[Block]) -> list[tuple[int, ...]]:
@@ -37,23 +42,85 @@ def with_codes(blocks: Sequence[Block]) -> list[Block]:
     return result
 
 
+def renumber(before: Sequence[Block], after: Sequence[Block], taken: set[str]) -> list[Block]:
+    """Return the paragraphs after a correction, with the codes of their new places. A code that was typed stays."""
+    old_codes = codes_by_place(before)
+    typed = set()
+    for at, block in enumerate(before):
+        code = block.point.code if block.point else ""
+        is_stopgap = at not in old_codes and code.startswith("C-")
+        if code and code != old_codes.get(at) and not is_stopgap:
+            typed.add(code)
+    new_codes = codes_by_place(after)
+    free = free_code(taken | {block.point.code for block in after if block.point})
+    given = set()
+    result = list(after)
+    for at, block in enumerate(after):
+        if block.point is None:
+            continue
+        code = "" if block.point.code in given else block.point.code
+        if code not in typed and at in new_codes and new_codes[at] not in typed:
+            code = new_codes[at]
+        elif code not in typed and code[:1].isdigit():
+            code = ""
+        if block.clause and not code:
+            code = free
+            free = next_code([free])
+        given.add(code)
+        if block.pending:
+            result[at] = open_block(replace(block.pending, code=code), block.suggested)
+        elif code != block.point.code:
+            result[at] = clause_block(replace(block.point, code=code))
+    return result
+
+
 def codes_by_place(blocks: Sequence[Block]) -> dict[int, str]:
-    """Return a code by index for each paragraph whose number or section gives it one that no earlier one has."""
+    """Return a code by index for each paragraph whose number or section gives it one that no other has."""
     sections = list(_list_sections(blocks))
-    divided = {number.rpartition(".")[0] for number, _places in sections}
-    first_places: dict[str, int] = {}
+    written = _list_written_numbers(blocks)
+    divided = {number.rpartition(".")[0] for number in written}
+    own: dict[int, str] = {}
+    of_heading = {}
+    counted: dict[int, str] = {}
     for number, places in sections:
         codes = _numbered_codes(blocks, number, places)
         prose = [at for at in places if at not in codes and not leads_at(blocks, at)]
-        has_numbers = number in divided or any(code[-1].isdigit() for code in codes.values())
-        if len(prose) == 1:
-            codes[prose[0]] = number
-        elif not has_numbers:
-            codes |= {at: f"{number}.{count}" for count, at in enumerate(prose, 1)}
+        has_numbers = number in divided or any(code[-1].isdigit() and code != number for code in codes.values())
+        is_in_article = number in codes.values()
         for at, code in codes.items():
-            if is_code(code):
-                first_places.setdefault(code, at)
+            # Point 1 of section 2 is 2.1, unless the author calls something else so.
+            if code not in written or _label_of(blocks[at]) == code:
+                own[at] = code
+        if not has_numbers and (is_in_article or len(prose) > 1):
+            counted |= {at: f"{number}.{count}" for count, at in enumerate(prose, 2 if is_in_article else 1)}
+        elif prose:
+            of_heading[prose[0]] = number
+    first_places: dict[str, int] = {}
+    for at, code in (own | of_heading | counted).items():
+        if is_code(code):
+            first_places.setdefault(code, at)
     return {at: code for code, at in first_places.items()}
+
+
+def _list_written_numbers(blocks: Sequence[Block]) -> set[str]:
+    """Return the numbers of all headings and articles, and those such as 3.1 wherever they begin a line."""
+    numbers = set()
+    for block in blocks:
+        if block.rank:
+            numbers.add(_label_of(block))
+        for line in texts.plain(block.text).split("\n"):
+            marker = read_marker(line.strip())
+            if marker and marker.style in {ARTICLE, DOTTED}:
+                numbers.add(marker.label)
+    return numbers
+
+
+def _label_of(block: Block) -> str:
+    """Return the number by which the author refers to a heading or paragraph from anywhere in the text, or ""."""
+    marker = _marker(block)
+    if marker and (block.rank or marker.style in {ARTICLE, DOTTED}):
+        return marker.label
+    return ""
 
 
 def _numbered_codes(blocks: Sequence[Block], number: str, places: range) -> dict[int, str]:
@@ -78,26 +145,32 @@ def _numbered_codes(blocks: Sequence[Block], number: str, places: range) -> dict
 
 
 def _list_sections(blocks: Sequence[Block]) -> Iterator[tuple[str, range]]:
-    """Yield the number of each section, or "", and the indexes of its paragraphs up to the next heading."""
+    """Yield the number of each section, or "", and the indexes of its paragraphs up to the next heading or article."""
     number = ""
     start = 0
     for at, block in enumerate(blocks):
-        if block.kind is not Kind.HEADING:
+        marker = _marker(block)
+        if not block.rank and not (marker and marker.style == ARTICLE):
             continue
         yield number, range(start, at)
-        marker = _marker(block)
-        is_subtitle = start == at and marker is None
+        is_subtitle = start == at and read_marker(block.words) is None
         if marker and marker.label[0].isdigit():
             number = marker.label
         elif not is_subtitle:
             number = ""
-        start = at + 1
+        start = at + 1 if block.rank else at
     yield number, range(start, len(blocks))
 
 
 def _marker(block: Block) -> Marker | None:
     """Return the author's number or letter of a paragraph, or None for a chapter, a bullet and prose."""
-    marker = read_marker(texts.plain(block.text).strip())
+    words = texts.plain(block.text).strip()
+    marker = read_heading_marker(words) if block.rank else read_marker(words)
     if marker is None or marker.style == CHAPTER or not marker.label:
         return None
+    if marker.style == ARTICLE and (inserted := _INSERTED.match(words)):
+        return marker._replace(label=f"{marker.label}.{inserted[1] or inserted[2]}".lower())
+    # A code has no accents, but the Turkish point ç must not become c.
+    if len(marker.label) > 1:
+        return marker._replace(label=fold(marker.label))
     return marker

@@ -28,6 +28,7 @@ TABLE = {
     "standards.edition": ("may_draft_standard", OFFICE, DRAFT),
     "standards.delete_draft": ("may_draft_standard", OFFICE, DRAFT),
     "standards.revise": ("may_draft_standard", OFFICE, DRAFT),
+    "standards.correct_lines": ("may_draft_standard", OFFICE, DRAFT),
     "standards.set_kind": ("may_draft_standard", OFFICE, DRAFT),
     "standards.write": ("may_draft_standard", OFFICE, DRAFT),
     "standards.discard": ("may_draft_standard", OFFICE, DRAFT),

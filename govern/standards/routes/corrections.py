@@ -1,0 +1,103 @@
+"""Putting right, on the page of a draft, what was misread in its text."""
+
+from collections.abc import Sequence
+
+from flask import redirect, request, url_for
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response
+
+from govern.kernel.errors import InputError, RuleBrokenError
+from govern.standards.actions.revising import Corrected, correct_draft
+from govern.standards.forms.preview import CorrectionForm
+from govern.standards.forms.revision import read_decisions
+from govern.standards.queries.editions import Draft, get_draft
+from govern.standards.routes.blueprint import bp
+from govern.standards.routes.draft_page import draft_page, taken_codes
+from govern.standards.routes.drafts import read_answers, take_name_and_source
+from govern.standards.routes.notation import wording
+from govern.standards.rules.access import may_draft_standard
+from govern.standards.rules.blocks import Block, read_blocks
+from govern.standards.rules.choices import list_choices
+from govern.standards.rules.correcting import Corrector
+from govern.standards.rules.corrections import Action, read_corrections, read_file_asides
+from govern.standards.rules.lines import Line, all_lines
+from govern.standards.rules.sections import renumber
+from govern.texts.asides import Aside
+from govern.web.access import actor, allow
+from govern.web.forms import attempt
+
+
+@bp.post("/editions/<int:draft_id>/lines")
+@allow(may_draft_standard, draft=get_draft)
+def correct_lines(draft: Draft) -> Response:
+    """Make the correction that was pressed, and keep whatever else was answered on the page."""
+    form = CorrectionForm()
+    form.offer(wording().laws)
+    address = attempt(form, lambda: _correct(draft, form)) if form.validate_on_submit() else None
+    if address is None:
+        return draft_page(draft, source=form)
+    return redirect(address, code=303)
+
+
+def _correct(draft: Draft, form: CorrectionForm) -> str:
+    """Return the address of the place in the draft that was corrected."""
+    if not form.is_for(draft.text):
+        raise RuleBrokenError(_("Someone else has changed this draft. Check your answers and submit them again."))
+    blocks = take_name_and_source(draft, form, _as_answered(draft, form), confirm=False)
+    corrector = Corrector(blocks, read_corrections(draft.text))
+    asides = read_file_asides(draft.text)
+    press, _blank, target = str(form.correction.data).partition(" ")
+    done = None
+    if press == "undo":
+        at = _undo(corrector, int(target))
+    elif press == "insert":
+        at = _put_back(corrector, asides, form)
+    else:
+        lines = _find_lines(blocks, Action(press), [target] if target else request.form.getlist("like"))
+        done = corrector.apply(Action(press), lines)
+        at = lines[0].at
+    if not corrector.blocks:
+        raise InputError(_("You cannot leave out the whole text. Upload another one, or delete the draft."))
+    renumbered = renumber(blocks, corrector.blocks, taken_codes(draft))
+    corrected = Corrected(before=blocks, blocks=renumbered, corrections=corrector.corrections, asides=asides)
+    correct_draft(actor(), draft, corrected, read_decisions(blocks, confirmed=False))
+    # The same is offered for like lines after a single correction only.
+    if done is not None and target:
+        return url_for(".edition", draft_id=draft.edition.id, corrected=done, _anchor="corrected")
+    return url_for(".edition", draft_id=draft.edition.id, _anchor=f"p{min(at, len(corrector.blocks) - 1)}")
+
+
+def _as_answered(draft: Draft, form: CorrectionForm) -> Sequence[Block]:
+    """Return the paragraphs with the page's choices. While none is changed they stay proposals, and follow the text."""
+    blocks = read_blocks(draft.text)
+    offered = list_choices(blocks, wording().categories)
+    is_relabelled = any(level != blocks[at].suggested for at, level in form.read_levels(blocks).items())
+    if is_relabelled or form.insisted.data or form.apply_to(offered, wording().categories) != offered:
+        return read_answers(draft, form, confirm=False)
+    return blocks
+
+
+def _find_lines(blocks: Sequence[Block], action: Action, names: Sequence[str]) -> list[Line]:
+    wanted = set(names)
+    lines = [line for line in all_lines(blocks) if line.name in wanted and action in line.actions]
+    if not lines:
+        raise InputError(_("Select at least one line."))
+    return lines
+
+
+def _undo(corrector: Corrector, number: int) -> int:
+    corrections = corrector.corrections
+    if number >= len(corrections) or not corrections[number].is_listed:
+        raise InputError(_("Select at least one line."))
+    corrector.undo(number)
+    return corrections[number].at
+
+
+def _put_back(corrector: Corrector, asides: list[Aside], form: CorrectionForm) -> int:
+    """Move the chosen line from ``asides`` into the text. A file does not say where a header belongs."""
+    number = form.aside.data
+    at = form.aside_at.data
+    if number is None or at is None or number >= len(asides) or not asides[number].words:
+        raise InputError(_("Choose the line and where it belongs."))
+    corrector.insert(at, asides.pop(number).words)
+    return int(at)
