@@ -15,6 +15,7 @@ from govern.kernel.messages import gettext as _
 from govern.standards.rules.blocks import Block, explanation, heading, lead_of_heading, sounds_binding
 from govern.standards.rules.corrections import WHOLE, Action, LineCorrection, single_line
 from govern.standards.rules.joining import (
+    POINT_INDENT,
     continues,
     is_unled_point,
     join_words,
@@ -311,13 +312,14 @@ class Corrector:
 
     def _points_led_by(self, index: int) -> list[int]:
         lead = self._block(index)
-        first = next(self._paragraphs_below(index), None)
+        candidates = (at for at in self._paragraphs_below(index) if self._block(at).point or not self._correction(at))
+        first = next(candidates, None)
         if lead.point or first is None or self._block(first).lead != lead.text.strip():
             return []
         points = []
         for at in self._paragraphs_below(index):
             block = self._block(at)
-            if block.rank or block.text == lead.text:
+            if not self._correction(at) and (block.rank or block.text == lead.text):
                 break
             if block.lead == lead.text.strip():
                 points.append(at)
@@ -359,11 +361,19 @@ def _with_corrections_between(
     items: list[Block | LineCorrection] = list(parts)
     for count, done in enumerate(within):
         lines_above = done.line - count
-        place = bisect_left(ends, lines_above) + 1 + count
-        if lines_above > line and done.action is Action.LEAVE_OUT:
-            items.insert(place, LineCorrection(done.action, open_paragraph(done.before.text, lead)))
-        else:
+        part = bisect_left(ends, lines_above)
+        place = part + 1 + count
+        words = done.before.text
+        if lines_above <= line or done.action is Action.JOIN:
             items.insert(place, done)
+        elif words.startswith(2 * POINT_INDENT):
+            # It is nested in a point, and is counted within that from now on.
+            start = ends[part - 1] if part else 0
+            out_above = sum(other.line - number <= start for number, other in enumerate(within))
+            nested = single_line(words.removeprefix(POINT_INDENT))
+            items.insert(place, LineCorrection(done.action, nested, done.line - start - out_above))
+        else:
+            items.insert(place, LineCorrection(done.action, open_paragraph(words, lead)))
     return items
 
 
