@@ -25,14 +25,10 @@ from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.tables.doubts import describe_doubt
 from govern.tables.headings import UndecidedError, key_of
+from govern.words import any_of, words_of
 
-_RETURNED = re.compile(
-    r"r(ü|ue)ck(lastschrift|buchung|belastung|überweisung|scheck)|retoure|returned|reversal|terugboeking|storno|rejet|impay",
-    re.IGNORECASE,
-)
-_LABELS = re.compile(
-    r"konto(nummer)?|account( number| no)?|iban|compte|rekening|(numero de )?cuenta|hesap no|계좌번호|เลขที่บัญชี"
-)
+_RETURNED = re.compile(any_of(words_of("payment_texts")["returned"]))
+_LABELS = words_of("payment_texts")["account"]
 """What stands before the account above a table."""
 _NUMBER = re.compile(r"[A-Z]{0,4}\d[\d./-]{4,}[A-Z]{0,3}")
 LEAST_COLUMNS = 2
@@ -210,7 +206,7 @@ def _labelled(table: Table) -> str:
     for _line, row in table.before:
         for cell, following in zip(row, [*row[1:], ""], strict=False):
             label, _mark, value = cell.partition(":")
-            if _LABELS.fullmatch(key_of(label)):
+            if key_of(label) in _LABELS:
                 values.append((value.strip() or following).replace(" ", ""))
     # Banks also write the holder's name behind "Account", so a number goes first.
     for value in values:

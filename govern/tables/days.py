@@ -13,6 +13,7 @@ from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.years import common_year
 from govern.tables.headings import UndecidedError
+from govern.words import any_of, words_of
 
 _NUMERIC = re.compile(r"(\d{1,4})([./ -])\s?(\d{1,2})\2\s?(\d{1,4})\.?(?=$|[T ,])")
 _COMPACT = re.compile(r"(\d{4})(\d{2})(\d{2})(?=$|[T ])")
@@ -79,7 +80,7 @@ class Day:
 
 
 _ROUGH = re.compile(r"(?:(?P<m>\d{1,2})[./])?(?P<y>(?:19|20|25)\d\d)(?:-(?P<n>\d\d))?\.?")
-_SINCE = re.compile(r"(?:(?:member|mitglied|membro|membre)\s+)?(?:since|seit|desde|depuis|dal|sinds)\s+", re.IGNORECASE)
+_SINCE = re.compile(rf"{any_of(words_of('sheets')['since'])}\s+")
 """Words before a day of joining, as lists have them."""
 
 

@@ -15,13 +15,14 @@ from typing import Any, NamedTuple
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.kernel.texts import printable
+from govern.kernel.texts import fold, printable
 from govern.tables.days import day_parts
 from govern.tables.decoding import list_legacy_lines, readings, two_bytes
 from govern.tables.doubts import Doubt, find_doubt
 from govern.tables.headings import Understood
 from govern.tables.other_books import read_values, restore_day
 from govern.tables.packing import trim_workbook
+from govern.words import words_of
 
 MOST_ROWS = 50_000
 MOST_COLUMNS = 1000
@@ -44,12 +45,7 @@ OPEN_DOCUMENT = b"mimetypeapplication/vnd.oasis.opendocument"
 WORKBOOKS = (ZIP, OLD_EXCEL)
 """How a file begins that is no text."""
 Cell = str | date
-_SUMS = (
-    "total, totals, sum, subtotal, sub total, grand total, summe, gesamt, gesamtsumme, zwischensumme, insgesamt, "
-    "somme, total général, sous total, suma, total general, soma, total geral, totale, subtotale, totaal, subtotaal, "
-    "ukupno, zbroj, razem, celkem, összesen, toplam, genel toplam, ara toplam"
-)
-SUMS = frozenset(_SUMS.split(", "))
+SUMS = words_of("sheets")["total"] | words_of("sheets")["subtotal"]
 """What the row of a sum is called."""
 SHORT = 4
 """Names of so few capitals are rather a member's than a heading's."""
@@ -537,7 +533,7 @@ def _is_sum(cells: Sequence[str], known: Container[str]) -> bool:
         return False
     name = words[0].casefold()
     first, _blank, rest = name.partition(" ")
-    return " ".join(re.findall(r"[^\W\d_]+", name)) in SUMS or (first in SUMS and rest in known)
+    return " ".join(re.findall(r"[^\W\d_]+", fold(name))) in SUMS or (fold(first) in SUMS and rest in known)
 
 
 def _is_loud(text: str) -> bool:

@@ -13,15 +13,18 @@ from operator import eq, ge, gt, le, lt, ne
 from typing import Any
 
 from govern.kernel.messages import gettext as _
-from govern.kernel.texts import caseless
+from govern.kernel.texts import caseless, fold
 from govern.tariffs.language import COMPARISONS, FormulaError, Node
 from govern.tariffs.rounding import Rounding, plain
+from govern.words import read_languages, words_in
 
 WORKED = 1 << 500
 SURE = 1 << 400
 """Roots are worked out in fractions of WORKED (150 digits), and decided by in fractions of SURE (120 digits)."""
-YES = ("yes", "true", "y", "sim", "sí", "si", "evet")
-NO = ("no", "false", "n", "não", "nao", "hayir")
+_LANGUAGES = sorted(read_languages().keys() - {"other"})
+"""A fact may be a number or a code, so "1", "x" and "NE" say neither yes nor no here."""
+YES = tuple(word for language in _LANGUAGES for word in words_in(language, "yes_or_no", "yes"))
+NO = tuple(word for language in _LANGUAGES for word in words_in(language, "yes_or_no", "no"))
 TRUTHS = dict.fromkeys(YES, True) | dict.fromkeys(NO, False)
 _COMPARE: dict[str, Callable[[Any, Any], object]] = {"<": lt, "<=": le, ">": gt, ">=": ge, "==": eq, "!=": ne}
 LARGEST_POWER = 100
@@ -248,7 +251,7 @@ def _as_text_beside(value: Value, other: Value) -> Value:
     if not isinstance(other, str) or isinstance(value, str):
         return value
     if isinstance(value, bool):
-        if TRUTHS.get(caseless(other)) is value:
+        if TRUTHS.get(fold(other)) is value:
             return other
         return "yes" if value else "no"
     return value if value.rooted else plain(value.value)

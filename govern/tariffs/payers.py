@@ -11,7 +11,7 @@ from fractions import Fraction
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.kernel.texts import caseless
+from govern.kernel.texts import caseless, fold
 from govern.tariffs.exact import TRUTHS, Known
 from govern.tariffs.model import Match, Tariff, Unit
 from govern.tariffs.places import slug
@@ -141,7 +141,7 @@ class Facts:
         # A number with a decimal comma must not pass as a text, which would silently fail every comparison.
         if key in self.tariff.units or (COMMA.fullmatch(text) and not is_attribute):
             raise self.no_count(key, text)
-        return TRUTHS.get(caseless(text), text)
+        return TRUTHS.get(fold(text), text)
 
     def _default(self, key: str) -> str | None:
         """Return what counts for a member that has not declared a figure or an attribute, or None."""
@@ -263,10 +263,11 @@ class Facts:
         text = caseless(self.payer.facts.get(key, "").strip() or self._default_attribute(key))
         if text in wanted:
             return True
-        if text not in TRUTHS:
+        truth = TRUTHS.get(fold(text))
+        if truth is None:
             return False
         # A member's "true" or "sí" matches the tariff's "yes".
-        return any(TRUTHS.get(word) is TRUTHS[text] for word in wanted)
+        return any(TRUTHS.get(fold(word)) is truth for word in wanted)
 
 
 def full_years(since: date, on: date) -> int:

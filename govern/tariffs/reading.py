@@ -19,11 +19,9 @@ from govern.tariffs.model import FORMAT, Formula, Joining, Tariff, Unit, YearDay
 from govern.tariffs.parts import BUILD, PERCENT, Row, tariff_of
 from govern.tariffs.places import Faults, load, read_formula, short, slug
 from govern.tariffs.rounding import Rounding, plain
+from govern.words import any_of, words_of
 
-MONEY_WORDS = re.compile(
-    "turnover|revenue|budget|income|sales|payroll|assets|contribution|umsatz"
-    "|facturacion|ingresos|ventas|de_negocio|faturacao|faturamento|receita|vendas|ciro|gelir|hasilat"
-)
+MONEY_WORDS = re.compile(any_of(words_of("member_lists")["turnover"] | words_of("member_lists")["money"]))
 MONEY_MOST = Fraction(10**15)
 MILLION = 1_000_000
 """A figure with limits from here on is read like an amount, whatever it is called."""
@@ -218,7 +216,7 @@ def year_day(text: str) -> YearDay | None:
 
 def is_money(name: str) -> bool:
     """Return whether a unit is, by its name, an amount such as a turnover, and no count."""
-    return MONEY_WORDS.search(slug(fold(name))) is not None
+    return MONEY_WORDS.search(slug(fold(name)).replace("_", " ")) is not None
 
 
 def unit_of(tariff: Tariff, key: str) -> Unit:

@@ -39,10 +39,21 @@ def words_of(kind: str) -> dict[str, frozenset[str]]:
     return found
 
 
+def words_in(language: str, kind: str, key: str) -> list[str]:
+    """Return the entries of one language in their order, or the English ones if it has no file."""
+    languages = read_languages()
+    return split_entries(languages.get(language, languages["en"])[kind][key])
+
+
+def pattern_of(kind: str, key: str) -> re.Pattern[str]:
+    """Return a pattern that finds the entries of one key as whole words."""
+    return re.compile(rf"\b{any_of(words_of(kind)[key])}\b")
+
+
 def any_of(entries: Iterable[str]) -> str:
     """Return a regular expression for any of these entries, whatever their capitals and accents.
 
-    It captures nothing, and the caller says where words begin and end. A star stands for any ending.
+    It captures nothing, and the caller says where words begin and end. A star stands for any letters.
     """
     longest_first = sorted(entries, key=lambda entry: (-len(entry), entry))
     patterns = ["".join(map(_pattern_of_sign, entry)) for entry in longest_first]

@@ -7,12 +7,15 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.texts import fold
 from govern.meetings.rules.competition import sensitive_words
 from govern.tariffs.years import add_months
+from govern.words import any_of, words_in, words_of
 
 FEWEST_BOUND = 3
 """Figures of a clause that binds fewer members would name them."""
+_WORDS = {key: any_of(entries) for key, entries in words_of("complaints").items()}
 _RIVALRY = re.compile(
-    r"\b(?:undercut\w*|dumping|too cheap|cheaper|poach\w*|(?:hir|recruit)(?:ed|ing|es|s)? (?:\w+ ){0,2}(?:away|our)"
-    r"|mais barat\w+|alicia\w+|contrat(?:ou|aram) (?:\w+ ){0,2}noss[oa]s?)\b"
+    rf"\b(?:{_WORDS['rivalry']}|{_WORDS['hire']} (?:\w+ ){{0,2}}{_WORDS['ours']}"
+    # Turkish puts the verb last.
+    rf"|{any_of(words_in('tr', 'complaints', 'ours'))} {_WORDS['hire']})\b"
 )
 """What rivals complain of, and no agenda would name."""
 

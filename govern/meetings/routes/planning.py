@@ -20,7 +20,7 @@ from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.next_agenda import first_items, list_latest
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.rules.access import may_manage_meetings
-from govern.meetings.rules.agenda_text import CLOSED_IN, ItemText, agenda_text, read_agenda
+from govern.meetings.rules.agenda_text import ItemText, agenda_text, read_agenda
 from govern.meetings.rules.lifecycle import ItemKind, MeetingState, Mode
 from govern.meetings.rules.next_meeting import next_day, next_title
 from govern.meetings.rules.planning import check_prepared
@@ -31,6 +31,7 @@ from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, editing, flash_message, prefilled, submitted
 from govern.web.pages import page
+from govern.words import words_in
 
 
 @bp.route("/new", methods=["GET", "POST"])
@@ -126,7 +127,7 @@ def _write(meeting: Meeting, form: MeetingForm, offered: Sequence[AgendaItem | I
 
 
 def _as_text(items: Sequence[AgendaItem | ItemText]) -> str:
-    return agenda_text(items, _kinds(), CLOSED_IN.get(get_locale().language, "closed"))
+    return agenda_text(items, _kinds(), words_in(get_locale().language, "meetings", "closed")[0])
 
 
 def _kinds() -> dict[str, ItemKind]:

@@ -9,12 +9,14 @@ from typing import Protocol
 
 from govern.kernel.texts import fold
 from govern.meetings.rules.lifecycle import ItemKind
+from govern.words import any_of, words_of
 
 Kinds = Mapping[str, ItemKind]
 """Words for the kinds of items, in small letters: "decision", "zur information"."""
 DASH = re.compile(r"\s+[-\u2013\u2014]+\s+")
+_WORDS = words_of("meetings")
 NUMBER = re.compile(
-    r"(?:(?P<word>item|point|top|punkt|punto|ponto|no|nr|§|tagesordnungspunkt|بند)\.?\s*)?"
+    rf"(?:(?P<word>{any_of(_WORDS['item'] | _WORDS['number'])})\.?\s*)?"
     r"(?P<number>\d{1,2})(?P<under>(?:\.\d{1,2})*)(?P<end>[.):]|\t|(?=\s))\s*(?=\S)",
     re.IGNORECASE,
 )
@@ -29,10 +31,8 @@ DURATION = re.compile(rf"(?:(\d)\s*h(?:\s*(\d\d)\s*(?:{UNIT})?)?|(\d{{1,3}})\s*{
 AT_END = re.compile(rf"[\s,;:\u2013\u2014-]+(\d{{1,3}})\s*{UNIT}\s*$", re.IGNORECASE)
 QUOTED = re.compile(r"^(?:> ?)+", re.MULTILINE)
 BRACKETS = re.compile(r"\s*[(\[]([^()\[\]]*)[)\]]")
-CLOSED = ("closed", "closed session", "confidential", "reservado", "confidencial", "kapali", "gizli")
+CLOSED = _WORDS["closed"]
 """Words in brackets that keep an item with the body, as ``fold`` gives them."""
-CLOSED_IN = {"pt": "reservado", "es": "reservado", "tr": "gizli"}
-"""Which of them Govern writes for a reader of each language."""
 LONGEST = 400
 """Nothing is looked for in a line that is longer: it is no title."""
 
@@ -59,8 +59,8 @@ class ItemText:
     confidential: bool = False
 
 
-def agenda_text(items: Iterable[StoredItem | ItemText], kinds: Kinds, closed: str = CLOSED[0]) -> str:
-    """Write the agenda as text that ``read_agenda`` understands. ``closed`` is the word from CLOSED to use."""
+def agenda_text(items: Iterable[StoredItem | ItemText], kinds: Kinds, closed: str = "closed") -> str:
+    """Write the agenda as text that ``read_agenda`` understands. ``closed`` marks a confidential item."""
     word_for: dict[ItemKind, str] = {}
     for word, kind in kinds.items():
         word_for.setdefault(kind, word)

@@ -1,17 +1,16 @@
 """The competition guard: an agenda of competitors names its subjects, and settles nothing they must decide alone."""
 
 import re
-import tomllib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from functools import lru_cache
-from importlib.resources import files
 from typing import Protocol
 from unicodedata import category, normalize
 
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.words import words_of
 
 EXAMPLE = _("Opening hours of the shared office in August")
 SENTENCES = re.compile(r"[.!?;\n؟؛]+")
@@ -43,7 +42,7 @@ class GuardedItem(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class _Lists:
-    """The phrases from the files in ``topics/``.
+    """The phrases of the table "competition" in ``govern.words``.
 
     A title names no subject if it begins with one of ``anything``, or is just one of ``alone``. A sentence needs a
     release if it has one of ``held``, or a phrase from both halves of a pair in ``together``. ``own`` points to the
@@ -157,15 +156,12 @@ def check_released(item: GuardedItem, *texts: str) -> None:
 @lru_cache
 def _load_lists() -> _Lists:
     """Load the phrases by which agendas are checked for competition law, from the files of all languages together."""
-    texts: dict[str, list[str]] = {name: [] for name in LISTS}
+    texts = {name: sorted(entries) for name, entries in words_of("competition").items()}
     together = []
-    for file in (files("govern.meetings") / "topics").iterdir():
-        language = tomllib.loads(file.read_text("utf-8"))
-        for name in LISTS:
-            texts[name] += language[name]
-        # These are harmless alone, and count only when one of each half occurs in the same sentence.
-        for pair in language["together"]:
-            together.append((_index_phrases(pair["one"]), _index_phrases(pair["other"])))
+    # These are harmless alone, and count only when one of each half occurs in the same sentence.
+    for pair in texts["together"]:
+        one, other = pair.split(" + ")
+        together.append((_index_phrases(one.split(" / ")), _index_phrases(other.split(" / "))))
     lists = {name: _index_phrases(texts[name]) for name in LISTS}
     return _Lists(together=together, **lists)
 

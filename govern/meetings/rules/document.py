@@ -21,6 +21,6 @@ def read_closed_title(heading: str) -> tuple[str, bool]:
     """Return a heading without its "(closed)", and whether it had that."""
     heading = " ".join(heading.split())
     brackets = _LAST_BRACKETS.search(heading)
-    if brackets is None or set(CLOSED).isdisjoint(fold(brackets[1]).replace(",", " ").split()):
+    if brackets is None or CLOSED.isdisjoint(fold(brackets[1]).replace(",", " ").split()):
         return heading, False
     return heading[: brackets.start()].strip() or heading, True

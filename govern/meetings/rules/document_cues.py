@@ -10,50 +10,38 @@ from govern.meetings.rules.hints import days_in
 from govern.texts.layout import Piece
 from govern.voting.votes.rules.minuted import StatedOutcome
 from govern.voting.votes.rules.room import Numbers
+from govern.words import any_of, pattern_of, words_of
 
-DECIDED_LABELS = r"decided|decision|resolved|resolution|agreed|decidido|decisão|deliberado|deliberação"
-DECIDED_LABELS += r"|acuerdo|acordado|se acuerda|decisión|karar"
-ACTION_LABELS = r"action(?: points?| items?)?|task|to do|follow[- ]up|ação|acção|tarefa|tarea|acción|görev"
-_UNANIMOUS = r"unanimous(?:ly)?|por unanimidade|por unanimidad|oy ?birliği(?:yle| ile)"
+_WORDS = {key: any_of(entries) for key, entries in words_of("minutes").items()}
+DECIDED_LABELS = _WORDS["decision_label"]
+ACTION_LABELS = _WORDS["task_label"]
+_UNANIMOUS = _WORDS["unanimous"]
 _DUE = re.compile(r"\b(?:by|até|antes del|hasta el) (\d{1,2}(?:st|nd|rd|th)? (?:de )?[^\W\d]+)(?:,? (?:de )?(\d{4}))?")
 _DUE_IN_TURKISH = re.compile(r"\b(\d{1,2}[. ]\w+[. ]\d{4}) tarihine kadar")
 _FIGURES = r"(?P<yes>\d{1,4}) (?:to|a|contra) (?P<no>\d{1,4})"
 _DECISION_LABEL = re.compile(
     rf"[*_]{{0,2}}(?:{DECIDED_LABELS}),? ?(?:{_UNANIMOUS}|{_FIGURES})?[*_]{{0,2}}:[*_]{{0,2}}\s*", re.IGNORECASE
 )
-_MAY_HAVE_FAILED = re.compile(
-    r"\b(?:not|nao|no (?:se|fue|es|ha|queda|aprob\w+|prospera)|lost|ret|red|\w+m(?:edi|adi|emis|amis)\w*)\b"
-    r"|n['\u2019]t\b|\b(?:reject|refus|defeat|declin|denied|fail|(?:turned|voted) down)"
-    r"|\b(?:rejeit|recus|reprov|chumb|rechaz|deneg|deniega|desestim|redd)"
-)
+_MAY_HAVE_FAILED = re.compile(rf"\b(?:{_WORDS['failed']}|\w+m(?:edi|adi|emis|amis)\w*)\b|n['\u2019]t\b")
 """A negation or a word for rejecting, in folded text."""
 _TASK_LABEL = re.compile(rf"[*_]{{0,2}}(?:{ACTION_LABELS})[*_]{{0,2}}:[*_]{{0,2}}\s*", re.IGNORECASE)
 
 # These patterns read folded text.
-_CARRIED = re.compile(
-    r"\b(?:carrie[sd]|passe[sd]|approve[sd]|adopted|resolved|decided|agreed"
-    r"|se (?:acuerda|acordo|aprueban?|aprobo|resuelve|decide)|aprobad[oa]s?|aprovad[oa]s?|aprovou|deliber(?:ou|ado)"
-    r"|kabul edil(?:di|mistir)|karar veril(?:di|mistir)|onaylan(?:di|mistir)|kararlastiril(?:di|mistir))\b"
-)
-_STILL_OPEN = re.compile(r"\b(?:be (?:\w+ed)|if|once|whether|carried (?:over|forward)|sera?n?|sea|seja|si se)\b|\?")
+_CARRIED = pattern_of("minutes", "carried")
+_STILL_OPEN = re.compile(rf"\b(?:be \w+ed|{_WORDS['still_open']})\b|\?")
 _COUNTS = {
-    "yes": re.compile(r"\b(\d{1,4}) (?:vot[eo]s? )?(?:in favou?r|for|a favor|kabul)\b"),
-    "no": re.compile(r"\b(\d{1,4}) (?:vot[eo]s? )?(?:against|opposed|(?:en )?contra|re[td])\b"),
-    "abstain": re.compile(r"\b(\d{1,4}) (?:abst(?:en|ain)|cekimser)"),
+    choice: re.compile(rf"\b(\d{{1,4}}) (?:{_WORDS['votes']} )?{_WORDS[choice]}\b")
+    for choice in ("yes", "no", "abstain")
 }
-_ABSTAINED = re.compile(r"\babst|\bcekimser")
-_OWNER_WORDS = r"who|owners?|responsible|lead|by whom|action by|responsables?|quien|responsavel|quem|sorumlu\w*|kim"
-_OWNER_COLUMN = re.compile(rf"\b(?:{_OWNER_WORDS})\b")
-_OWNER_LABEL = re.compile(rf"\b(?:{_OWNER_WORDS}) ?:")
-_DUE_COLUMN = re.compile(r"\b(?:when|due|deadline|date|cuando|plazo|fecha|quando|prazo|data|tarih\w*|termin|sure)\b")
-_ACTION_COLUMN = re.compile(
-    r"\b(?:actions?(?! by)|tasks?|accion\w*|tareas?|compromisos?|actividad\w*"
-    r"|acao|tarefas?|gorev\w*|yapilacak\w*)\b|^is$"
-)
-_DECISION_COLUMN = re.compile(r"\b(?:decisions?|resolutions?|acuerdos?|decisao|deliberacao|karar\w*)\b")
+_ABSTAINED = pattern_of("minutes", "abstain")
+_OWNER_COLUMN = pattern_of("minutes", "owner")
+_OWNER_LABEL = re.compile(rf"\b{_WORDS['owner']} ?:")
+_DUE_COLUMN = pattern_of("minutes", "due_column")
+_ACTION_COLUMN = re.compile(rf"\b{_WORDS['task_column']}\b(?! by)|^is$")
+_DECISION_COLUMN = pattern_of("minutes", "decision_column")
 LONGEST_SUBJECT = 120
 LINES_OF_A_TASK = 2
-_BETWEEN_NAMES = frozenset({"and", "y", "e", "ve", "ile", "dr", "dra", "mr", "mrs", "ms", "sr", "sra", "sayin"})
+_BETWEEN_NAMES = words_of("minutes")["between_names"]
 
 
 class SuggestedDecision(NamedTuple):

@@ -12,8 +12,9 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.texts import fold
 from govern.meetings.rules.lifecycle import MeetingState, MeetingTimes, MinutesState, state_of
 from govern.texts.markers import read_marker
+from govern.words import any_of, words_of
 
-_ITEM_LABEL = re.compile(r"(?:item|ponto|punto|gündem) \d{1,2}\b", re.IGNORECASE)
+_ITEM_LABEL = re.compile(rf"{any_of(words_of('meetings')['item'])} \d{{1,2}}\b")
 _BARE_NUMBER = re.compile(r"\d{1,2} (?=[^\W\d])")
 SENTENCE_END = re.compile(r"[.!?؟]\s+|\n+")
 

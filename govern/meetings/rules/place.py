@@ -2,12 +2,16 @@
 
 import re
 
+from govern.words import any_of, words_of
+
 LINK = re.compile(r"(?:\w+://(?P<host>[\w.-]+)|(?P<bare>[\w.-]+\.[a-z]{2,})/)\S*", re.IGNORECASE)
+_WORDS = words_of("meetings")
 SECRET = re.compile(
-    r"\b(?:(?:meeting|access|conference)[ -]?)?(?:pass(?:word|code|wort)?|pwd?|pin|(?<!postal )(?<!post )code|id"
-    r"|kenn(?:wort|code)|zugangscode|senha|palavra.passe|c[oó]digo(?! postal)|contraseña|clave|mot de passe)\b.*",
-    re.IGNORECASE | re.DOTALL,
+    rf"\b(?P<postcode>{any_of(_WORDS['postcode'])})\b"
+    rf"|\b(?:{any_of(_WORDS['before_secret'])}[ -]?)?{any_of(_WORDS['secret'])}\b.*",
+    re.DOTALL,
 )
+"""A postcode is matched first, so that its "code" is passed over."""
 
 
 _SEPARATORS = " ,;|:(/-"
@@ -24,7 +28,7 @@ def without_access(place: str) -> str:
         host = link["host"] or link["bare"]
         place = place[: link.start()] + host + harmless
 
-    cleaned = SECRET.sub("", place).rstrip(_SEPARATORS)
+    cleaned = SECRET.sub(r"\g<postcode>", place).rstrip(_SEPARATORS)
     if link is None and cleaned == place.rstrip(_SEPARATORS):
         # Nothing was secret, so the place keeps its punctuation as typed.
         return place

@@ -10,14 +10,10 @@ from govern.kernel.messages import gettext as _
 from govern.meetings.rules.competition import GuardedItem, blocking_words, names_no_subject
 from govern.meetings.rules.lifecycle import MeetingTimes, MinutesState, is_running
 from govern.voting.votes.rules.lifecycle import Room
+from govern.words import pattern_of
 
 SUB_ITEM = re.compile(r"^\d{1,2}\.\d{1,2}[.)]?\s+(\S.*)$", re.MULTILINE)
-PURPOSES = {
-    "statutes": re.compile(
-        r"\b(statutes|by-?laws|articles of association|estatutos|statuts|satzung|tüzü[kğ])", re.IGNORECASE
-    ),
-    "budget": re.compile(r"\b(budget|orçamento|presupuesto|haushalt|bütçe\w*)\b", re.IGNORECASE),
-}
+PURPOSES = {purpose: pattern_of("meetings", purpose) for purpose in ("statutes", "budget")}
 
 
 class CountedVote(Protocol):

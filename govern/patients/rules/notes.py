@@ -10,6 +10,7 @@ from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import fold, names_in, with_one_i
 from govern.patients.rules.rounds import YEARS_BACK
+from govern.words import any_of, pattern_of, words_of
 
 # Epidemics and quarters. A pattern for every name with a digit would let "UK-360" through.
 _NAME = re.compile(r"\b(?:covid\W?19|sars\Wcov\W2|h[0-9]n[0-9]|[qt][1-4])\b")
@@ -17,17 +18,11 @@ _FOUR_DIGITS = re.compile(r"\b[0-9]{4}\b")
 # A small cluster's total can look like a year.
 _USED_AS_COUNT = re.compile(
     r"(?:\b(?:is|was|be|been|were|é|era|eram|foi|foram|são|ser|es|son|eran|fue|fueron)\s+(?:de\s+)?|(?:total:|toplam:?|=)\s*)[0-9]{4}"
-    r"|[0-9]{4}\s+(?:patients|people|nights|too|doentes|pacientes|pessoas|noites|dormidas|personas|noches|hasta|kişi|gece)\b"
+    rf"|[0-9]{{4}}\s+{any_of(words_of('patient_figures')['counted'])}\b"
 )
-_IN_WORDS = re.compile(
-    r"\b(?:hundred|thousand|cem|mil|(?:duz|trez|quinh|(?:quatro|seis|sete|oito|nove)c)ent[oa]s"
-    r"|cien|\w*cient[oa]s?|quinient[oa]s|yüz|yüzde|bin)\b"
-)
+_IN_WORDS = pattern_of("patient_figures", "large_number")
 # "An extra zero" and the wrong total together give the member's figure.
-_SIZE_OF_SLIP = re.compile(
-    r"\b(?:zeros?|zeroes|digits?|tenfold|ten times|d[ií]gitos?|algarismos?|dez vezes"
-    r"|ceros?|diez veces|sifir|basamak|on kati?)\b"
-)
+_SIZE_OF_SLIP = pattern_of("patient_figures", "size_of_slip")
 
 
 def check_note(text: str, year: int, today: date) -> None:

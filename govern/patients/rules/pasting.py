@@ -12,22 +12,19 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.texts import plain_words
 from govern.patients.rules.figures import read_count
 from govern.patients.rules.rounds import YEARS_BACK
+from govern.words import any_of, words_of
 
 _SEPARATOR = re.compile(r"[\t;]")
 NAME_AND_NUMBER = 2
 # What Excel, Google Sheets and LibreOffice call the last row of a pivot table. A subtotal is not among them.
-TOTAL_NAMES = (
-    *("Total", "Totals", "Sum", "Grand Total", "Total Result", "Overall total", "Total patients"),
-    *("Totais", "Soma", "Total Geral", "Total Global", "Total Resultado", "Resultado total"),
-    *("Toplam", "Genel Toplam"),
-    *("Total general", "Suma total", "Totale complessivo", "Gesamtergebnis", "Gesamtsumme", "Eindtotaal"),
-)
+_WORDS = words_of("patient_figures")
+TOTAL_NAMES = tuple(sorted(words_of("sheets")["total"] | _WORDS["total"]))
 # The accounting format shows zero as a dash.
 _DASH = re.compile(r"[-\u2010-\u2015\u2212]+")
 _NO_FRACTION = re.compile(r"[.,]00?$")
-_SHARE = re.compile(r"%|^(?:share|percent|percentage|percentagem|quota|peso)$", re.IGNORECASE)
+_SHARE = re.compile(rf"%|^{any_of(_WORDS['share'])}$")
 # A number above 12 is no month or quarter, so it may be a year.
-_NOT_A_PART = re.compile(r"1[3-9]|[2-9][0-9]|\b(?:years?|anos?|nights|noites|dormidas)\b", re.IGNORECASE)
+_NOT_A_PART = re.compile(rf"1[3-9]|[2-9][0-9]|\b{any_of(_WORDS['not_a_part'])}\b")
 
 # What people write instead of the names that Babel has.
 _SHORT_NAMES = {

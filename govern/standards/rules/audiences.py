@@ -12,6 +12,7 @@ from itertools import pairwise
 from govern.kernel.texts import plain_words
 from govern.standards.rules.clauses import Clause
 from govern.standards.rules.levels import find_levels
+from govern.words import any_of, pattern_of, words_in, words_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,29 +29,33 @@ NOBODY = Audience(is_nobody=True)
 UNSAID = Audience(doubt="the whole text")
 """That of the paragraphs that name nobody, in a text whose other paragraphs do."""
 
-_FILLERS = re.compile(
-    r"an?|the|each|every|all|any|no|and|or|of|for|members?|duties|obligations|rules|requirements"
-    r"|[oa]s?|uma?|cada|tod[oa]s?|qualquer|nenhuma?|e|ou|d[eoa]s?|aos?|para|associad[oa]s?|socios?|membros?"
-    r"|deveres|obrigacoes|\d+|[a-z]"
+_WORDS = {key: any_of(entries) for key, entries in words_of("clauses").items()}
+_FILLERS = re.compile(rf"{_WORDS['filler']}|{_WORDS['member']}|\d+|[a-z]")
+_MEMBER = pattern_of("clauses", "member")
+_KINDS_OF_MEMBER = " ".join(words_of("clauses")["kind_of_member"])
+_PLURALS = (
+    ("ies", "y"),
+    ("ais", "al"),
+    ("eis", "el"),
+    ("oes", "ao"),
+    ("ores", "or"),
+    ("ens", "em"),
+    ("ales", "al"),
+    ("eles", "el"),
+    ("dades", "dad"),
+    ("s", ""),
 )
-_MEMBER = re.compile(r"\b(?:members?|associad[oa]s?|socios?|membros?)\b")
-_KINDS_OF_MEMBER = (
-    "hospital clinic hotel resort spa insurer agency facilitator provider laboratory pharmacy university"
-    " clínica termas seguradora agência operador prestador laboratório farmácia universidade"
-)
-"""A text may call a category by one of these words, whatever its name is in the cluster."""
-_PLURALS = (("ies", "y"), ("ais", "al"), ("eis", "el"), ("oes", "ao"), ("ores", "or"), ("ens", "em"), ("s", ""))
-_OPENING = re.compile(
-    r"^(?:if|when|where|before|after|on|in|for|also|additionally|further\w*|however|se|quando|antes|apos|em)\b.*?, "
-    r"(?!(?:it|they)$)"
-)
+_TURKISH_PLURAL = re.compile(r"(?<=\w{4})l[ae]r(?:in?|[ae]|e?s)?$")
+_OPENING = re.compile(rf"^{_WORDS['opening']}\b.*?, (?!(?:it|they)$)")
 """What comes before the subject, as in "After a stay in hospital, the hotel must"."""
 _QUALIFIER = re.compile(r" (?:that|which|who|whose|que)\b(?!.* (?:and|e) ).*")
 _AGENT = re.compile(r"(?i)\b(?:be|ser)\b[^.;]{0,120}?\b(?:by|pel[oa]s?|por) ((?:[\w-]+ ?){1,3})")
 """Who acts in a passive sentence."""
-_SCOPE = re.compile(r"(?i)\b(?:appl(?:y|ies|icable)(?: only)? to|binds|aplicam?-se|aplicável) ([^.;]{1,120})")
-_PARTNER = re.compile(
-    r"(?i)\b(?:agreement|contract|acordo|contrato|protocolo)s?(?: \w+){0,2} (?:with|com) ((?:[\w-]+,? ?){1,8})"
+_SCOPE = re.compile(rf"\b{_WORDS['applies_to']} ([^.;]{{1,120}})")
+_SCOPE_BEFORE_VERB = re.compile(rf" {_WORDS['applies_to']}\.")
+_PARTNER = re.compile(rf"\b{_WORDS['agreement']}(?: \w+){{0,2}} {_WORDS['with']} ((?:[\w-]+,? ?){{1,8}})")
+_PARTNER_BEFORE_AGREEMENT = re.compile(
+    rf"\b(\w+) {any_of(words_in('tr', 'clauses', 'with'))}(?: \w+){{0,2}} {_WORDS['agreement']}"
 )
 LONGEST_SUBJECT = 200
 FIRST_WORDS = 3
@@ -58,6 +63,8 @@ FIRST_WORDS = 3
 
 
 def _singular(word: str) -> str:
+    # A word such as "traveller" loses its ending too, but so it does wherever it stands.
+    word = _TURKISH_PLURAL.sub("", word)
     for plural, singular in _PLURALS:
         if word.endswith(plural):
             return word.removesuffix(plural) + singular
@@ -144,11 +151,13 @@ class CategoryNames:
 
     def limits_scope(self, words: str) -> bool:
         """Return whether a paragraph says to which kinds of member something applies."""
-        return any(self.read_phrase(phrase) for phrase in _SCOPE.findall(words))
+        phrases = _SCOPE.findall(words) + _SCOPE_BEFORE_VERB.split(words)[:-1]
+        return any(self.read_phrase(phrase) for phrase in phrases)
 
     def read_partners(self, words: str) -> set[str]:
         """Return the words for kinds of member with which a paragraph asks for an agreement."""
-        return self._near(key_words(" ".join(_PARTNER.findall(words))))
+        phrases = _PARTNER.findall(words) + _PARTNER_BEFORE_AGREEMENT.findall(words)
+        return self._near(key_words(" ".join(phrases)))
 
     def lacks_partner(self, clause: Clause) -> bool:
         """Return whether a clause asks for an agreement with a kind of member that it is not set to need."""

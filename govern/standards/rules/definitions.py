@@ -8,11 +8,13 @@ from govern import texts
 from govern.kernel.texts import fold
 from govern.standards.rules.blocks import Block, Kind
 from govern.texts.markers import without_marker
+from govern.words import any_of, words_of
 
 _WORDS = r"[^\W\d][\w-]*(?: [\w-]+){0,5}?"
+_MEANS = any_of(words_of("texts")["means"])
 _DEFINITION = re.compile(
     r"""(?:\w+ ){0,3}["“«\u2018']([^"”»\u2019']{2,60})["”»\u2019']"""
-    rf"|({_WORDS})(?: \([^()]*\))?(?: ?: |\.- | [\u2013—] | (?:shall mean|means|significa)\b)"
+    rf"|({_WORDS})(?: \([^()]*\))?(?: ?: |\.- | [\u2013—] | (?:shall mean|{_MEANS})\b)"
 )
 """How a line begins that defines a term: in quotation marks, or before a colon, a dash or "means"."""
 _LONGEST_ENDING = 6

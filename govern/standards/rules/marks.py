@@ -10,32 +10,17 @@ from govern.standards.rules.clauses import Clause
 from govern.standards.rules.levels import levels_in
 from govern.standards.rules.suggestions import count_negations
 from govern.texts.markers import without_marker
+from govern.words import any_of, words_of
 
-WORD_FOR_CLAUSE = (
-    r"(?i:clauses?|sections?|points?|rules?|articles?|cláusulas?|pontos?|artigos?|artículos?|apartados?|madde"
-    r"|n\.?º|números?)\s+"
-)
+_WORDS = words_of("clauses")
+WORD_FOR_CLAUSE = rf"(?i:{any_of(_WORDS['reference'])}|n\.?º)\s+"
 _REFERENCE = re.compile(rf"\b{WORD_FOR_CLAUSE}\d[\w.]*|\b[A-Z]-\d+")
 _TOKEN = re.compile(r"\d+(?:[.,]\d+)*|[^\W\d]+|[%€$£₺<>≤≥]")
-_NUMBER = re.compile(
-    r"\d.*|zero|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w+teen(?:th)?|half|twice|hundred"
-    r"|(?:twen|thir|for|fif|six|seven|eigh|nine)ty|thousand|[mb]illion|first|second|third"
-    r"|(?:four|fif|six|seven|eigh|nin|ten)th"
-    r"|dois|duas|tres|[qc]uatro|cinco|seis|si?ete|oito|ocho|nove|nueve|di?ez|onze|do[zc]e|tre[zc]e|cator[zc]e"
-    r"|quin[zc]e|ve?int[ei]\w*|tre?inta|(?:[qc]uar|cin[qc]u|sess?|set|oit|och|nov)enta|cem|cien|mil|mil[lh]o\w+|milhao"
-    r"|\w*(?:[cz]i?ent|quin[hi]ent)[oa]s|metade|mitad|primei?r[oa]?|segund[oa]|tercei?r[oa]?|[qc]uart[oa]|quint[oa]"
-    r"|(?:on)?(?:iki|uc|dort|bes|alti|yedi|sekiz|dokuz)|yirmi|otuz|kirk|elli|altmis|yetmis|seksen|doksan|yuz|milyon"
-    r"|(?:bir|ik|uc|dord|bes)[iu]nc[iu]"
-)
-_NUMBER_BEFORE_UNIT = frozenset({"un", "una", "um", "uma", "dos", "once", "bir", "on", "bin"})
+_NUMBER = re.compile(rf"\d.*|{any_of(_WORDS['number'])}")
+_NUMBER_BEFORE_UNIT = _WORDS["number_before_unit"]
 """These are also everyday words in one of the languages."""
-_UNIT = re.compile(
-    r"[%€$£₺<>≤≥]|eur|usd|gbp|mxn|brl|cop|tl|euros?|dollars?|pesos?|lira|[mk]g|ml|[ckm]m"
-    r"|(?:minute|hour|day|week|month|year)s?|(?:hour|dai|week|month|quarter|year)ly|annual(?:ly)?"
-    r"|(?:minuto|hora|dia|semana|ano)s?|mes(?:es)?|(?:diari[oa]|semanal|mensu?al|[a-z]{2,3}mestral|anual)(?:mente)?"
-    r"|(?:dakika|saat|gun|hafta|ay|yil)(?:[dt][ae]n?|l[iu]k)?"
-    r"|working|calendar|habiles|uteis|least|most|m(?:in|ax)im(?:um|[oa])|asgari|azami"
-)
+_UNIT = re.compile(rf"[%€$£₺<>≤≥]|{any_of(_WORDS['unit'])}(?:[dt][ae]n?|l[iu]k)?")
+"""With the endings that Turkish adds."""
 
 
 class Substantial(StrEnum):

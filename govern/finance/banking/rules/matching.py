@@ -22,6 +22,7 @@ from govern.finance.dues.rules.naming import OpenPart, find_named
 from govern.finance.dues.rules.references import keys_in
 from govern.finance.invoices.rules.references import key_of_number, place_in_series
 from govern.kernel.messages import gettext as _
+from govern.words import pattern_of
 
 CERTAIN = 90
 """The score from which a line may be booked without a look. The points below add up to a score of at most 100."""
@@ -44,7 +45,7 @@ HINTS = (
     ("text", BY_NAME, _("the text contains the member's name")),
 )
 LARGEST_SET = 10
-_GIFT = re.compile(r"(?i)\b(?:gift|donation|donativo|doa[cç][aã]o|donaci[oó]n|donazione|donatie|spende)\b")
+_GIFT = pattern_of("payment_texts", "gift")
 _CODE = re.compile(r"[A-Z]{1,4}-?\d{1,5}")
 
 

@@ -20,14 +20,15 @@ from govern.tables.days import read_day, rough_day
 from govern.tables.headings import key_of
 from govern.tables.sheet import Cell, with_line_breaks
 from govern.tariffs.payers import ungrouped
+from govern.words import words_of
 
 LONGEST = 300
 UNKNOWN = frozenset(
     {"unknown", "not known", "not available", "not reported", "n/a", "na", "nan", "null", "none", "-", "?"}
 )
 """What files write where a figure is not known; so do -99, -999 and longer rows of nines. It never becomes a 0."""
-YES = frozenset({"yes", "y", "true", "1", "x", "sim", "si", "evet"})
-NO = frozenset({"no", "n", "false", "0", "-", "nao", "hayir"})
+YES = words_of("yes_or_no")["yes"]
+NO = words_of("yes_or_no")["no"] | {"-"}
 FLAGS = ("public_body", "start_up", "needs_mandate")
 COUNTS = "counts"
 """Among the values of a row: what its figure counts, where the cell says so, as in "80 rooms"."""

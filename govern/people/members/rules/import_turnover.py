@@ -12,13 +12,10 @@ from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.tables.headings import key_of
 from govern.tariffs.reading import MONEY_MOST
+from govern.words import any_of, words_of
 
-HEADING = re.compile(
-    r"(?:annual |yillik )?"
-    r"(turnover|revenue|sales|umsatz|facturacion|ingresos|ventas|faturacao|faturamento|ciro|hasilat"
-    r"|(?:volumen?|cifra) de negocios?)"
-    r"(?: anual| anuales)?"
-)
+_ANNUAL = any_of(words_of("member_lists")["annual"])
+HEADING = re.compile(rf"(?:{_ANNUAL} )?({any_of(words_of('member_lists')['turnover'])})(?: {_ANNUAL})?")
 
 
 def turnover_in(heading: str) -> str:

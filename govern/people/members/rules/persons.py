@@ -9,8 +9,9 @@ from dataclasses import dataclass, replace
 from itertools import chain
 
 from govern.kernel.actor import Role
-from govern.kernel.texts import plain_words
+from govern.kernel.texts import fold, plain_words
 from govern.people.accounts.rules.names import same_name
+from govern.words import words_of
 
 EMAIL = "email"
 PHONE = "phone"
@@ -21,15 +22,12 @@ ADDRESSES = {CONTACT: EMAIL, "delegate": "delegate_email", "dues_contact": "dues
 """For each column of names, the column that holds their e-mail addresses."""
 PERSON_FIELDS = frozenset({*ADDRESSES, *ADDRESSES.values(), PHONE})
 """What several columns of one file may hold."""
-YES = frozenset({"yes", "y", "true", "1", "x", "ja", "oui", "sim", "sí", "si", "evet", "da"})
-NO = frozenset({"no", "n", "false", "0", "nein", "non", "não", "nee", "hayır", "hayir", "ne"})
+YES = words_of("yes_or_no")["yes"]
+NO = words_of("yes_or_no")["no"]
 _ADDRESS = re.compile(
     r"(?:mailto:)?([^\s<>()\[\],;:\"'@]+@[^\s<>()\[\],;:\"'@]+\.[^\s<>()\[\],;:\"'@.]+)(\s*\([^)]*\))?"
 )
-_OFFICES = frozenset(
-    {"info", "office", "reception", "desk", "secretariat", "admin", "general", "contact", "geral", "secretaria"}
-    | {"rececao", "recepcion", "oficina", "buro", "empfang", "sekretariat", "kontakt", "zentrale", "accueil"}
-)
+_OFFICES = words_of("member_lists")["office"]
 """What a mailbox that is nobody's own is called."""
 _EDGES = " \t<>()[]\"',:/&-"
 
@@ -179,7 +177,7 @@ def _role_holders(columns: Mapping[str, Sequence[Sequence[Mailbox]]], contacts: 
             person = _find_contact(name, address, contacts)
             if person is None:
                 person = Person(name or _name_from_address(address), address)
-            if name.casefold() in NO or not _is_name(person.name):
+            if fold(name) in NO or not _is_name(person.name):
                 continue
             email = address or person.email or fallback_address
             holders.append(replace(person, email=email, role=_available_role(role, holders)))
@@ -208,7 +206,7 @@ def _pair_with_addresses(
 
 def _find_contact(name: str, address: str, contacts: Sequence[Person]) -> Person | None:
     """Return the row's contact person whom a cell of a role refers to: by "yes", by name, or else by address."""
-    if name.casefold() in YES:
+    if fold(name) in YES:
         return contacts[0] if contacts else None
     for contact in contacts:
         if name and same_name(contact.name, name):
@@ -236,7 +234,7 @@ def _have_same_name(person: Person, other: Person) -> bool:
 
 
 def _is_name(text: str) -> bool:
-    return any(letter.isalpha() for letter in text) and text.casefold() not in YES | NO
+    return any(letter.isalpha() for letter in text) and fold(text) not in YES | NO
 
 
 def new_people(people: Iterable[Person], known: Sequence[Person]) -> tuple[Person, ...]:

@@ -48,8 +48,9 @@ def test_money_that_fits_no_invoice_is_never_booked_as_dues_unseen(owed_minor, i
     assert (proposal.certain, proposal.likely) == (False, is_ticked)
 
 
-def test_a_gift_of_exactly_the_open_dues_is_not_ticked():
-    assert not proposal_for(100_00, "Spende", account="CLINIC").likely
+@pytest.mark.parametrize("text", ["Spende", "doação", "DONACION", "bağış", "KERMES BAĞIŞI"])
+def test_a_gift_of_exactly_the_open_dues_is_not_ticked(text):
+    assert not proposal_for(100_00, text, account="CLINIC").likely
 
 
 def test_the_amount_of_an_invoice_leaves_no_doubt_about_the_purpose():
