@@ -150,7 +150,7 @@ def _read_country() -> str:
         rows = _COUNTRY.all_at_once({})
         return str(rows[0].country) if rows else ""
     # Before an upgrade the column may be missing, and naming it would end PostgreSQL's transaction.
-    row = db.session.connection().execute(select(literal_column("*")).select_from(Cluster)).first()
+    row: object = db.session.connection().execute(select(literal_column("*")).select_from(Cluster)).first()
     return str(getattr(row, "country", ""))
 
 
