@@ -290,7 +290,7 @@ def label_of(name: str) -> Label:
     if "income" in kinds:
         return Label.TOTAL_INCOME if is_sum else Label.INCOME
     if is_sum:
-        is_partial = any(word.startswith(("sub", "zwischen")) for word in telling)
+        is_partial = any(word.startswith(tuple(vocabulary["partial"])) for word in telling)
         return Label.SUBTOTAL if is_partial else Label.TOTAL
     # "B. Expenses" heads the costs, but with a filler, as in "General expenses", it is a line.
     longer_words = [word for word in words if len(word) > 1]
