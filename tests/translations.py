@@ -30,19 +30,24 @@ def read_catalogues(folder=FOLDER):
     return catalogues
 
 
+def with_context(text, context):
+    return f"{text} [{context}]" if context else text
+
+
 def extract_texts(root=ROOT):
     """Each text below ``root``, with the first place that uses it."""
     with (ROOT / "babel.cfg").open() as file:
         methods, options = parse_mapping_cfg(file)
     texts = {}
-    for name, line, text, *_ in extract_from_dir(root, methods, options, DEFAULT_KEYWORDS | {"_l": None, "lazy": None}):
-        texts.setdefault(text, f"{name}:{line}")
+    keywords = DEFAULT_KEYWORDS | {"_l": None, "lazy": None}
+    for name, line, text, _comments, context in extract_from_dir(root, methods, options, keywords):
+        texts.setdefault(with_context(text, context), f"{name}:{line}")
     return texts
 
 
 def list_untranslated(texts, catalogue):
     """A line for each text that the catalogue lacks, or has only as a guess."""
-    known = {one.id for one in catalogue if not one.fuzzy and one.string and all(one.string)}
+    known = {with_context(one.id, one.context) for one in catalogue if not one.fuzzy and one.string and all(one.string)}
     return [f"{place}: {text}" for text, place in texts.items() if text not in known]
 
 

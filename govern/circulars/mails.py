@@ -8,6 +8,7 @@ from govern.circulars.models import Circular
 from govern.circulars.queries import Recipients, name_audience
 from govern.circulars.rules import PLACE, fit_an_email
 from govern.kernel.messages import gettext as _
+from govern.kernel.texts import as_file_name
 from govern.people.accounts.actions.login import accepting_button
 from govern.people.accounts.actions.mails import link_accepts
 from govern.services.attachments.models import Attachment
@@ -87,4 +88,6 @@ def enclose_files(circular_id: int, _to: str) -> Enclosure:
         # Numbered, because two files can have the same name.
         for number, file in enumerate(files, 1):
             packed.writestr(f"{number} {file.name}", content_of(file))
-    return Enclosure("documents.zip", "application/zip", out.getvalue())
+    with translated_for():
+        name = as_file_name(str(_("Documents")))
+    return Enclosure(f"{name}.zip", "application/zip", out.getvalue())

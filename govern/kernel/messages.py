@@ -32,13 +32,14 @@ class Message(str):
     ``"".join`` takes the characters: join ``map(str, messages)``.
     """
 
-    __slots__ = ("many", "one", "values")
+    __slots__ = ("context", "many", "one", "values")
 
     one: str
     many: str
+    context: str
     values: dict[str, Any]
 
-    def __new__(cls, one: str, many: str, values: dict[str, Any]) -> "Message":
+    def __new__(cls, one: str, many: str, values: dict[str, Any], context: str = "") -> "Message":
         """``one`` and ``many``: the pattern, and that of the plural ("" without), chosen by the value ``num``."""
         is_plural = many and values["num"] != 1
         pattern = many if is_plural else one
@@ -46,6 +47,7 @@ class Message(str):
         message.one = one
         message.many = many
         message.values = values
+        message.context = context
         return message
 
     def __str__(self) -> str:
@@ -57,8 +59,8 @@ class Message(str):
     def __html__(self) -> Markup:
         return escape(_show(self))
 
-    def __reduce__(self) -> tuple[type["Message"], tuple[str, str, dict[str, Any]]]:
-        return Message, (self.one, self.many, self.values)
+    def __reduce__(self) -> tuple[type["Message"], tuple[str, str, dict[str, Any], str]]:
+        return Message, (self.one, self.many, self.values, self.context)
 
 
 class _Source(Writer):
@@ -83,6 +85,11 @@ def gettext(text: str, /, **values: Any) -> Message:
     return Message(text, "", values)
 
 
+def pgettext(context: str, text: str, /) -> Message:
+    """A short label that has several meanings: ``pgettext("task", "Open")``. Only translators see the context."""
+    return Message(text, "", {}, context)
+
+
 def shown(value: Any) -> str:
     """A day, an amount or a list alone, as the reader of this moment sees it."""
     return str(Message("%(value)s", "", {"value": value}))
@@ -105,7 +112,8 @@ def shown_by(show: Callable[[Message], str]) -> None:
 def packed(value: Any) -> Any:
     """A message or one of its values as plain JSON data; days are dates, not instants."""
     if isinstance(value, Message):
-        return {"one": value.one, "many": value.many, "values": {key: packed(one) for key, one in value.values.items()}}
+        data = {"one": value.one, "many": value.many, "values": {key: packed(one) for key, one in value.values.items()}}
+        return data | {"context": value.context} if value.context else data
     if isinstance(value, Decimal):
         return {"number": str(value)}
     if isinstance(value, Money):
@@ -124,7 +132,8 @@ def unpacked(data: Any) -> Any:
     if not isinstance(data, dict):
         return data
     if "one" in data:
-        return Message(data["one"], data["many"], {key: unpacked(one) for key, one in data["values"].items()})
+        values = {key: unpacked(one) for key, one in data["values"].items()}
+        return Message(data["one"], data["many"], values, data.get("context", ""))
     if "number" in data:
         return Decimal(data["number"])
     if "day" in data:

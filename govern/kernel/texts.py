@@ -39,6 +39,11 @@ def plain_words(text: str) -> list[str]:
     return _WORD.findall(fold(text))
 
 
+def as_file_name(title: str) -> str:
+    """Return a short name without accents, blanks or signs, such as "acta-junta-2027"."""
+    return "-".join(plain_words(title))[:80].rstrip("-")
+
+
 def printable(text: str, line_break: str = " ") -> str:
     """``text`` without control characters; a soft line break becomes ``line_break``."""
     return _UNSEEN.sub("", _SOFT_BREAK.sub(line_break, text))

@@ -24,9 +24,10 @@ from govern.public.actions import set_public
 from govern.public.queries import LISTS, Row, is_published, obstacle_of
 from govern.public.rules import Published, may_publish
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.standards.routes.notation import draw, readable
+from govern.standards.routes.notation import draw
 from govern.standards.rules.access import may_answer_clauses
 from govern.voting.votes.queries.votes import VoteDetail
+from govern.voting.votes.queries.wording import readable_words
 from govern.web.access import actor, allow, public
 from govern.web.forms import PlainForm, submitted
 from govern.web.pages import page
@@ -138,7 +139,7 @@ def _address(kind: str, row: Row) -> str:
 
 
 def _as_json_object(kind: str, row: Row) -> dict[str, Any]:
-    text = {"text": readable(row.facts["text"])} if kind == "decisions" else {}
+    text = {"text": readable_words(row.facts["text"])} if kind == "decisions" else {}
     return {"id": row.key, "title": row.title, "url": _address(kind, row), "updated": row.updated, **row.facts, **text}
 
 

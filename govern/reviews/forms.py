@@ -8,6 +8,7 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length, Optional
 
 from govern.kernel.actor import Actor
+from govern.kernel.messages import pgettext
 from govern.people.accounts.forms import LONGEST_NAME, WhoseForm, an_email
 from govern.reviews.queries.register import ReviewFilter, Show
 from govern.reviews.rules.access import acts_as_liaison
@@ -65,7 +66,7 @@ class AnswerForm(EditForm):
 
 
 class ReplyForm(FlaskForm):
-    reply = TextAreaField(_l("Reply"), validators=[Length(max=LONGEST)])
+    reply = TextAreaField(pgettext("noun", "Reply"), validators=[Length(max=LONGEST)])
 
 
 def review_filter(args: "MultiDict[str, str]", actor: Actor) -> ReviewFilter:

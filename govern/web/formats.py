@@ -154,6 +154,8 @@ def _translate(message: Message) -> str:
     known = get_translations()
     if message.many:
         pattern = known.ungettext(message.one, message.many, message.values["num"])
+    elif message.context:
+        pattern = known.upgettext(message.context, message.one)
     else:
         pattern = known.ugettext(message.one)
     if not message.values:

@@ -6,10 +6,11 @@ from fractions import Fraction
 import pytest
 from babel import Locale
 from babel.messages.catalog import Catalog
+from flask_babel import force_locale
 from werkzeug.test import EnvironBuilder
 
 from govern.budgets.rules import limits
-from govern.kernel import catalogues
+from govern.kernel import catalogues, messages
 from govern.kernel.writing import Writer
 from govern.overview.rules.costs import ACTION_NAMES, action_named
 from govern.voting.bylaws.rules import shares
@@ -103,3 +104,9 @@ def test_turkish_keeps_the_dot_and_writes_the_percent_sign_first():
 @pytest.mark.parametrize("read_share", [limits.read_share, shares.read_share])
 def test_a_share_can_be_typed_with_the_percent_sign_first(read_share):
     assert read_share("%37,5") == Fraction(3, 8)
+
+
+def test_a_word_with_two_meanings_has_two_translations_and_one_stored_form(app):
+    label = messages.unpacked(messages.packed(messages.pgettext("right to vote", "Vote")))
+    with force_locale("es"):
+        assert (str(label), str(messages.gettext("Vote")), label) == ("Derecho a voto", "Voto", "Vote")

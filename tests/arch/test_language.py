@@ -32,6 +32,9 @@ class Marked(catalogues.Translations):
 
     ngettext = ungettext
 
+    def upgettext(self, _context, text):
+        return self.ugettext(text)
+
 
 class Words(HTMLParser):
     """The text that a reader sees or hears, piece by piece."""

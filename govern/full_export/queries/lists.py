@@ -7,6 +7,7 @@ from typing import Any
 from govern.full_export.rules.contents import Download, Part, Sheet
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
+from govern.kernel.messages import pgettext
 from govern.moving_in.signals import table_kinds
 from govern.services.cluster.queries import today_here
 
@@ -24,7 +25,9 @@ def list_page_lists() -> Iterator[Download]:
     )
     yield from in_both_formats("lists", _("People"), "people.export", "people")
     yield from in_both_formats("lists", _("Decisions"), "overview.decisions_file", "decisions")
-    yield from in_both_formats("lists", _("Votes"), "votes.export", "votes", view="all")
+    yield from in_both_formats(
+        "lists", pgettext("questions put to the members", "Votes"), "votes.export", "votes", view="all"
+    )
     yield from in_both_formats("lists", _("Tasks"), "tasks.export", "tasks", owner="all", show="all")
     for endpoint in ("dues.open_items", "dues.open_items_xlsx"):
         yield Download("lists", _("Open items"), endpoint, {}, "open-items")

@@ -9,6 +9,7 @@ from flask_babel import gettext as _
 
 from govern.config import address, sender
 from govern.kernel import clock
+from govern.kernel.texts import as_file_name
 from govern.meetings.models import Meeting
 from govern.meetings.queries.meetings import get_meeting
 from govern.people.accounts.queries.mailboxes import list_people_at
@@ -37,7 +38,9 @@ def not_awaited(meeting_id: int, to: str) -> Enclosure:
 
 def _enclosed(meeting: Meeting, method: str, to: str) -> Enclosure:
     media_type = f"text/calendar; method={method}"
-    return Enclosure(f"meeting-{meeting.id}.ics", media_type, calendar_entry(meeting, method, to=to))
+    with translated_for():
+        name = as_file_name(str(_("Meeting")))
+    return Enclosure(f"{name}-{meeting.id}.ics", media_type, calendar_entry(meeting, method, to=to))
 
 
 def calendar_entry(meeting: Meeting, method: str = "PUBLISH", *, to: str = "") -> bytes:

@@ -21,6 +21,7 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length, NumberRange, Optional, ValidationError
 
 from govern.kernel import clock
+from govern.kernel.messages import pgettext
 from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TEXT, LONGEST_TITLE
 from govern.meetings.forms.lists import read_names
 from govern.meetings.rules.lifecycle import ItemKind, Mode
@@ -142,7 +143,7 @@ class ProposalForm(BodyForm):
 
 
 class VoteForm(FlaskForm):
-    vote = SelectField(_l("Vote"), coerce=int, default=0)
+    vote = SelectField(pgettext("question put to the members", "Vote"), coerce=int, default=0)
 
     def offer(self, votes: Sequence[tuple[int, str]]) -> None:
         self.vote.choices = [SelectChoice(0, _l("Choose a vote")), *(SelectChoice(key, title) for key, title in votes)]

@@ -36,7 +36,7 @@ def _as_pdf(meeting: Meeting) -> Enclosure:
     copy = find_copy_for_all(meeting)
     if copy is None:
         raise RuleBrokenError("the minutes have an item that not everybody may read")
-    return Enclosure(f"{copy.issued.wording.file_name}.pdf", PDF, _print(pdf_document(copy).html))
+    return Enclosure(copy.issued.wording.enclosure_name, PDF, _print(pdf_document(copy).html))
 
 
 @lru_cache(maxsize=1)  # every delegate of an assembly gets the same file

@@ -15,7 +15,8 @@ from govern.overview.rules.access import may_read_register
 from govern.overview.rules.hits import HITS_OF_ONE_KIND, SHORTEST_SEARCH, Hit, HitGroup, Search
 from govern.services.search.rules import excerpt, words_of
 from govern.texts import plain
-from govern.voting.votes.queries.wording import readable
+from govern.voting.votes.queries.wording import readable_words
+from govern.voting.votes.rules.figures import words_for_pages
 from govern.web import formats
 from govern.web.access import allow, reader
 from govern.web.pages import page
@@ -95,7 +96,7 @@ def _hit(result: SearchResult, place: Place, words: list[str]) -> Hit:
     text = result.text
     if result.kind != "paper":
         # What was typed into Govern is Markdown. The text of an attachment is plain already.
-        text = plain(readable(text))
+        text = plain(readable_words(words_for_pages(text)))
 
     small_print = [day]
     if result.place != result.title:

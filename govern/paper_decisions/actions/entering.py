@@ -18,7 +18,7 @@ from govern.voting.bylaws.actions import paper_votes
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.votes.actions.declaring import continue_decisions
 from govern.voting.votes.models import PaperDecision
-from govern.voting.votes.queries.wording import readable
+from govern.voting.votes.queries.wording import readable_words
 from govern.voting.votes.rules.decisions import SERIES, TAKES_EFFECT, place_in_series
 
 
@@ -44,7 +44,7 @@ def enter_decision(actor: Actor, decision: NewDecision, *, competition_confirmed
         paper_vote.text = in_cluster_language(_("Closed to others"))
     else:
         paper_vote.title = decision.title
-        paper_vote.text = readable(decision.text) or decision.title
+        paper_vote.text = readable_words(decision.text) or decision.title
         if decision.outcome not in TAKES_EFFECT:
             paper_vote.text = in_cluster_language(_("This proposal was rejected: %(text)s", text=paper_vote.text))
     body = get_body_by_id(decision.body_id)

@@ -3,10 +3,11 @@
 from collections.abc import Iterable
 
 from govern.kernel.messages import gettext as _
+from govern.kernel.messages import pgettext
 
 UNNAMED = ""
 """Stands for every use without a name. Cases, closed votes and patient figures must never get one."""
-VOTES = _("Votes")
+VOTES = pgettext("questions put to the members", "Votes")
 MEETINGS = _("Meetings")
 DOCUMENTS = _("Documents")
 USES = {

@@ -8,6 +8,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.kernel.messages import pgettext
 from govern.kernel.texts import plain_words
 from govern.people.bodies.models import Body
 from govern.services.audit.actions import record
@@ -119,7 +120,11 @@ def deletion_of_edition(edition: Edition) -> Deletion:
     is_moved = exists().where(
         Edition.id == edition.id, or_(Edition.motion_id.is_not(None), Edition.adopted_on.is_not(None))
     )
-    return Deletion(edition, f"{edition.standard.title} {edition.label}", uses=[(_("Votes"), is_moved)])
+    return Deletion(
+        edition,
+        f"{edition.standard.title} {edition.label}",
+        uses=[(pgettext("questions put to the members", "Votes"), is_moved)],
+    )
 
 
 def delete_edition(actor: Actor, edition: Edition) -> None:

@@ -10,6 +10,7 @@ from werkzeug.wrappers import Response
 from govern.database import start_writing
 from govern.extensions import db
 from govern.kernel.errors import InputError, NotFoundError, RuleBrokenError
+from govern.kernel.messages import pgettext
 from govern.services.cluster.queries import today_here
 from govern.services.deletions.routes import deletion_page
 from govern.standards.actions.editions import check_ready, draft_edition, put_to_vote
@@ -376,5 +377,5 @@ def record_adoption(draft: Draft) -> Response:
 def delete_draft(draft: Draft) -> Response:
     back = url_for(".show", standard_id=draft.standard.code)
     deletion = deletion_of_edition(draft.edition)
-    ways_on = [(_("Votes"), url_for("votes.index"))]
+    ways_on = [(pgettext("questions put to the members", "Votes"), url_for("votes.index"))]
     return deletion_page(deletion, lambda: delete_edition(actor(), draft.edition), back=back, ways_on=ways_on)

@@ -9,6 +9,7 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from govern.kernel import clock
+from govern.kernel.messages import pgettext
 from govern.services.cluster.forms import DayToCome
 from govern.voting.discussion.rules.comments import LONGEST_COMMENT, LONGEST_REASON, MOST_GRACE, Disposition
 from govern.web.forms import EditForm, Required
@@ -40,7 +41,7 @@ class EditCommentForm(EditForm):
 
 class DispositionForm(EditForm):
     disposition = RadioField(
-        _l("Answer"),
+        pgettext("noun", "Answer"),
         choices=[SelectChoice(each.value, text) for each, text in DISPOSITIONS.items()],
         validators=[InputRequired(_l("Choose an answer."))],
     )

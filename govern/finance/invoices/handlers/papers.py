@@ -210,4 +210,4 @@ def invoices_zip(step: ExportProgress) -> list[ExportFile]:
 
 def invoice_enclosure(invoice_id: int, _to: str) -> Enclosure:
     copy = get_copy(get_invoice(invoice_id))
-    return Enclosure(f"{copy.issued.wording.file_name}.pdf", "application/pdf", pdf.render(pdf_document(copy)))
+    return Enclosure(copy.issued.wording.enclosure_name, "application/pdf", pdf.render(pdf_document(copy)))

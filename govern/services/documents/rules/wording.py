@@ -1,12 +1,17 @@
 """The wording of an issued document, how it is stored, and what is added to it later."""
 
 import json
+import re
 import zlib
 from base64 import b64decode, b64encode
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from datetime import date
+from html import unescape
 from typing import NamedTuple
+
+from govern.kernel.catalogues import SOURCE
+from govern.kernel.texts import as_file_name
 
 MAIN = "main"
 
@@ -43,6 +48,14 @@ class Wording:
     xmp: Sequence[str] = ()
     disproved: bool = False
     country: str = ""
+
+    @property
+    def enclosure_name(self) -> str:
+        """What its PDF is called in an email. Downloads keep ``file_name``, by which programs find them."""
+        if self.language == SOURCE:
+            return f"{self.file_name}.pdf"
+        title = unescape(re.sub(r"<[^>]*>", " ", self.title))
+        return f"{as_file_name(title)}.pdf"
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
+from govern.kernel.messages import gettext as _
 from govern.voting.bylaws.rules.roll import BY_HEADS, BY_WEIGHT
 from govern.voting.bylaws.rules.terms import Terms
 
@@ -62,3 +63,8 @@ def pattern_for(purpose: str, *, by_dues: bool) -> Pattern:
     if by_dues or pattern.counting == BY_HEADS:
         return pattern
     return replace(pattern, rule=ORDINARY, counting=BY_HEADS)
+
+
+def name_of_criterion(stored: str) -> str:
+    """Return a criterion's name as it was typed, or in the reader's language if Govern gave it."""
+    return _("Majority") if stored == "Majority" else stored

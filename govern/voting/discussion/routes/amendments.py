@@ -23,7 +23,6 @@ from govern.voting.discussion.rules.access import (
 from govern.voting.discussion.rules.amendments import AmendmentState, may_withdraw_amendment
 from govern.voting.votes.forms.motions import PassageForm
 from govern.voting.votes.routes import wording
-from govern.voting.votes.rules import figures
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, editing, flash_message, submitted
 from govern.web.pages import page
@@ -148,7 +147,6 @@ def _form_page(
         clauses=texts.split(vote.text),
         for_others=actor().is_staff,
         place=labels.place_or_gone(clause),
-        is_figures=clause is not None and figures.is_line(clause.text),
         **common_values(vote),
     )
 

@@ -2,7 +2,11 @@
 
 from collections.abc import Sequence
 
+from govern.kernel.currency import Money
 from govern.kernel.errors import InputError
+from govern.kernel.messages import gettext as _
+from govern.kernel.messages import shown
+from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, list_payers
 from govern.services.notifications.rules.shape import Part
 from govern.voting.votes import signals
@@ -14,6 +18,42 @@ from govern.voting.votes.rules.subjects import SubjectDraft, check_subjects
 
 def readable(text: str) -> str:
     """Return a text, or a passage of it, as Markdown without any notation."""
+    text = readable_words(text)
+    rows = text.split("\n")
+    if not any(map(figures.is_line, rows)):
+        return text
+    payers = list_payers(ended=True)
+    return "\n".join(_row_in_words(row, payers) for row in rows)
+
+
+def read_subject(row: str, payers: Sequence[Department]) -> SubjectDraft | None:
+    """Return the subject that a row of a motion stores, or None, also where its payer or currency is unknown."""
+    if not figures.is_line(row):
+        return None
+    try:
+        return figures.read([row.strip()], get_cluster().currency, {payer.id: payer.code for payer in payers})[0]
+    except InputError:
+        return None
+
+
+def _row_in_words(row: str, payers: Sequence[Department]) -> str:
+    subject = read_subject(row, payers)
+    if subject is None:
+        return row
+    currency = get_cluster().currency
+    parts = []
+    if subject.own_minor or not subject.shares:
+        parts.append(f"{_('Own share')} {shown(Money(subject.own_minor, currency))}")
+    for payer in payers:
+        if minor := subject.shares.get(payer.id):
+            parts.append(f"{payer.name} {shown(Money(minor, currency))}")
+        elif payer.id in subject.shares:
+            parts.append(str(_("reviewed by %(name)s", name=payer.name)))
+    return f"- {subject.code} {subject.title}: {'; '.join(parts)}"
+
+
+def readable_words(text: str) -> str:
+    """Return the same, but with the lines of figures that no feature words left as they are stored."""
     for notation in signals.notations.all().values():
         text = notation.readable(text)
     return text

@@ -31,7 +31,7 @@ from govern.voting.votes.queries.roll import days_proposed
 from govern.voting.votes.queries.rule_choice import keeps_its_rule, list_rules_for, purposes_of
 from govern.voting.votes.queries.subjects import list_reviewers, subjects_of
 from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, get_motion, get_vote_detail
-from govern.voting.votes.queries.wording import readable, write_text
+from govern.voting.votes.queries.wording import readable_words, write_text
 from govern.voting.votes.routes.blueprint import bp
 from govern.voting.votes.routes.wording import find_editor
 from govern.voting.votes.rules import figures
@@ -362,7 +362,7 @@ def _has_notation(source: VoteDetail) -> bool:
         if was_advice or (source.state is not VoteState.PREPARED and not has_own_words):
             return True
     words = figures.split(source.text).words
-    return readable(words) != words
+    return readable_words(words) != words
 
 
 def _find_feature_editor(source: VoteDetail) -> str | None:

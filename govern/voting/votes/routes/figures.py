@@ -12,6 +12,7 @@ from govern.counting.motion_results import CriterionResult, MotionResult
 from govern.counting.numbers import readable
 from govern.counting.rule import Rule
 from govern.kernel import messages
+from govern.voting.bylaws.rules.patterns import name_of_criterion
 from govern.voting.votes.models import Decision
 from govern.voting.votes.routes.blueprint import bp
 
@@ -21,7 +22,7 @@ def figures_in_words(rule: Rule, result: MotionResult) -> list[str]:
     if len(result.criteria) == 1:
         return [count_in_words(result.criteria[0])]
     named = zip(rule.criteria, result.criteria, strict=True)
-    return [f"{criterion.name}: {count_in_words(found)}" for criterion, found in named]
+    return [f"{name_of_criterion(criterion.name)}: {count_in_words(found)}" for criterion, found in named]
 
 
 def count_in_words(found: CriterionResult) -> str:

@@ -20,6 +20,7 @@ from govern.kernel import clock
 from govern.people.bodies.rules import BodyKind
 from govern.people.interests.rules import is_due
 from govern.voting.bylaws.rules.calls import NO_QUORUM
+from govern.voting.bylaws.rules.patterns import name_of_criterion
 from govern.voting.bylaws.rules.roll import explain_no_vote
 from govern.voting.votes.models import Elector, Vote
 from govern.voting.votes.queries.advice import is_advice
@@ -190,7 +191,7 @@ def bar_of(criterion: Criterion, figures: CriterionResult, took_no_part: Fractio
             outside.append(absent)
     title = _(
         "%(name)s: %(share)s %(of)s, %(needed)s needed",
-        name=criterion.name,
+        name=name_of_criterion(criterion.name),
         share=percent(figures.value, figures.base),
         of=base_name(criterion, figures),
         needed=needed_share(criterion),

@@ -7,15 +7,18 @@ Standards and budgets store some passages in a notation of their own, which nobo
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from flask import Flask
+from flask import Flask, request
 from markupsafe import Markup
 
 from govern import texts
+from govern.services.cluster.queries import get_cluster, list_payers
 from govern.services.notifications.rules.shape import Part
 from govern.voting.votes import signals
 from govern.voting.votes.forms.motions import PassageForm
+from govern.voting.votes.forms.subject_line import build_subject_form
 from govern.voting.votes.models import Motion
-from govern.voting.votes.queries.wording import readable
+from govern.voting.votes.queries.wording import read_subject, readable
+from govern.voting.votes.rules.figures import is_line
 from govern.web.markdown import markdown
 
 
@@ -100,7 +103,13 @@ def diff_words(old: str, new: str) -> list[texts.Part]:
 def find_form(passage: str) -> PassageForm | None:
     """Return the form of a passage that is not typed as text."""
     forms = (notation.form(passage) for notation in signals.notations.all().values())
-    return next((form for form in forms if form is not None), None)
+    found = next((form for form in forms if form is not None), None)
+    # Earlier releases had the line typed in its notation, as "words".
+    if found is not None or not is_line(passage) or "words" in request.form:
+        return found
+    payers = list_payers(ended=True)
+    subject = read_subject(passage, payers)
+    return build_subject_form(subject, payers, get_cluster().currency) if subject else None
 
 
 def find_editor(motion: Motion) -> str | None:

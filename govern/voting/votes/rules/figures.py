@@ -95,9 +95,13 @@ def name_of(text: str) -> str:
     line = _LINE.fullmatch(text.strip())
     if line is None:
         return ""
-    if line["kind"] == KINDS[BUDGET_LINE]:
-        return _("Budget line %(code)s", code=line["code"])
-    return f"{line['kind']} {line['code']}"
+    code = line["code"]
+    names = {
+        KINDS[BUDGET_LINE]: _("Budget line %(code)s", code=code),
+        KINDS["standard"]: _("Standard %(code)s", code=code),
+        KINDS["admission"]: _("Admission %(code)s", code=code),
+    }
+    return names.get(line["kind"], _("Subject %(code)s", code=code))
 
 
 def write(words: str, subjects: Iterable[SubjectDraft], currency: str, codes: Mapping[int, str]) -> str:
