@@ -158,6 +158,7 @@ def vote_on_budget(walk):
         walk.office,
         page,
         propose="y",
+        profile="ordinary-ga",
         code="L1",
         title="Feria",
         own="300",
@@ -192,8 +193,8 @@ def write_minutes(walk):
     walk.wait(days=21)
     minutes = "1. Seguro\n\nAcuerdo, por unanimidad: renovar el seguro.\n\n2. Feria\n\nTarea: Tomás Gil reserva."
     facts = written_up(walk.office, key_in(meeting), minutes, "acta.txt")
-    facts.mark(MadeUp().gettext("Decision"), "renovar")
-    facts.mark(MadeUp().gettext("Task"), "reserva")
+    facts.mark(MadeUp().gettext("Decision"), "renovar", item="1")
+    facts.mark(MadeUp().gettext("Task"), "reserva", item="2")
     walk.note(facts.address, list_texts(facts.page().text))
     facts.send()
     walk.wait(days=1)
