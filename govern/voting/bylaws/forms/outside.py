@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import Field, IntegerField, SelectField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import NumberRange, Optional
@@ -11,6 +10,7 @@ from wtforms.validators import NumberRange, Optional
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.bylaws.rules.choices import OUTSIDE_MEETING
+from govern.web.forms import EditForm, editing
 
 
 def field_name(rule: RuleProfile) -> str:
@@ -21,7 +21,7 @@ def notice_name(rule: RuleProfile) -> str:
     return f"notice_{rule.body_id}"
 
 
-def outside_form(rules: Sequence[RuleProfile]) -> FlaskForm:
+def outside_form(rules: Sequence[RuleProfile]) -> EditForm:
     """Return a form with both questions for each of these rules, which belong to different bodies."""
     choices = [SelectChoice(*choice) for choice in OUTSIDE_MEETING.items()]
     fields: dict[str, Field] = {
@@ -31,4 +31,4 @@ def outside_form(rules: Sequence[RuleProfile]) -> FlaskForm:
     for rule in rules:
         checks = [Optional(), NumberRange(0, 366, _l("Enter 0 to 366 days."))]
         fields[notice_name(rule)] = IntegerField(_l("Days' notice of a meeting"), checks, default=rule.body.notice_days)
-    return type("OutsideForm", (FlaskForm,), fields)()
+    return editing(type("OutsideForm", (EditForm,), fields))
