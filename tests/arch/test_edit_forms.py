@@ -57,7 +57,7 @@ def test_a_form_that_comes_filled_in_is_guarded(house, personas, objects):
             if not mark_of(form):
                 unguarded.add(target)
                 continue
-            stale = {mark_of(form): "0"} | {each.name: "7" for each in texts}
+            stale = {mark_of(form): "0"} | {each.name: "8" if each.value == "7" else "7" for each in texts}
             refused = save(client, form, **stale)
             (stopped if refused.status_code == 422 and meanwhile(refused) else unguarded).add(target)
     assert {"votes.edit", "members.edit", "accounts.account", "budgets.assign_cost"} <= stopped
