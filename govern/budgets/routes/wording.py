@@ -10,6 +10,7 @@ from flask_babel import gettext as _
 from markupsafe import Markup
 
 from govern.budgets.forms.grid import Grid, payers_of, read_grid, read_typed_grid, written_rows
+from govern.budgets.forms.income_line import IncomeLineForm
 from govern.budgets.forms.shares import SharesQuestion, ask_about_shares
 from govern.budgets.queries.income import cover_lines
 from govern.budgets.queries.limits import list_limits, measure_reviewed
@@ -293,11 +294,34 @@ class LineForm(PassageForm):
         return figures.write("", lines, self.currency, _codes())
 
 
-def _amendment_form(passage: str) -> LineForm | None:
-    """Return the grid in which a budget line is amended, or None for any other passage."""
+def _income_form(passage: str) -> IncomeLineForm | None:
+    """Return the form for a row of income. Earlier releases had it typed in its notation, as "words"."""
+    if not passage.startswith(BEGINNINGS) or "words" in request.form:
+        return None
+    currency = get_cluster().currency
+    stated = read_income(passage, currency)
+    if stated is None:
+        return None
+    if request.method == "POST":
+        form = IncomeLineForm()
+    elif stated.on_top:
+        form = IncomeLineForm(on_top=stated.on_top)
+    else:
+        [source] = stated.sources
+        amount = formats.current().amount(source.minor, currency)
+        form = IncomeLineForm(source=source.name, amount=amount, included=source.payers)
+    for field in (form.included, form.on_top):
+        field.offer({payer.code: payer.name for payer in _payers()})
+    form.stated = stated
+    form.currency = currency
+    return form
+
+
+def _amendment_form(passage: str) -> PassageForm | None:
+    """Return the form in which a budget line or an income is amended, or None for any other passage."""
     line = _read_line(passage)
     if line is None:
-        return None
+        return _income_form(passage)
     form = LineForm()
     form.currency = get_cluster().currency
     payers = payers_of(_payers(), [line])

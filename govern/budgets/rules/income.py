@@ -19,7 +19,7 @@ from govern.budgets.rules.columns import Label, label_of
 from govern.kernel.currency import exponent, grouped
 from govern.kernel.money import parse_major
 from govern.kernel.texts import plain_words
-from govern.tables.headings import words_of
+from govern.words import words_of
 
 STATES_INCOME = "- Expected income:"
 STATES_SOURCE = "- Source of income"
