@@ -58,6 +58,8 @@ def test_a_form_that_comes_filled_in_is_guarded(house, personas, objects):
                 unguarded.add(target)
                 continue
             stale = {mark_of(form): "0"} | {each.name: "8" if each.value == "7" else "7" for each in texts}
+            # Pasted cells make the form of a budget read a sheet, which saves no draft.
+            stale.pop("cells", None)
             refused = save(client, form, **stale)
             (stopped if refused.status_code == 422 and meanwhile(refused) else unguarded).add(target)
     assert {"votes.edit", "members.edit", "accounts.account", "budgets.assign_cost"} <= stopped

@@ -175,7 +175,7 @@ def bring_what_is_in_force(ada):
         ada.follow("Continue moving in")
     ada.follow("Budget 2026")
     ada.upload({"budget.csv": BUDGET})
-    ada.page.get_by_role("button", name="Read the sheet again").wait_for(state="attached")
+    ada.page.locator("#sheet-totals").wait_for()
     ada.press("It was adopted on paper")
     ada.name_decision("20/2025", "2025-05-14")
 
@@ -325,7 +325,7 @@ def begin_to_govern(ada):
     ada.press("Budget", role="link", exact=True)
     ada.follow("Draft the")
     ada.upload({"budget.csv": BUDGET})
-    ada.page.get_by_role("button", name="Read the sheet again").wait_for(state="attached")
+    ada.page.locator("#sheet-totals").wait_for()
     ada.press("Save", exact=True)
 
 

@@ -128,6 +128,11 @@ class Plan:
     """Code of a category -> the annual fee that the file gives all its new members."""
 
     @property
+    def unused_columns(self) -> list[str]:
+        """The columns that fill neither a member's record nor the first fee scale."""
+        return [heading for heading in self.ignored_columns if not (self.fees and names_fee(heading))]
+
+    @property
     def leaves_out_dues(self) -> bool:
         """Tell whether a column that was left out seems to hold what each member pays."""
         return any(map(names_fee, self.ignored_columns))
