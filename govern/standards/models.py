@@ -196,6 +196,7 @@ class Edition(Model):
 
     standard: Mapped[Standard] = relationship(viewonly=True)
     revision: Mapped["Revision | None"] = relationship(cascade="all, delete-orphan")
+    undo_point: Mapped["UndoPoint | None"] = relationship(cascade="all, delete-orphan")
 
 
 class Revision(Model):
@@ -205,6 +206,16 @@ class Revision(Model):
 
     edition_id: Mapped[int] = mapped_column(ForeignKey("standard_edition.id"), primary_key=True)
     text: Mapped[str]
+
+
+class UndoPoint(Model):
+    """The text of a draft before its last correction. It counts only while the draft has the hash ``hash_after``."""
+
+    __tablename__ = "standard_undo"
+
+    edition_id: Mapped[int] = mapped_column(ForeignKey("standard_edition.id"), primary_key=True)
+    text_before: Mapped[str]
+    hash_after: Mapped[str]
 
 
 @certified()

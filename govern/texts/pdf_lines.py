@@ -195,13 +195,15 @@ def _write(lines: Sequence[Line], size: float, *, is_tagged: bool) -> str:
     first = lines[0]
     words = " ".join(line.words for line in lines)
     is_title = len(words) <= 2 * LONGEST_HEADING and not words.endswith((".", ":", ";", ","))
+    # Bold words in the middle of a sentence may happen to fill a line.
+    is_bold_line = first.is_bold and len(lines) == 1 and not words[0].islower()
     is_single = not any(read_marker(line.words) for line in lines[1:])
     rank = re.fullmatch(r"H(\d?)|Title", first.role)
     if is_tagged and rank and first.role == lines[-1].role:
         return f"{'#' * min(int(rank[1] or 0) + 1, 6)} {words}"
     if is_title and is_single and first.size > LARGER * size:
         return f"\n## {words}\n"
-    if is_title and first.is_bold and len(lines) == 1 and not read_marker(words):
+    if is_title and is_bold_line and not read_marker(words):
         return f"\n**{words}**\n"
     text = OWN_BULLET.sub("- ", first.words, count=1) if OWN_BULLET.match(first.words) else first.words
     for before, line in pairwise(lines):

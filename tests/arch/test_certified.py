@@ -49,7 +49,7 @@ NOT_CERTIFIED = {
     "who was told by email, which certificates and sealed minutes fix": "notice_party notice_mail",
     "a sheet that is being corrected": "budget_sheet",
     "work under way": "job submission stuck_work making making_part import_progress mail vote_reminder untold_result",
-    "waits for its preview": "minutes_upload minutes_notes standard_revision",
+    "waits for its preview": "minutes_upload minutes_notes standard_revision standard_undo",
     "what a waiting mail is worded from": "account_notice",
     "only keeps an id from being given twice": "deleted_key",
     "a reminder on Home, which is worked out again every day": "year_to_correct",

@@ -19,6 +19,8 @@ def codes_of(*paragraphs):
         (["## 4 Meals", DUTY, "## 5.", DUTY], ["4", "5"]),
         (["## 2. Staff", f"1. {DUTY}", "### 2.1 Nurses", DUTY], ["C-01", "2.1"]),
         (["## 1. Rooms", DUTY, "## Rules", f"Article 1. {DUTY}"], ["C-01", "1"]),
+        ([f"MADDE 4- (1) {DUTY}", f"(2) {DUTY}", f"MADDE 5- (1) {DUTY}"], ["4.1", "4.2", "5"]),
+        (["## 6. Changes", DUTY, "[1] A footnote."], ["6"]),
         (["## Article 7", "## Chapter II", DUTY], ["C-01"]),
         (
             [f"Artículo 3. {DUTY}", DUTY, f"Artículo 3 Bis. {DUTY}", f"Artigo 3.º-A. {DUTY}"],

@@ -2,10 +2,11 @@
 
 from lxml import html
 
+from govern.standards.models import Edition
 from govern.standards.queries.editions import get_draft
 from govern.standards.rules.blocks import read_blocks
 from tests.support.bills import fill
-from tests.support.revisions import FIRST
+from tests.support.revisions import FIRST, newest
 
 CUT = """# Ward Rules
 
@@ -97,7 +98,7 @@ def test_a_joined_line_can_be_separated_again(story):
     before = clauses_of(story)
     press(story, "join", "within a day")
     assert clauses_of(story) == {"11": "All must report (see art. 9) within a day."}
-    press(story, "undo", "within a day")
+    press(story, "restore", "within a day")
     assert clauses_of(story) == before
 
 
@@ -106,7 +107,7 @@ def test_a_clause_comes_back_as_it_was_after_another_was_deleted(story):
     before = blocks_of(story)
     press(story, "leave", "nurse on site")
     story.edit("1.1", text="")
-    press(story, "undo", "nurse on site")
+    press(story, "restore", "nurse on site")
     assert blocks_of(story) == tuple(block for block in before if not block.text.startswith("1.1"))
 
 
@@ -126,9 +127,9 @@ def test_corrections_and_answers_survive_each_other_an_error_and_a_second_press(
     after = blocks_of(story)
     assert (after[-1].kind, story.course.standard.title) == ("explanation", "Ward Rules")
     assert send(story, page, value).status_code == 422
-    refused = send(story, story.page(), "undo 0", title="")
+    refused = send(story, story.page(), "restore 0", title="")
     assert refused.status_code == 422
-    assert find_button(refused, "undo", "Harbour Health 8") == "undo 0"
+    assert find_button(refused, "restore", "Harbour Health 8") == "restore 0"
     assert blocks_of(story) == after
 
 
@@ -149,4 +150,48 @@ def test_the_file_of_the_next_edition_is_corrected_in_the_same_way_but_keeps_its
     story.begin_edition()
     story.upload(CUT.replace("Health 8", "Health 9"))
     assert clauses_of(story) == first
-    assert find_button(story.page(), "undo", "Harbour Health 9")
+    assert find_button(story.page(), "restore", "Harbour Health 9")
+
+
+def test_the_last_correction_is_undone_exactly_and_only_once(story):
+    story.upload(CUT)
+    before = blocks_of(story)
+    page = press(story, "heading", "hide records")
+    assert blocks_of(story) != before
+    send(story, page, "undo 0")
+    assert blocks_of(story) == before
+    assert send(story, story.page(), "undo 0").status_code == 422
+
+
+def test_a_heading_is_one_again_when_its_paragraph_is_separated(story):
+    before = blocks_of(story)
+    press(story, "join", "nurse on site")
+    press(story, "restore", "nurse on site")
+    assert blocks_of(story) == before
+
+
+def test_a_corrected_clause_still_binds_whom_it_did(story):
+    story.upload(CUT)
+    press(story, "join", "train porters", binds="only:SOC")
+    assert {block.clause and block.clause.binds for block in blocks_of(story) if block.point} == {("SOC",)}
+
+
+def test_a_paragraph_that_is_split_off_has_its_own_number_and_keeps_its_ban(story):
+    story.upload("## Article 29\n\n1. All must pay.\n\n2. Except guests.\n\n3. All must not:\n\na) lie;\n\nb) steal.")
+    press(story, "split", "Except guests")
+    press(story, "split", "steal")
+    clauses = clauses_of(story)
+    assert clauses["29.2"] == "Except guests."
+    assert list(clauses.values())[-1] == "All must not: steal."
+
+
+def test_the_name_grows_with_a_title_that_was_cut(story):
+    story.upload(FIRST.replace("Code\n", "Code\n\n# Of The Coast\n"))
+    press(story, "join", "Of The Coast")
+    assert story.course.standard.title == "Aftercare Code Of The Coast"
+
+
+def test_a_corrected_draft_can_be_deleted(story):
+    press(story, "leave", "nurse on site")
+    story.press(f"{story.draft}/delete")
+    assert newest(Edition) is None

@@ -12,12 +12,12 @@ from datetime import date
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex
-from govern.kernel.errors import InputError
+from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 from govern.standards.actions.editions import name_subject, revise_edition, store_edition, title_of_motion
-from govern.standards.models import Revision
+from govern.standards.models import Revision, UndoPoint
 from govern.standards.queries.amendments import list_lapsing, list_threatened, read_last_moved
 from govern.standards.queries.editions import Draft, find_earlier, list_courses
 from govern.standards.queries.revisions import (
@@ -87,11 +87,26 @@ def bring_text(actor: Actor, draft: Draft, reading: Reading) -> None:
 def correct_draft(actor: Actor, draft: Draft, corrected: Corrected, decisions: Decisions) -> None:
     """Store a draft whose lines were corrected. That of a motion waits to be confirmed."""
     # The marks on the page name clauses by the codes that they had before the correction.
-    previous = annotate(draft.edition, write_blocks(corrected.before), draft.text, decisions.corrections)
+    previous = text_to_store(with_blocks(draft.text, corrected.before))
+    previous = annotate(draft.edition, previous, draft.text, decisions.corrections)
     corrections = follow(corrected.corrections, corrected.blocks, corrected.blocks)
     text = text_to_store(write_blocks(corrected.blocks, [*corrected.asides, *corrections]))
     text = annotate(draft.edition, text, previous)
     _store(actor, draft, _settle_amendments(draft, text, decisions))
+    point = draft.edition.undo_point or UndoPoint()
+    point.text_before = previous
+    point.hash_after = sha256_hex(draft.text.encode())
+    draft.edition.undo_point = point
+    db.session.flush()
+
+
+def undo_correction(actor: Actor, draft: Draft) -> None:
+    """Put the draft back as it was before its last correction."""
+    point = draft.edition.undo_point
+    if point is None or point.hash_after != sha256_hex(draft.text.encode()):
+        raise RuleBrokenError(_("The draft has changed since this correction, so it cannot be undone here."))
+    draft.edition.undo_point = None
+    _store(actor, draft, point.text_before)
 
 
 def write_draft(actor: Actor, draft: Draft, blocks: Sequence[Block], decisions: Decisions | None = None) -> None:

@@ -26,7 +26,12 @@ class StandardForm(EditForm):
 class TextFields:
     """A whole text as its authors have it."""
 
-    file = FileField(_l("File"), description=_l("Word, PDF, Markdown or plain text."))
+    file = FileField(
+        _l("File"),
+        description=_l(
+            "Word, PDF, Markdown or plain text. An address hidden behind a link in Word or PDF is not kept."
+        ),
+    )
     text = TextAreaField(_l("Or paste the text"))
 
     def read(self) -> Reading | None:

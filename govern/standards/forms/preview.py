@@ -89,7 +89,9 @@ class CorrectionForm(PreviewForm):
     ``aside`` and ``aside_at``: which of the words left out of the file come back, and below how many paragraphs.
     """
 
-    correction = HiddenField(validators=[Regexp(rf"(({'|'.join(Action)})( \d+ -?\d+)?|undo \d{{1,5}}|insert)\Z")])
+    correction = HiddenField(
+        validators=[Regexp(rf"(({'|'.join(Action)})( \d+ -?\d+)?|(undo|restore) \d{{1,5}}|insert)\Z")]
+    )
     aside = IntegerField(validators=[Optional(), NumberRange(min=0)])
     aside_at = IntegerField(validators=[Optional(), NumberRange(min=0)])
 

@@ -7,17 +7,18 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.standards.actions.revising import Corrected, correct_draft
+from govern.standards.actions.revising import Corrected, correct_draft, undo_correction
+from govern.standards.actions.standards import name_standard
 from govern.standards.forms.preview import CorrectionForm
 from govern.standards.forms.revision import read_decisions
-from govern.standards.queries.editions import Draft, get_draft
+from govern.standards.queries.editions import Draft, get_draft, has_namesake
 from govern.standards.routes.blueprint import bp
-from govern.standards.routes.draft_page import draft_page, taken_codes
+from govern.standards.routes.draft_page import asks_name, draft_page, taken_codes
 from govern.standards.routes.drafts import read_answers, take_name_and_source
 from govern.standards.routes.notation import wording
 from govern.standards.rules.access import may_draft_standard
 from govern.standards.rules.blocks import Block, read_blocks
-from govern.standards.rules.choices import list_choices
+from govern.standards.rules.choices import keep_confirmed, list_choices
 from govern.standards.rules.correcting import Corrector
 from govern.standards.rules.corrections import Action, read_corrections, read_file_asides
 from govern.standards.rules.lines import Line, all_lines
@@ -43,13 +44,16 @@ def _correct(draft: Draft, form: CorrectionForm) -> str:
     """Return the address of the place in the draft that was corrected."""
     if not form.is_for(draft.text):
         raise RuleBrokenError(_("Someone else has changed this draft. Check your answers and submit them again."))
+    press, _blank, target = str(form.correction.data).partition(" ")
+    if press == "undo":
+        undo_correction(actor(), draft)
+        return url_for(".edition", draft_id=draft.edition.id, _anchor=f"p{target}")
     blocks = take_name_and_source(draft, form, _as_answered(draft, form), confirm=False)
     corrector = Corrector(blocks, read_corrections(draft.text))
     asides = read_file_asides(draft.text)
-    press, _blank, target = str(form.correction.data).partition(" ")
     done = None
-    if press == "undo":
-        at = _undo(corrector, int(target))
+    if press == "restore":
+        at = _restore(corrector, int(target))
     elif press == "insert":
         at = _put_back(corrector, asides, form)
     else:
@@ -58,13 +62,25 @@ def _correct(draft: Draft, form: CorrectionForm) -> str:
         at = lines[0].at
     if not corrector.blocks:
         raise InputError(_("You cannot leave out the whole text. Upload another one, or delete the draft."))
-    renumbered = renumber(blocks, corrector.blocks, taken_codes(draft))
+    if press == Action.JOIN:
+        _rename_with_title(draft, blocks[0], corrector.blocks[0])
+    taken = taken_codes(draft)
+    renumbered = renumber(blocks, keep_confirmed(blocks, corrector.blocks, taken), taken)
     corrected = Corrected(before=blocks, blocks=renumbered, corrections=corrector.corrections, asides=asides)
     correct_draft(actor(), draft, corrected, read_decisions(blocks, confirmed=False))
-    # The same is offered for like lines after a single correction only.
-    if done is not None and target:
-        return url_for(".edition", draft_id=draft.edition.id, corrected=done, _anchor="corrected")
+    if done is not None:
+        # The same is offered for like lines after a single correction only.
+        count = None if target else len(lines)
+        return url_for(".edition", draft_id=draft.edition.id, corrected=done, lines=count, _anchor="corrected")
     return url_for(".edition", draft_id=draft.edition.id, _anchor=f"p{min(at, len(corrector.blocks) - 1)}")
+
+
+def _rename_with_title(draft: Draft, before: Block, after: Block) -> None:
+    """Let a name that was taken from half of the title grow with it."""
+    has_grown = after.rank and after.words.startswith(f"{before.words} ")
+    if has_grown and draft.standard.title == before.words and asks_name(draft):
+        if not has_namesake(draft.standard, after.words[:200]):
+            name_standard(actor(), draft.standard, after.words[:200])
 
 
 def _as_answered(draft: Draft, form: CorrectionForm) -> Sequence[Block]:
@@ -85,7 +101,7 @@ def _find_lines(blocks: Sequence[Block], action: Action, names: Sequence[str]) -
     return lines
 
 
-def _undo(corrector: Corrector, number: int) -> int:
+def _restore(corrector: Corrector, number: int) -> int:
     corrections = corrector.corrections
     if number >= len(corrections) or not corrections[number].is_listed:
         raise InputError(_("Select at least one line."))

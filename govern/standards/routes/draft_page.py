@@ -23,7 +23,7 @@ from govern.standards.rules.choices import TEXT, list_choices, list_questions, r
 from govern.standards.rules.clauses import Basis, Relation, common_bases, read_clauses
 from govern.standards.rules.corrections import read_corrections, read_file_asides
 from govern.standards.rules.faults import lacks_source, says_opposite, still_open, stray_duties, turned_round
-from govern.standards.rules.lines import list_like, list_lines
+from govern.standards.rules.lines import is_safe_to_repeat, list_like, list_lines
 from govern.texts.asides import Why
 from govern.voting.bylaws.rules.access import may_write_bylaws
 from govern.web.access import actor
@@ -137,14 +137,16 @@ def _corrections(draft: Draft) -> dict[str, Any]:
     asides = read_file_asides(draft.text)
     number = request.args.get("corrected", -1, type=int)
     latest = corrections[number] if 0 <= number < len(corrections) else None
+    count = request.args.get("lines", 0, type=int)
     has_no_lost_words = {Why.PICTURE, Why.INSERTED, Why.HYPHEN}
     return {
         "asides": asides,
         "returnable": [(at, words) for at, (why, words) in enumerate(asides) if words and why not in has_no_lost_words],
         "corrections": corrections,
         "latest": latest,
-        "latest_number": number,
-        "like_lines": list_like(read_blocks(draft.text), latest) if latest else [],
+        "latest_count": count,
+        "like_lines": list_like(read_blocks(draft.text), latest) if latest and not count else [],
+        "are_like_lines_ticked": latest is not None and is_safe_to_repeat(latest),
         "list_lines": list_lines,
         "correct_url": url_for("standards.correct_lines", draft_id=draft.edition.id),
     }

@@ -30,7 +30,7 @@ ASIDES = {
     Why.CONTENTS: lazy("Table of contents, left out"),
     Why.PROPERTIES: lazy("File properties, left out"),
     Why.COMMENT: lazy("Comment, left out"),
-    Why.PICTURE: lazy("Picture, left out"),
+    Why.PICTURE: lazy("Picture or page without text, left out"),
     Why.DELETED: lazy("Deleted, struck through or hidden in the file, left out"),
     Why.HYPHEN: lazy("Broken at the end of a line. Check the spelling"),
     Why.INSERTED: lazy("Inserted as a tracked change, and now in the text"),
@@ -39,12 +39,14 @@ CORRECT = {
     Action.HEADING: lazy("Make a heading"),
     Action.TEXT: lazy("Not a heading"),
     Action.JOIN: lazy("Join to the line above"),
+    Action.SPLIT: lazy("Start a new paragraph"),
     Action.LEAVE_OUT: lazy("Leave out"),
 }
 CORRECTED = {
     Action.HEADING: lazy("Now a heading"),
     Action.TEXT: lazy("No longer a heading"),
     Action.JOIN: lazy("Joined to the line above"),
+    Action.SPLIT: lazy("Now a paragraph of its own"),
     Action.LEAVE_OUT: lazy("Left out of the text"),
 }
 UNCORRECT = {Action.JOIN: lazy("Separate again"), Action.LEAVE_OUT: lazy("Put back")}

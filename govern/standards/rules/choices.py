@@ -121,6 +121,22 @@ def settle(
     return _without_idle_leads(blocks, result)
 
 
+def keep_confirmed(before: Sequence[Block], after: Sequence[Block], taken: set[str]) -> list[Block]:
+    """Let the paragraphs that a correction has opened bind whom they did, so that nothing is asked twice.
+
+    One that was no clause before goes with the others, if they are all confirmed and bind the same members.
+    """
+    chosen = {block.clause.code: Audience(frozenset(block.clause.binds)) for block in before if block.clause}
+    is_uniform = len(set(chosen.values())) == 1 and not any(block.pending for block in before)
+    audiences = {}
+    for at, block in enumerate(after):
+        if block.pending and block.pending.code in chosen:
+            audiences[at] = chosen[block.pending.code]
+        elif block.pending and is_uniform:
+            audiences[at] = next(iter(chosen.values()))
+    return settle(after, audiences, levels={}, taken=taken)
+
+
 def _is_former_lead(blocks: Sequence[Block], at: int) -> bool:
     """Return whether an explanation leads to the point below it. When that binds again, it needs these words."""
     if blocks[at].kind is not Kind.EXPLANATION or at + 1 == len(blocks) or not ends_in_colon(blocks[at].text):

@@ -1,6 +1,6 @@
 """Making a line a heading or text, joining it to the one above, leaving it out, and undoing that. Pure.
 
-No word is lost or changes its place. A clause whose words or lead-in change has to be confirmed again.
+No word is lost or changes its place. A clause whose words or lead-in change is returned as an open paragraph.
 """
 
 from bisect import bisect_left
@@ -12,7 +12,7 @@ from itertools import accumulate, islice, takewhile
 from govern import texts
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.standards.rules.blocks import Block, explanation, heading, lead_of_heading, sounds_binding
+from govern.standards.rules.blocks import Block, ends_in_colon, explanation, heading, lead_of_heading, sounds_binding
 from govern.standards.rules.corrections import WHOLE, Action, LineCorrection, single_line
 from govern.standards.rules.joining import (
     POINT_INDENT,
@@ -67,7 +67,7 @@ class Corrector:
 
     def repeat(self, earlier: Sequence[LineCorrection]) -> None:
         """Correct the lines that were corrected in an earlier file. What sounds like a duty is never taken out."""
-        for action in (Action.LEAVE_OUT, Action.TEXT, Action.HEADING, Action.JOIN):
+        for action in (Action.LEAVE_OUT, Action.SPLIT, Action.TEXT, Action.HEADING, Action.JOIN):
             known = {_key(action, each.before.text) for each in earlier if each.action is action}
             if not known:
                 continue
@@ -88,6 +88,8 @@ class Corrector:
         self.items.insert(index, open_paragraph(words))
 
     def _correct(self, action: Action, index: int, line: int) -> LineCorrection | None:
+        if action is Action.SPLIT:
+            return self._split(index, line)
         if line > 0 and action is not Action.HEADING:
             return self._correct_within(action, index, line)
         if line != WHOLE:
@@ -97,7 +99,7 @@ class Corrector:
         if action is Action.LEAVE_OUT:
             self._leave_out(index, done)
         elif action is Action.JOIN:
-            self._join(index, done)
+            done = self._join(index, done)
         elif self._was_turned(index):
             self._undo(index + 1)
             return None
@@ -124,17 +126,32 @@ class Corrector:
         self.items.insert(place, done)
         return done
 
+    def _split(self, index: int, line: int) -> LineCorrection:
+        """Begin a new paragraph with a line. A point keeps the words that lead to its list."""
+        block = self._block(index)
+        lines = block.text.split("\n")
+        lead = block.lead
+        is_in_list = ends_in_colon(lines[0]) and look_of(lines[line]).numbering == look_of(lines[1]).numbering
+        if is_in_list:
+            lead = f"{lead} {lines[0]}".strip()
+        first = reworded(block, "\n".join(lines[:line]))
+        if first.text == lead:
+            first = explanation(lead)
+        parts = [first, *split_points(block, line, lead)]
+        within = self._corrections_within(index)
+        self._put(index, first)
+        self.items[index : index + 1 + len(within)] = _with_corrections_between(parts, within, lead=lead, line=line)
+        done = LineCorrection(Action.SPLIT, open_paragraph(lines[line]))
+        self.items.insert(next(self._below(index)), done)
+        return done
+
     def _set_apart(self, index: int, line: int) -> int:
         """Make a line a paragraph of its own, which leads to the points below it. Return its index."""
         block = self._block(index)
         lines = block.text.split("\n")
         own = lines[line].strip()
-        points = split_points(lines[line + 1 :])
-        details = replace(block.point, code="") if block.point else None
-        parts = [
-            explanation(own) if points else open_paragraph(own),
-            *(open_paragraph(point, own, details) for point in points),
-        ]
+        points = split_points(block, line + 1, own)
+        parts = [explanation(own) if points else open_paragraph(own), *points]
         if line:
             parts.insert(0, reworded(block, "\n".join(lines[:line])))
         within = self._corrections_within(index)
@@ -187,11 +204,12 @@ class Corrector:
                 break
             self._correct(Action.JOIN, below, WHOLE)
 
-    def _join(self, index: int, done: LineCorrection) -> None:
+    def _join(self, index: int, done: LineCorrection) -> LineCorrection:
         at = self._above(index)
         if at is None:
-            return
+            return done
         above = self._block(at)
+        done = replace(done, rank_above=above.rank)
         block = done.before
         words = join_words(above, block)
         points = self._points_led_by(index)
@@ -207,6 +225,7 @@ class Corrector:
             joined = reworded(above, words)
         self.items[at] = joined
         self._set_lead(points, joined.text)
+        return done
 
     def _undo(self, index: int) -> None:
         done = self._correction(index)
@@ -259,8 +278,8 @@ class Corrector:
             self._put(at, reworded(joined, f"{head}\n{indentation}{tail}"))
             del self.items[index]
             return
-        if joined.rank:
-            self._put(at, heading(head, joined.rank))
+        if rank := done.rank_above or joined.rank:
+            self._put(at, heading(head, rank))
         elif done.before.lead == head:
             self._put(at, explanation(head))
         elif done.led and not joined.point:

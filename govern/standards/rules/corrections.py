@@ -20,6 +20,7 @@ class Action(StrEnum):
     HEADING = "heading"
     TEXT = "text"
     JOIN = "join"
+    SPLIT = "split"
     LEAVE_OUT = "leave"
 
 
@@ -27,7 +28,8 @@ class Action(StrEnum):
 class LineCorrection:
     """``before``: the paragraph as it was, or one ``line`` of the paragraph above. ``led``: the points it led to.
 
-    ``at``: how many paragraphs of the draft stand above the correction.
+    ``at``: how many paragraphs of the draft stand above the correction. ``rank_above``: that of the heading to which
+    it was joined, or 0.
     """
 
     action: Action
@@ -35,6 +37,7 @@ class LineCorrection:
     line: int = WHOLE
     led: int = 0
     at: int = 0
+    rank_above: int = 0
 
     @property
     def words(self) -> str:
@@ -42,12 +45,13 @@ class LineCorrection:
 
     @property
     def is_listed(self) -> bool:
-        """Whether it is undone from a list. A heading is made text again where it stands, and the other way round."""
+        """Whether it is undone from a list. The others are undone by the opposite correction, where they stand."""
         return self.action in {Action.JOIN, Action.LEAVE_OUT}
 
     @property
     def aside(self) -> Aside:
-        return Aside(Why.CORRECTED, f"{self.action} {self.at} {self.line} {self.led}\n{self.before.stored}")
+        head = f"{self.action} {self.line} {self.led} {self.at} {self.rank_above}"
+        return Aside(Why.CORRECTED, f"{head}\n{self.before.stored}")
 
 
 def single_line(words: str) -> Block:
@@ -61,9 +65,10 @@ def read_corrections(text: str) -> list[LineCorrection]:
     for why, words in read_asides(text):
         if why is Why.CORRECTED:
             head, _break, stored = words.partition("\n")
-            action, at, line, led = head.split()
-            before = read_block(stored) if int(line) == WHOLE else single_line(stored)
-            corrections.append(LineCorrection(Action(action), before, line=int(line), led=int(led), at=int(at)))
+            action, *numbers = head.split()
+            line, led, at, rank_above = map(int, numbers)
+            before = read_block(stored) if line == WHOLE else single_line(stored)
+            corrections.append(LineCorrection(Action(action), before, line, led, at, rank_above))
     return corrections
 
 

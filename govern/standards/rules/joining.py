@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 from textwrap import dedent, indent
 
 from govern import texts
@@ -72,7 +73,10 @@ def join_words(above: Block, block: Block) -> str:
     return f"{first} {second}"
 
 
-def split_points(lines: Sequence[str]) -> list[str]:
-    """Return the outermost points of these lines, each with what is nested in it."""
-    text = dedent("\n".join(lines)).strip()
-    return re.split(r"\n+(?=\S)", text) if text else []
+def split_points(block: Block, start: int, lead: str) -> list[Block]:
+    """Return the outermost points of a paragraph from line ``start`` on, each with what is nested in it."""
+    text = dedent("\n".join(block.text.split("\n")[start:])).strip()
+    points = re.split(r"\n+(?=\S)", text) if text else []
+    if block.point is None:
+        return [explanation(point, confirmed=True) for point in points]
+    return [open_paragraph(point, lead, replace(block.point, code="")) for point in points]

@@ -77,7 +77,7 @@ def list_lines(block: Block, at: int) -> list[Line]:
     for number, text in enumerate(block.text.split("\n")):
         actions = [Action.HEADING] if fits_heading(text) else []
         if number:
-            actions.append(Action.JOIN)
+            actions += [Action.JOIN, Action.SPLIT]
         # Without its first line, the rest of a point would have two lead-ins to keep.
         if text.strip() and (number or not block.lead):
             lines.append(Line(at, number, text, (*actions, Action.LEAVE_OUT)))
@@ -106,7 +106,16 @@ def list_like(blocks: Sequence[Block], done: LineCorrection) -> list[Line]:
     alike = [line for line in offered if look_of(line.text) == look]
     if done.action is Action.HEADING:
         return [line for line in alike if _may_be_title(line, look)]
-    return alike
+    # Most headings look alike, and so do most points. What sets this one apart can only be its words.
+    opening = without_figures(done.before.text).split()[:1]
+    return [line for line in alike if without_figures(line.text).split()[:1] == opening]
+
+
+def is_safe_to_repeat(done: LineCorrection) -> bool:
+    """Return whether the lines like this one come ticked. Looks alone say little of where a paragraph ends."""
+    if done.action is Action.JOIN:
+        return bool(done.rank_above) or look_of(done.before.text).begins_small
+    return done.action in {Action.HEADING, Action.LEAVE_OUT}
 
 
 def _list_like_left_out(lines: Sequence[Line], model: str) -> list[Line]:
@@ -144,4 +153,6 @@ def _is_like_joined(blocks: Sequence[Block], line: Line, done: LineCorrection) -
     if above.rank:
         return look == model and fits_heading(line.text)
     is_point = line.number > 0 and bool(look.numbering)
-    return not is_point and look._replace(stop=model.stop) == model
+    # The last point of a list often has no full stop.
+    follows_list = "\n" in text_above and not look.begins_small
+    return not is_point and not follows_list and look._replace(stop=model.stop) == model

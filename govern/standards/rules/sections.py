@@ -12,8 +12,9 @@ from govern import texts
 from govern.kernel.texts import fold
 from govern.standards.rules.blocks import Block, clause_block, leads_at, open_block
 from govern.standards.rules.codes import free_code, is_code, next_code
-from govern.texts.markers import ARTICLE, CHAPTER, DOTTED, Marker, read_heading_marker, read_marker
+from govern.texts.markers import ARTICLE, CHAPTER, DOTTED, Marker, read_heading_marker, read_marker, without_marker
 
+_FOOTNOTE = re.compile(r"\[\d+\] ")
 _INSERTED = re.compile(r"\D*[\d.]+ ?[º°]?(?:[-/]([A-Z])| (?i:(bis|ter)))\b")
 """What tells an article that was inserted later, as "3-A" or "3 Bis", from the one before it."""
 
@@ -85,6 +86,8 @@ def codes_by_place(blocks: Sequence[Block]) -> dict[int, str]:
     for number, places in sections:
         codes = _numbered_codes(blocks, number, places)
         prose = [at for at in places if at not in codes and not leads_at(blocks, at)]
+        # Footnotes follow the last section, but are no part of it.
+        prose = [at for at in prose if not _FOOTNOTE.match(blocks[at].text)]
         has_numbers = number in divided or any(code[-1].isdigit() and code != number for code in codes.values())
         is_in_article = number in codes.values()
         for at, code in codes.items():
@@ -141,6 +144,12 @@ def _numbered_codes(blocks: Sequence[Block], number: str, places: range) -> dict
             ones_in_a_row = 0
         else:
             codes[at] = f"{number}.{ones_in_a_row or label}".lstrip(".")
+    # In "Article 4 (1) ...", the first paragraph stands on the line of its article.
+    first = places.start
+    if first in codes and f"{codes[first]}.2" in codes.values() and f"{codes[first]}.1" not in codes.values():
+        inner = read_marker(without_marker(texts.plain(blocks[first].text).strip()))
+        if inner and inner.label == "1":
+            codes[first] += ".1"
     return codes
 
 
