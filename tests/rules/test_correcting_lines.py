@@ -93,3 +93,8 @@ def test_lines_come_back_to_their_places_in_any_order(seed):
         text = undone(text, random.choice(left_out))
     assert words_in(block.text for block in read_blocks(text)) == words_in([source])
     assert all(block.lead for block in read_blocks(text) if block.text.startswith(("a) lose", "b) sell", "c) hide")))
+
+
+def test_one_point_of_a_list_cannot_become_the_heading_of_the_others():
+    blocks = read_standard("Members must not:\n\na) Lie\n\nb) Steal").blocks
+    assert [line.words for line in all_lines(blocks) if Action.HEADING in line.actions] == ["Members must not:"]

@@ -156,7 +156,7 @@ def test_the_file_of_the_next_edition_is_corrected_in_the_same_way_but_keeps_its
 def test_the_last_correction_is_undone_exactly_and_only_once(story):
     story.upload(CUT)
     before = blocks_of(story)
-    page = press(story, "heading", "hide records")
+    page = press(story, "split", "hide records")
     assert blocks_of(story) != before
     send(story, page, "undo 0")
     assert blocks_of(story) == before

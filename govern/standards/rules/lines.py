@@ -1,6 +1,7 @@
 """The lines of a draft: which corrections each one offers, and which lines are alike. Pure."""
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
@@ -74,8 +75,13 @@ def list_lines(block: Block, at: int) -> list[Line]:
     # A table is no table without one of its lines.
     if "\n" not in block.text or re.search(r"(?m)^\s*\|", block.text):
         return lines
-    for number, text in enumerate(block.text.split("\n")):
-        actions = [Action.HEADING] if fits_heading(text) else []
+    own_lines = block.text.split("\n")
+    numberings = [look_of(text).numbering for text in own_lines]
+    counts = Counter(filter(None, numberings[1:]))
+    for number, text in enumerate(own_lines):
+        # As a heading, one point of a list would cut the others off from their lead-in.
+        is_in_list = number > 0 and counts[numberings[number]] > 1
+        actions = [Action.HEADING] if fits_heading(text) and not is_in_list else []
         if number:
             actions += [Action.JOIN, Action.SPLIT]
         # Without its first line, the rest of a point would have two lead-ins to keep.
