@@ -2,7 +2,10 @@
 
 from lxml import html
 
+from govern.services.cluster.queries import translated_for
 from govern.voting.discussion.models import Amendment
+from govern.voting.votes.queries.votes import get_motion
+from govern.voting.votes.queries.wording import readable_motion
 from tests.support.budgets import sent_back
 from tests.support.online import draft_vote, press
 from tests.support.revisions import newest
@@ -30,10 +33,14 @@ def test_a_member_changes_one_amount_and_keeps_the_other(small_cluster):
     assert amended == "- Subject F2, Feria: own share MXN 2,500.50; salud MXN 12,000.00"
 
 
-def test_an_amended_income_still_includes_its_grant(small_cluster):
+def test_an_amended_income_still_includes_its_grant_and_voters_read_what_it_lacks(small_cluster):
     office = small_cluster.secretary.client()
     line = {"code": "L1", "title": "Feria", "own": "300", "share-1": "100"}
     income = {"source": "Secretaría de Salud", "income": "400"}
     sent_back(office, office.get("/budgets/2027/draft"), propose="y", profile="ordinary-ga", **line, **income)
-    amended = amend(small_cluster, 1, amount="1.400,00")
-    assert amended == "- Source of income, Secretaría de Salud: MXN 1,400.00; includes the shares of salud"
+    amended = amend(small_cluster, 1, amount="76,55")
+    assert amended == "- Source of income, Secretaría de Salud: MXN 76.55; includes the shares of salud"
+    press(small_cluster.secretary, f"/votes/1/amendments/{newest(Amendment).id}/accept")
+    assert "23,45" in office.get("/votes/1/discussion").text
+    with translated_for():
+        assert "23,45" in readable_motion(get_motion(1).text, 1)

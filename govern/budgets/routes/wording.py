@@ -184,6 +184,12 @@ def _say_cover(cover: Cover, currency: str) -> Iterator[str]:
             own_costs = money(cover.costs - cover.shared, currency)
             yield _("The cluster's own share of the costs is %(amount)s.", amount=own_costs)
     yield _say_gap(cover.gap, currency)
+    for excess in cover.beyond:
+        yield _(
+            "This counts on %(amount)s more from %(name)s than the grant that the income names.",
+            amount=money(excess.minor, currency),
+            name=excess.name,
+        )
     for grant in cover.unused:
         amount = money(grant.minor, currency)
         yield _(
