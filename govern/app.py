@@ -94,7 +94,7 @@ def _flask_config(settings: Settings) -> dict[str, object]:
         "PERMANENT_SESSION_LIFETIME": SESSION_LIFETIME,
         "WTF_CSRF_TIME_LIMIT": None,
         "MAX_CONTENT_LENGTH": SIZE_LIMIT,
-        "MAX_FORM_PARTS": 10_800,  # each cell of a budget's draft is one
+        "MAX_FORM_PARTS": 12_200,  # each cell of a budget's draft is one
         "MAX_FORM_MEMORY_SIZE": 2 * MEGABYTE,  # the longest standard may be pasted
         "SIGN_IN_ENDPOINT": "accounts.sign_in",
     }

@@ -4,6 +4,7 @@ import io
 
 import pytest
 from openpyxl import Workbook
+from werkzeug.datastructures import MultiDict
 
 from govern.budgets.actions.drafts import save_draft
 from govern.budgets.queries.motions import find_draft, lines_of
@@ -12,7 +13,7 @@ from govern.extensions import db
 from govern.kernel.actor import Role
 from tests.support import budgets, factories
 from tests.support.budgets import form_of, line, sent_back
-from tests.support.pages import figures_in, has
+from tests.support.pages import figures_in, has, text_in
 
 house = budgets.house
 DRAFT = "/budgets/2027/draft"
@@ -103,3 +104,41 @@ def test_another_sheet_of_a_workbook_is_read_instead_or_as_well(client):
     both = client.get(RELOAD)
     assert figures_in(both, "sheet-totals") == ["90.00", "90.00", "75.00", "75.00"]
     assert saved(client, both) == [70, 5]
+
+
+def retyped(client, page, cells, **more):
+    """Send the form with other values in some cells of the grid, by their ids."""
+    form = form_of(page)
+    for key, value in cells.items():
+        form.get_element_by_id(key).value = value
+    columns = {name: form.xpath(f".//input[@name='{name}']/@value") for name in ("title", "own")}
+    fields = MultiDict(form.form_values()).to_dict(flat=False)
+    return client.post(form.action, data=fields | columns | more)
+
+
+def test_what_was_typed_in_the_grid_outlasts_corrections_a_reload_and_an_accepted_difference(client):
+    page = pasted(client, "Item|Amount / Rent|70 / Post|5 / Fairs|11 / Total|86")
+    typed = {"title-2": "Stamps", "own-2": "9", "title-4": "Audit", "own-4": "3"}
+    page = retyped(client, page, typed, **{"row-2": "out"})
+    sent_back(client, page, **{"answer-accept": form_of(page).inputs["answer-accept"].get("value")})
+    page = sent_back(client, client.get(RELOAD), read="1")
+    assert figures_in(page, "saved-cost") == ["23.00"]
+    assert saved(client, page) == [9, 11, 3]
+    assert lines_of(find_draft(2027).id)[0].title == "Stamps"
+
+
+def test_a_typed_line_that_a_correction_changes_is_named(client):
+    page = retyped(client, pasted(client, SHEET), {"title-1": "Stamps"}, **{"row-4": "less"})
+    assert "Stamps" in text_in(page, "lost-edits")
+    assert saved(client, page) == [43, 12, 5]
+
+
+def test_the_totals_show_the_income_that_stays_from_the_draft(client):
+    saved(client, sent_back(client, pasted(client, SHEET), **{"row-2": "rows-income"}))
+    assert figures_in(pasted(client, "Item|Amount / Rent|70"), "sheet-totals") == ["57.00", "70.00"]
+
+
+def test_results_of_formulas_are_shown_rounded_and_an_odd_cent_is_explained(client):
+    page = pasted(client, "Item|Amount / Rent|10.00412 / Post|403.70371")
+    assert "403.70" in figures_in(page, "sheet-rows")
+    assert figures_in(page, "evened") == ["3"]

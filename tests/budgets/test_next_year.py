@@ -1,8 +1,11 @@
 """Next year's budget starts from this year's, and loses no share without a question."""
 
+from dataclasses import replace
+
 import lxml.html
 import pytest
 
+from govern.budgets.actions.drafts import save_draft
 from govern.budgets.queries.motions import find_draft, lines_of
 from govern.budgets.rules.income import split_income
 from govern.extensions import db
@@ -128,3 +131,22 @@ def test_the_treasurer_is_told_the_result_of_a_budget_and_no_other(house, lines)
     box = Mailbox()
     assert len(box.take("results", to=address)) == len(lines)
     box.one("results", to=house.staff_user.email).says("Plans for 2027")
+
+
+def draft_early(house, title):
+    """Save a draft as it is where last year's budget was not adopted yet: with its codes, and without its shares."""
+    save_draft(house.staff, 2027, None, text="Yes.", mover="", subjects=[replace(line("L2", 9), title=title)])
+    db.session.commit()
+
+
+def test_an_early_draft_neither_hides_last_years_shares_nor_pairs_lines_by_its_codes(house, client):
+    draft_early(house, "Coffee")
+    page = pasted(client, "Item|Amount / Coffee|9 / Line L1|400")
+    assert "600.00" not in figures_in(page, "lines")
+    sent_back(client, page)
+    assert [each.shares for each in lines_of(find_draft(2027).id)] == [{}, {house.payer: 300_00}]
+
+
+def test_a_draft_that_lacks_last_years_share_of_a_line_says_so(house, client):
+    draft_early(house, "Line L1")
+    assert "300.00" in figures_in(client.get(DRAFT), "remarks")

@@ -54,6 +54,11 @@ class Drafting:
         return sorted(lines, key=lambda line: line.code not in contested)
 
     @property
+    def behind_draft(self) -> Sequence[BudgetLine]:
+        """Return last year's lines where a saved draft has taken their place. It may be older than they are."""
+        return self.last_year if self.saved and not self.plan else ()
+
+    @property
     def saved(self) -> list[SubjectDraft]:
         return [subject for subject in self.subjects if subject.kind == figures.BUDGET_LINE]
 
@@ -73,8 +78,8 @@ class Drafting:
         """Read rows that Govern has written, in the reader's language."""
         return read_grid(rows, self.columns, list_kinds(self.limits), self.taken, readers_decimal_sign())
 
-    def typed(self, form: DraftForm) -> Grid:
-        return read_typed_grid(form.sent, self.columns, list_kinds(self.limits), self.taken)
+    def typed(self, form: DraftForm, rows: Sequence[Row] = ()) -> Grid:
+        return read_typed_grid(form.sent, self.columns, list_kinds(self.limits), self.taken, rows)
 
     def income_table(self, form: DraftForm, grid: Grid) -> IncomeTable:
         sharing = {payer_id for line in grid.lines for payer_id in line.shares}

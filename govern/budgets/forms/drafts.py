@@ -28,6 +28,7 @@ class DraftForm(EditForm):
     ``marked``: a fingerprint of the cells whose rows the page shows to be marked.
     ``filled_in``: the income that the page wrote into its rows; any other was typed.
     ``replaced``: the lines with unsaved shares that a sheet has taken the place of.
+    ``written``: marks of the rows as the sheet gave them; any other was typed.
     """
 
     question = StringField(_l("Question"), [Length(max=LONGEST_TITLE)])
@@ -39,10 +40,12 @@ class DraftForm(EditForm):
     marked = HiddenField()
     filled_in = HiddenField()
     replaced = HiddenField()
+    written = HiddenField()
     # A draft is saved without a rule, and the page of a prepared vote does not ask for one.
     profile = SelectField(_l("Rule"), [Optional()], default="")
     income_hint = ""
     has_waiting_sheet = False
+    lost_edits: Sequence[str] = ()
 
     @classmethod
     def restore(cls, fields: Mapping[str, list[str]]) -> "DraftForm":

@@ -159,13 +159,17 @@ def sheet_rows(lines: Sequence[SheetLine], known: Sequence[Any], kinds: Sequence
     return rows
 
 
-def keep_shares(reading: Reading, stored: Sequence[Costed], typed: Sequence[Costed]) -> list[SheetLine]:
+def keep_shares(
+    reading: Reading, stored: Sequence[Costed], typed: Sequence[Costed], last_year: Sequence[Costed] = ()
+) -> list[SheetLine]:
     """Return the lines of a sheet with the shares that they have had of payers for which it has no column."""
     roles = {column.role for column in reading.columns}
     if OWN in roles:
         # The sheet says who pays all of each line.
         return list(reading.lines)
-    as_stored = recognise(reading.lines, stored)
+    # A saved draft may be of other lines altogether. Last year's codes say nothing beside its own.
+    uncoded = [replace(line, code="") for line in reading.lines]
+    as_stored = recognise(uncoded, last_year) | recognise(reading.lines, stored)
     as_typed = recognise(reading.lines, typed)
     lines = []
     for line in reading.lines:
@@ -200,12 +204,14 @@ def list_shortened(lines: Sequence[SheetLine]) -> list[int]:
     return [line.row for line in lines if max(map(len, split_title(line.title))) > LONGEST_TITLE]
 
 
-def read_typed_grid(form: Any, payers: Mapping[str, str], kinds: Sequence[str], taken: Collection[str]) -> Grid:
+def read_typed_grid(
+    form: Any, payers: Mapping[str, str], kinds: Sequence[str], taken: Collection[str], rows: Sequence[Row] = ()
+) -> Grid:
     """Read the grid that a page sent. Ask whether a share that was typed beside an untouched own share comes out of it.
 
-    Until that is answered the sums take it that it does, and nothing can be saved.
+    Until that is answered the sums take it that it does, and nothing can be saved. ``rows`` replace those sent.
     """
-    typed = read_grid(typed_rows(form, payers), payers, kinds, taken)
+    typed = read_grid(rows or typed_rows(form, payers), payers, kinds, taken)
     kept = read_grid(typed.rows, payers, kinds, taken, keeps_totals=True)
     names = [split_title(line.title).name for line in typed.lines if line not in kept.lines]
     if not names:

@@ -1,7 +1,9 @@
 """The choices beside a sheet: what its rows and columns can be, and what the page sends back."""
 
+import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
+from decimal import ROUND_HALF_UP, Decimal
 from itertools import groupby
 from typing import NamedTuple
 
@@ -12,12 +14,19 @@ from govern.budgets.forms.drafts import ANSWER, DraftForm
 from govern.budgets.rules import columns, marks, sides
 from govern.budgets.rules.amount_columns import AMOUNTS
 from govern.budgets.rules.carrying import level_of
+from govern.budgets.rules.columns import Column
 from govern.budgets.rules.sheets import ACCEPT, GROUPS, Reading
 from govern.budgets.rules.tables import Table
+from govern.kernel.currency import exponent
+from govern.kernel.messages import pgettext
 
 NEW_PUBLIC = "new-public"
 NEW_PRIVATE = "new-private"
 """Roles of a sheet's column that add a payer for it."""
+MOST_NAMED = 12
+"""More runs of rows than this are counted and not named. The sheet shows what each is read as."""
+COLUMNS_IN_VIEW = 5
+_UNROUNDED = re.compile(r"-?[1-9]\d{0,14}\.\d{4,}")
 
 
 class Choice(NamedTuple):
@@ -36,7 +45,7 @@ class Choice(NamedTuple):
 class Marking:
     """``rows``: for each row its choice in each table. ``carried``: marks for which the page has no control.
 
-    ``sent_back``: all that the page sends if nobody changes it. ``guessed`` and ``left_out`` name rows.
+    ``sent_back``: all that the page sends if nobody changes it. ``guessed``, ``left_out`` and ``evened`` name rows.
     """
 
     amounts: Choice | None
@@ -46,6 +55,16 @@ class Marking:
     sent_back: marks.Marks
     guessed: str
     left_out: str
+    evened: str
+    order: list[Column]
+
+    @staticmethod
+    def show(cell: str, currency: str) -> str:
+        """Return a cell as a spreadsheet shows it, with the result of a formula rounded."""
+        if not _UNROUNDED.fullmatch(cell):
+            return cell
+        step = Decimal(10) ** -max(exponent(currency), 2)
+        return str(Decimal(cell).quantize(step, ROUND_HALF_UP))
 
 
 def offer_marks(reading: Reading, drafting: Drafting) -> Marking:
@@ -74,7 +93,17 @@ def offer_marks(reading: Reading, drafting: Drafting) -> Marking:
         sent_back=carried | {key: value for key, value in shown.items() if value},
         guessed=_name_rows(reading.guessed, reading),
         left_out=_name_rows(reading.left_out, reading),
+        evened=_name_rows(reading.evened, reading),
+        order=_order_columns(reading),
     )
+
+
+def _order_columns(reading: Reading) -> list[Column]:
+    """Return the columns as they are shown. In a wide sheet those that are read come first, to be in view."""
+    if len(reading.columns) <= COLUMNS_IN_VIEW or reading.beside:
+        return list(reading.columns)
+    naming_totals = {level_of(cells) for row, cells in reading.rows if row in reading.table.ours}
+    return sorted(reading.columns, key=lambda each: each.role == columns.SKIP and each.place not in naming_totals)
 
 
 def _choose(key: str, options: Mapping[str, str], as_read: str, chosen: marks.Marks) -> Choice:
@@ -117,7 +146,8 @@ def _offer_kinds(reading: Reading) -> dict[int, list[tuple[Choice, Table]]]:
             options = {mark: words[mark] for mark in sides.MARKS}
             choices.append((_choose(marks.key_of_income(row), options, beside.kinds[row], reading.marks), beside))
         if not choices or key in reading.marks or any(cells[place] for place in costs):
-            kind = reading.table.kinds.get(row, "")
+            # A row that could not be read is not left out until somebody says so.
+            kind = "" if row in reading.table.unread else reading.table.kinds.get(row, "")
             out = marks.COST_OUT if choices else marks.OUT
             offered = {marks.HEADING, out, *marks.FROM_HERE, reading.marks.get(key)}
             has_figures = any(map(columns.is_figure, cells))
@@ -141,7 +171,7 @@ def _name_marks() -> dict[str, str]:
         marks.INCOME: _("Income"),
         marks.COST: _("Cost"),
         marks.LESS: _("Subtract"),
-        marks.HEADING: _("Heading"),
+        marks.HEADING: pgettext("row of a sheet", "Heading"),
         marks.SUM: _("Total"),
         marks.OUT: _("Left out"),
         marks.COST_OUT: _("Left out"),
@@ -158,6 +188,8 @@ def _name_rows(rows: Collection[int], reading: Reading) -> str:
         first, *others = run
         if is_named:
             names.append(f"{first}\N{EN DASH}{others[-1]}" if others else str(first))
+    if len(names) > MOST_NAMED:
+        return _("%(rows)s and others (%(number)s in all)", rows=", ".join(names[:MOST_NAMED]), number=len(rows))
     return ", ".join(names)
 
 

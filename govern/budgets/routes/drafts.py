@@ -15,6 +15,7 @@ from govern.budgets.actions import drafts as draft_actions
 from govern.budgets.actions.sheets import drop_sheet, keep_sheet
 from govern.budgets.forms.drafting import Drafting, find_motion, get_drafting
 from govern.budgets.forms.drafts import DraftForm
+from govern.budgets.forms.edits import keep_edits
 from govern.budgets.forms.grid import Grid, column_of, keep_shares, list_shortened, sheet_rows, written_rows
 from govern.budgets.forms.income import sheet_income
 from govern.budgets.forms.marking import NEW_PRIVATE, NEW_PUBLIC, offer_marks, read_marks
@@ -29,7 +30,7 @@ from govern.budgets.rules import columns
 from govern.budgets.rules.access import may_manage_budgets
 from govern.budgets.rules.income import Income, Source, split_income, write_income
 from govern.budgets.rules.limits import list_kinds, total
-from govern.budgets.rules.revisions import list_inherited, match_lines
+from govern.budgets.rules.revisions import list_ended_shares, list_inherited, match_lines, match_titles
 from govern.budgets.rules.sheet_files import Rows, Setting, as_text, find_rows, find_sheets, fit_rows
 from govern.budgets.rules.sheets import Reading, read_budget
 from govern.database import start_writing
@@ -349,15 +350,21 @@ def _show_reading(drafting: Drafting, form: DraftForm, reading: Reading) -> Resp
         form.taken.data = ""
         return _draft_page(drafting, form, drafting.typed(form), reading)
     form.taken.data = form.fingerprint(offer_marks(reading, drafting).sent_back)
-    typed = drafting.typed(form).lines
+    typed_grid = drafting.typed(form)
+    typed = typed_grid.lines
     _note_replaced(drafting, form, typed)
     stored = drafting.start
     if not form.sent.get("marked"):
         # No sheet has been read before this one, so what the grid holds was typed.
         stored = overlaid(stored, typed)
-    lines = keep_shares(reading, stored, typed)
+    lines = keep_shares(reading, stored, typed, drafting.behind_draft)
     grid_rows = sheet_rows(lines, drafting.known, list_kinds(drafting.limits), current_user.cluster.currency)
-    return _draft_page(drafting, form, drafting.grid(grid_rows), reading)
+    edited = keep_edits(form.fingerprint({}), reading.lines, grid_rows, typed_grid.rows, text_value(form.written))
+    form.written.data = edited.written
+    form.lost_edits = edited.lost
+    # What was typed is read as it will be on saving, with its own decimal sign and its question.
+    grid = drafting.grid(grid_rows) if edited.rows == grid_rows else drafting.typed(form, edited.rows)
+    return _draft_page(drafting, form, grid, reading)
 
 
 def _note_replaced(drafting: Drafting, form: DraftForm, typed: Sequence[SubjectDraft]) -> None:
@@ -427,9 +434,11 @@ def _describe_earlier(drafting: Drafting, grid: Grid) -> dict[str, Any]:
             "before": {line.code: line for line in drafting.plan},
             "usage": list_usage(drafting.year, drafting.plan),
         }
+    # A draft that was saved before last year's budget was adopted has given the same codes to other lines.
+    match = match_titles if drafting.behind_draft else match_lines
     return {
         "beside": drafting.year - 1,
-        "before": match_lines(grid.lines, drafting.last_year),
+        "before": match(grid.lines, drafting.last_year),
         "usage": list_usage(drafting.year - 1, drafting.last_year),
     }
 
@@ -467,6 +476,7 @@ def _draft_page(
         shares=drafting.shares_question(form, grid),
         payers={payer.id: payer for payer in drafting.payers},
         inherited=list_inherited(grid.lines, drafting.start) if reading else [],
+        ended=list_ended_shares(grid.lines, drafting.behind_draft),
         grid=grid,
         reading=reading,
         chosen=form.marks_of_cells(),

@@ -19,6 +19,7 @@ from govern.budgets.rules.columns import (
     Column,
     Label,
     is_figure,
+    label_of,
     mentions,
     speaks_of,
 )
@@ -104,6 +105,10 @@ def _settle_by_rows(columns: Sequence[Column], rows: Rows, setting: Setting, cho
     if whole is None and not payers:
         left_out = [column for column in columns if column.role == SKIP and not column.has_words]
         whole = _find_product(unsettled, (_measure(column, columns, kept_rows, setting, chosen) for column in left_out))
+        totals = [column for column in left_out if label_of(column.heading) is Label.TOTAL and column.key not in chosen]
+        unsettled += _find_totals_across(
+            unsettled, (_measure(each, columns, kept_rows, setting, chosen) for each in totals), chosen
+        )
     roles: dict[int, str] = {}
     questions = []
     is_guess = False
@@ -234,6 +239,20 @@ def _find_product(unsettled: Sequence[Figures], counts: Iterable[Figures]) -> Fi
         case [price, whole] if any(_is_factor(price, whole, [count]) for count in counts):
             return whole
     return None
+
+
+def _find_totals_across(unsettled: Sequence[Figures], totals: Iterable[Figures], chosen: Marks) -> list[Figures]:
+    """Return the totals that name another year, but in most rows add up the columns that would be read instead."""
+    if chosen.get(AMOUNTS) == PART or any(each.column.role == TOTAL for each in unsettled):
+        return []
+    found = []
+    for whole in totals:
+        parts = [each for each in unsettled if each.column.place < whole.column.place]
+        added = {row: sum(part.values.get(row, 0) for part in parts) for row in whole.values}
+        matching = [row for row, value in whole.values.items() if isclose(value, added[row], abs_tol=ROUNDING)]
+        if len(parts) > 1 and len(matching) > len(added) * MOST_OF_THEM:
+            found.append(replace(whole, column=replace(whole.column, role=TOTAL)))
+    return found
 
 
 def _is_factor(figures: Figures, whole: Figures, columns: Sequence[Figures]) -> bool:

@@ -23,6 +23,7 @@ from govern.budgets.rules.columns import (
     is_figure,
     is_note,
     label_of,
+    names_amounts,
 )
 from govern.budgets.rules.sheet_files import LONGEST_FIGURE, Rows, Setting
 from govern.budgets.rules.sums import FINE, Item, to_minor
@@ -124,7 +125,8 @@ class RowReader:
         texts = [cells[column.place] for column in filled]
         if label in {Label.INCOME, Label.COSTS} and not any(map(is_figure, texts)):
             return item
-        if not by_role.get(roles.TITLE) and not any(character.isdecimal() for character in "".join(cells)):
+        is_bare = not by_role.get(roles.TITLE) and not any(character.isdecimal() for character in "".join(cells))
+        if is_bare or (mark not in marks.LINES and all(map(names_amounts, texts))):
             # The headings of the columns go on in a second row.
             return Item(row=row, title="", label=Label.LINE)
         if len(texts) == 1 and not is_dash(texts[0]) and not any(map(str.isdecimal, texts[0])):
@@ -136,7 +138,11 @@ class RowReader:
             label = Label.LINE
         # Only a line is divided by its percentages. A sum is checked by its amounts alone.
         amounts = self._amounts(cells, filled, is_line=label is Label.LINE and mark != marks.SUM)
-        return replace(item, label=label, cost=by_role.get(roles.COST, ""), amounts=amounts)
+        is_outdented = bool(title) and any(
+            column.role == roles.TITLE and not cells[column.place] and title in cells[: column.place]
+            for column in self.columns
+        )
+        return replace(item, label=label, cost=by_role.get(roles.COST, ""), amounts=amounts, is_outdented=is_outdented)
 
     def _without_amount(self, item: Item, cells: Cells) -> Item:
         """Return a row that has nothing in the columns of amounts. With a figure elsewhere, it is no heading."""

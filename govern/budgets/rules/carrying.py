@@ -22,9 +22,13 @@ def level_of(cells: Cells) -> int | None:
     return cells.index(name) if name else None
 
 
+def find_levels(rows: Rows, chosen: Marks) -> set[int | None]:
+    return {level_of(cells) for row, cells in rows if chosen.get(key_of_row(row)) == marks.LEVEL}
+
+
 def find_dropped(rows: Rows, chosen: Marks) -> set[int]:
     """Return the rows that are no part of the budget's table, so that no sum counts them either."""
-    levels = {level_of(cells) for row, cells in rows if chosen.get(key_of_row(row)) == marks.LEVEL}
+    levels = find_levels(rows, chosen)
     dropped = set()
     is_below_end = False
     for row, cells in rows:

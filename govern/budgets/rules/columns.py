@@ -188,6 +188,10 @@ def find_columns(
             first_figures = [row[before[0]] for row in rows if is_figure(row[before[0]])]
             if _counts_up(first_figures):
                 roles[before[0]] = CODE
+    for place in with_figures[:-1]:
+        figures = [row[place] for row in rows if is_figure(row[place])]
+        if roles[place] == UNDECIDED and _are_accounts(figures, is_before_title=place < (title_place or 0)):
+            roles[place] = SKIP
     if all(roles[place] in {SKIP, CODE} for place in with_figures):
         # The headings have ruled out every column, so they were misunderstood.
         roles |= {place: UNDECIDED for place in with_figures if roles[place] == SKIP}
@@ -254,6 +258,16 @@ def _role_of_text(role: str, cells: Cells, *, is_before_title: bool) -> str:
     return CODE if are_codes else SKIP
 
 
+def _are_accounts(figures: Cells, *, is_before_title: bool) -> bool:
+    """Return whether figures number accounts: padded with zeros, or before the titles, of one length and rising."""
+    most = len(figures) * MOST_OF_THEM
+    numbers = [cell for cell in figures if cell.isdecimal() and len(cell) > 1]
+    if sum(cell.startswith("0") for cell in numbers) > most:
+        return True
+    rising = sum(len(first) == len(second) and first <= second for first, second in pairwise(numbers))
+    return is_before_title and rising > most
+
+
 def _counts_up(cells: Cells) -> bool:
     """Return whether figures follow each other as codes do: 1, 1.1, 1.2, 2."""
     numbers = [[int(part) for part in re.findall(r"\d{1,9}", cell)] for cell in cells]
@@ -297,6 +311,13 @@ def label_of(name: str) -> Label:
     if kinds and len(telling) == len(longer_words):
         return Label.COSTS
     return Label.LINE
+
+
+def names_amounts(cell: str) -> bool:
+    """Return whether a cell says no more than the heading of amounts does, as "Total" or "Budget 2027/28"."""
+    words = plain_words(_YEAR.sub("", _SPLIT_YEAR.sub("", cell)))
+    subjects = ("budget", "income", "costs")
+    return bool(words) and all(means_sum(word) or any(speaks_of(each, word) for each in subjects) for word in words)
 
 
 def means_sum(word: str) -> bool:

@@ -34,6 +34,19 @@ def list_lost_shares(lines: Sequence[Costed], earlier: Sequence[Costed]) -> list
     return lost
 
 
+def list_ended_shares(lines: Sequence[Costed], earlier: Sequence[Costed]) -> list[LostShare]:
+    """Return the shares of the earlier lines that go on under their title, but without that payer."""
+    continued = match_titles(lines, earlier)
+    return [share for share in list_lost_shares(lines, list(continued.values())) if not share.now]
+
+
+def match_titles(lines: Sequence[Costed], known: Sequence[Line]) -> dict[str, Line]:
+    """Return by its code the known line that each line continues by more than that code."""
+    names = {line.code: key_of(split_title(line.title).name) for line in lines}
+    continued = match_lines(lines, known)
+    return {code: old for code, old in continued.items() if key_of(split_title(old.title).name) == names[code]}
+
+
 def match_lines(lines: Sequence[Costed], known: Sequence[Line]) -> dict[str, Line]:
     """Return by its code the known line that each line continues."""
     return _pair({line.code: line for line in lines}, known)

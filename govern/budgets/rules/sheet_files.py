@@ -16,7 +16,9 @@ from govern.tables.headings import Understood
 from govern.tables.sheet import WORKBOOKS, Row, Written, doubt_about, read_rows, read_workbook
 from govern.words import any_of, words_of
 
-MOST_ROWS = 600
+MOST_ROWS = 2000
+MOST_LINES = 600
+"""A row of the sheet is one field of the form, but a line has one for each cell of the grid."""
 MOST_COLUMNS = 60
 LONGEST_FIGURE = 40
 MOST_SHEETS = 50

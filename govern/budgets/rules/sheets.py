@@ -30,10 +30,11 @@ from govern.budgets.rules.columns import (
 )
 from govern.budgets.rules.deductions import subtract, with_sign
 from govern.budgets.rules.groups import BETWEEN, join_title
+from govern.budgets.rules.levels import propose_level, with_titles_of_level
 from govern.budgets.rules.limits import kind_of
 from govern.budgets.rules.marks import Marks, Question, ask
 from govern.budgets.rules.paths import find_paths
-from govern.budgets.rules.sheet_files import Rows, Setting, find_large_unit
+from govern.budgets.rules.sheet_files import MOST_LINES, Rows, Setting, find_large_unit
 from govern.budgets.rules.sides import read_income_side
 from govern.budgets.rules.sums import FINE, Item, add_up, to_minor
 from govern.budgets.rules.tables import Table, read_table
@@ -60,6 +61,7 @@ class SheetLine:
     title: str
     cost: str
     shares: Mapping[str, int]
+    is_evened: bool = False
 
 
 @dataclass(slots=True)
@@ -121,6 +123,11 @@ class Reading:
         return rows
 
     @property
+    def evened(self) -> set[int]:
+        """Return the rows that are rounded the other way, so that the lines add up to the sheet's total."""
+        return {line.row for line in (*self.lines, *self.earned) if line.is_evened}
+
+    @property
     def differences(self) -> list[str]:
         """Return where the draft would not be what the sheet says."""
         return [*(text for table in self.tables for text in table.unread.values()), *self.totals.differences]
@@ -153,6 +160,8 @@ def read_budget(rows: Rows, setting: Setting, chosen: Marks | None = None) -> Re
     named = [_check_kinds(column, named, below, setting, chosen) for column in named]
     columns, questions, is_guess = settle_columns(named, below, setting, chosen)
     columns = _with_other_columns(columns, headings, rows, chosen)
+    chosen = {**chosen, **propose_level(below, make_reader(below, columns, setting), chosen)}
+    columns = with_titles_of_level(columns, below, chosen)
     reading = Reading(rows=rows, marks=chosen, columns=columns, questions=questions, is_column_guessed=is_guess)
     reading.faults += _column_faults(columns)
     if reading.faults:
@@ -229,6 +238,8 @@ def _take_lines(reading: Reading, reader: RowReader, chosen: Marks) -> None:
     earned = [line for table in reading.tables for line in _net_lines(table, marks.INCOME, _with_own_rest)]
     if not costs:
         raise InputError(_("No cost lines were found in the sheet."))
+    if len(costs) + len(earned) > MOST_LINES:
+        raise InputError(_("A budget can have up to %(most)s lines. Leave out the rows of details.", most=MOST_LINES))
     if reading.stated is None and (aside := _find_total_aside(costs, reading.rows, reader)):
         reading.totals.stated[marks.COST] = aside
     reading.lines = _group_lines(reading, costs, Structure(reading.table.items, reading.table.layout), chosen)
@@ -309,4 +320,11 @@ def _rounded(lines: Sequence[Item], paths: Mapping[int, Sequence[str]]) -> Itera
             bearer = max(shares, key=lambda role: shares[role])
         odd_cents = whole - sum(shares.values())
         shares[bearer] = shares.get(bearer, 0) + odd_cents
-        yield SheetLine(row=line.row, code=line.code, title=title, cost=line.cost or kind_of_group, shares=shares)
+        yield SheetLine(
+            row=line.row,
+            code=line.code,
+            title=title,
+            cost=line.cost or kind_of_group,
+            shares=shares,
+            is_evened=whole != to_minor(line.total),
+        )

@@ -36,7 +36,7 @@ class Item:
     """A row of the sheet by its number. ``amounts``: by payer, and TOTAL; none where it is a heading.
 
     ``mark``: what the treasurer says it is. ``unread``: words that stand in the place of its amount.
-    ``is_unticked``: it is left out of the budget, whatever it is.
+    ``is_unticked``: it is left out of the budget, whatever it is. ``is_outdented``: its name is left of the titles.
     """
 
     row: int
@@ -49,6 +49,7 @@ class Item:
     mark: str = ""
     unread: str = ""
     is_unticked: bool = False
+    is_outdented: bool = False
 
     @property
     def total(self) -> int:
@@ -113,6 +114,36 @@ class Layout:
         return any(span.reaches(row) and span.sum.row != row for span in self.spans)
 
 
+class Runs:
+    """Lines with their running totals, by which those that add up to a row are looked up and not searched for."""
+
+    def __init__(self, lines: Sequence[Item] = ()) -> None:
+        self.lines: list[Item] = []
+        self._totals = [0]
+        self._places = {0: [0]}
+        for line in lines:
+            self.add(line)
+
+    def add(self, line: Item) -> None:
+        self.lines.append(line)
+        self._totals.append(self._totals[-1] + line.total)
+        self._places.setdefault(self._totals[-1] // FINE, []).append(len(self.lines))
+
+    def ending_at(self, place: int, item: Item) -> list[Item]:
+        """Return the fewest lines before a place that add up to a row, or none."""
+        runs = (self.lines[start:place] for start in reversed(self._other_ends(place, item)) if start < place)
+        return next(filter(item.states, runs), [])
+
+    def starting_at(self, place: int, item: Item) -> list[Item]:
+        runs = (self.lines[place:end] for end in self._other_ends(place, item) if end > place)
+        return next(filter(item.states, runs), [])
+
+    def _other_ends(self, place: int, item: Item) -> list[int]:
+        here = self._totals[place]
+        near = {(here + fine) // FINE + rounding for fine in (item.total, -item.total) for rounding in (-1, 0, 1)}
+        return sorted(end for minor in near for end in self._places.get(minor, ()))
+
+
 def lay_out(items: Sequence[Item]) -> Layout:
     """Tell the lines of a sheet from its sums."""
     named = _find_named_sums(items)
@@ -133,10 +164,24 @@ def lay_out(items: Sequence[Item]) -> Layout:
 
 
 def _find_named_sums(items: Sequence[Item]) -> set[int]:
-    """Return the rows that a mark, a name or a code calls a sum."""
+    """Return the rows that a mark, a name, a code or the indentation calls a sum."""
     rows = {item.row for item in items if item.label in NAMED_SUMS or item.mark == marks.SUM}
     rows |= {item.row for item, below in pairwise(items) if item.heads(below)}
+    rows |= set(_find_outdented_sums(items, rows))
     return {item.row for item in items if item.row in rows and item.total and item.mark not in marks.LINES}
+
+
+def _find_outdented_sums(items: Sequence[Item], sums: Collection[int]) -> Iterator[int]:
+    """Yield the rows that stand out to the left and are as much as indented lines below them, at any depth."""
+    below = Runs()
+    for item in reversed(items):
+        if not item.total or item.row in sums:
+            continue
+        run = below.ending_at(len(below.lines), item) if item.is_outdented else []
+        if run and not run[-1].is_outdented:
+            yield item.row
+        else:
+            below.add(item)
 
 
 def _other_readings(items: Sequence[Item], named: set[int], as_named: Layout) -> Iterator[set[int]]:
@@ -155,16 +200,17 @@ def _other_readings(items: Sequence[Item], named: set[int], as_named: Layout) ->
 
 def _find_unnamed_sums(items: Sequence[Item], sums: Collection[int], least: int) -> Iterator[int]:
     """Yield the rows that are as much as the ``least`` or more lines before them."""
-    lines: list[Item] = []
+    runs = Runs()
+    lines = runs.lines
     # A place is a number of lines. A run of lines is broken by each heading and each sum.
     breaks = {0}
     for item in items:
         if item.is_heading or item.row in sums:
             breaks.add(len(lines))
         elif item.total and item.mark in marks.LINES:
-            lines.append(item)
+            runs.add(item)
         elif item.total:
-            run = _find_run(item, lines[::-1])
+            run = runs.ending_at(len(lines), item)
             start = len(lines) - len(run)
             # A sum does not begin in the middle of an earlier group.
             is_whole = start in breaks or start > max(breaks)
@@ -175,7 +221,7 @@ def _find_unnamed_sums(items: Sequence[Item], sums: Collection[int], least: int)
                 breaks.add(len(lines))
                 yield item.row
             else:
-                lines.append(item)
+                runs.add(item)
 
 
 def _with_unnamed_sums(items: Sequence[Item], sums: set[int], layout: Layout) -> Layout:
@@ -222,9 +268,10 @@ def _fit_sums(items: Sequence[Item], sums: Collection[int]) -> Layout:
             layout.lines.append(item)
     lines = layout.lines
     breaks.add(len(lines))
+    runs = Runs(lines)
     for item, place in places:
-        above = _find_run(item, lines[:place][::-1])[::-1]
-        below = _find_run(item, lines[place:])
+        above = runs.ending_at(place, item)
+        below = runs.starting_at(place, item)
         is_whole_above = bool(above) and place - len(above) in breaks
         is_whole_below = bool(below) and place + len(below) in breaks
         has_own_sum = any(span.is_above and span.lines == above for span in layout.spans)
@@ -237,15 +284,6 @@ def _fit_sums(items: Sequence[Item], sums: Collection[int]) -> Layout:
         else:
             layout.misfits.append(Span(item, _meant_lines(item, lines, place, breaks)))
     return layout
-
-
-def _find_run(item: Item, lines: Sequence[Item]) -> list[Item]:
-    """Return the first of these lines as far as they add up to a row, or none."""
-    wanted = abs(item.total)
-    for count, running_total in enumerate(accumulate(line.total for line in lines), 1):
-        if abs(abs(running_total) - wanted) < FINE and item.states(lines[:count]):
-            return list(lines[:count])
-    return []
 
 
 def _meant_lines(item: Item, lines: Sequence[Item], place: int, breaks: Collection[int]) -> Sequence[Item]:
