@@ -423,7 +423,7 @@ def test_a_damaged_file_is_read_or_refused_at_once():
 
 def test_a_sheet_beyond_the_limits_is_refused():
     for sheet in (" / ".join(["Fairs|1"] * (MOST_ROWS + 1)), "Fairs" + "|1" * 60):
-        with pytest.raises(InputError, match="2,?000 rows and 60 columns"):
+        with pytest.raises(InputError, match=r"2,?000 rows and 60 columns"):
             read(sheet)
 
 

@@ -189,7 +189,7 @@ def _name_rows(rows: Collection[int], reading: Reading) -> str:
         if is_named:
             names.append(f"{first}\N{EN DASH}{others[-1]}" if others else str(first))
     if len(names) > MOST_NAMED:
-        return _("%(rows)s and others (%(number)s in all)", rows=", ".join(names[:MOST_NAMED]), number=len(rows))
+        return str(_("%(rows)s and others (%(number)s in all)", rows=", ".join(names[:MOST_NAMED]), number=len(rows)))
     return ", ".join(names)
 
 

@@ -17,7 +17,7 @@ from govern.kernel.errors import InputError
 
 def propose_level(rows: Rows, reader: RowReader, chosen: Marks) -> dict[str, str]:
     """Return the marks that keep one level: the most detailed one that adds up to as much as another does."""
-    if marks.LEVEL in chosen.values():
+    if marks.LEVEL in chosen.values() or all(level_of(cells) is not None for _row, cells in rows):
         return {}
     sums = Counter[int | None]()
     keys: dict[int | None, list[str]] = {}
