@@ -53,7 +53,7 @@ def build_subject_form(subject: SubjectDraft, payers: Sequence[Department], curr
         form = WithShares()
     else:
         shown = {name: formats.current().amount(minor, currency) for name, minor in amounts.items() if minor}
-        form = WithShares(reviewers=[str(key) for key, minor in subject.shares.items() if not minor], **shown)
+        form = WithShares(reviewers=[str(key) for key in subject.shares], **shown)
     form.reviewers.offer({str(payer.id): payer.name for payer in payers if payer.reviews})
     form.subject = subject
     form.payers = payers
