@@ -27,6 +27,7 @@ from govern.finance.invoices.queries.papers import issues_notices, sender_on
 from govern.finance.invoices.queries.payers import get_payer
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError
+from govern.kernel.texts import as_file_name
 from govern.services.cluster.queries import get_cluster, today_here
 from tests.finance.conftest import go_to
 from tests.support.banking import IBAN, bring_in, camt, transaction
@@ -87,7 +88,8 @@ def test_papers_and_emails_say_invoice_only_to_deny_it(hotels, go_to, language, 
         files |= mail.files
     staff = secretariat()
     receipt = staff.get(f"/dues/payments/{payment_id}/receipt").data
-    denying = [files["payment-notice-2026-0001.pdf"], files["correction-2026-0003.pdf"], receipt]
+    [correction] = [content for name, content in files.items() if name.endswith("-2026-0003.pdf")]
+    denying = [files[f"{as_file_name(title)}-2026-0001.pdf"], correction, receipt]
     others = [staff.get("/reminders/notices/1/letter").data, staff.get(f"/dues/statements/{aurora.id}/pdf").data]
     for content in denying + others:
         text = pdf_text(content)
