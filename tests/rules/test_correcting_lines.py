@@ -98,3 +98,10 @@ def test_lines_come_back_to_their_places_in_any_order(seed):
 def test_one_point_of_a_list_cannot_become_the_heading_of_the_others():
     blocks = read_standard("Members must not:\n\na) Lie\n\nb) Steal").blocks
     assert [line.words for line in all_lines(blocks) if Action.HEADING in line.actions] == ["Members must not:"]
+
+
+@pytest.mark.parametrize("lead", ["1. Members must not:", "1. Members must not"])
+def test_points_below_a_split_keep_their_ban(lead):
+    text = read_standard(f"{lead}\n\na) sell:\n\n    - records;\n\nb) steal.").text
+    [line] = [line for line in all_lines(read_blocks(text)) if line.words == "- records;"]
+    assert read_blocks(corrected(text, Action.SPLIT, line))[-1].lead == lead

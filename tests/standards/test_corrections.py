@@ -146,6 +146,7 @@ def test_the_file_of_the_next_edition_is_corrected_in_the_same_way_but_keeps_its
     send(story, press(story, "leave", "Harbour Health 8"), "leave")
     first = clauses_of(story)
     press(story, "leave", "train porters")
+    press(story, "leave", "sell records")
     story.adopt()
     story.begin_edition()
     story.upload(CUT.replace("Health 8", "Health 9"))

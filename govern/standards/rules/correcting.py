@@ -12,7 +12,7 @@ from itertools import accumulate, islice, takewhile
 from govern import texts
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.standards.rules.blocks import Block, ends_in_colon, explanation, heading, lead_of_heading, sounds_binding
+from govern.standards.rules.blocks import Block, explanation, heading, lead_of_heading, sounds_binding
 from govern.standards.rules.corrections import WHOLE, Action, LineCorrection, single_line
 from govern.standards.rules.joining import (
     POINT_INDENT,
@@ -20,6 +20,7 @@ from govern.standards.rules.joining import (
     is_unled_point,
     join_words,
     lead_below,
+    needs_first_line,
     open_paragraph,
     reworded,
     split_points,
@@ -66,7 +67,7 @@ class Corrector:
         return next((number for number, correction in enumerate(made) if correction is done), None)
 
     def repeat(self, earlier: Sequence[LineCorrection]) -> None:
-        """Correct the lines that were corrected in an earlier file. What sounds like a duty is never taken out."""
+        """Correct the lines that were corrected in an earlier file. What may be a duty is never taken out."""
         for action in (Action.LEAVE_OUT, Action.SPLIT, Action.TEXT, Action.HEADING, Action.JOIN):
             known = {_key(action, each.before.text) for each in earlier if each.action is action}
             if not known:
@@ -74,7 +75,7 @@ class Corrector:
             lines = [line for line in all_lines(self.blocks) if action in line.actions]
             lines = [line for line in lines if _key(action, line.text) in known]
             if action is Action.LEAVE_OUT:
-                lines = [line for line in lines if not sounds_binding(line.text)]
+                lines = [line for line in lines if not _may_be_duty(line.text)]
             self.apply(action, lines)
 
     def undo(self, number: int) -> None:
@@ -131,8 +132,7 @@ class Corrector:
         block = self._block(index)
         lines = block.text.split("\n")
         lead = block.lead
-        is_in_list = ends_in_colon(lines[0]) and look_of(lines[line]).numbering == look_of(lines[1]).numbering
-        if is_in_list:
+        if needs_first_line(lines, line):
             lead = f"{lead} {lines[0]}".strip()
         first = reworded(block, "\n".join(lines[:line]))
         if first.text == lead:
@@ -396,9 +396,14 @@ def _with_corrections_between(
     return items
 
 
+def _may_be_duty(text: str) -> bool:
+    """Return whether a line is a sentence or a point. Those can bind without a word such as "must"."""
+    look = look_of(text)
+    return bool(look.numbering or look.stop) or sounds_binding(text)
+
+
 def _key(action: Action, text: str) -> str:
     """Return what a line must have in common with one of an earlier file. A header has other page numbers there."""
-    look = look_of(text)
-    if action is Action.LEAVE_OUT and not look.numbering and not look.stop and (words := without_figures(text)):
+    if action is Action.LEAVE_OUT and (words := without_figures(text)):
         return words
     return " ".join(texts.plain(text).split())

@@ -80,3 +80,12 @@ def split_points(block: Block, start: int, lead: str) -> list[Block]:
     if block.point is None:
         return [explanation(point, confirmed=True) for point in points]
     return [open_paragraph(point, lead, replace(block.point, code="")) for point in points]
+
+
+def needs_first_line(lines: Sequence[str], start: int) -> bool:
+    """Return whether the lines from ``start`` on have points of the list that the first line of a paragraph opens."""
+    lead, first_point = look_of(lines[0]), look_of(lines[1])
+    numberings = [look_of(line).numbering for line in lines[start:]]
+    opens_list = lead.stop == ":" or (bool(first_point.numbering) and not lead.stop)
+    is_next_paragraph = bool(lead.numbering) and numberings[0] == lead.numbering != first_point.numbering
+    return opens_list and not is_next_paragraph and (any(numberings) or not first_point.numbering)
