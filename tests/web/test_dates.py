@@ -79,7 +79,9 @@ def test_an_answer_holds_while_the_form_comes_back_for_something_else(secretary)
     assert secretary.post("/members/new", data=dict(form.form_values()) | MEMBER).status_code == 303
 
 
-@pytest.mark.parametrize(("typed", "year"), [("2570-03-24", 2027), ("20277-03-24", 2027), ("2099-03-24", None)])
+@pytest.mark.parametrize(
+    ("typed", "year"), [("2570-03-24", 2027), ("20277-03-24", 2027), ("2072-03-24", 2027), ("2035-03-24", None)]
+)
 def test_a_meeting_is_in_the_year_that_was_meant(secretary, typed, year):
     form = lxml.html.fromstring(secretary.get("/meetings/new").text).xpath("//input[@name='day']/ancestor::form")[0]
     plan = dict(form.form_values()) | {"title": "Assembly", "place": "Hall", "starts": "10:00", "ends": "12:00"}
@@ -87,4 +89,4 @@ def test_a_meeting_is_in_the_year_that_was_meant(secretary, typed, year):
     if year:
         assert stored(Meeting) == []
         press(secretary, answer, "day", 0)
-    assert [meeting.starts_at.year for meeting in stored(Meeting)] == [year or 2099]
+    assert [meeting.starts_at.year for meeting in stored(Meeting)] == [year or 2035]
