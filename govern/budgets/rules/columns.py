@@ -329,7 +329,7 @@ def sounds_like_income(name: str) -> bool:
 
 
 def speaks_of(subject: str, name: str) -> bool:
-    """Return whether a name has one of the words that ``headings.toml`` lists for a subject."""
+    """Return whether a name has one of the words that ``govern.words`` lists for a subject."""
     return not words_of("budget_rows")[subject].isdisjoint(plain_words(name))
 
 

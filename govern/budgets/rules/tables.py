@@ -49,7 +49,10 @@ def read_table(rows: Rows, reader: RowReader, heading_row: int, chosen: Marks, s
     dropped = find_dropped(rows, chosen)
     kept = [(row, cells) for row, cells in rows if row not in dropped]
     _lay_out(table, sign_deductions(list(_read_items(table, kept, reader, heading_row, chosen))))
-    sides = {item.row: Side(side) for item in table.items} if side else find_sides(table.items, table.layout)
+    if side:
+        sides = {item.row: Side(side) for item in table.items}
+    else:
+        sides = find_sides(table.items, table.layout)
     for line in table.layout.lines:
         if line.row < heading_row and sides[line.row].is_guess and not table.layout.covers(line.row):
             # A rate or a number of members stands above the table.
