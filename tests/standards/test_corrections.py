@@ -51,7 +51,8 @@ def find_button(page, action, words):
 def send(story, page, value, **fields):
     _action, data = fill(page, "source-form", **fields)
     data["correction"] = value
-    return story.office.post(f"{story.draft}/lines", data=data, follow_redirects=True)
+    address = html.fromstring(page.text).xpath("string(//button[@name='correction']/@formaction)")
+    return story.office.post(address, data=data, follow_redirects=True)
 
 
 def press(story, action, words, **fields):
@@ -190,6 +191,16 @@ def test_the_name_grows_with_a_title_that_was_cut(story):
     story.upload(FIRST.replace("Code\n", "Code\n\n# Of The Coast\n"))
     press(story, "join", "Of The Coast")
     assert story.course.standard.title == "Aftercare Code Of The Coast"
+    send(story, story.page(), "undo 0")
+    assert story.course.standard.title == "Aftercare Code"
+
+
+def test_undoing_loses_no_choice_unasked(story):
+    page = press(story, "leave", "nurse on site")
+    refused = send(story, page, "undo 0", binds="only:SOC")
+    assert (refused.status_code, fill(refused, "source-form")[1]["binds"]) == (422, "only:SOC")
+    assert "2.1" not in clauses_of(story)
+    assert 'value="undo ' in refused.text
 
 
 def test_a_corrected_draft_can_be_deleted(story):

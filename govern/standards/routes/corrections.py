@@ -45,10 +45,10 @@ def _correct(draft: Draft, form: CorrectionForm) -> str:
     if not form.is_for(draft.text):
         raise RuleBrokenError(_("Someone else has changed this draft. Check your answers and submit them again."))
     press, _blank, target = str(form.correction.data).partition(" ")
-    if press == "undo":
-        undo_correction(actor(), draft)
-        return url_for(".edition", draft_id=draft.edition.id, _anchor=f"p{target}")
     blocks = take_name_and_source(draft, form, _as_answered(draft, form), confirm=False)
+    if press == "undo":
+        _undo(draft, blocks)
+        return url_for(".edition", draft_id=draft.edition.id, _anchor=f"p{target}")
     corrector = Corrector(blocks, read_corrections(draft.text))
     asides = read_file_asides(draft.text)
     done = None
@@ -62,7 +62,7 @@ def _correct(draft: Draft, form: CorrectionForm) -> str:
         at = lines[0].at
     if not corrector.blocks:
         raise InputError(_("You cannot leave out the whole text. Upload another one, or delete the draft."))
-    if press == Action.JOIN:
+    if press in {Action.JOIN, "restore"}:
         _rename_with_title(draft, blocks[0], corrector.blocks[0])
     taken = taken_codes(draft)
     renumbered = renumber(blocks, keep_confirmed(blocks, corrector.blocks, taken), taken)
@@ -75,10 +75,21 @@ def _correct(draft: Draft, form: CorrectionForm) -> str:
     return url_for(".edition", draft_id=draft.edition.id, _anchor=f"p{min(at, len(corrector.blocks) - 1)}")
 
 
+def _undo(draft: Draft, answered: Sequence[Block]) -> None:
+    # Choices name paragraphs by their place, which is another one in the earlier text.
+    if tuple(answered) != read_blocks(draft.text):
+        raise InputError(
+            _("This would lose the choices that you have not saved. Change them back first, or save them.")
+        )
+    undo_correction(actor(), draft)
+    _rename_with_title(draft, answered[0], read_blocks(draft.text)[0])
+
+
 def _rename_with_title(draft: Draft, before: Block, after: Block) -> None:
-    """Let a name that was taken from half of the title grow with it."""
-    has_grown = after.rank and after.words.startswith(f"{before.words} ")
-    if has_grown and draft.standard.title == before.words and asks_name(draft):
+    """Let a name that was taken from the title grow and shrink with it."""
+    shorter, longer = sorted([before.words, after.words], key=len)
+    is_same_title = after.rank and longer.startswith(f"{shorter} ")
+    if is_same_title and draft.standard.title == before.words and asks_name(draft):
         if not has_namesake(draft.standard, after.words[:200]):
             name_standard(actor(), draft.standard, after.words[:200])
 

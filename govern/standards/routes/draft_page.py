@@ -138,6 +138,7 @@ def _corrections(draft: Draft) -> dict[str, Any]:
     number = request.args.get("corrected", -1, type=int)
     latest = corrections[number] if 0 <= number < len(corrections) else None
     count = request.args.get("lines", 0, type=int)
+    shown: dict[str, Any] = {"corrected": number, "lines": count or None} if latest else {}
     has_no_lost_words = {Why.PICTURE, Why.INSERTED, Why.HYPHEN}
     return {
         "asides": asides,
@@ -148,7 +149,8 @@ def _corrections(draft: Draft) -> dict[str, Any]:
         "like_lines": list_like(read_blocks(draft.text), latest) if latest and not count else [],
         "are_like_lines_ticked": latest is not None and is_safe_to_repeat(latest),
         "list_lines": list_lines,
-        "correct_url": url_for("standards.correct_lines", draft_id=draft.edition.id),
+        # A refusal then shows the last correction again.
+        "correct_url": url_for("standards.correct_lines", draft_id=draft.edition.id, **shown),
     }
 
 

@@ -95,9 +95,12 @@ def codes_by_place(blocks: Sequence[Block]) -> dict[int, str]:
             if code not in written or _label_of(blocks[at]) == code:
                 own[at] = code
         if not has_numbers and (is_in_article or len(prose) > 1):
-            counted |= {at: f"{number}.{count}" for count, at in enumerate(prose, 2 if is_in_article else 1)}
+            # The line of an article is its first paragraph.
+            start = 2 if is_in_article else 1
+            counted |= {at: f"{number}.{count}" for count, at in enumerate(prose, start)}
         elif prose:
             of_heading[prose[0]] = number
+    # Of two claims to one code, a paragraph's own number goes before its heading's, and a counted one comes last.
     first_places: dict[str, int] = {}
     for at, code in (own | of_heading | counted).items():
         if is_code(code):
