@@ -240,9 +240,14 @@ class Visitor:
         self.check()
         return self.page
 
+    def _open_sign_in(self):
+        self.page.goto(self.address + "/sign-in")
+        # Putting the clock forward ends sessions. If the page left behind polled since then, it was rightly refused.
+        self.noise = [text for text in self.noise if not text.startswith("Response Status Error Code 401 ")]
+
     def sign_in(self, name):
         """With the demo's one-press sign-in."""
-        self.page.goto(self.address + "/sign-in")
+        self._open_sign_in()
         self.page.locator("#demo summary").click()
         self.page.locator("#demo details").get_by_role("button", name=name).first.click()
         self.page.wait_for_load_state()
@@ -251,8 +256,9 @@ class Visitor:
 
     def follow_mailed_link(self, house, address):
         """Without a password: ask for a link, open the mail, press the button."""
-        page = self.goto("/sign-in")
-        page.get_by_label("Email").fill(address)
+        self._open_sign_in()
+        self.check()
+        self.page.get_by_label("Email").fill(address)
         self.press("Email me a link")
         # What else the clock brought is sent first.
         self.goto(next(filter(None, (mailed_link(house, address) for _round in range(9)))))
