@@ -54,6 +54,11 @@
   });
   document.addEventListener("htmx:afterSwap", fit);
   document.addEventListener("htmx:afterSettle", fit);
+  // After a failed poll, the room must not take an old quorum or count for the current one.
+  document.addEventListener("htmx:afterRequest", (event) => {
+    document.getElementById("stale").hidden = Boolean(event.detail.successful);
+    fit();
+  });
   addEventListener("resize", fit);
   fit();
 })();
