@@ -138,7 +138,11 @@ def _corrections(draft: Draft) -> dict[str, Any]:
     number = request.args.get("corrected", -1, type=int)
     latest = corrections[number] if 0 <= number < len(corrections) else None
     count = request.args.get("lines", 0, type=int)
-    shown: dict[str, Any] = {"corrected": number, "lines": count or None} if latest else {}
+    shown: dict[str, Any] = {}
+    if latest:
+        shown["corrected"] = number
+        if count:
+            shown["lines"] = count
     has_no_lost_words = {Why.PICTURE, Why.INSERTED, Why.HYPHEN}
     return {
         "asides": asides,
