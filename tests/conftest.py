@@ -142,11 +142,6 @@ def running_app(instance, url, *, new=False):
 
 
 @pytest.fixture(scope="session", autouse=True)
-def _shared_templates(tmp_path_factory):
-    quick.share_templates(worlds.folder_of_run(tmp_path_factory) / "jinja")
-
-
-@pytest.fixture(scope="session", autouse=True)
 def _whole_rounds():
     """Let a round of jobs end when none is due. The worker's limit of seconds would cut it short on a busy machine."""
     with pytest.MonkeyPatch.context() as patch:

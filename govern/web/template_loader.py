@@ -3,7 +3,6 @@
 import threading
 from collections.abc import MutableMapping
 from typing import Any
-from weakref import WeakValueDictionary
 
 from flask import Flask
 from flask.templating import DispatchingJinjaLoader
@@ -19,8 +18,7 @@ class TemplateLoader(DispatchingJinjaLoader):
     def __init__(self, app: Flask) -> None:
         super().__init__(app)
         self._lock = threading.Lock()
-        # Weak, so that Jinja's cache alone decides how many templates stay in memory.
-        self._compiled: WeakValueDictionary[str, Template] = WeakValueDictionary()
+        self._compiled: dict[str, Template] = {}
 
     def load(
         self,

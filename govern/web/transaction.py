@@ -13,6 +13,7 @@ from werkzeug.wrappers import Response
 
 from govern import database
 from govern.extensions import db
+from govern.web.template_cache import TemplateCache
 from govern.web.template_loader import TemplateLoader
 from govern.web.typed import TypedRequest
 
@@ -33,6 +34,8 @@ class GovernApp(Flask):
     """Flask whose dispatch ends the request's transaction."""
 
     request_class = TypedRequest
+    # Jinja would keep only 400 templates in memory, and Govern has more.
+    jinja_options = {"cache_size": -1, "bytecode_cache": TemplateCache()}  # noqa: RUF012 - Flask's own attribute
 
     def create_global_jinja_loader(self) -> TemplateLoader:
         return TemplateLoader(self)

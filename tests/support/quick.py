@@ -1,9 +1,8 @@
 """What comes out the same in every test is made once in a process.
 
-Compiled code is kept: templates by the hash of their source, statements by SQLAlchemy's own key. An application is lent
-to one test after the other, each time with the settings, the engine and the keys of that test alone; one that a test
-changed in any other way is not used again. And nothing of these tests has to survive a power cut; servers of their own
-keep the settings they always have.
+Compiled statements are kept by SQLAlchemy's own key. An application is lent to one test after the other, each time with
+the settings, the engine and the keys of that test alone; one that a test changed in any other way is not used again.
+And nothing of these tests has to survive a power cut; servers of their own keep the settings they always have.
 """
 
 import gc
@@ -12,7 +11,6 @@ import sys
 from collections import defaultdict
 
 from flask import Flask
-from jinja2 import FileSystemBytecodeCache
 from sqlalchemy import create_engine, event
 from sqlalchemy.util import LRUCache
 
@@ -22,7 +20,6 @@ from govern.database import engines, sqlite
 from govern.extensions import db
 from govern.kernel import memory
 from govern.web import pdf
-from govern.web.transaction import GovernApp
 
 _dialects = {}
 _statements = LRUCache(20_000)
@@ -38,12 +35,6 @@ def install():
     database.prepare = _prepare_and_share_statements
     pdf.IDLE_SECONDS = 600  # starting the program that makes them costs as much as ten documents
     sqlite.PRAGMAS = tuple("synchronous=OFF" if p == "synchronous=FULL" else p for p in sqlite.PRAGMAS)
-
-
-def share_templates(folder):
-    """Let the processes of a run compile each template once between them."""
-    folder.mkdir(exist_ok=True)
-    GovernApp.jinja_options = {**GovernApp.jinja_options, "bytecode_cache": FileSystemBytecodeCache(str(folder))}
 
 
 def _prepare_and_share_statements(engine):
