@@ -1,8 +1,9 @@
-"""Measure, print the table, and write RESULTS.md when everything was measured."""
+"""Measure, print each row when it is done, and write RESULTS.md after a whole run."""
 
 import argparse
 import sys
 import time
+import traceback
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime
 
@@ -47,15 +48,28 @@ def main(arguments: list[str]) -> int:
     facts["One unit"] = f"{unit_milliseconds():.2f} ms"
     print(f"one unit: {facts['One unit']}", file=sys.stderr, flush=True)
     rows: list[Row] = []
+    print(report.HEAD, end="", flush=True)
     for name in options.only or PARTS:
-        part, whole, small = PARTS[name]
         began = time.monotonic()
-        rows += part(small if options.quick else whole)
+        for row in measure(name, quick=options.quick):
+            print(report.line(row), end="", flush=True)
+            rows.append(row)
         print(f"{name}: {time.monotonic() - began:.0f} s", file=sys.stderr, flush=True)
-    print(report.table(rows), end="")
     if not (options.quick or options.only):
-        report.write(rows, facts, datetime.now(UTC).strftime("%d %B %Y"))
+        report.write(rows, facts, datetime.now(UTC).strftime("%-d %B %Y"))
     return int(not all(row.met for row in rows))
+
+
+def measure(name: str, *, quick: bool) -> Iterator[Row]:
+    """Yield the rows of one part. If it fails, a last row says so, and the other parts still run."""
+    part, whole, small = PARTS[name]
+    try:
+        yield from part(small if quick else whole)
+    except Exception as error:
+        traceback.print_exc()
+        # The error's words may name folders of this machine, so they stay on the terminal.
+        detail = f"{type(error).__name__}; repeat it with `python3 run.py bench --only {name}`"
+        yield Row(name, [], detail, failed=True)
 
 
 def parser() -> argparse.ArgumentParser:

@@ -40,13 +40,14 @@ class Figure:
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """One question of the table; ``detail`` is words for the reader."""
+    """One question of the table; ``detail`` is words for the reader. ``failed``: an error ended the measuring."""
 
     question: str
     figures: Sequence[Figure]
     detail: str = ""
+    failed: bool = False
 
     @property
     def met(self) -> bool:
         """Whether all its targets are."""
-        return all(figure.met for figure in self.figures)
+        return not self.failed and all(figure.met for figure in self.figures)

@@ -7,7 +7,7 @@ from bench.figures import Figure, Row
 
 RESULTS = Path(__file__).parent / "RESULTS.md"
 TEN, HUNDRED = 10, 100
-HEADINGS = ("what", "verdict", "measured (target)", "detail")
+HEAD = "| what | verdict | measured (target) | detail |\n| --- | --- | --- | --- |\n"
 INTRODUCTION = """# What Govern costs
 
 Written by `python3 run.py bench`; do not edit. Absolute figures do not travel from one machine to another, so a ballot
@@ -34,12 +34,22 @@ def measured(figure: Figure) -> str:
     return f"{figure.name} {shown} ({figure.sense} {number(figure.target, figure.unit)})".strip()
 
 
+def line(row: Row) -> str:
+    """Write one row in Markdown."""
+    if row.failed:
+        verdict = "FAILED"
+    elif row.met:
+        verdict = "met"
+    else:
+        verdict = "MISSED"
+    figures = "; ".join(map(measured, row.figures))
+    return f"| {row.question} | {verdict} | {figures} | {row.detail} |\n"
+
+
 def table(rows: Sequence[Row]) -> str:
-    """In Markdown, missed targets first."""
-    lines = [HEADINGS, ("---",) * len(HEADINGS)]
-    for row in sorted(rows, key=lambda row: row.met):
-        lines.append((row.question, "met" if row.met else "MISSED", "; ".join(map(measured, row.figures)), row.detail))
-    return "".join(f"| {' | '.join(line)} |\n" for line in lines)
+    """In Markdown, failed parts and missed targets first."""
+    ordered = sorted(rows, key=lambda row: (not row.failed, row.met))
+    return HEAD + "".join(map(line, ordered))
 
 
 def write(rows: Sequence[Row], facts: Mapping[str, str], day: str) -> None:

@@ -6,17 +6,17 @@ import subprocess
 import sys
 import time
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
 from bench import load
+from bench.processes import children_of, running
 
 HERE = Path(__file__).parent.parent
 WORKERS = 2
 CLIENTS = 16
 START_SECONDS = 30
-STOP_SECONDS = 20
 TICKS = os.sysconf("SC_CLK_TCK")
 MOST_TRIES = 400
 
@@ -101,36 +101,10 @@ def serving_alone(environment: Mapping[str, str], folder: Path) -> Iterator[Serv
         yield Server(address, workers)
 
 
-def children_of(pid: int) -> tuple[int, ...]:
-    children = []
-    for file in Path("/proc").glob("[0-9]*/stat"):
-        with suppress(OSError):  # it has ended
-            _state, parent, *_rest = file.read_text().rpartition(")")[2].split()
-            if int(parent) == pid:
-                children.append(int(file.parent.name))
-    return tuple(children)
-
-
-@contextmanager
-def _running(module: Sequence[str], environment: Mapping[str, str], log: Path) -> Iterator[subprocess.Popen[bytes]]:
-    with log.open("wb") as output:
-        process = subprocess.Popen(
-            [sys.executable, "-m", *module],
-            cwd=HERE,
-            env={**os.environ, **environment},
-            stdout=output,
-            stderr=output,
-            start_new_session=True,
-        )
-    try:
-        yield process
-    finally:
-        process.terminate()
-        try:
-            process.wait(STOP_SECONDS)
-        except subprocess.TimeoutExpired:
-            process.kill()
-            process.wait()
+def _running(
+    module: Sequence[str], environment: Mapping[str, str], log: Path
+) -> AbstractContextManager[subprocess.Popen[bytes]]:
+    return running([sys.executable, "-m", *module], HERE, {**os.environ, **environment}, log)
 
 
 def free_port() -> int:

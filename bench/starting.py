@@ -2,7 +2,6 @@
 
 import os
 import shutil
-import subprocess
 import sys
 import tempfile
 import time
@@ -13,6 +12,7 @@ from http.client import HTTPConnection
 from pathlib import Path
 
 from bench.figures import Figure, Row
+from bench.processes import running
 from bench.serving import HERE, free_port
 from bench.unit import both
 
@@ -40,17 +40,11 @@ def _start(folder: Path) -> float:
     command = [str(Path(sys.base_prefix, "bin", "python3")), "run.py", "demo", "--port", str(port)]
     environment = {name: value for name, value in os.environ.items() if not name.startswith("GOVERN_")}
     began = time.monotonic()
-    with (
-        log.open("wb") as said,
-        subprocess.Popen(command, cwd=folder, env=environment, stdout=said, stderr=said) as demo,
-    ):
-        try:
-            while demo.poll() is None and time.monotonic() < began + PATIENCE_SECONDS:
-                if _answers(port):
-                    return time.monotonic() - began
-                time.sleep(0.05)
-        finally:
-            demo.kill()
+    with running(command, folder, environment, log) as demo:
+        while demo.poll() is None and time.monotonic() < began + PATIENCE_SECONDS:
+            if _answers(port):
+                return time.monotonic() - began
+            time.sleep(0.05)
     raise RuntimeError(f"the demo did not start: {log.read_text(errors='replace')[-2000:]}")
 
 

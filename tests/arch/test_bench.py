@@ -1,11 +1,14 @@
 """The benchmarks can be imported, and their arithmetic is right; nothing is timed here."""
 
 import importlib
+import os
+import time
 from pathlib import Path
 
 import pytest
 
-from bench import load, pages, report
+from bench import __main__ as command
+from bench import load, pages, processes, report
 from bench.figures import Figure, Row, paired, percentile
 
 MODULES = sorted(path.stem for path in (Path(__file__).parents[2] / "bench").glob("[a-z]*.py"))
@@ -72,3 +75,33 @@ def test_runs_add_up():
     assert one.per_second == 1.0
     assert one.statuses == {200: 3, 500: 1}
     assert one.at(1.0) == 30.0
+
+
+def test_a_failed_part_is_a_row_and_loses_no_other(tmp_path, monkeypatch, capsys):
+    printed_before_the_error = []
+
+    def failing(size):
+        yield Row("first", [Figure("", size, 5)])
+        printed_before_the_error.append(capsys.readouterr().out)
+        raise OSError("Directory not empty")
+
+    def sound(size):
+        yield Row("last", [Figure("", size, 5)])
+
+    monkeypatch.setattr(command, "PARTS", {"start": (failing, 2, 1), "bank": (sound, 3, 1)})
+    monkeypatch.setattr(command, "machine_facts", dict)
+    monkeypatch.setattr(command, "unit_milliseconds", lambda: 1.0)
+    monkeypatch.setattr(report, "RESULTS", tmp_path / "results")
+    assert command.main([]) == 1
+    assert "| first | met |" in printed_before_the_error[0]
+    assert "Directory not empty" in capsys.readouterr().err
+    rows = [line.split(" | ")[:2] for line in report.RESULTS.read_text().splitlines() if line.startswith("|")]
+    assert rows[2:] == [["| start", "FAILED"], ["| first", "met"], ["| last", "met"]]
+
+
+@pytest.mark.skipif(not Path("/proc").exists(), reason="the bench needs Linux")
+def test_a_program_ends_with_its_children(tmp_path):
+    with processes.running(["sh", "-c", "sleep 600 & wait"], tmp_path, os.environ, tmp_path / "log") as parent:
+        while not (children := processes.children_of(parent.pid)):
+            time.sleep(0.01)
+    assert children[0] not in [process.pid for process in processes.list_processes()]

@@ -13,7 +13,7 @@ from urllib.parse import urlencode
 from flask.sessions import SecureCookieSessionInterface
 from itsdangerous import URLSafeTimedSerializer
 
-from bench.serving import children_of
+from bench.processes import children_of
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM

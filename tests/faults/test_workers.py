@@ -10,7 +10,7 @@ from types import SimpleNamespace
 import pytest
 import requests
 
-from bench.serving import children_of
+from bench.processes import children_of
 from govern import config
 from govern.people.accounts.rules.limits import PASSWORD_BY_ACCOUNT
 from tests.faults import room
