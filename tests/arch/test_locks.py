@@ -1,4 +1,4 @@
-"""The locks name every package with its hashes and no registry; they follow from the lists beside them."""
+"""The locks name every package with its hashes and no registry; they follow from the lists in pyproject.toml."""
 
 import ast
 import re
@@ -9,20 +9,26 @@ from importlib.metadata import packages_distributions
 from pathlib import Path
 
 import pytest
+from packaging.requirements import Requirement
 
 ROOT = Path(__file__).resolve().parents[2]
 LOCKS = ("requirements.txt", "requirements-dev.txt")
 EXTRAS = ("requirements-oidc.txt", "requirements-pades.txt")
-# Needed by the installation itself, never imported.
-INSTALLERS = {"setuptools", "uv", "wheel"}
 # Used where it is there: an SQLite newer than the system's.
 OPTIONAL = {"pysqlite3"}
 
 
-def wanted(name):
-    """The lines of a list of wishes, without comments and references."""
-    lines = (line.split("#")[0].strip() for line in (ROOT / name).read_text().splitlines())
-    return {line for line in lines if line and not line.startswith("-")}
+def wanted(lock):
+    """What pyproject.toml asks of a lock."""
+    settings = tomllib.loads((ROOT / "pyproject.toml").read_text())
+    extras = settings["project"]["optional-dependencies"]
+    lists = {
+        "requirements.txt": settings["project"]["dependencies"] + settings["dependency-groups"]["install"],
+        "requirements-dev.txt": extras["test"],
+        "requirements-oidc.txt": extras["oidc"],
+        "requirements-pades.txt": extras["pades"],
+    }
+    return [Requirement(line) for line in lists[lock] if not line.startswith("govern[")]
 
 
 def locked(name):
@@ -41,7 +47,7 @@ def test_every_package_is_pinned_with_hashes(name):
         assert rest == [], package
 
 
-@pytest.mark.parametrize("name", [*LOCKS, *EXTRAS, "requirements.in", "requirements-dev.in"])
+@pytest.mark.parametrize("name", [*LOCKS, *EXTRAS])
 def test_no_lock_names_an_address(name):
     text = (ROOT / name).read_text()
     assert not re.search(r"://|--(extra-)?index-url|--find-links|--trusted-host| @ |^-[if] ", text, re.M)
@@ -55,18 +61,12 @@ def test_the_development_lock_contains_the_others(lock):
     }
 
 
-def test_the_metadata_and_the_list_of_wishes_agree():
-    project = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
-    assert set(project["dependencies"]) | INSTALLERS == wanted("requirements.in")
-    for extra in ("oidc", "pades"):
-        assert set(project["optional-dependencies"][extra]) == wanted(f"requirements-{extra}.in")
-    assert set(project["optional-dependencies"]["test"]) == {"govern[oidc,pades]", *wanted("requirements-dev.in")}
-
-
-@pytest.mark.parametrize(("lock", "wishes"), list(zip(LOCKS, ("requirements.in", "requirements-dev.in"), strict=True)))
-def test_every_wish_is_locked(lock, wishes):
-    names = {re.split(r"[\[=<>]", wish)[0] for wish in wanted(wishes)}
-    assert names <= set(locked(lock))
+@pytest.mark.parametrize("lock", [*LOCKS, *EXTRAS])
+def test_every_dependency_is_locked_in_a_version_that_fits(lock):
+    versions = dict(re.findall(r"^([a-z0-9-]+)==(\S+)", (ROOT / lock).read_text(), re.M))
+    for requirement in wanted(lock):
+        assert requirement.name in versions, "Renew the locks: .ci/lock"
+        assert versions[requirement.name] in requirement.specifier, "Renew the locks: .ci/lock"
 
 
 @cache
@@ -87,9 +87,10 @@ def test_what_nothing_imports_says_why_it_is_wanted():
     """A package that comes with another, or serves from outside, has a comment behind it; the rest is used or goes."""
     given = packages_distributions()
     used = {re.sub(r"[-_.]+", "-", of).lower() for name in imported("govern", "migrations") for of in given[name]}
-    bare = [line for line in (ROOT / "requirements.in").read_text().splitlines() if line and "#" not in line]
-    names = {re.split(r"[\[=<>]", wish)[0] for wish in bare}
-    assert names - used - INSTALLERS == set()
+    listed = re.search(r"^dependencies = \[(.*?)^\]", (ROOT / "pyproject.toml").read_text(), re.M | re.S)[1]
+    without_comment = set(re.findall(r'^  "([\w-]+)[^"]*",$', listed, re.M))
+    assert "flask" in without_comment
+    assert without_comment - used == set()
 
 
 @pytest.mark.slow

@@ -95,7 +95,7 @@ def test_the_patterns_find_what_they_are_for(pattern, line):
 
 PAGE = re.compile(r"\b[a-z][a-z-]*\.md\b")
 WRITTEN_BY_GOVERN = {"text.md"}
-READABLE = (".py", ".html", ".md", ".toml", ".js", ".css", ".in")
+READABLE = (".py", ".html", ".md", ".toml", ".js", ".css")
 
 
 @pytest.mark.slow
