@@ -2,7 +2,6 @@
 
 from functools import lru_cache
 
-from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.writing import MEGABYTE
 from govern.meetings.models import Meeting
 from govern.meetings.queries.document import latest_by_item, list_minuted_documents
@@ -17,25 +16,26 @@ from govern.web.pdf import Document, render
 LARGEST_ENCLOSURE = 5 * MEGABYTE
 
 
-def enclose_minutes(meeting_id: int, _to: str) -> Enclosure:
-    """Return the main file or, where readers may not have that, Govern's PDF. A refusal attaches nothing."""
+def enclose_minutes(meeting_id: int, _to: str) -> Enclosure | None:
+    """Return the main file or, where readers may not have that, Govern's PDF. None: the link must do."""
     meeting = get_meeting(meeting_id)
     document = latest_by_item(list_minuted_documents(meeting)).get(None)
     if meeting.has_document and (document is None or document.in_doubt):
-        raise NotFoundError
+        return None
     if document is None or document.layout.has_unseen or document.file.media_type == TEXT:
         enclosure = _as_pdf(meeting)
     else:
         enclosure = Enclosure(document.file.name, document.file.media_type, content_of(document.file))
-    if len(enclosure.content) > LARGEST_ENCLOSURE:
-        raise RuleBrokenError("the minutes are too large for an email")
+    if enclosure is None or len(enclosure.content) > LARGEST_ENCLOSURE:
+        return None
     return enclosure
 
 
-def _as_pdf(meeting: Meeting) -> Enclosure:
+def _as_pdf(meeting: Meeting) -> Enclosure | None:
     copy = find_copy_for_all(meeting)
     if copy is None:
-        raise RuleBrokenError("the minutes have an item that not everybody may read")
+        # The minutes have an item that not everybody may read.
+        return None
     return Enclosure(copy.issued.wording.enclosure_name, PDF, _print(pdf_document(copy).html))
 
 

@@ -12,10 +12,11 @@ html_writer: Slot[Callable[[DueMail, Letterhead], str]] = Slot()
 """Writes the HTML of every mail."""
 reader_name: Slot[Callable[[], ScalarSelect[str]]] = Slot()
 """Selects, beside a ``Mail``, the name of the person it is for, where others have the same mailbox."""
-enclosures: KeyedSlot[str, Callable[[int, str], Enclosure]] = KeyedSlot()
+enclosures: KeyedSlot[str, Callable[[int, str], Enclosure | None]] = KeyedSlot()
 """``make(key, to)`` writes the file of a mail whose enclosure is "kind:key", by that kind.
 
-It is made when the mail goes out, so nothing is kept twice. A GovernError from it: the mail goes without the file.
+It is made when the mail goes out, so nothing is kept twice. None: the mail is meant to have no file.
+After a GovernError it goes without the file too, and the log has a warning.
 """
 rewriters: KeyedSlot[str, Callable[[Sequence[str]], Words | None]] = KeyedSlot()
 """``rewrite(pieces)`` words a mail anew as it leaves, or returns None for one that must no longer go out.
