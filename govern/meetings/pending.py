@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import Row, Select, String, and_, bindparam, cast, exists, or_, select
+from sqlalchemy import Row, Select, String, and_, bindparam, cast, exists, func, or_, select
 
 from govern.database import at_this_instant
 from govern.database.statements import build_once, fetch_rows
@@ -34,6 +34,11 @@ MEETING = PendingKind(
     action=_("See the agenda"),
     headline_for_many=lambda num: ngettext("%(num)s meeting is coming up", "%(num)s meetings are coming up", num),
 )
+MINUTES_TO_WRITE = PendingKind(
+    name="minutes_to_write", menu_entry="meetings", icon="upload", action=_("See the meeting")
+)
+# Some meetings never get their minutes in Govern, and must not stay on Home for ever.
+MINUTES_ASKED_FOR = timedelta(days=60)
 MINUTES_TO_READ = PendingKind(
     name="minutes",
     menu_entry="meetings",
@@ -81,7 +86,7 @@ def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
         return
     yield from _coming_meetings(actor)
     if actor.is_staff:
-        yield from _circulated_minutes(today)
+        yield from _unfinished_minutes(today)
         yield from _proposals()
     elif actor.has(*CORRECTING_ROLES):
         for meeting in fetch_rows(_select_open_for_corrections(actor, today)):
@@ -124,10 +129,17 @@ def _select_coming(actor: Actor) -> Select[*tuple[Any, ...]]:
     )
 
 
-def _circulated_minutes(today: date) -> Iterator[PendingItem]:
-    """Ask the secretariat to answer corrections, and then to approve the minutes once the time for them is over."""
-    for meeting in fetch_rows(_select_circulated()):
-        if meeting.is_withheld:
+def _unfinished_minutes(today: date) -> Iterator[PendingItem]:
+    """Ask the secretariat for the minutes, then to answer corrections, and to approve once their time is over."""
+    for meeting in fetch_rows(_select_unfinished()):
+        if meeting.minutes_state is MinutesState.DRAFT:
+            yield PendingItem(
+                MINUTES_TO_WRITE,
+                headline=_("Write or upload the minutes: %(title)s", title=meeting.title),
+                link=link_to("meetings.show", meeting_id=meeting.id),
+                detail=meeting.body_name,
+            )
+        elif meeting.is_withheld:
             yield PendingItem(
                 MINUTES_TO_READ,
                 headline=_("Check who may read the minutes: %(title)s", title=meeting.title),
@@ -146,8 +158,8 @@ def _circulated_minutes(today: date) -> Iterator[PendingItem]:
 
 
 @build_once
-def _select_circulated() -> Select[*tuple[Any, ...]]:
-    """Select the meetings whose minutes are circulated, each with whether a correction or their document waits."""
+def _select_unfinished() -> Select[*tuple[Any, ...]]:
+    """Select the meetings whose minutes are due or circulated, each with whether a correction or a document waits."""
     has_open_correction = exists().where(Correction.meeting_id == Meeting.id, Correction.answered_at.is_(None))
     sent = select(MinutesDocument.in_doubt).where(
         MinutesDocument.meeting_id == Meeting.id,
@@ -155,10 +167,17 @@ def _select_circulated() -> Select[*tuple[Any, ...]]:
         MinutesDocument.sent_at.is_not(None),
     )
     is_withheld = sent.order_by(MinutesDocument.id.desc()).limit(1).scalar_subquery()
+    ended_at = func.coalesce(Meeting.ended_at, Meeting.ends_at)
+    is_due = and_(
+        *is_called(),
+        Meeting.minutes_state == MinutesState.DRAFT,
+        ended_at.between(at_this_instant(-MINUTES_ASKED_FOR), at_this_instant()),
+    )
     return (
         _select_meetings()
+        .add_columns(Meeting.minutes_state)
         .add_columns(has_open_correction.label("has_open_correction"), is_withheld.label("is_withheld"))
-        .where(Meeting.minutes_state == MinutesState.CIRCULATED)
+        .where(or_(is_due, Meeting.minutes_state == MinutesState.CIRCULATED))
     )
 
 
