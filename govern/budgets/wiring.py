@@ -1,6 +1,6 @@
 """What this package adds to the application."""
 
-from flask import Flask
+from flask import Flask, url_for
 from flask_babel import gettext as _
 from sqlalchemy import exists
 
@@ -31,11 +31,13 @@ from govern.services.cluster.queries import has_data
 from govern.services.cluster.rules.settings import Extra
 from govern.services.cluster.signals import extra_data
 from govern.tasks.signals import line_titles
+from govern.voting.votes.routes.page_parts import DraftLink
 from govern.voting.votes.signals import (
     advised,
     before_notice,
     before_opening,
     before_settling,
+    draft_links,
     notations,
     objection_editor,
     settled,
@@ -45,6 +47,11 @@ from govern.web.signals import nav_entries
 
 pages = bp
 """The blueprint, under the name by which a program chooses among ``govern.features.FEATURES``."""
+
+
+def _link_to_draft() -> DraftLink:
+    # That page offers the years that can be drafted, and shows any draft or vote that exists already.
+    return DraftLink(_("Vote on a budget"), url_for("budgets.index"), "coins", Extra.BUDGETS)
 
 
 def register(app: Flask) -> None:
@@ -67,6 +74,7 @@ def register(app: Flask) -> None:
     advised.connect(app, keep_year)
     settled.connect(app, enter_lines)
     draft_kinds.fill(app, {"budget": BUDGET_DRAFT})
+    draft_links.connect(app, _link_to_draft)
     notations.fill(app, {"budgets": NOTATION})
     objection_editor.fill(app, find_objection_editor)
     share_limits.connect(app, describe_limits)

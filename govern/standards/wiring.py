@@ -45,8 +45,16 @@ from govern.standards.routes.revision import describe_amended_explanations
 from govern.standards.routes.search import find_clauses
 from govern.standards.rules.access import may_manage_standards, may_read_standards
 from govern.tasks.signals import source_links
-from govern.voting.votes.routes.page_parts import PagePart
-from govern.voting.votes.signals import annulled, before_notice, notations, opening_parts, replaced_editions, settled
+from govern.voting.votes.routes.page_parts import DraftLink, PagePart
+from govern.voting.votes.signals import (
+    annulled,
+    before_notice,
+    draft_links,
+    notations,
+    opening_parts,
+    replaced_editions,
+    settled,
+)
 from govern.web.navigation import NavEntry
 from govern.web.signals import nav_entries
 
@@ -59,6 +67,12 @@ def _link_to_standard(key: int) -> str:
     if standard is None:  # its adoption was undone, and it was deleted
         return url_for("standards.index")
     return url_for("standards.show", standard_id=standard.code)
+
+
+def _link_to_draft() -> DraftLink:
+    # A new edition begins on the page of its standard.
+    endpoint = "standards.index" if has_data(Extra.STANDARDS) else "standards.new"
+    return DraftLink(_("Vote on a standard"), url_for(endpoint), "badge-check", Extra.STANDARDS)
 
 
 def register(app: Flask) -> None:
@@ -92,6 +106,7 @@ def register(app: Flask) -> None:
     ended.connect(app, follow_review)
     before_notice.connect(app, find_faults_of_motion)
     draft_kinds.fill(app, {"standard": EDITION_DRAFT})
+    draft_links.connect(app, _link_to_draft)
     notations.fill(app, {"standards": NOTATION})
     opening_parts.fill(app, {"standards": PagePart("standards/before_opening.html", describe_amended_explanations)})
     replaced_editions.fill(app, list_replaced)

@@ -77,6 +77,13 @@ def test_a_new_cluster_meets_no_word_of_what_it_does_not_use(small):
     assert links(small, "/dues/", "beside") == ["/dues/", "/bank/"]
 
 
+def test_new_vote_offers_a_standard_and_a_budget_where_they_are_used(small):
+    assert 'id="draft-links"' not in small.get("/votes/new").text
+    small.post("/settings/extras", data={"extras": ["standards", "budgets"]})
+    offered = lxml.html.fromstring(small.get("/votes/new").text).xpath("//*[@id='draft-links']//a/@href")
+    assert set(offered) == {"/standards/new", "/budgets/"}
+
+
 def places(client):
     """The addresses in a person's menu, in the tabs of its pages, and at the foot of Home."""
     found = set(links(client, "/", "menu"))

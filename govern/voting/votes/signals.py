@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from govern.voting.votes.queries.subjects import SubjectLine
     from govern.voting.votes.queries.votes import VoteDetail
     from govern.voting.votes.routes.for_others import VotingForOthers
-    from govern.voting.votes.routes.page_parts import KindPages, PagePart, SecretPages
+    from govern.voting.votes.routes.page_parts import DraftLink, KindPages, PagePart, SecretPages
     from govern.voting.votes.routes.wording import Notation
 
 before_settling: Signal[[Motion, Sequence[SubjectDraft], Sequence[SubjectDraft]], None] = Signal()
@@ -98,6 +98,8 @@ kind_pages: KeyedSlot[VoteKind, KindPages] = KeyedSlot()
 """The pages of every kind of vote but motions."""
 secret_pages: Slot[SecretPages] = Slot()
 """The pages of secret votes."""
+draft_links: Signal[[], DraftLink] = Signal()
+"""Asks each feature where its kind of motion is drafted."""
 title_links: KeyedSlot[str, PagePart] = KeyedSlot()
 """What is shown under the title of every vote, by the feature's name."""
 opening_parts: KeyedSlot[str, PagePart] = KeyedSlot()

@@ -16,7 +16,7 @@ from govern.people.members.models import Application
 from govern.people.members.queries.applications import find_application
 from govern.people.members.queries.register import list_names
 from govern.services.attachments.actions import carry_papers
-from govern.services.cluster.queries import list_departments, today_here
+from govern.services.cluster.queries import list_departments, today_here, uses
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import find_profile_in_force, terms_of
 from govern.voting.bylaws.rules.calls import NO_QUORUM
@@ -341,6 +341,9 @@ def _form_page(form: MotionForm, vote: VoteDetail | None, source: VoteDetail | N
     why_fixed: str = FIXED_WORDING
     if source and _has_notation(source):
         why_fixed = _("You can change the text once the vote has been prepared.")
+    draft_links = []
+    if source is None:
+        draft_links = [link for link in signals.draft_links.send() if uses(link.extra)]
     return page(
         "votes/edit.html",
         form=form,
@@ -350,6 +353,7 @@ def _form_page(form: MotionForm, vote: VoteDetail | None, source: VoteDetail | N
         why=why_fixed,
         editor=_find_feature_editor(source) if source else None,
         carried=carried_lines,
+        draft_links=draft_links,
     )
 
 

@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 from flask_babel import LazyString
 from werkzeug.wrappers import Response
 
+from govern.services.cluster.rules.settings import Extra
 from govern.voting.votes.queries.votes import VoteDetail
 from govern.voting.votes.routes.for_others import SentBallots
 
@@ -15,6 +16,15 @@ class PagePart(NamedTuple):
 
     template: str
     shown: Callable[[VoteDetail], dict[str, Any]] = lambda _vote: {}
+
+
+class DraftLink(NamedTuple):
+    """The way from "New vote" to something that is drafted on pages of its own, in a cluster that uses ``extra``."""
+
+    label: str
+    href: str
+    icon: str
+    extra: Extra
 
 
 class KindPages(NamedTuple):
