@@ -9,7 +9,6 @@ from sqlalchemy import func, insert, select
 
 from bench.browser import Person
 from bench.material import sign_in
-from govern.demo.seed import seed_demo
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import store_open_items
 from govern.finance.dues.models import Assessment, OpenItem, Payment, UnitDeclaration
@@ -27,6 +26,7 @@ from govern.reviews.models import Review
 from govern.services.audit.actions import record, seal
 from govern.tasks.models import Task, TaskEvent
 from govern.voting.votes.models import Decision, Motion, Vote
+from tests.support.long_story.seed import seed_long_story
 
 PERSONAS = {
     "secretariat": (Capacity.STAFF, Role.SECRETARIAT),
@@ -59,7 +59,7 @@ class Story:
 
 def tell() -> Story:
     """Seed the demo and sign one person of each role in; commits."""
-    seed_demo()
+    seed_long_story()
     story = Story()
     for name, (kind, role) in PERSONAS.items():
         wanted = select(Appointment.user_id).where(Appointment.kind == kind, Appointment.role == role)

@@ -18,7 +18,6 @@ from sqlalchemy import make_url
 from govern import config, database
 from govern.app import create_app
 from govern.cli.baseline import load_baseline
-from govern.demo.seed import seed_demo
 from govern.extensions import db
 from govern.kernel import clock
 
@@ -26,6 +25,7 @@ pytest.register_assert_rewrite("tests.support")  # before any of it is imported
 
 from tests.support import mailbox, quick, selection, worlds  # noqa: E402
 from tests.support.client import CheckedClient  # noqa: E402
+from tests.support.long_story.seed import seed_long_story  # noqa: E402
 from tests.support.pgserver import temp_postgres  # noqa: E402
 from tests.support.small_cluster import found_small_cluster  # noqa: E402
 
@@ -283,12 +283,12 @@ def small_cluster(app, at_d):
 
 @pytest.fixture(scope="session")
 def demo_file(sqlite_template, tmp_path_factory):
-    """A seeded SQLite file with its keys beside it; copy the folder before writing to it."""
+    """The demo's cluster with the long story, and its keys beside it; copy the folder before writing to it."""
 
     def seed(folder):
         shutil.copy(sqlite_template, folder / "govern.db")
         with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
-            seed_demo()
+            seed_long_story()
 
     return worlds.once_per_run(tmp_path_factory, "demo", seed) / "govern.db"
 

@@ -25,6 +25,7 @@ from govern.demo.seed import seed_demo
 from tests.arch.access_table._objects import make_objects
 from tests.journeys.conftest import DESKTOP, House, Visitor, chromium
 from tests.support.browsing import BUTTONS, addresses, is_page
+from tests.support.long_story.seed import seed_long_story
 
 FOLDER = Path(__file__).resolve().parents[1] / "pictures"
 MANUAL = FOLDER.with_name("docs") / "pictures"
@@ -35,9 +36,9 @@ HOW_TO = {
         "move-in": "/move-in/",
         "import-members": "/members/",
         "bill-and-collect": "/dues/",
-        "bank-statements": "/bank/",
+        "bank-statements": "/bank/queue",
         "spend-a-budget": "/budgets/",
-        "call-a-meeting": "/meetings/1",
+        "call-a-meeting": "/meetings/3",
         "end-the-minutes": "/meetings/1/minutes",
         "keep-the-register": "/decisions",
         "tasks-and-goals": "/tasks/",
@@ -85,11 +86,11 @@ def renew_manual(address):
     """What a delegate sees first, the ballot that waits there, and a page for each main job."""
     with chromium() as browser:
         who = Onlooker(browser, address).sign_in(BUTTONS["delegate"])
-        who.page.set_viewport_size({"width": DESKTOP, "height": 720})
+        who.page.set_viewport_size({"width": DESKTOP, "height": 840})
         save_for_manual(who, "home")
         who.page.locator("#open-votes a").first.click()
         who.page.wait_for_load_state()
-        who.page.set_viewport_size({"width": 390, "height": 780})
+        who.page.set_viewport_size({"width": 390, "height": 1040})
         save_for_manual(who, "ballot")
         who.close()
         for role, paths in HOW_TO.items():
@@ -123,24 +124,25 @@ def show():
 
 
 @contextmanager
-def served_demo():
+def served_demo(seed):
     with tempfile.TemporaryDirectory() as folder, pytest.MonkeyPatch.context() as patch:
         house = House(Path(folder), patch)
         migrate_database(house.app)
         with house.app.app_context():
-            seed_demo()
+            seed()
         yield house
         house.stop()
 
 
 def main(words):
     if words == ["--manual"]:
-        with served_demo() as house:
+        with served_demo(seed_demo) as house:
+            house.mails()
             renew_manual(house.address)
         return
     started, many = time.monotonic(), os.cpu_count()
     shutil.rmtree(FOLDER, ignore_errors=True)
-    with served_demo() as house:
+    with served_demo(seed_long_story) as house:
         with house.app.app_context():
             found = [(role, name, path) for name, path, roles in addresses(house, make_objects()) for role in roles]
         wanted = sorted(each for each in found if all(word in f"{each[0]}/{each[1]}" for word in words))

@@ -12,7 +12,6 @@ from pathlib import Path
 import lxml.html
 
 from govern.cli.migrating import migrate_database
-from govern.demo.seed import seed_demo
 from govern.extensions import db
 from govern.kernel import clock
 from govern.services.audit.models import AuditEntry
@@ -22,6 +21,7 @@ from tests.arch.access_table._objects import make_objects
 from tests.arch.conftest import PERSONAS, appointment_of
 from tests.conftest import D, make_app
 from tests.support.access import TABLE, arguments_of
+from tests.support.long_story.seed import seed_long_story
 
 RANDOM = re.compile(r"\b[0-9a-f]{8,}\b|(?:[0-9a-f]{4} ){3,}[0-9a-f]{4}|[\w.-]{40,}|\b[0-9A-Z]{4}(?:-[0-9A-Z]{4}){2,}\b")
 """Fingerprints, tokens and receipts differ in each telling."""
@@ -60,7 +60,7 @@ def main(folder):
         app = make_app(instance, f"sqlite:///{instance}/govern.db")
         migrate_database(app)
         with app.app_context():
-            seed_demo()
+            seed_long_story()
             mails = db.session.scalars(db.select(Mail).order_by(Mail.id))
             save("mails", (f"# {one.to}: {one.subject}\n{one.text}" for one in mails))
             log = db.session.scalars(db.select(AuditEntry).filter(AuditEntry.object_kind != "table").order_by("id"))

@@ -1,6 +1,6 @@
 """The books and the bank of the story: funds, a campaign, a closed period, a statement that nobody has booked."""
 
-from datetime import date
+from datetime import date, timedelta
 
 from govern.demo.founding import World
 from govern.demo.people import FINANCE, TREASURER
@@ -77,7 +77,7 @@ def _promise(world: World) -> None:
 
 def _close(world: World) -> None:
     """What was before the first invoices is closed."""
-    last_on = world.timeline.on(-303)
+    last_on = world.timeline.on(-302) - timedelta(days=1)
     close_period(
         treasurer(world),
         name="Start of the books",
@@ -127,7 +127,7 @@ NATIONAL = "0002/01231234567890154"
 LINES = (
     ("M11", 510 * MINOR, "Second half of dues", "COAST PHYSIOTHERAPISTS ASSN"),
     ("", 120 * MINOR, "Two tables at the autumn dinner", "R. MARQUES"),
-    ("", 250 * MINOR, "Quota 2026 obrigado", "HOLDING ATLANTICO SGPS"),
+    ("", 250 * MINOR, "Quota {year} obrigado", "HOLDING ATLANTICO SGPS"),
     ("", -780, "Comissao de manutencao", "BANCO"),
 )
 
@@ -164,7 +164,7 @@ def statement(world: World, day: date) -> str:
     for number, (code, minor, text, name) in enumerate(LINES, 1):
         mark = "C" if minor > 0 else "D"
         written.append(f":61:{day:%y%m%d}{day:%m%d}{mark}{_amount(abs(minor))}NTRFNONREF//AC{day:%y%m%d}{number:04}")
-        words = reference if code else text
+        words = reference if code else text.format(year=world.timeline.dues_year)
         parts = [words[start : start + 27] for start in range(0, len(words), 27)]
         purpose = "".join(f"?{20 + place}{part}" for place, part in enumerate(parts))
         written.append(f":86:166?00TRANSFER{purpose}?32{name[:27]}")

@@ -1,4 +1,4 @@
-"""The latest budget: what agreements allow, a first draft that breaks it, the second one, and a line again."""
+"""The budgets of this year and the next, what the departments' agreements allow, and a line that is moved again."""
 
 from typing import NamedTuple
 
@@ -10,7 +10,6 @@ from govern.budgets.rules.spending import PROOFS, USUAL
 from govern.demo.people import RECORDS
 from govern.demo.record import Record
 from govern.demo.texts import flow
-from govern.kernel.errors import NotFoundError
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Motion
 from govern.voting.votes.rules.subjects import SubjectDraft
@@ -34,7 +33,7 @@ class PlannedLine(NamedTuple):
 LINES = {
     "L1": PlannedLine("Secretariat, office, external audit", ADMINISTRATION, 38000),
     "L2": PlannedLine("International campaign 'Heal by the sea'", PROMOTION, 18000, 18000),
-    "L3": PlannedLine("Hosted-buyer visits and trade fairs", PROMOTION, 12000, 12000),
+    "L3": PlannedLine("Trade fairs and visits by travel agents", PROMOTION, 12000, 12000),
     "L4": PlannedLine("Multilingual patient information", PROMOTION, 5000, 5000),
     "L5": PlannedLine("Care standard: peer visits and training", "development", 8000, 0, 14000),
     "L6": PlannedLine(
@@ -43,8 +42,11 @@ LINES = {
     "L7": PlannedLine("Conduct panel, complaints, mediation", ADMINISTRATION, 4000, 0, 4000),
     "L8": PlannedLine("Contingency", ADMINISTRATION, 2000),
 }
-FIRST_DRAFT = LINES | {"L2": LINES["L2"]._replace(own=15000, tourism=45000)}
-"""What Tourism offered at first: more than its own agreement allows."""
+NEXT_LINES = LINES | {
+    "L2": LINES["L2"]._replace(own=20000, tourism=20000),
+    "L4": LINES["L4"]._replace(own=3000, tourism=3000),
+    "L5": LINES["L5"]._replace(own=9000, health=16000),
+}
 
 BUDGET = flow(
     """The general assembly adopts the budget {year}: eight lines, EUR {total:,} in all. The members carry
@@ -58,20 +60,13 @@ EUR {own:,} of it, the Department of Tourism EUR {tourism:,} and the Department 
 LINE_3 = flow(
     """The general assembly replaces line L3 of the budget as follows:
 
-1. Hosted-buyer visits and trade fairs are awarded by an open call published on the cluster's page for 21 days.
+1. Trade fairs and visits by travel agents are awarded by an open call published on the cluster's page for 21 days.
 2. Every member and every operator licensed in Calandria may answer it.
 3. The amount stays at EUR 24,000, half of it from the Department of Tourism."""
 )
 
 
-def plan(record: Record) -> None:
-    line = record.world.timeline
-    line.add_on(-310, 10, lambda: _note_limits(record))
-    line.add_on(-52, 16, lambda: _draft(record, FIRST_DRAFT))
-    line.add_on(-49, 11, lambda: _draft(record, LINES))
-
-
-def _note_limits(record: Record) -> None:
+def note_limits(record: Record) -> None:
     tourism, health = (record.world.departments[code].id for code in ("tourism", "health"))
     agreed = (
         (tourism, PROMOTION, False, "50", "Matching grants, section 4"),
@@ -93,11 +88,10 @@ def _note_limits(record: Record) -> None:
         )
 
 
-def _draft(record: Record, lines: dict[str, PlannedLine]) -> None:
-    year = _year(record)
+def draft_budget(record: Record, year: int, lines: dict[str, PlannedLine]) -> Motion:
     sums = {name: sum(getattr(line, name) for line in lines.values()) for name in ("own", "tourism", "health")}
     words = BUDGET.format(year=year, total=sum(sums.values()), **sums)
-    save_draft(
+    return save_draft(
         record.world.staff(RECORDS),
         year,
         find_draft(year),
@@ -118,28 +112,16 @@ def _expect_income(sums: dict[str, int]) -> Income:
     return Income(sources)
 
 
-def find_budget(record: Record) -> Motion:
-    """The draft as it is put to the vote."""
-    motion = find_draft(_year(record))
-    if motion is None:
-        raise NotFoundError
-    return motion
-
-
-def replace_line_3(record: Record) -> Motion:
+def replace_line_3(record: Record, title: str) -> Motion:
     """The line Tourism objected to, in the words it asked for."""
     return draft_motion(
         record.world.staff(RECORDS),
-        title="Budget line L3 with an open call",
+        title=title,
         text=LINE_3,
         mover="Board",
         subjects=_subjects(record, {"L3": LINES["L3"]}),
         follows=record.decisions["budget"],
     )
-
-
-def _year(record: Record) -> int:
-    return record.world.timeline.budget_year
 
 
 def _subjects(record: Record, lines: dict[str, PlannedLine]) -> list[SubjectDraft]:

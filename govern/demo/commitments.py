@@ -1,5 +1,6 @@
-"""What members answer to the standards: most keep them, some have a gap, one dissents, some are silent."""
+"""What members answer to the standards: most keep them, some have a gap, one dissents, one is silent."""
 
+from collections.abc import Collection
 from functools import partial
 from typing import NamedTuple
 
@@ -8,13 +9,9 @@ from govern.services.attachments.actions import Upload
 from govern.services.cluster.queries import today_here
 from govern.standards.actions.answers import answer_clauses
 from govern.standards.actions.evidence import add_evidence, confirm_agreement
-from govern.standards.actions.reminders import remind_members, tell_board
 from govern.standards.actions.verdicts import check_evidence, check_request
 from govern.standards.queries.commitments import CommitmentLine, list_parties, open_book
 from govern.standards.rules.commitments import Choice, State, Verdict
-
-SILENT = {"MARKETING": {"M19"}, "AFTERCARE": {"M19"}, "CARE": {"M06", "M08", "M11", "M12"}}
-"""Who has not answered to which standard."""
 
 
 class Otherwise(NamedTuple):
@@ -60,7 +57,7 @@ UNPROVEN = {
     "M15": ("A-08", "A-09"),
     "M17": ("M-05",),
 }
-"""What these members keep without having shown it yet; the others have shown all."""
+"""What these members keep without having shown it yet."""
 UNCHECKED = ("M02", "M07", "M15")
 """Whose self-check waits for the secretariat."""
 POLICY = ("M05", "C-07")
@@ -68,20 +65,15 @@ POLICY = ("M05", "C-07")
 POLICY_LEFT = 12
 
 
+WITH_EVIDENCE = ("M01", "M03", "M06", "M13", "M14")
+
+
 def plan(world: World) -> None:
-    """Members answer soon after a standard is in force; whoever does not is reminded, and then named to the board."""
     line = world.timeline
-    for code, day in (("MARKETING", -290), ("AFTERCARE", -190), ("CARE", -6)):
-        line.add_on(day, 10, partial(_answer, world, code))
-    line.add_on(-185, 10, lambda: _agree(world))
-    line.add_on(-5, 11, lambda: _prove(world))
-    for day in (-210, -196, -110, -96, 0):
-        line.add_on(day, 5, lambda: _remind(world))
-
-
-def _remind(world: World) -> None:
-    remind_members({"members": [member.id for member in world.members.values()]})()
-    tell_board()
+    for code, day in (("MARKETING", -290), ("CARE", -190), ("AFTERCARE", -34)):
+        line.add_on(day, 10, partial(answer_standard, world, code, silent={"M19"}))
+    line.add_on(-28, 10, lambda: hand_in_agreements(world, WITH_EVIDENCE))
+    line.add_on(-22, 11, lambda: hand_in_evidence(world, WITH_EVIDENCE))
 
 
 def _lines() -> dict[str, list[CommitmentLine]]:
@@ -91,10 +83,10 @@ def _lines() -> dict[str, list[CommitmentLine]]:
     return {member.code: book.lines_of(member) for member in members}
 
 
-def _answer(world: World, standard: str) -> None:
+def answer_standard(world: World, standard: str, silent: Collection[str]) -> None:
     for code, lines in _lines().items():
         asked = [line.question for line in lines if line.question.adopted.standard.code == standard]
-        if not asked or code in SILENT[standard]:
+        if not asked or code in silent:
             continue
         who = world.delegate(code)
         member_id = world.members[code].id
@@ -107,10 +99,12 @@ def _answer(world: World, standard: str) -> None:
                     check_request(world.staff(), answer, Verdict.ACCEPTED)
 
 
-def _agree(world: World) -> None:
+def hand_in_agreements(world: World, members: Collection[str]) -> None:
     """Each agreement is handed in by the house that hands over, and confirmed by the one that takes over."""
     lines = _lines()
     for (hands_over, takes_over), code in AGREEMENTS.items():
+        if hands_over not in members:
+            continue
         asked = add_evidence(
             world.delegate(hands_over),
             world.members[hands_over].id,
@@ -123,8 +117,10 @@ def _agree(world: World) -> None:
         check_evidence(world.staff(), asked.id, Verdict.ACCEPTED)
 
 
-def _prove(world: World) -> None:
+def hand_in_evidence(world: World, members: Collection[str]) -> None:
     for code, lines in _lines().items():
+        if code not in members:
+            continue
         left = [line for line in lines if line.state is State.UNPROVEN]
         shown = [line for line in left if line.clause.code not in UNPROVEN.get(code, ())]
         policy = [line for line in shown if (code, line.clause.code) == POLICY]

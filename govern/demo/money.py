@@ -1,87 +1,82 @@
-"""The tariff, the year's invoices, who paid, and who did not and was reminded."""
+"""The fee scale, this year's bills, who paid, and who did not and was reminded."""
 
-import json
 from datetime import date
 from functools import partial
 
 from govern.demo.books import IBAN, MINOR
 from govern.demo.founding import World
-from govern.demo.people import BANDS, CATEGORIES, FINANCE, ORGANISATIONS
+from govern.demo.people import BANDS, CATEGORIES, FINANCE, GUIDE, ORGANISATIONS
 from govern.demo.timeline import ZONE
 from govern.finance.direct_debits.actions.mandates import add_mandate
 from govern.finance.direct_debits.rules.mandates import Scheme
 from govern.finance.dues.actions.assessing import open_year
-from govern.finance.dues.actions.declarations import declare_units, propose_relief
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.actions.replacing import correct_invoice
+from govern.finance.dues.actions.replacing import keep_invoices
 from govern.finance.dues.actions.requests import ask_relief
-from govern.finance.dues.actions.tariffs import adopt_tariff, save_draft
-from govern.finance.dues.queries.replacements import Basis
-from govern.finance.dues.queries.tariffs import document_of, find_tariff, list_assessments
+from govern.finance.dues.actions.tariffs import adopt_tariff
+from govern.finance.dues.queries.differences import list_differences
+from govern.finance.dues.queries.tariffs import list_assessments
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dunning.actions.sending import ask_sending, send_in_worker
 from govern.finance.dunning.actions.terms import pause_reminders, set_terms
 from govern.finance.dunning.rules.schedule import Level, Terms
 from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.invoices.actions.sending import note_posted
-from govern.finance.invoices.queries.invoices import find_live_invoice
 from govern.finance.invoices.rules.sender import INVOICES, Sender
 from govern.kernel import clock
-from govern.people.members.actions.register import report_units
 from govern.services.cluster.queries import get_cluster
 
-WRONG_ROOMS = 160
-RIGHT_ROOMS = 150
 OVERPAID = 40 * MINOR
-SLOW = ("M11", "M12", "M19")
+LEVELS = (Level(15), Level(45), Level(75))
+TOLERANCE = 5_00
+# Who pays in two halves: the amount of each, and the day relative to D on which the second is due.
+HALVES = {GUIDE: (1020 * MINOR, 7), "M11": (510 * MINOR, -3), "M19": (225 * MINOR, -35)}
 
 
 def plan(world: World) -> None:
     line = world.timeline
-    line.add_on(-325, 9, lambda: _say_who_bills(world))
-    line.add_on(-325, 10, lambda: _adopt(world))
-    line.add_on(-310, 10, lambda: _open(world))
-    line.add_on(-300, 10, lambda: _invoice(world))
-    line.add_on(-297, 10, lambda: _correct_rooms(world))
-    for index, organisation in enumerate(o for o in ORGANISATIONS if o.code not in SLOW):
-        line.add_on(-290 + index, 11, partial(_pay_in_full, world, organisation.code))
-    line.add_on(-240, 11, lambda: _pay(world, "M11", 510 * MINOR))
-    line.add_on(-230, 11, lambda: _pay(world, "M19", 225 * MINOR))
-    for offset in (-200, -120):
-        line.add_on(offset, 11, lambda: _pay(world, "M12", 200 * MINOR))
-    line.add_on(-30, 11, lambda: _let_collect(world))
-    line.add_on(-9, 10, lambda: _look_ahead(world))
+    billed = line.budget_adopted + 5
+    line.add_on(-325, 9, lambda: say_who_bills(world))
+    line.add_on(-325, 10, lambda: adopt_fee_scale(world))
+    line.add_on(-325, 11, lambda: set_reminder_terms(world, None))
+    line.add_on(line.budget_adopted - 20, 10, lambda: _assess(world))
+    line.add_on(billed, 10, lambda: _bill(world, first_due=line.on(billed + 14)))
+    for place, organisation in enumerate(ORGANISATIONS):
+        line.add_on(billed + 3 + place // 2, 11, partial(_pay_what_is_due, world, organisation.code))
+    line.add_on(-30, 11, lambda: sign_mandate(world))
+    line.add_on(-15, 9, lambda: send_reminders(world))
+    line.add_on(-12, 15, lambda: ask_for_instalments(world))
 
 
-def _look_ahead(world: World) -> None:
-    """Before the next year is opened: a member declares a chair more, relief waits for a second person, and a new
-    version of the tariff is tried."""
+def _assess(world: World) -> None:
+    """Open the year that is billed, and that of the vote on its budget, since weights follow the year."""
+    for year in sorted({clock.today(ZONE).year, world.timeline.dues_year}):
+        open_year(world.staff(FINANCE), year)
+
+
+def _bill(world: World, first_due: date) -> None:
+    line = world.timeline
     staff = world.staff(FINANCE)
-    year = world.timeline.day.year + 1
-    today = clock.today(ZONE)
-    clinic = CATEGORIES["CLI"][1]
-    declare_units(
-        world.delegate("M06"), world.members["M06"], year=year, unit=clinic, value="15", evidence="CL-0118", on=today
-    )
-    propose_relief(
-        staff,
-        world.members["M12"],
-        kind=ReliefKind.REDUCTION,
-        percent=25,
-        valid_from=date(year, 1, 1),
-        valid_to=date(year, 12, 31),
-        reason="Lost a ward contract; the plan for this year stands",
-    )
-    found = find_tariff(year)
-    if found is None:
-        raise AssertionError("the story adopts its tariff before it looks ahead")
-    document = json.loads(document_of(found)) | {"name": f"Draft {year + 1}: 2 percent more"}
-    document["indexation"] = {"from_year": year + 1, "percent": 2, "rounding": "half up to 1"}
-    save_draft(staff, json.dumps(document, indent=1, ensure_ascii=False), from_year=year + 1)
+    instalments = {}
+    for code, (half, second_due) in HALVES.items():
+        instalments[world.members[code].id] = [(first_due, half), (line.on(second_due), half)]
+    invoices = issue_invoices(staff, line.dues_year, issued_on=clock.today(ZONE), instalments=instalments)
+    note_posted(staff, invoices)
+    # A first half can be due before the day that the fee scale names.
+    if early := [difference.fingerprint for difference in list_differences(line.dues_year)]:
+        keep_invoices(staff, line.dues_year, early, reason="These members asked to pay in two halves.")
 
 
-def _say_who_bills(world: World) -> None:
+def _pay_what_is_due(world: World, code: str) -> None:
+    if code in HALVES:
+        half, _second_due = HALVES[code]
+        pay(world, code, half)
+    else:
+        pay_in_full(world, code)
+
+
+def say_who_bills(world: World) -> None:
     """Account and identifiers are those of examples: their digits are right and they belong to nobody."""
     sender = Sender(
         issues=INVOICES,
@@ -98,8 +93,8 @@ def _say_who_bills(world: World) -> None:
     set_billing(world.staff(FINANCE), sender, from_day=world.timeline.on(-325))
 
 
-def _let_collect(world: World) -> None:
-    """M11, late again, signs a mandate; nobody has collected with it yet."""
+def sign_mandate(world: World) -> None:
+    """M11 signs a mandate; nobody has collected with it yet."""
     member = world.members["M11"]
     add_mandate(
         world.staff(FINANCE),
@@ -111,7 +106,7 @@ def _let_collect(world: World) -> None:
     )
 
 
-def _adopt(world: World) -> None:
+def adopt_fee_scale(world: World) -> None:
     year = world.timeline.dues_year
     adopt_tariff(
         world.staff(FINANCE),
@@ -127,60 +122,12 @@ def _adopt(world: World) -> None:
     )
 
 
-def _open(world: World) -> None:
-    """The year that is invoiced, and each year in which a vote is opened, since weights follow the year."""
-    staff = world.staff(FINANCE)
-    report_units(
-        staff,
-        world.members["M15"],
-        year=world.timeline.dues_year,
-        units=WRONG_ROOMS,
-        evidence="Declaration by telephone",
-        reported_on=world.timeline.on(-311),
-    )
-    first_vote = world.timeline.on(-60).year
-    for year in sorted({world.timeline.dues_year, first_vote, world.timeline.day.year}):
-        open_year(staff, year)
-
-
-def _invoice(world: World) -> None:
-    line = world.timeline
-    ids = {code: world.members[code].id for code in SLOW}
-    invoices = issue_invoices(
-        world.staff(FINANCE),
-        line.dues_year,
-        issued_on=line.on(-300),
-        instalments={
-            ids["M11"]: [(line.on(-245), 510 * MINOR), (line.on(-65), 510 * MINOR)],
-            ids["M12"]: [(line.on(offset), 200 * MINOR) for offset in (-205, -125, 20, 80)],
-            ids["M19"]: [(line.on(-235), 225 * MINOR), (line.on(-150), 225 * MINOR)],
-        },
-    )
-    note_posted(world.staff(FINANCE), invoices)
-
-
-def _correct_rooms(world: World) -> None:
-    """M15 was billed for 160 rooms and has 150: the invoice is cancelled and another one issued."""
-    staff = world.staff(FINANCE)
-    member = world.members["M15"]
-    year = world.timeline.dues_year
-    report_units(
-        staff, member, year=year, units=RIGHT_ROOMS, evidence="Licence TE-0388", reported_on=world.timeline.on(-297)
-    )
-    invoice = find_live_invoice(member.id, year)
-    if invoice is None:
-        raise AssertionError("the story invoices M15 before it corrects the invoice")
-    correct_invoice(
-        staff, invoice, Basis.TARIFF, reason="160 rooms billed, the licence says 150", on=world.timeline.on(-297)
-    )
-
-
-def _pay_in_full(world: World, code: str) -> None:
+def pay_in_full(world: World, code: str) -> None:
     amounts = {a.member_id: a.amount_minor for a in list_assessments(world.timeline.dues_year)}
-    _pay(world, code, amounts[world.members[code].id] + (OVERPAID if code == "M05" else 0))
+    pay(world, code, amounts[world.members[code].id] + (OVERPAID if code == "M05" else 0))
 
 
-def _pay(world: World, code: str, minor: int) -> None:
+def pay(world: World, code: str, minor: int) -> None:
     record_payment(
         world.staff(FINANCE),
         world.members[code],
@@ -190,31 +137,17 @@ def _pay(world: World, code: str, minor: int) -> None:
     )
 
 
-LEVELS = (Level(15), Level(45), Level(75))
-TOLERANCE = 5_00
-
-
-def plan_reminders(world: World) -> None:
-    line = world.timeline
-    line.add_on(-140, 9, lambda: _terms(world, None))
-    for offset in (-130, -100, -70, -45):
-        line.add_on(offset, 10, lambda: _send(world))
-    line.add_on(-20, 9, lambda: _terms(world, 5))
-    line.add_on(-12, 9, lambda: _hold(world))
-
-
-def _terms(world: World, bank_days: int | None) -> None:
-    """Statements are imported from D-20 on; before that nobody could ask for them."""
+def set_reminder_terms(world: World, bank_days: int | None) -> None:
     set_terms(world.staff(FINANCE), Terms(LEVELS, TOLERANCE, bank_days))
 
 
-def _send(world: World) -> None:
+def send_reminders(world: World) -> None:
     run = ask_sending(world.staff(FINANCE))
     send_in_worker({"run": run.id})
 
 
-def _hold(world: World) -> None:
-    """M19 asks for instalments and waits for an answer; reminders stop meanwhile, the vote stays suspended."""
+def ask_for_instalments(world: World) -> None:
+    """M19 asks for instalments and waits for an answer; reminders stop meanwhile."""
     day = world.timeline.on(-12)
     member = world.members["M19"]
     reason = "Talks about instalments"

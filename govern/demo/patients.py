@@ -1,8 +1,7 @@
-"""Patients from abroad: three years with a result, and last year's round, which is open."""
+"""Patients from abroad: the figures of two years."""
 
 from functools import partial
 
-from govern.demo import past_campaigns
 from govern.demo.founding import World
 from govern.demo.people import RECORDS
 from govern.patients.actions import give_answer, open_round, show_result
@@ -32,20 +31,15 @@ ANSWERED_SO_FAR = ("M01", "M02", "M03", "M05")
 
 def plan(world: World) -> None:
     line = world.timeline
-    # The open round was asked for twelve days ago, about a year that was over by then.
-    first_year = line.on(-12).year - 4
-    for place in range(3):
-        year = first_year + place
-        line.add_on(-110, 10, partial(_ask, world, year, closes_in=-100))
-        line.add_on(-105, 11, partial(_answer, world, year, place))
-        line.add_on(-95, 10, partial(_add_up, world, year))
-    last_year = first_year + 3
-    past_campaigns.plan(world, range(first_year, last_year))
-    line.add_on(-12, 10, partial(_ask, world, last_year, closes_in=18))
-    line.add_on(-8, 11, partial(_answer, world, last_year, 3))
+    # A year's result cannot be released before the next April.
+    last_year = line.on(-200).year - 1
+    for place, year in enumerate((last_year - 1, last_year), 1):
+        line.add_on(-110, 10, partial(ask_for_figures, world, year, closes_in=-100))
+        line.add_on(-105, 11, partial(give_figures, world, year, place))
+        line.add_on(-95, 10, partial(add_up, world, year))
 
 
-def _ask(world: World, year: int, *, closes_in: int) -> None:
+def ask_for_figures(world: World, year: int, *, closes_in: int) -> None:
     question = Question(
         patient_categories=frozenset(world.members[code].category_id for code in PATIENTS),
         night_categories=frozenset(),
@@ -55,7 +49,7 @@ def _ask(world: World, year: int, *, closes_in: int) -> None:
     open_round(world.staff(RECORDS), year, question)
 
 
-def _answer(world: World, year: int, place: int) -> None:
+def give_figures(world: World, year: int, place: int) -> None:
     is_open_round = place == len(PERCENT) - 1
     for code, first_numbers in PATIENTS.items():
         if place == 0 and code == LATECOMER:
@@ -67,5 +61,5 @@ def _answer(world: World, year: int, place: int) -> None:
         give_answer(world.delegate(code), get_round(year), figures)
 
 
-def _add_up(world: World, year: int) -> None:
+def add_up(world: World, year: int) -> None:
     show_result(world.staff(RECORDS), get_round(year))

@@ -4,28 +4,29 @@ from collections.abc import Callable
 
 from govern import database
 from govern.demo import (
-    afterwards,
     books,
     commitments,
     complaints,
-    decisions,
+    consultation,
     election,
-    gatherings,
     goals,
     interests,
+    meetings,
     membership,
     money,
     office,
     patients,
     spending,
     standards,
+    votes,
 )
 from govern.demo.founding import World, found
+from govern.demo.record import Record
 from govern.demo.timeline import ZONE, Timeline
 from govern.extensions import db
-from govern.insights.actions import count_figures
 from govern.kernel import clock
 from govern.services.cluster.queries import find_cluster
+from govern.services.notifications.actions.queue import drop_waiting
 
 
 def seed_demo(report: Callable[[float], None] = lambda _share: None) -> bool:
@@ -39,25 +40,25 @@ def seed_demo(report: Callable[[float], None] = lambda _share: None) -> bool:
         return False
     timeline = Timeline(clock.today(ZONE))
     world = World(timeline)
+    record = Record(world)
     timeline.add_on(-330, 8, lambda: found(world))
     interests.plan(world)
     membership.plan(world)
     money.plan(world)
     books.plan_statement(world)
     books.plan(world)
-    money.plan_reminders(world)
     standards.plan(world)
     commitments.plan(world)
-    record = decisions.plan(world)
+    consultation.plan(record)
+    votes.plan(record)
     spending.plan(world)
-    election.plan(world, record)
+    election.plan(record)
     goals.plan(world)
-    gatherings.plan(world, record)
+    meetings.plan(record)
     complaints.plan(world)
     office.plan(world)
     patients.plan(world)
-    gatherings.plan_running(world)
-    afterwards.plan(world)
-    timeline.add_on(0, 1, count_figures)
+    # Otherwise the worker would print and send a year of emails while the visitor opens the first pages.
+    timeline.add_on(-7, 8, lambda: drop_waiting(""))
     timeline.run(report)
     return True

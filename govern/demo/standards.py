@@ -1,20 +1,20 @@
-"""The three standards of the cluster, and the laws their duties come from."""
+"""The three standards of the cluster, the laws their duties come from, and a revision."""
 
 from functools import partial
 from typing import NamedTuple
 
 from govern.config import ROOT
 from govern.demo.founding import World
-from govern.demo.people import HEALTH_LIAISON, RECORDS
+from govern.demo.people import RECORDS
+from govern.extensions import db
 from govern.kernel.actor import SYSTEM
 from govern.paper_decisions.actions.confirming import confirm
 from govern.paper_decisions.actions.entering import enter_decision
 from govern.paper_decisions.rules import NewDecision
 from govern.standards.actions.editions import draft_edition, move_edition
-from govern.standards.actions.laws import add_instrument, record_change
+from govern.standards.actions.laws import add_instrument
 from govern.standards.actions.standards import found_standard
 from govern.standards.models import Standard
-from govern.standards.queries.laws import list_instruments
 from govern.standards.rules.laws import Reach
 from govern.voting.votes.models import Motion
 
@@ -45,38 +45,46 @@ ON_PAPER = (
 )
 
 
+CARE = OnPaper("CARE", "Care Standard", "health", adopted=-540, recorded=-200, item=3)
+# What the second edition of the Care Standard changes: the old words, and the new.
+REVISION = {
+    "itemised estimate before travelling": "itemised estimate at least seven days before travelling",
+    "logged and checked every quarter": "logged and checked every month",
+    "stay open for 30 days": "stay open for 60 days",
+}
+
+
 def plan(world: World) -> None:
     line = world.timeline
-    line.add_on(-325, 9, lambda: _add_instruments(world))
-    for each in ON_PAPER:
-        line.add_on(each.recorded, 16, partial(_adopt_on_paper, world, each))
-    line.add_on(-9, 10, lambda: _change_law(world))
+    line.add_on(-325, 9, lambda: add_laws(world))
+    marketing, aftercare = ON_PAPER
+    # Once a standard asks for agreements, each payment has them checked again. So that one is entered after the dues.
+    for each in (marketing, CARE, aftercare._replace(recorded=-40)):
+        line.add_on(each.recorded, 16, partial(adopt_on_paper, world, each))
 
 
-def _add_instruments(world: World) -> None:
+def revise_care_standard(world: World) -> Motion:
+    text = read_text(CARE.code)
+    for old, new in REVISION.items():
+        text = text.replace(old, new)
+    standard = db.session.scalars(db.select(Standard).filter_by(code=CARE.code)).one()
+    edition = draft_edition(world.staff(RECORDS), standard, label="2.0", text=text)
+    return move_edition(world.staff(RECORDS), standard, edition, mover="Standards committee")
+
+
+def add_laws(world: World) -> None:
     for code, (title, level) in INSTRUMENTS.items():
         add_instrument(world.staff(RECORDS), code=code, title=title, level=level)
 
 
-def _change_law(world: World) -> None:
-    """Health tells that the law behind C-05 changes."""
-    record_change(
-        world.liaison("health", HEALTH_LIAISON),
-        list_instruments()["FLR"],
-        article="art. 22",
-        from_on=world.timeline.on(60),
-        note="Infections must be reported to the Department of Health every month.",
-    )
-
-
-def _found(world: World, code: str, title: str, reviewer: str) -> Standard:
+def add_standard(world: World, code: str, title: str, reviewer: str) -> Standard:
     reviewers = [world.departments[reviewer]]
     return found_standard(SYSTEM, code=code, title=title, body=world.bodies["STD"], reviewers=reviewers)
 
 
-def _adopt_on_paper(world: World, each: OnPaper) -> None:
-    standard = _found(world, each.code, each.title, each.reviewer)
-    edition = draft_edition(world.staff(RECORDS), standard, label="1.0", text=_text(each.code))
+def adopt_on_paper(world: World, each: OnPaper) -> None:
+    standard = add_standard(world, each.code, each.title, each.reviewer)
+    edition = draft_edition(world.staff(RECORDS), standard, label="1.0", text=read_text(each.code))
     decided_on = world.timeline.on(each.adopted)
     decision = NewDecision(
         body_id=world.bodies["GA"].id,
@@ -88,12 +96,5 @@ def _adopt_on_paper(world: World, each: OnPaper) -> None:
     confirm(world.staff(), enter_decision(world.staff(RECORDS), decision))
 
 
-def _text(code: str) -> str:
+def read_text(code: str) -> str:
     return (ROOT / "demo" / "files" / f"{code.lower()}.md").read_text(encoding="utf-8")
-
-
-def move_care_standard(world: World) -> Motion:
-    """What the committee drafted becomes a motion."""
-    standard = _found(world, "CARE", "Care Standard", "health")
-    edition = draft_edition(world.staff(RECORDS), standard, label="1.0", text=_text("CARE"))
-    return move_edition(world.staff(RECORDS), standard, edition, mover="Standards committee")

@@ -7,13 +7,10 @@ from sqlalchemy import delete
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.clock import at_local, frozen_at, next_working_day, zone_of
+from govern.kernel.clock import at_local, frozen_at, next_working_day
 from govern.services.notifications.models import NoticeParty
 
 ZONE = "Europe/Lisbon"
-MORNING = 8
-EVENING = 18
-DAYS_FROM_OCTOBER = 92
 HOLIDAYS = {
     (1, 1): "New Year",
     (5, 1): "Labour Day",
@@ -34,32 +31,36 @@ class Timeline:
 
     @property
     def dues_year(self) -> int:
-        """The year whose dues were invoiced on D - 300. From October on, invoices are for the coming year."""
-        return self.on(-300 + DAYS_FROM_OCTOBER).year
+        return self.day.year
 
     @property
     def budget_year(self) -> int:
-        """The year of the budget that was adopted a month before D: the running one, and from autumn on the next."""
-        return self.on(DAYS_FROM_OCTOBER).year
+        return self.day.year
+
+    @property
+    def budget_adopted(self) -> int:
+        """The offset at which this year's budget was adopted: last October, or as early as the story allows."""
+        last_october = date(self.day.year - 1, 10, 28)
+        return max((last_october - self.day).days, -280)
 
     def on(self, offset: int) -> date:
-        """The calendar day D + ``offset``."""
-        return self.day + timedelta(days=offset)
+        """D + ``offset``, moved away from D to a working day.
+
+        Offsets less than five apart can give the same day, and then the hours of their events decide the order.
+        """
+        while offset < 0 and self.working(offset) != self.day + timedelta(days=offset):
+            offset -= 1
+        return self.working(offset)
 
     def working(self, offset: int) -> date:
         """D + ``offset``, moved to the next working day."""
-        day = self.on(offset)
+        day = self.day + timedelta(days=offset)
         holidays = {date(year, *item) for year in (day.year, day.year + 1) for item in HOLIDAYS}
         return next_working_day(day, holidays)
 
     def at(self, day: date, hour: int = 9, minute: int = 0) -> datetime:
         """A local time on ``day`` as an instant."""
         return at_local(day, time(hour, minute), ZONE)
-
-    def by_day(self, instant: datetime) -> datetime:
-        """The instant, moved into the day when it falls into the night: nobody votes at four in the morning."""
-        local = instant.astimezone(zone_of(ZONE))
-        return local.replace(hour=min(max(local.hour, MORNING), EVENING))
 
     def add(self, instant: datetime, event: Callable[[], object]) -> None:
         """Have ``event`` happen at ``instant``; equal instants keep the order of adding."""

@@ -2,16 +2,16 @@
 
 import pytest
 
-from govern.demo.seed import seed_demo
 from tests.arch.access_table._objects import make_objects
 from tests.snapshot import pages
+from tests.support.long_story.seed import seed_long_story
 
 pytestmark = pytest.mark.sweep
 
 
 @pytest.mark.parametrize("engine_name", ["postgresql"])
 def test_every_page_of_the_demo_answers(app):
-    seed_demo()
+    seed_long_story()
     objects = make_objects()
     for persona in ("secretariat", "delegate", "seat", "liaison"):
         answers = [line for line in pages(app, objects, persona) if line.endswith(" text/html ")]

@@ -1,125 +1,92 @@
-"""The demo is started on any day: its story is told from that day on, holidays and changed clocks included."""
+"""The demo shows the main jobs whenever it is started, holidays and changed clocks included."""
 
-import re
-from collections import defaultdict
 from datetime import UTC, datetime
-from pathlib import Path
 
 import pytest
 
 from govern import database
-from govern.budgets.models import Booking
+from govern.cli.work import run_round
 from govern.demo.seed import seed_demo
+from govern.demo.timeline import HOLIDAYS, ZONE
 from govern.extensions import db
-from govern.finance.invoices.models import Invoice
 from govern.kernel import clock
 from govern.meetings.models import Meeting
-from govern.overview.queries.year import list_year_parts
-from govern.overview.rules.year import Topic
-from govern.patients.queries.results import list_results
-from govern.people.accounts.models import Appointment
-from govern.people.accounts.rules.appointments import capacity_key
-from govern.people.members.actions.licence_warnings import warn_of_licences
+from govern.meetings.queries.sample import sample_minutes_path
 from govern.services.audit.signals import checks
-from govern.services.cluster.queries import today_here
-from govern.services.notifications.models import Mail
+from govern.texts.files import read_file
+from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.decisions import list_decisions
 from tests.arch.conftest import appointment_of
-from tests.support.pages import to_do
+from tests.support.pages import text_in, to_do
 
-OCTOBER = 10
-OUTCOMES = {
-    "Two board seats of college II": "elected",
-    "Budget": "adopted",
-    "Adoption of Care Standard 1.0": "adopted",
-    "Statutes: associate class for start-ups": "no_quorum",
-    "Admission of Bright Arch Dental Studio": "adopted",
-    "Budget line L3 with an open call": "adopted",
-}
-
-
-@pytest.mark.sweep
-@pytest.mark.parametrize(
-    "instant",
-    [
-        datetime(2028, 2, 29, 9, tzinfo=UTC),  # Tuesday
-        datetime(2027, 3, 31, 22, 50, tzinfo=UTC),  # Wednesday, ten minutes before a quarter ends
-        datetime(2026, 12, 17, 9, tzinfo=UTC),  # Thursday, its weeks of notice full of holidays
-        datetime(2028, 1, 1, 0, 5, tzinfo=UTC),  # Saturday, a year five minutes old
-        datetime(2026, 10, 25, 0, 30, tzinfo=UTC),  # Sunday, in the hour that comes twice
-    ],
-    ids="{:%a-%d-%b-%Y}".format,
+NEW_YEAR = datetime(2028, 1, 1, 0, 5, tzinfo=UTC)
+OTHER_DAYS = (
+    datetime(2028, 2, 29, 9, tzinfo=UTC),
+    datetime(2027, 6, 14, 2, 2, tzinfo=UTC),  # Monday, at night
+    datetime(2026, 10, 25, 0, 30, tzinfo=UTC),  # Sunday, in the hour that comes twice
+    datetime(2026, 12, 31, 23, 50, tzinfo=UTC),
 )
-def test_it_can_be_started_on(lite_app, instant):
-    with clock.frozen_at(instant):
-        assert seed_demo()
-        assert [fault for check in checks.receivers() for fault in check().faults] == []
-        outcomes = {re.sub(r" \d{4}$", "", row.Decision.title): row.Decision.outcome for row in list_decisions()}
-        today = today_here()
-        [(dues_year, invoiced_on)] = db.session.execute(db.select(Invoice.fiscal_year, db.func.min(Invoice.issued_on)))
-        budget_year = db.session.scalar(db.select(db.func.max(Booking.year)))
-    assert outcomes == OUTCOMES
-    assert dues_year == invoiced_on.year + (invoiced_on.month >= OCTOBER)
-    assert budget_year == today.year + (today.month >= OCTOBER)
-
-
-def test_a_board_meeting_was_minuted_afterwards_and_its_decision_waits_for_the_chair(demo_app):
-    meeting = db.session.scalars(db.select(Meeting).where(Meeting.recorded)).one()
-    address = f"/meetings/{meeting.id}"
-    home = demo_app.test_client().as_user(appointment_of("chair").user_id).get("/")
-    assert any(href.startswith(address) for href in to_do(home))
-
-
-def test_no_budget_is_asked_for_once_that_of_next_year_is_adopted(demo_app):
-    today = today_here()
-    this_year = {part.topic: part.done for part in list_year_parts(today.year, today)}
-    next_year = {part.topic: part.done for part in list_year_parts(today.year + 1, today)}
-    assert next_year[Topic.BUDGET]
-    assert Topic.BUDGET not in this_year
-
-
-def test_the_tutorial_names_the_count_file_of_the_budget(demo_app):
-    budget = next(row.Decision.vote_id for row in list_decisions() if re.fullmatch(r"Budget \d{4}", row.Decision.title))
-    tutorial = Path(__file__).parents[2] / "docs" / "tutorial.md"
-    assert f"govern count vote-{budget}.json" in tutorial.read_text(encoding="utf-8")
-
-
-def test_mails_name_days_as_people_do(demo_app):
-    database.set_mode(database.WRITE)
-    warn_of_licences()
-    mails = db.session.execute(db.select(Mail.subject, Mail.text)).all()
-    assert any(mail.subject.startswith("Licence ") for mail in mails)
-    assert [mail.subject for mail in mails if re.search(r"\b20\d\d-\d\d-\d\d\b", mail.subject + mail.text)] == []
 
 
 @pytest.mark.slow
-def test_whoever_gets_a_mail_can_open_what_it_leads_to(demo_app):
+@pytest.mark.parametrize(
+    "instant",
+    [NEW_YEAR, *(pytest.param(day, marks=pytest.mark.sweep) for day in OTHER_DAYS)],
+    ids="{:%a-%d-%b-%Y}".format,
+)
+def test_it_shows_the_main_jobs_on(lite_app, instant):
+    with clock.frozen_at(instant):
+        assert seed_demo()
+        assert [fault for check in checks.receivers() for fault in check().faults] == []
+        check_office_hours()
+        check_budget(instant.year)
+        check_sample_minutes()
+        check_homes(lite_app, instant.year)
+        db.session.rollback()
+        for _round in range(3):
+            assert run_round(lite_app) == []
+        check_homes(lite_app, instant.year)
+
+
+def check_office_hours():
+    counted = db.select(Vote.opens_at, Vote.closes_at).where(Vote.closes_at > Vote.opens_at)
+    periods = [*db.session.execute(counted), *db.session.execute(db.select(Meeting.starts_at, Meeting.ends_at))]
+    assert len(periods) == 7
+    for period in periods:
+        for instant in period:
+            local = instant.astimezone(clock.zone_of(ZONE))
+            assert 9 <= local.hour <= 17
+            assert local.isoweekday() <= 5
+            assert (local.month, local.day) not in HOLIDAYS
+
+
+def check_budget(year):
+    [budget] = [row.Decision for row in list_decisions() if row.Decision.title == f"Budget {year}"]
+    assert budget.outcome == "adopted"
+
+
+def check_sample_minutes():
+    board = db.session.scalars(db.select(Meeting).filter_by(title="Board meeting")).one()
+    text = read_file(sample_minutes_path(board.id).read_bytes()).text
+    assert f"{board.starts_at.day} {board.starts_at:%B %Y}" in text
+    assert "Miguel Sarmento" in text
+
+
+def check_homes(app, year):
+    delegate = home_of(app, "delegate")
+    assert "Care Standard 2.0" in text_in(delegate, "open-votes")
+    assert f"Budget {year + 1}" in text_in(delegate, "open-votes")
+    assert {"dues", "tasks"} <= areas_to_do(delegate)
+    secretariat = home_of(app, "secretariat")
+    assert len(to_do(secretariat)) <= 7, to_do(secretariat)
+    assert "meetings" in areas_to_do(secretariat)
+    assert areas_to_do(home_of(app, "liaison")) == {"reviews"}
+
+
+def home_of(app, role):
     database.set_mode(database.WRITE)
-    capacities, links = defaultdict(set), {}
-    for post in db.session.scalars(db.select(Appointment)):
-        capacities[post.user_id].add(capacity_key(post.kind, post.member_id or post.seat_id or post.department_id))
-    for mail in db.session.scalars(db.select(Mail).where(Mail.user_id.is_not(None), Mail.secret.is_(False))):
-        for path in re.findall(r"^(?:- .*)?https?://[^/\s]+(/\S+)$", mail.text, re.M):
-            links[re.sub(r"\d+", "", path), mail.subject.partition(":")[0]] = (mail.user_id, path)
-    db.session.commit()
-
-    def may_open(user, path):
-        return any(
-            demo_app.test_client().as_user(user, capacity).get(path).status_code < 400
-            for capacity in sorted(capacities[user])
-        )
-
-    assert len(links) > 10
-    assert [(kind, path) for kind, (user, path) in links.items() if not may_open(user, path)] == []
+    return app.test_client().as_user(appointment_of(role).user_id).get("/")
 
 
-def test_a_delegate_finds_the_statutes_and_a_message_of_the_secretariat(demo_app):
-    post = appointment_of("delegate")
-    delegate = demo_app.test_client().as_user(post.user_id, f"member:{post.member_id}")
-    paper = re.search(r'href="(/papers/\d+[^"]*)"', delegate.get("/statutes").text)[1]
-    assert "Article 30." in delegate.get(paper, buffered=True).text
-    assert 'href="/messages/1"' in delegate.get("/messages/").text
-
-
-def test_every_released_year_of_patients_shows_what_promotion_cost(demo_app):
-    assert [result.promotion.minor for result in list_results(today_here())] == [14_200_00, 19_650_00, 23_400_00]
+def areas_to_do(home):
+    return {address.split("/")[1] for address in to_do(home)}

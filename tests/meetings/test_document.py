@@ -14,7 +14,9 @@ from govern.meetings.actions.approval import approve
 from govern.meetings.models import ActionItem, ItemDecision, MinutesDocument
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import get_meeting, list_items
+from govern.meetings.queries.sample import sample_minutes_path
 from govern.meetings.queries.seal import is_altered, read_whole
+from govern.meetings.routes.enclosure import enclose_minutes
 from govern.meetings.rules.lifecycle import ItemKind
 from govern.meetings.rules.seal import fits_seal
 from govern.people.accounts.queries.people import get_user
@@ -184,6 +186,15 @@ def test_a_large_file_is_not_attached(petra, meeting, monkeypatch):
     monkeypatch.setattr("govern.meetings.routes.enclosure.LARGEST_ENCLOSURE", 100)
     written_up(petra, meeting, minutes_as_odt(), "board.odt").send()
     assert [mail.files for mail in Mailbox().take("minutes-circulated")] == [{}, {}, {}]
+    # An error here would put a warning into the log for each reader.
+    assert enclose_minutes(meeting, "") is None
+
+
+def test_only_the_demo_offers_a_sample_file(petra, meeting):
+    sample_minutes_path(meeting).write_bytes(minutes_as_odt())
+    address = f"/meetings/{meeting}/minutes/upload"
+    assert 'id="sample"' not in petra.get(address).text
+    assert petra.post(address, data={"sample": "y"}).status_code == 422
 
 
 def test_markup_links_and_pictures_stay_text(petra, hana, meeting):

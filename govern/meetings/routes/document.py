@@ -23,6 +23,7 @@ from govern.meetings.queries.document import (
     may_read_minutes_document,
 )
 from govern.meetings.queries.meetings import get_meeting
+from govern.meetings.queries.sample import find_sample_minutes
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.document import LONGEST_DOCUMENT, MOST_PDF_PAGES
@@ -66,13 +67,19 @@ ORIGINALS = Holder(
 @allow(may_manage_meetings, meeting=get_meeting)
 @reads_first
 def upload_minutes(meeting: Meeting) -> Response:
-    """Take a document. With ``waiting`` it is the one that an earlier release left in its preview."""
+    """Take a document. With ``waiting`` it is the one that an earlier release left in its preview.
+
+    With ``sample`` it is the demo's file.
+    """
     form = DocumentForm()
     meeting_id = meeting.id
     waiting = db.session.get(MinutesUpload, meeting_id)
+    sample = find_sample_minutes(meeting_id)
 
     def act() -> None:
-        if waiting is None or "waiting" not in request.form:
+        if sample and "sample" in request.form:
+            read = read_document(Upload("Board minutes.docx", sample.read_bytes()), "")
+        elif waiting is None or "waiting" not in request.form:
             read = form.read()
         elif waiting.content is None:
             read = read_document(None, waiting.text)
@@ -85,7 +92,7 @@ def upload_minutes(meeting: Meeting) -> Response:
         return redirect(url_for(".preview_minutes", meeting_id=meeting_id), code=303)
     if not form.errors:
         check_unapproved(meeting.state, meeting.minutes_state)
-    return page("meetings/upload_minutes.html", form=form, meeting=meeting, waiting=waiting)
+    return page("meetings/upload_minutes.html", form=form, meeting=meeting, waiting=waiting, has_sample=bool(sample))
 
 
 @bp.app_template_global()

@@ -1,12 +1,13 @@
-"""The meetings of the story, their minutes and tasks; one of them runs while somebody looks at the demo."""
+"""The meetings of the story, their minutes and tasks; one of them runs now."""
 
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from functools import partial
+from pathlib import Path
 from typing import NamedTuple
 
-from govern.config import ROOT
 from govern.demo.founding import World
+from govern.demo.meetings import GOALS
 from govern.demo.people import RECORDS
 from govern.demo.record import Record
 from govern.kernel import clock
@@ -32,6 +33,8 @@ from govern.services.attachments.actions import Upload, add_papers, replace_pape
 from govern.services.attachments.queries import find_place, get_paper
 from govern.tasks.actions.tasks import accept_task, complete_task, decline_task, reassign_task
 from govern.tasks.models import Task
+
+FILES = Path(__file__).parent / "files"
 
 
 class Paper(NamedTuple):
@@ -352,13 +355,15 @@ def _call(story: Story) -> None:
 
 
 def _hand_out(clerk: Actor, call: AgendaItem, plan: AgendaItem) -> None:
-    add_papers(clerk, find_place("agenda_item", call.id), [_file("open-call", "Answers to the open call")])
-    first = add_papers(clerk, find_place("agenda_item", plan.id), [_file("goals-1", "Goals that members name")])
-    replace_paper(clerk, get_paper(first.papers[0].id), _file("goals-2", "Goals, second list"), title="")
+    add_papers(clerk, find_place("agenda_item", call.id), [_file(FILES / "open-call.pdf", "Answers to the open call")])
+    first = add_papers(
+        clerk, find_place("agenda_item", plan.id), [_file(FILES / "goals-1.pdf", "Goals that members name")]
+    )
+    replace_paper(clerk, get_paper(first.papers[0].id), _file(GOALS, "Goals, second list"), title="")
 
 
-def _file(name: str, sent_as: str) -> Upload:
-    return Upload(f"{sent_as}.pdf", (ROOT / "demo" / "files" / f"{name}.pdf").read_bytes())
+def _file(path: Path, sent_as: str) -> Upload:
+    return Upload(f"{sent_as}.pdf", path.read_bytes())
 
 
 def _reply(story: Story) -> None:

@@ -5,19 +5,13 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import partial
 
-from govern.demo import budget, consultation, membership
-from govern.demo.bylaws import BYLAWS
+from govern.demo.budget import replace_line_3
 from govern.demo.founding import World
-from govern.demo.people import HEALTH_LIAISON, ORGANISATIONS, RECORDS, TOURISM_DEPUTY, TOURISM_LIAISON
+from govern.demo.people import HEALTH_LIAISON, RECORDS, TOURISM_DEPUTY, TOURISM_LIAISON
 from govern.demo.record import Record
-from govern.demo.standards import move_care_standard
-from govern.demo.texts import ASSOCIATE_CLASS
+from govern.demo.votes import CLOSING_HOUR, RESOLUTIONS, adopt_bylaws, agree, all_but, ballots_of, object_to_fairs
 from govern.kernel.actor import Actor
-from govern.overview.rules.setup import SetupStep
-from govern.reviews.actions.answers import answer_review, ask_question
-from govern.reviews.rules.clock import Answer, Ground
-from govern.services.cluster.actions import note_setup
-from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
+from govern.reviews.actions.answers import ask_question
 from govern.voting.votes.actions.calls import open_call
 from govern.voting.votes.actions.casting import cast_by_key
 from govern.voting.votes.actions.declaring import declare
@@ -28,35 +22,20 @@ from govern.voting.votes.models import Motion
 from govern.voting.votes.queries.calls import find_call_after
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import Choice
+from tests.support.long_story import budget, consultation, membership
+from tests.support.long_story.standards import move_care_standard
+from tests.support.long_story.texts import ASSOCIATE_CLASS
+from tests.support.long_story.timeline import by_day
 
-REVIEW_DAYS = 15
-CLOSING_HOUR = 17
 SECOND_CALL = "associates again"
-RESOLUTIONS = {"M20": "City council 2026/118"}
-EVERYBODY = tuple(o.code for o in ORGANISATIONS if o.code != "M19")
-Ballots = dict[str, Choice]
-
-
-def _ballots(yes: str, no: str = "", abstain: str = "") -> Ballots:
-    """Codes separated by spaces."""
-    told = dict.fromkeys(no.split(), Choice.NO) | dict.fromkeys(abstain.split(), Choice.ABSTAIN)
-    return told | dict.fromkeys(yes.split(), Choice.YES)
-
-
-def _all_but(absent: str, no: str, abstain: str = "") -> Ballots:
-    """Everybody in good standing says yes, except those named."""
-    silent = set(absent.split()) | set(no.split()) | set(abstain.split())
-    return _ballots(" ".join(code for code in EVERYBODY if code not in silent), no, abstain)
-
-
 # Who voted how is free as long as outcomes, totals and majorities by college stay: what follows builds on them.
 BALLOTS = {
-    "standard": _all_but(absent="M11 M15", no="M07 M09 M18", abstain="M12"),
-    "budget": _all_but(absent="M22", no="M02 M04 M09 M15", abstain="M11"),
-    "fairs": _all_but(absent="M09 M12 M23 M17 M18", no="M15 M02", abstain="M03"),
-    "associates": _all_but(absent="M02 M04 M08 M11 M15 M18 M22 M24", no="M07 M09 M16"),
-    "associates again": _ballots(yes="M01 M03 M05 M10 M13 M14 M20 M23", no="M15"),
-    "admission": _ballots(yes="chair M01 M10 M20 M23", no="M03 M13"),
+    "standard": all_but(absent="M11 M15", no="M07 M09 M18", abstain="M12"),
+    "budget": all_but(absent="M22", no="M02 M04 M09 M15", abstain="M11"),
+    "fairs": all_but(absent="M09 M12 M23 M17 M18", no="M15 M02", abstain="M03"),
+    "associates": all_but(absent="M02 M04 M08 M11 M15 M18 M22 M24", no="M07 M09 M16"),
+    "associates again": ballots_of(yes="M01 M03 M05 M10 M13 M14 M20 M23", no="M15"),
+    "admission": ballots_of(yes="chair M01 M10 M20 M23", no="M03 M13"),
 }
 
 
@@ -75,13 +54,13 @@ class Plan:
 def plan(world: World) -> Record:
     line = world.timeline
     record = Record(world)
-    line.add_on(-320, 10, lambda: _adopt(record))
+    line.add_on(-320, 10, lambda: adopt_bylaws(record))
 
     assemblies: tuple[tuple[str, str, Callable[[Record], Motion], tuple[int, int]], ...] = (
         ("associates", "statutes", _associate_class, (-50, -20)),
         ("budget", "budget", budget.find_budget, (-42, -28)),
         ("standard", "standard", _care_standard, (-39, -25)),
-        ("fairs", "budget", budget.replace_line_3, (-10, -6)),
+        ("fairs", "budget", partial(replace_line_3, title="Budget line L3 with an open call"), (-10, -6)),
         ("associates again", "statutes", _associate_class, (-6, 6)),
     )
     for name, profile, motion, (opens, closes) in assemblies:
@@ -99,27 +78,6 @@ def plan(world: World) -> Record:
     return record
 
 
-def _adopt(record: Record) -> None:
-    note_setup(SetupStep.RULES)
-    for code, bylaw in BYLAWS.items():
-        record.profiles[code] = store_version(
-            record.world.staff(),
-            ProfileDraft(
-                code=code,
-                name=bylaw.name,
-                body=record.world.bodies[bylaw.body],
-                rule=bylaw.rule,
-                counting=bylaw.counting,
-                opening_days=14,
-                review_days=REVIEW_DAYS,
-                source=bylaw.source,
-                in_force_from=record.world.timeline.on(-320),
-                mandate_days=bylaw.mandate_days,
-                terms=bylaw.terms,
-            ),
-        )
-
-
 def _schedule(record: Record, vote: Plan) -> None:
     """Opening, ballots spread evenly until closing (or until this morning), declaration five minutes after closing."""
     line = record.world.timeline
@@ -127,7 +85,7 @@ def _schedule(record: Record, vote: Plan) -> None:
     last = min(vote.closes, line.at(line.day, 8))
     step = (last - vote.opens) / (len(BALLOTS[vote.name]) + 1)
     for index, (code, choice) in enumerate(BALLOTS[vote.name].items(), 1):
-        line.add(line.by_day(vote.opens + step * index), partial(_cast, record, vote, code, choice))
+        line.add(by_day(vote.opens + step * index), partial(_cast, record, vote, code, choice))
     if vote.closes < line.at(line.day, 0):
         line.add(vote.closes + timedelta(minutes=5), lambda: _declare(record, vote))
 
@@ -182,24 +140,9 @@ def _answers(record: Record) -> None:
         (-14, HEALTH_LIAISON, ("standard", "health", "CARE-1.0")),
     )
     for offset, name, place in agreed:
-        line.add_on(offset, 11, partial(_agree, record, name, place))
-    line.add_on(-19, 15, partial(_object, record))
+        line.add_on(offset, 11, partial(agree, record, name, place))
+    line.add_on(-19, 15, partial(object_to_fairs, record))
     line.add_on(-16, 10, partial(_ask, record))
-
-
-def _agree(record: Record, name: str, place: tuple[str, str, str]) -> None:
-    answer_review(record.world.liaison(place[1], name), record.review(*place), answer=Answer.NO_OBJECTION)
-
-
-def _object(record: Record) -> None:
-    answer_review(
-        record.world.liaison("tourism", TOURISM_LIAISON),
-        record.review("budget", "tourism", "L3"),
-        answer=Answer.OBJECTED,
-        ground=Ground.EQUAL_ACCESS,
-        remark="Two members supply what this line buys.",
-        remedy="Award the visits and stands by an open call.",
-    )
 
 
 def _ask(record: Record) -> None:

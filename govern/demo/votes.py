@@ -1,0 +1,140 @@
+"""Two votes that are decided, the ministries' answers to them, and two that are open."""
+
+from datetime import datetime, timedelta
+from functools import partial
+
+from govern.demo import budget
+from govern.demo.bylaws import BYLAWS
+from govern.demo.people import HEALTH_LIAISON, ORGANISATIONS, RECORDS, TOURISM_DEPUTY, TOURISM_LIAISON
+from govern.demo.record import Record
+from govern.overview.rules.setup import SetupStep
+from govern.reviews.actions.answers import answer_review
+from govern.reviews.rules.clock import Answer, Ground
+from govern.services.cluster.actions import note_setup
+from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
+from govern.voting.votes.actions.casting import cast_by_key
+from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.opening import open_vote
+from govern.voting.votes.actions.preparing import prepare_vote
+from govern.voting.votes.models import Motion
+from govern.voting.votes.rules.lifecycle import Choice
+
+REVIEW_DAYS = 15
+CLOSING_HOUR = 17
+RESOLUTIONS = {"M20": "City council 2026/118"}
+EVERYBODY = tuple(o.code for o in ORGANISATIONS if o.code != "M19")
+Ballots = dict[str, Choice]
+
+
+def ballots_of(yes: str, no: str = "", abstain: str = "") -> Ballots:
+    """Codes separated by spaces."""
+    told = dict.fromkeys(no.split(), Choice.NO) | dict.fromkeys(abstain.split(), Choice.ABSTAIN)
+    return told | dict.fromkeys(yes.split(), Choice.YES)
+
+
+def all_but(absent: str, no: str, abstain: str = "") -> Ballots:
+    """Everybody in good standing says yes, except those named."""
+    silent = set(absent.split()) | set(no.split()) | set(abstain.split())
+    return ballots_of(" ".join(code for code in EVERYBODY if code not in silent), no, abstain)
+
+
+# The delegate whom the sign-in page offers has not voted yet in those that are open.
+BALLOTS = {
+    "budget": all_but(absent="M22", no="M02 M04 M09 M15", abstain="M11") | ballots_of("M19"),
+    "fairs": all_but(absent="M09 M12 M23 M17 M18", no="M15 M02", abstain="M03"),
+    "standard": ballots_of("M01 M02 M03 M05 M10 M13 M14 M17 M20 M21 M23", no="M07"),
+    "next budget": ballots_of("M01 M03 M05 M10 M13 M14 M20 M23", no="M15"),
+}
+
+
+def plan(record: Record) -> None:
+    line = record.world.timeline
+    year = line.budget_year
+    adopted = line.budget_adopted
+    line.add_on(-320, 10, lambda: adopt_bylaws(record))
+    line.add_on(-310, 10, lambda: budget.note_limits(record))
+
+    line.add_on(adopted - 14, 9, lambda: _prepare(record, "budget", budget.draft_budget(record, year, budget.LINES)))
+    _plan_vote(record, "budget", opens=adopted - 14, closes=adopted)
+    for code in ("L2", "L4", "L6"):
+        line.add_on(adopted + 6, 11, partial(agree, record, TOURISM_DEPUTY, ("budget", "tourism", code)))
+    for code in ("L5", "L6", "L7"):
+        line.add_on(adopted + 7, 14, partial(agree, record, HEALTH_LIAISON, ("budget", "health", code)))
+    line.add_on(adopted + 9, 15, lambda: object_to_fairs(record))
+
+    title = "Trade fairs: choose the suppliers by open call"
+    line.add_on(-18, 9, lambda: _prepare(record, "fairs", budget.replace_line_3(record, title)))
+    _plan_vote(record, "fairs", opens=-18, closes=-4)
+
+    _plan_vote(record, "standard", opens=-7, closes=7)
+    line.add_on(
+        -5, 9, lambda: _prepare(record, "next budget", budget.draft_budget(record, year + 1, budget.NEXT_LINES))
+    )
+    _plan_vote(record, "next budget", opens=-5, closes=9)
+
+
+def _plan_vote(record: Record, name: str, *, opens: int, closes: int) -> None:
+    """Open a prepared vote, spread its ballots over the days that have passed, and declare it if it has closed."""
+    line = record.world.timeline
+    closes_at = line.at(line.on(closes), CLOSING_HOUR)
+    line.add_on(opens, 10, lambda: _open(record, name, closes_at))
+    days = min(closes, 0) - opens
+    for place, code in enumerate(BALLOTS[name]):
+        day = line.on(opens + place % days)
+        line.add(line.at(day, 11) + timedelta(minutes=13 * place), partial(_cast, record, name, code))
+    if closes < 0:
+        line.add(closes_at + timedelta(minutes=5), lambda: _declare(record, name))
+
+
+def _prepare(record: Record, name: str, motion: Motion) -> None:
+    record.votes[name] = prepare_vote(record.world.staff(RECORDS), motion, record.profiles["budget"])
+
+
+def _open(record: Record, name: str, closes_at: datetime) -> None:
+    clerk = record.world.staff(RECORDS)
+    open_vote(clerk, record.votes[name], closes_at=closes_at, competition_confirmed_by=clerk.signature)
+
+
+def _cast(record: Record, name: str, code: str) -> None:
+    voter = record.world.delegate(code)
+    cast_by_key(voter, record.votes[name].id, BALLOTS[name][code], mandate=RESOLUTIONS.get(code, ""))
+
+
+def _declare(record: Record, name: str) -> None:
+    record.decisions[name] = declare(record.world.staff(RECORDS), record.votes[name])
+
+
+def adopt_bylaws(record: Record) -> None:
+    note_setup(SetupStep.RULES)
+    for code, bylaw in BYLAWS.items():
+        record.profiles[code] = store_version(
+            record.world.staff(),
+            ProfileDraft(
+                code=code,
+                name=bylaw.name,
+                body=record.world.bodies[bylaw.body],
+                rule=bylaw.rule,
+                counting=bylaw.counting,
+                opening_days=14,
+                review_days=REVIEW_DAYS,
+                source=bylaw.source,
+                in_force_from=record.world.timeline.on(-320),
+                mandate_days=bylaw.mandate_days,
+                terms=bylaw.terms,
+            ),
+        )
+
+
+def agree(record: Record, name: str, place: tuple[str, str, str]) -> None:
+    answer_review(record.world.liaison(place[1], name), record.review(*place), answer=Answer.NO_OBJECTION)
+
+
+def object_to_fairs(record: Record) -> None:
+    answer_review(
+        record.world.liaison("tourism", TOURISM_LIAISON),
+        record.review("budget", "tourism", "L3"),
+        answer=Answer.OBJECTED,
+        ground=Ground.EQUAL_ACCESS,
+        remark="Two members supply what this line buys.",
+        remedy="Award the visits and stands by an open call.",
+    )
