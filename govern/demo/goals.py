@@ -4,7 +4,7 @@ from functools import partial
 
 from govern.demo.founding import World
 from govern.demo.people import RECORDS
-from govern.tasks.actions.editing import edit_task, wording_of
+from govern.tasks.actions.editing import edit_task, editable_fields_of
 from govern.tasks.actions.goals import judge_goal, set_goal
 from govern.tasks.actions.tasks import accept_task, complete_task
 from govern.tasks.models import Task
@@ -53,7 +53,7 @@ def _accept(world: World, tasks: dict[str, Task]) -> None:
 
 def _name_line(world: World, task: Task) -> None:
     aim = aim_of(get_goal(task.id))._replace(budget_line=f"{world.timeline.budget_year}-L6")
-    edit_task(world.staff(RECORDS), task, wording_of(task), aim=aim)
+    edit_task(world.staff(RECORDS), task, editable_fields_of(task), aim=aim)
 
 
 def _report(world: World, tasks: dict[str, Task], owner: str, result: str) -> None:

@@ -20,7 +20,7 @@ from govern.people.accounts.rules.appointments import Awaits
 from govern.people.bodies.queries import get_seat
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.tasks.actions.editing import edit_task, wording_of
+from govern.tasks.actions.editing import edit_task, editable_fields_of
 from govern.tasks.mails.readers import readers_of
 from govern.tasks.models import Task
 from govern.voting.elections.rules.contests import OptionDraft
@@ -252,7 +252,7 @@ def test_a_task_that_names_an_invited_holder_goes_to_them_alone(small, andres):
 def test_a_task_that_was_left_behind_is_new_to_whoever_gets_it(small, andres):
     task = db.session.get_one(Task, 2)
     secretary = find_actor(small.secretary.id, "staff")
-    edit_task(secretary, task, replace(wording_of(task), person_id=small.treasurer.id))
+    edit_task(secretary, task, replace(editable_fields_of(task), person_id=small.treasurer.id))
     Mailbox().one("task-assigned", to=small.treasurer.email).says("Ask the lawyer")
 
 

@@ -27,7 +27,7 @@ from govern.people.accounts.models import Appointment, User
 from govern.people.members.models import Category
 from govern.services.notifications.actions.preferences import choose_summary
 from govern.tasks.actions import tasks as tasks_actions
-from govern.tasks.actions.editing import Wording, edit_task
+from govern.tasks.actions.editing import TaskEdit, edit_task
 from govern.tasks.actions.giving import give_task
 from govern.tasks.actions.goals import set_goal
 from govern.tasks.actions.messages import answer_request_for_time, ask_for_time
@@ -243,7 +243,7 @@ def test_a_shared_task_that_is_edited_and_reminded_of(house):
     box, hana = Mailbox(), house.to["hana"]
     task = give_task(house["staff"], Terms("all"), title="Send licence 9", due_on=date(2026, 12, 4))
     box.one("task-assigned", to=hana).says("Send licence 9", "Fri 4 Dec 2026")
-    edit_task(house["staff"], task, Wording("Send licence 10", "", date(2026, 12, 11), None))
+    edit_task(house["staff"], task, TaskEdit("Send licence 10", "", date(2026, 12, 11), None))
     box.one("task-event", to=hana).says(
         "Task changed: Send licence 10", "Previously: Send licence 9, due Fri 4 Dec 2026."
     )

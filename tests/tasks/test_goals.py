@@ -19,7 +19,7 @@ from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
 from govern.services.notifications.models import Mail
 from govern.tasks.actions import goals
-from govern.tasks.actions.editing import edit_task, wording_of
+from govern.tasks.actions.editing import edit_task, editable_fields_of
 from govern.tasks.actions.goals import close_missed_goal, judge_goal
 from govern.tasks.actions.messages import comment_on_task
 from govern.tasks.actions.tasks import accept_task, add_history, complete_task, correct_task, reassign_task, reopen_task
@@ -159,7 +159,7 @@ def test_an_edit_shows_what_the_goal_was_and_tells_both_judges(app, world):
 def test_a_goal_is_edited_until_it_is_reported_or_its_day_is_over(world):
     reported, late, due = (set_goal(world, due_on=TODAY + timedelta(days=days)) for days in (5, -1, 0))
     complete_task(world["owner"], reported)
-    easier = replace(wording_of(reported), title="Some patients")
+    easier = replace(editable_fields_of(reported), title="Some patients")
     edit_task(world["staff"], due, easier)
     for task in (reported, late):
         with pytest.raises(RuleBrokenError, match="cannot be edited"):

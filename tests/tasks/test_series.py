@@ -16,7 +16,7 @@ from govern.people.members.actions.mergers import merge_member
 from govern.people.members.actions.status import move_member
 from govern.people.members.models import Member
 from govern.people.members.rules.status import MemberStatus
-from govern.tasks.actions.editing import edit_task, wording_of
+from govern.tasks.actions.editing import edit_task, editable_fields_of
 from govern.tasks.actions.giving import give_task
 from govern.tasks.actions.reminders import repeat_tasks
 from govern.tasks.actions.series import stop_series
@@ -85,7 +85,7 @@ def test_a_series_begins_neither_in_the_past_nor_in_a_mistyped_year(world, due_o
 
 def test_editing_one_occurrence_leaves_the_later_ones(world):
     first = repeat(world, date(2026, 11, 30))
-    edit_task(world["staff"], first, replace(wording_of(first), title="Other", due_on=date(2026, 12, 15)))
+    edit_task(world["staff"], first, replace(editable_fields_of(first), title="Other", due_on=date(2026, 12, 15)))
     found = [(task.title, str(task.due_on)) for task in occurrences(first, date(2026, 12, 1))]
     assert found == [("Other", "2026-12-15"), ("Report", "2026-12-30")]
 
@@ -94,12 +94,12 @@ def test_editing_onward_changes_the_later_ones_and_only_a_new_day_moves_them(wor
     first = repeat(world, date(2027, 1, 31))
     february = occurrences(first, date(2027, 3, 1))[1]
     with on(date(2027, 3, 1)):
-        edit_task(world["staff"], february, replace(wording_of(february), title="Other"), onward=True)
+        edit_task(world["staff"], february, replace(editable_fields_of(february), title="Other"), onward=True)
     found = [(task.title, task.due_on.day) for task in occurrences(first, date(2027, 4, 1))]
     assert found == [("Report", 31), ("Other", 28), ("Other", 31), ("Other", 30)]
     april = occurrences(first)[-1]
     with on(date(2027, 4, 1)):
-        edit_task(world["staff"], april, replace(wording_of(april), due_on=date(2027, 4, 10)), onward=True)
+        edit_task(world["staff"], april, replace(editable_fields_of(april), due_on=date(2027, 4, 10)), onward=True)
     assert due_days(first, date(2027, 4, 11))[2:] == ["2027-03-31", "2027-04-10", "2027-05-10"]
 
 

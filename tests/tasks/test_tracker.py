@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.services.notifications.models import Mail
-from govern.tasks.actions.editing import edit_task, wording_of
+from govern.tasks.actions.editing import edit_task, editable_fields_of
 from govern.tasks.actions.messages import answer_request_for_time, ask_for_time
 from govern.tasks.actions.tasks import accept_task, complete_task, decline_task
 from govern.tasks.models import Task
@@ -96,7 +96,9 @@ def test_editing_a_shared_task_reaches_every_part_and_takes_no_extra_time_away(w
     lumen, chamber = list_parts([task.id])
     ask_for_time(world["owner"], lumen, until=TODAY + timedelta(days=30), reason="Ill")
     answer_request_for_time(world["staff"], lumen, granted=True)
-    edit_task(world["staff"], task, replace(wording_of(task), title="Send both", due_on=TODAY + timedelta(days=14)))
+    edit_task(
+        world["staff"], task, replace(editable_fields_of(task), title="Send both", due_on=TODAY + timedelta(days=14))
+    )
     found = [(part.title, (part.due_on - TODAY).days) for part in (lumen, chamber)]
     assert found == [("Send both", 30), ("Send both", 14)]
 

@@ -21,7 +21,7 @@ from govern.meetings.rules.minutes import check_tasks
 from govern.people.accounts.queries.people import get_user
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
-from govern.tasks.actions.editing import edit_task, wording_of
+from govern.tasks.actions.editing import edit_task, editable_fields_of
 from govern.tasks.actions.giving import give_task
 from govern.tasks.actions.tasks import announce_task, correct_task, drop_task, lock_task
 from govern.tasks.models import Task, TaskDraft
@@ -86,7 +86,7 @@ def change_agreed(actor: Actor, line: ActionItem, *, title: str, due_on: date | 
     task_title = task.title if title == line.title else title
     task_due_on = task.due_on if due_on == line.due_on else due_on
     if task.circle or task.series_id is not None:
-        edit_task(actor, task, replace(wording_of(task), title=task_title, due_on=task_due_on), onward=True)
+        edit_task(actor, task, replace(editable_fields_of(task), title=task_title, due_on=task_due_on), onward=True)
     elif owner is None or names_owner(line, name_of(owner)):
         correct_task(actor, task, title=task_title, due_on=task_due_on, owner=owner_of(task))
     else:

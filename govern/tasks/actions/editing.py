@@ -43,7 +43,7 @@ from govern.tasks.rules import (
 
 
 @dataclass(frozen=True, slots=True)
-class Wording:
+class TaskEdit:
     """What an edit can change."""
 
     title: str
@@ -52,45 +52,45 @@ class Wording:
     person_id: int | None
 
 
-def wording_of(task: Task) -> Wording:
-    return Wording(task.title, task.detail, task.due_on, task.person_id)
+def editable_fields_of(task: Task) -> TaskEdit:
+    return TaskEdit(task.title, task.detail, task.due_on, task.person_id)
 
 
-def edit_task(actor: Actor, task: Task, wording: Wording, *, onward: bool = False, aim: Aim | None = None) -> None:
+def edit_task(actor: Actor, task: Task, edited: TaskEdit, *, onward: bool = False, aim: Aim | None = None) -> None:
     """Change a task with its parts and tell its owners. ``onward``: also the later occurrences of its series."""
     if not may_manage_task(actor, task):
         raise NotAllowedError(_("Only the secretariat, or the chair who assigned the task, can do this."))
     lock_task(task)
-    check_title(wording.title)
-    check_date(task, wording.due_on)
-    wording = replace(wording, title=wording.title.strip(), detail=wording.detail.strip())
+    check_title(edited.title)
+    check_date(task, edited.due_on)
+    edited = replace(edited, title=edited.title.strip(), detail=edited.detail.strip())
     # Browsers send line ends as CR LF, which is no change.
-    if wording.detail.splitlines() == task.detail.splitlines():
-        wording = replace(wording, detail=task.detail)
-    if wording.person_id != task.person_id:
-        check_person(task, wording.person_id)
+    if edited.detail.splitlines() == task.detail.splitlines():
+        edited = replace(edited, detail=task.detail)
+    if edited.person_id != task.person_id:
+        check_person(task, edited.person_id)
     if goal := find_goal(task.id):
-        _edit_goal(actor, task, goal, wording, aim or aim_of(goal))
+        _edit_goal(actor, task, goal, edited, aim or aim_of(goal))
         return
     if onward and (series := find_running_series(task)):
-        _edit_later(actor, series, task, wording)
-    _edit_with_parts(actor, task, wording)
+        _edit_later(actor, series, task, edited)
+    _edit_with_parts(actor, task, edited)
 
 
-def _edit_goal(actor: Actor, task: Task, goal: Goal, wording: Wording, aim: Aim) -> None:
+def _edit_goal(actor: Actor, task: Task, goal: Goal, edited: TaskEdit, aim: Aim) -> None:
     """Change a goal, so that all its readers see what it was before, and tell its owner and its judge."""
     check_goal_editable(task.state, task.due_on, today_here())
     check_goal(aim.measure, owner_of(task), aim.judge)
     old_aim = aim_of(goal)
-    if wording == wording_of(task) and aim == old_aim:
+    if edited == editable_fields_of(task) and aim == old_aim:
         return
     before = [(_("Goal"), task.title), (_("Due"), task.due_on), *describe_aim(old_aim)]
-    after = [wording.title, wording.due_on, *(value for _name, value in describe_aim(aim))]
+    after = [edited.title, edited.due_on, *(value for _name, value in describe_aim(aim))]
     changes = [describe_change(name, old, new) for (name, old), new in zip(before, after, strict=True) if old != new]
     # Details and the named person are not for all readers of a goal, so a change of those has no note.
     event = add_history(actor, task, GOAL_EDITED if changes else "edited", "\n".join(changes))
-    if wording != wording_of(task):
-        _store_wording(actor, task, wording)
+    if edited != editable_fields_of(task):
+        _store_edit(actor, task, edited)
     if aim != old_aim:
         for column, value in aim.columns.items():
             setattr(goal, column, value)
@@ -102,67 +102,65 @@ def _edit_goal(actor: Actor, task: Task, goal: Goal, wording: Wording, aim: Aim)
         letters.tell_judge(actor, task, event, letters.GOAL_CHANGED, old_aim.judge)
 
 
-def _edit_later(actor: Actor, series: TaskSeries, task: Task, wording: Wording) -> None:
+def _edit_later(actor: Actor, series: TaskSeries, task: Task, edited: TaskEdit) -> None:
     """Change a series, and the occurrences that it has given since ``task``."""
     today = today_here()
     catch_up(series, today)
     # Only a new day moves the anchor, so a new title on 28 February leaves a series on the 31st.
-    moves = wording.due_on != task.due_on
+    moves = edited.due_on != task.due_on
     if moves:
-        series.anchor_on = check_series_day(wording.due_on, today)
+        series.anchor_on = check_series_day(edited.due_on, today)
         series.anchor_number = task.number or 1
-    series.title = wording.title
-    series.detail = wording.detail
+    series.title = edited.title
+    series.detail = edited.detail
     if owner_of(series) == owner_of(task):
-        series.person_id = wording.person_id
+        series.person_id = edited.person_id
     for later in list_later_occurrences(task):
         due_on = later.due_on
         if moves:
             due_on = occurrence_due_on(series, later.number or 1)
-        person_id = wording.person_id if owner_of(later) == owner_of(task) else later.person_id
-        _edit_with_parts(actor, later, replace(wording, due_on=due_on, person_id=person_id))
+        person_id = edited.person_id if owner_of(later) == owner_of(task) else later.person_id
+        _edit_with_parts(actor, later, replace(edited, due_on=due_on, person_id=person_id))
     after = {"series": series.id, "title": series.title, "detail": series.detail, "due": series.anchor_on}
     record(actor, "task.series_edited", "task", task.id, after=after)
 
 
-def _edit_with_parts(actor: Actor, task: Task, wording: Wording) -> None:
+def _edit_with_parts(actor: Actor, task: Task, edited: TaskEdit) -> None:
     for part in list_parts([task.id]):
-        _edit_one(
-            actor, part, Wording(wording.title, wording.detail, _day_of_part(part, task, wording), part.person_id)
-        )
-    _edit_one(actor, task, wording)
+        _edit_one(actor, part, TaskEdit(edited.title, edited.detail, _day_of_part(part, task, edited), part.person_id))
+    _edit_one(actor, task, edited)
 
 
-def _day_of_part(part: Task, task: Task, wording: Wording) -> date | None:
+def _day_of_part(part: Task, task: Task, edited: TaskEdit) -> date | None:
     """Return the due day of a part once its shared task is edited. An owner keeps the extra time that it was given."""
-    if wording.due_on == task.due_on or part.state in {TaskState.DONE, TaskState.CANCELLED}:
+    if edited.due_on == task.due_on or part.state in {TaskState.DONE, TaskState.CANCELLED}:
         return part.due_on
-    if part.due_on is None or wording.due_on is None:
-        return wording.due_on
+    if part.due_on is None or edited.due_on is None:
+        return edited.due_on
     if task.due_on is None or part.due_on > task.due_on:
-        return max(part.due_on, wording.due_on)
-    return wording.due_on
+        return max(part.due_on, edited.due_on)
+    return edited.due_on
 
 
-def _edit_one(actor: Actor, task: Task, wording: Wording) -> None:
-    if wording == wording_of(task):
+def _edit_one(actor: Actor, task: Task, edited: TaskEdit) -> None:
+    if edited == editable_fields_of(task):
         return
-    event = add_history(actor, task, "edited", _describe_edit(task, wording))
-    if task.state in TO_DO and wording.person_id not in {None, task.person_id}:
-        _name_another(actor, task, wording, event)
+    event = add_history(actor, task, "edited", _describe_edit(task, edited))
+    if task.state in TO_DO and edited.person_id not in {None, task.person_id}:
+        _name_another(actor, task, edited, event)
         return
-    _store_wording(actor, task, wording)
+    _store_edit(actor, task, edited)
     if task.state in TO_DO:
         letters.tell_owner(actor, task, event, letters.EDITED)
 
 
-def _describe_edit(task: Task, wording: Wording) -> str:
+def _describe_edit(task: Task, edited: TaskEdit) -> str:
     lines = []
-    if replace(wording, person_id=task.person_id) != wording_of(task):
+    if replace(edited, person_id=task.person_id) != editable_fields_of(task):
         lines.append(in_cluster_language(describe_previous(task)))
-    if wording.person_id != task.person_id:
+    if edited.person_id != task.person_id:
         lines.append(
-            describe_change(_("Person"), _name_of(task.person_id) or task.outsider, _name_of(wording.person_id))
+            describe_change(_("Person"), _name_of(task.person_id) or task.outsider, _name_of(edited.person_id))
         )
     return "\n".join(lines)
 
@@ -171,26 +169,26 @@ def _name_of(person_id: int | None) -> str:
     return get_user(person_id).name if person_id else ""
 
 
-def _name_another(actor: Actor, task: Task, wording: Wording, event: TaskEvent) -> None:
+def _name_another(actor: Actor, task: Task, edited: TaskEdit, event: TaskEvent) -> None:
     """Give a task to another of its owner's people, who has yet to accept it."""
     letters.tell_named_person(actor, task, event, letters.TAKEN_AWAY)
     reset_acceptance(actor, task)
-    _store_wording(actor, task, wording)
+    _store_edit(actor, task, edited)
     letters.mail_assignment(actor, task, event)
 
 
-def _store_wording(actor: Actor, task: Task, wording: Wording) -> None:
+def _store_edit(actor: Actor, task: Task, edited: TaskEdit) -> None:
     before = audit_values(task) | {"detail": task.detail}
-    if wording.due_on != task.due_on and not task.circle:
-        task.reminded_on = first_reminded_on(wording.due_on, today_here())
+    if edited.due_on != task.due_on and not task.circle:
+        task.reminded_on = first_reminded_on(edited.due_on, today_here())
     # The new day answers a request for more time, if it gives as much.
-    if task.asked_until and wording.due_on and task.asked_until <= wording.due_on:
+    if task.asked_until and edited.due_on and task.asked_until <= edited.due_on:
         task.asked_until = None
-    task.title = wording.title
-    task.detail = wording.detail
-    task.due_on = wording.due_on
-    if wording.person_id != task.person_id:
-        task.person_id = wording.person_id
+    task.title = edited.title
+    task.detail = edited.detail
+    task.due_on = edited.due_on
+    if edited.person_id != task.person_id:
+        task.person_id = edited.person_id
         task.outsider = ""
         name_sharers(task.parent_id)
     record(actor, "task.edited", "task", task.id, before=before, after=audit_values(task) | {"detail": task.detail})

@@ -10,7 +10,7 @@ from werkzeug.wrappers import Response
 from govern.people.accounts.queries.people import get_user
 from govern.services.cluster.queries import today_here
 from govern.tasks import rules
-from govern.tasks.actions.editing import Wording, edit_task, wording_of
+from govern.tasks.actions.editing import TaskEdit, edit_task, editable_fields_of
 from govern.tasks.actions.series import change_repetition, may_repeat, stop_series
 from govern.tasks.actions.shared import give_to_unasked, remind_the_rest
 from govern.tasks.forms import EditGoalForm, EditTaskForm, allow_no_date, key_of
@@ -89,13 +89,13 @@ def _people_to_name(task: Task) -> dict[str, str]:
     return {"": task.outsider or _("Nobody in particular")} | people
 
 
-def _read_wording(form: EditTaskForm, task: Task) -> Wording:
-    wording = replace(wording_of(task), due_on=form.due_on.data)
+def _read_wording(form: EditTaskForm, task: Task) -> TaskEdit:
+    edited = replace(editable_fields_of(task), due_on=form.due_on.data)
     if "title" in form:
-        wording = replace(wording, title=text_value(form.title), detail=text_value(form.detail))
+        edited = replace(edited, title=text_value(form.title), detail=text_value(form.detail))
     if "person" in form:
-        wording = replace(wording, person_id=int(form.person.data) if form.person.data else None)
-    return wording
+        edited = replace(edited, person_id=int(form.person.data) if form.person.data else None)
+    return edited
 
 
 @bp.post("/<int:task_id>/stop")

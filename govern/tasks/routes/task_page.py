@@ -15,7 +15,7 @@ from werkzeug.wrappers import Response
 from govern.kernel.errors import NotAllowedError
 from govern.services.cluster.queries import today_here
 from govern.tasks import rules, signals
-from govern.tasks.actions.editing import edit_task, wording_of
+from govern.tasks.actions.editing import edit_task, editable_fields_of
 from govern.tasks.actions.messages import answer_request_for_time, ask_for_time, comment_on_task
 from govern.tasks.actions.tasks import accept_task, cancel_task, complete_task, decline_task, reassign_task, reopen_task
 from govern.tasks.forms import CancelForm, LongerForm, NoteForm, OwnerForm, ReassignForm, allow_no_date, key_of
@@ -132,7 +132,7 @@ def reassign(task: Task) -> Response:
 
 
 def _move_day(task: Task, due_on: date | None, note: str) -> None:
-    edit_task(actor(), task, replace(wording_of(task), due_on=due_on))
+    edit_task(actor(), task, replace(editable_fields_of(task), due_on=due_on))
     if note.strip():
         comment_on_task(actor(), task, note)
 
