@@ -9,6 +9,8 @@ from govern import config
 from govern.kernel import memory
 from govern.kernel.errors import GovernError
 
+OWN_COMMANDS = "Instead of `flask db upgrade`, use `govern upgrade`. To try Govern or work on it, use `govern demo`."
+
 
 @contextmanager
 def _refusing_plainly() -> Iterator[None]:
@@ -18,7 +20,7 @@ def _refusing_plainly() -> Iterator[None]:
     except (GovernError, config.SettingsError) as error:
         if click.get_current_context(silent=True) is None:
             raise
-        raise click.ClickException(str(error)) from None
+        raise click.ClickException(f"{error}\n{OWN_COMMANDS}") from None
 
 
 memory.one_arena()

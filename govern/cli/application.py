@@ -70,6 +70,19 @@ def describe_assumed_origin() -> str:
     )
 
 
+def describe_unused_database() -> str:
+    """Warn of the variable in which hosting platforms offer their database; "" if there is nothing to warn of.
+
+    Govern does not use it unasked: it may belong to another program, and an existing cluster would seem to be gone.
+    """
+    if not os.environ.get("DATABASE_URL") or config.with_file(os.environ).get("GOVERN_DATABASE_URL"):
+        return ""
+    return (
+        "DATABASE_URL is set, but Govern does not read it and uses SQLite. For a new cluster in that database, set "
+        "GOVERN_DATABASE_URL. Either way, the instance folder must be on a disk that outlasts a restart."
+    )
+
+
 def mode_of(env: Mapping[str, str], folder: Path | None = None) -> str:
     """Return the mode that is set, or else the one that the folder was made in. A demonstration needs no secret."""
     folder = folder or Path(env.get("GOVERN_INSTANCE", "instance"))

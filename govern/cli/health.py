@@ -12,7 +12,7 @@ from zoneinfo import ZoneInfoNotFoundError
 from sqlalchemy import text
 
 from govern import config, database
-from govern.cli.application import describe_assumed_origin
+from govern.cli.application import describe_assumed_origin, describe_unused_database
 from govern.cli.migrating import revisions
 from govern.config import Settings, SettingsError
 from govern.extensions import db
@@ -119,6 +119,8 @@ def _settings(settings: Settings) -> Iterator[Sign]:
         yield Sign(WARN, "settings", f"mode {settings.mode}. {assumed}")
     else:
         yield Sign(OK, "settings", f"mode {settings.mode}, address {settings.origin}")
+    if warning := describe_unused_database():
+        yield Sign(WARN, "settings", warning)
     for name in VARIABLES.values():
         if os.environ.get(name):
             yield Sign(OK, "settings", f"{name} comes from the environment: a backup will not contain it")

@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 import click
 
 from govern import config
-from govern.cli.application import make_app
+from govern.cli.application import describe_unused_database, make_app
 from govern.cli.founding import answer, found, show_link
 from govern.cli.services import KEEP, PORT, Plan, find_plan, make_backup_folder, show_next, write_services
 from govern.config import Settings
@@ -45,6 +45,8 @@ def setup(  # noqa: PLR0913 - one option per answer
     What is not given as an option is asked for. All files go into the instance folder; which of them to copy where is
     said at the end. Run it again to write the services anew: the cluster and all that you do not give again stay.
     """
+    if warning := describe_unused_database():
+        click.echo(warning, err=True)
     settings = _store_settings(address, mail, mail_from)
     before = find_plan(settings.instance) or Plan()
     plan = Plan(port or before.port, (backups or before.backups).absolute(), keep or before.keep)

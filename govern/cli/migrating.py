@@ -95,7 +95,9 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
             notes.append(f"These triggers were missing or changed, and are restored: {', '.join(restored)}.")
         fix_earlier_documents()
         if follow_cluster_name(COMMAND_LINE):
-            notes.append("New invoices now bear the name in Settings > Profile. Change it in Dues > More > Billing.")
+            notes.append(
+                "New invoices now bear the name in Settings > Profile. Change it in Money > Dues > More > Billing."
+            )
         was_upgraded = there not in {None, needed}
         if was_upgraded:
             notes += check_misread().notes

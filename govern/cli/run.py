@@ -10,6 +10,7 @@ from types import FrameType
 import click
 
 from govern import config
+from govern.cli.application import describe_unused_database
 from govern.cli.first_start.gate import Gate
 from govern.cli.first_start.installation import Installation
 from govern.cli.locks import running
@@ -36,6 +37,8 @@ def run(host: str, port: int, keep: int, workers: int | None) -> None:
     With no cluster yet, it prints a link to the page that founds one or restores a backup.
     """
     memory.one_arena()
+    if warning := describe_unused_database():
+        click.echo(warning, err=True)
     for number in STOP_SIGNALS:
         signal.signal(number, _stop)
     check_port(host, port)

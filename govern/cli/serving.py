@@ -4,7 +4,7 @@ import click
 from flask import Flask
 
 from govern import config
-from govern.cli.application import make_app
+from govern.cli.application import describe_unused_database, make_app
 from govern.cli.locks import running
 from govern.cli.ports import check_port
 from govern.cli.web_server import listen, serve_until_stopped, workers_option
@@ -32,5 +32,7 @@ def serve_production(app: Flask, host: str, port: int, workers: int | None = Non
 def serve(host: str, port: int, workers: int | None) -> None:
     """Serve the cluster in production, behind a proxy that speaks HTTPS."""
     memory.one_arena()
+    if warning := describe_unused_database():
+        click.echo(warning, err=True)
     # Whatever GOVERN_MODE says: a demonstration is never served to others, and no key of one is made here.
     serve_production(make_app(mode=config.PRODUCTION), host, port, workers)

@@ -111,6 +111,16 @@ def test_a_port_that_is_no_number_is_named(tmp_path):
 @pytest.mark.slow
 def test_the_flask_command_names_the_way_on_without_a_traceback(tmp_path):
     done = start(tmp_path, ("-m", "flask", "db", "upgrade"), GOVERN_SECRET_KEY=SECRET)
-    [line] = done.stderr.splitlines()
+    reason, commands = done.stderr.splitlines()
     assert done.returncode == 1
-    assert "govern setup" in line
+    assert "govern setup" in reason
+    assert "govern upgrade" in commands
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("own", "is_warned"), [("", True), ("sqlite:///own.db", False)])
+def test_a_hosting_platforms_database_is_not_ignored_in_silence(tmp_path, own, is_warned):
+    offered = "postgres://govern:platform-password@localhost/govern"
+    done = start(tmp_path, ("-m", "govern", "serve"), DATABASE_URL=offered, GOVERN_DATABASE_URL=own)
+    assert ("DATABASE_URL is set" in done.stderr) == is_warned
+    assert "platform-password" not in done.stderr
