@@ -122,7 +122,7 @@ def test_its_ordinary_rule_stays_and_only_a_doubtful_one_is_asked_about(folder, 
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("version", sorted(sample.name for sample in SAMPLES.iterdir()))
+@pytest.mark.parametrize("version", sorted(sample.name for sample in SAMPLES.iterdir() if sample.is_dir()))
 def test_its_balances_open_bills_and_voting_rights_stay(folder, version):
     """Each dues.txt was written by the last code in which all money went oldest first. Never write one anew."""
     shutil.copytree(SAMPLES / version / "instance", folder)
