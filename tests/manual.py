@@ -27,10 +27,18 @@ a chair's for its body and the assembly, a liaison's for its department.
 - **The secretariat** includes the administrator of the installation.
 """
 PLUMBING = "web"
+ON_PAGES = {
+    "bylaws": "by-laws",
+    "circulars": "messages",
+    "conduct": "complaints",
+    "dunning": "reminders",
+    "ledger": "books",
+}
+"""The packages that users know by another name."""
 
 
 def title(area):
-    return area.replace("bylaws", "by-laws").replace("_", " ").capitalize()
+    return ON_PAGES.get(area, area).replace("_", " ").capitalize()
 
 
 def rights():
@@ -57,7 +65,7 @@ def who_may_do_what():
     for (area, who, what), _roles in sorted(rights().items(), key=lambda right: -len(right[1])):
         areas.setdefault(area, {}).setdefault(who, []).append(what)
     text = RIGHTS_HEAD
-    for area in sorted(areas.keys() - {PLUMBING}):
+    for area in sorted(areas.keys() - {PLUMBING}, key=title):
         text += f"\n## {title(area)}\n\n"
         text += "".join(f"- **{who}** may {'; '.join(what)}.\n" for who, what in areas[area].items())
     return text

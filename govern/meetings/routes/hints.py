@@ -115,7 +115,7 @@ def describe_document_doubts(
 
 
 def describe_opening_doubts(meeting: Meeting, facts: Mapping[str, Any], people: Sequence[Attendance]) -> list[str]:
-    """Warn where the minutes call people late, and the time was never stated or leaves the opening without quorum."""
+    """Warn of an opening time that may be wrong, because who counts as late, and so the quorum, depends on it."""
     if meeting.opening_time >= (meeting.ended_at or meeting.ends_at):
         return [_("The meeting opened after its planned end. Enter its end under “Correct the times”.")]
     late = [line for line in list_latecomers(meeting, people) if vote_of(meeting.body_kind, line) is not None]

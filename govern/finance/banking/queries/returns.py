@@ -79,7 +79,7 @@ def list_returnable(row: LineRow, unconfirmed: Sequence[Unconfirmed]) -> Sequenc
 
 
 def find_possible_returns(line_ids: Collection[int]) -> dict[int, bool]:
-    """Return those of many lines that may be a returned payment, each with whether it also points to the payer."""
+    """Map the id of each bank line that may be a returned payment to whether it identifies the payer."""
     if not line_ids:
         return {}
     returned_minor = -BankLine.amount_minor

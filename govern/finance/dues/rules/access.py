@@ -5,7 +5,7 @@ from govern.kernel.actor import Actor, Capacity, Role
 
 
 def may_manage_dues(actor: Actor, *_objects: object) -> bool:
-    """The secretariat may draft tariffs, issue and cancel invoices, collect debits and record payments."""
+    """The secretariat may draft fee scales, issue and cancel invoices, collect debits and record payments."""
     return actor.is_staff
 
 
@@ -30,7 +30,7 @@ def may_read_units(actor: Actor) -> bool:
 
 
 def may_read_tariffs(actor: Actor) -> bool:
-    """Everybody may read the tariff."""
+    """Everybody may read the fee scale."""
     return actor.capacity is not Capacity.NONE
 
 
@@ -56,5 +56,5 @@ def may_read_dues_of(actor: Actor, card: object) -> bool:
 
 
 def may_answer_correction(actor: Actor, *_objects: object) -> bool:
-    """The secretariat and the treasurer may agree to or refuse another person's correction of a billed tariff."""
+    """The secretariat and the treasurer may agree to or refuse another person's correction of a billed fee scale."""
     return actor.is_staff or actor.has(Role.TREASURER)

@@ -122,7 +122,7 @@ def check_ready(invoice: EInvoice) -> None:
     """Refuse an invoice that the standard cannot express: it lacks a country, or its currency has three decimals."""
     if not invoice.sender.country:
         raise RuleBrokenError(
-            _("Enter your billing details under Dues > More > Billing before you send Factur-X files.")
+            _("Enter your billing details under Money > Dues > More > Billing before you send Factur-X files.")
         )
     if not has_e_invoice(invoice.currency):
         raise RuleBrokenError(

@@ -124,7 +124,7 @@ def people_in(cells: PersonCells) -> list[Person]:
 
 
 def cells_of_holders(people: Sequence[Person]) -> dict[str, str]:
-    """Return the cells, by field, from which ``people_in`` reads these delegates, deputies and dues contacts again."""
+    """Write a member's people as the cells of its row in a member list. This is the inverse of ``people_in``."""
     delegates = [person for person in people if person.role is Role.DELEGATE]
     deputies = [person for person in people if person.role is Role.ALTERNATE]
     # Whoever follows the first in the column is read as a deputy. So a successor is left out, and so are the deputies

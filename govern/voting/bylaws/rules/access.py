@@ -30,8 +30,8 @@ class EnteredVote(Protocol):
 
 
 def may_read_paper_vote(actor: Actor, vote: EnteredVote) -> bool:
-    """Everybody may read the record of a vote on paper about a rule or tariff, or of which members were told. The
-    secretariat, chairs and auditors may read every such record."""
+    """Everybody may read the record of a vote on paper about a rule or fee scale, or of which members were told.
+    The secretariat, chairs and auditors may read every such record."""
     if may_confirm_paper_vote(actor) or actor.has(Role.AUDITOR):
         return True
     # Others read earlier decisions in the register. What was dropped or undone may never have been meant for them.
