@@ -4,14 +4,14 @@ from collections.abc import Iterator
 from datetime import date
 from typing import Any
 
-from sqlalchemy import Select, bindparam
+from sqlalchemy import Select, and_, bindparam, exists, or_
 
 from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.pending import PendingItem, PendingKind
+from govern.pending import PendingItem, PendingKind, RareItems
 from govern.voting.secret_ballots.models import KeyHolder
 from govern.voting.votes.models import Vote
 from govern.voting.votes.pending import select_votes_with_rule
@@ -36,9 +36,13 @@ SEALED_BALLOTS = PendingKind(
     ),
     personal=True,
 )
+# The vote cannot open until this holder has set a passphrase.
+_LACKS_PASSPHRASE = and_(in_state(VoteState.PREPARED), KeyHolder.ready_at.is_(None))
+# The vote has closed, and this holder has not given their part.
+_LACKS_PART = and_(in_state(VoteState.CLOSED), Vote.secret.is_(True), KeyHolder.given_at.is_(None))
 
 
-def list_pending_items(actor: Actor, _today: date) -> Iterator[PendingItem]:
+def _list_items(actor: Actor, _today: date) -> Iterator[PendingItem]:
     for vote in fetch_rows(_select_without_passphrase(), user_id=actor.user_id):
         yield PendingItem(
             PASSPHRASE,
@@ -57,21 +61,21 @@ def list_pending_items(actor: Actor, _today: date) -> Iterator[PendingItem]:
         )
 
 
+KEY_DUTIES = RareItems(
+    concerns=lambda _actor: True,
+    any_waits=exists().where(KeyHolder.vote_id == Vote.id, or_(_LACKS_PASSPHRASE, _LACKS_PART)),
+    list_items=_list_items,
+)
+
+
 @build_once
 def _select_without_passphrase() -> Select[*tuple[Any, ...]]:
-    """Select the votes that cannot open until this key holder has set a passphrase."""
-    return _select_votes_of_holder().where(in_state(VoteState.PREPARED), KeyHolder.ready_at.is_(None))
+    return _select_votes_of_holder().where(_LACKS_PASSPHRASE)
 
 
 @build_once
 def _select_still_sealed() -> Select[*tuple[Any, ...]]:
-    """Select the closed votes whose ballots are still sealed, and to which this holder has not given their part."""
-    return _select_votes_of_holder().where(
-        in_state(VoteState.CLOSED),
-        Vote.secret.is_(True),
-        ~ballots_are_readable(),
-        KeyHolder.given_at.is_(None),
-    )
+    return _select_votes_of_holder().where(_LACKS_PART, ~ballots_are_readable())
 
 
 def _select_votes_of_holder() -> Select[*tuple[Any, ...]]:

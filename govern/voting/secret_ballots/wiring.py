@@ -2,12 +2,12 @@
 
 from flask import Flask
 
-from govern.pending import pending_items
+from govern.pending import rare_items
 from govern.people.accounts.signals import duties
 from govern.services.audit.signals import checks
 from govern.voting.secret_ballots.actions.keys import hand_on_key
 from govern.voting.secret_ballots.handlers import BALLOTS, check_secret, lock_box
-from govern.voting.secret_ballots.pending import list_pending_items
+from govern.voting.secret_ballots.pending import KEY_DUTIES
 from govern.voting.secret_ballots.queries.boxes import list_key_duties
 from govern.voting.secret_ballots.queries.checks import CHECKS
 from govern.voting.secret_ballots.routes.ballots import PAGES
@@ -24,4 +24,4 @@ def register(app: Flask) -> None:
     opened.connect(app, lock_box)
     duties.connect(app, list_key_duties)
     checks.connect(app, *CHECKS)
-    pending_items.connect(app, list_pending_items)
+    rare_items.fill(app, {"key_duties": KEY_DUTIES})
