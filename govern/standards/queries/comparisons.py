@@ -62,7 +62,7 @@ class Standing(NamedTuple):
     """What everybody may know of a member under a whole standard. ``lacking``: the codes of its "not yet"."""
 
     state: PublicState
-    lacking: Sequence[str] = ()
+    lacking: tuple[str, ...] = ()
 
 
 def standing_of(book: CommitmentBook, member: Party, questionnaire: Questionnaire) -> Standing:
@@ -71,19 +71,18 @@ def standing_of(book: CommitmentBook, member: Party, questionnaire: Questionnair
     It has shown that it complies if it says so of each, and every proof that they ask for is accepted. There must be
     at least one such proof: its own word alone shows nothing.
     """
-    questions = questionnaire.of(member.category_code)
-    binding = {question.key: question.clause.code for question in questions if question.clause.level.is_binding}
+    binding = questionnaire.binding_for(member.category_code)
     states = set()
     lacking: set[str] = set()
     for state, keys in book.states_of(member, questionnaire).items():
-        if state is not State.EXEMPT and not keys.isdisjoint(binding):
+        if keys and state is not State.EXEMPT and not keys.isdisjoint(binding):
             states.add(state)
             if PUBLIC_STATES[state] is PublicState.NOT_YET:
                 lacking |= keys
     if not states:
         return Standing(PublicState.EXEMPT)
     if lacking:
-        return Standing(PublicState.NOT_YET, [code for key, code in binding.items() if key in lacking])
+        return Standing(PublicState.NOT_YET, tuple(code for key, code in binding.items() if key in lacking))
     if State.SHOWN in states and states <= {State.SHOWN, State.KEPT}:
         return Standing(PublicState.SHOWN)
     return Standing(PublicState.SAYS_SO)

@@ -54,12 +54,16 @@ def list_network(catalogue: Catalogue) -> list[tuple[Question, list[NetworkRow]]
     standard_ids = [questionnaire.adopted.standard.id for questionnaire in questionnaires]
     serves_any = or_(*(serves(standard_id) for standard_id in standard_ids))
     book = read_book(catalogue, Answer.standard_id.in_(standard_ids), in_effect(catalogue.day), serves_any)
+    members_by_id = {member.id: member for member in members}
     network = []
     for questionnaire in questionnaires:
-        partners = {member.id: Partner(member.name, standing_of(book, member, questionnaire)) for member in members}
+        partners: dict[int, Partner] = {}
         for question, covers in _list_covers(book, questionnaire, members):
             rows = []
             for cover in sorted(covers, key=lambda cover: bool(cover.partner_ids)):
+                for partner_id in cover.partner_ids.difference(partners):
+                    partner = members_by_id[partner_id]
+                    partners[partner_id] = Partner(partner.name, standing_of(book, partner, questionnaire))
                 own = [partners[partner_id] for partner_id in cover.partner_ids]
                 rows.append(NetworkRow(cover, sorted(own, key=lambda partner: fold(partner.name))))
             network.append((question, rows))

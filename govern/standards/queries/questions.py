@@ -68,6 +68,7 @@ class Questionnaire:
     questions: Sequence[Question]
 
     _required: dict[str, RequiredKeys] = field(default_factory=dict)
+    _binding: dict[str, dict[str, str]] = field(default_factory=dict)
 
     def of(self, category: str) -> list[Question]:
         """Return the questions for members of this category."""
@@ -85,6 +86,13 @@ class Questionnaire:
                 category=category,
             )
         return self._required[category]
+
+    def binding_for(self, category: str) -> Mapping[str, str]:
+        """Return the codes of this category's binding clauses, by the keys of their questions. These are cached too."""
+        if category not in self._binding:
+            binding = [question for question in self.of(category) if question.clause.level.is_binding]
+            self._binding[category] = {question.key: question.clause.code for question in binding}
+        return self._binding[category]
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,8 +1,8 @@
 """The pages that show all members side by side."""
 
-from functools import partial
+from functools import cache, partial
 
-from flask import request, url_for
+from flask import get_template_attribute, request, url_for
 from werkzeug.wrappers import Response
 
 from govern.services.cluster.queries import today_here
@@ -75,6 +75,7 @@ def network() -> Response:
     return page(
         "standards/commitments/network.html",
         found=list_network(catalogue),
+        standing_tag=cache(get_template_attribute("standards/commitments/standing.html", "standing_tag")),
         wording=Wording(),
         shows_partners=may_see_partners(actor()),
         may_open=partial(may_read_answers, actor()),
