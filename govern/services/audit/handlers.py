@@ -6,10 +6,11 @@ logged in the same transaction. So whatever a savepoint took back is no change.
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cache
 from secrets import token_hex
 from typing import Any
 
-from sqlalchemy import Insert, Result, Table, event, inspect, tuple_
+from sqlalchemy import Insert, Result, Select, Table, bindparam, event, inspect, tuple_
 from sqlalchemy.orm import ORMExecuteState, Session, SessionTransaction
 
 from govern.extensions import Model, db
@@ -180,12 +181,17 @@ def _note_statement(state: ORMExecuteState) -> Result[*tuple[Any, ...]] | None:
     return frozen_result()
 
 
+@cache
+def _select_locked(table: Table) -> Select[*tuple[Any, ...]]:
+    has_key = tuple_(*table.primary_key).in_(bindparam("keys"))
+    return select_facts(table).where(has_key).with_for_update(key_share=True)
+
+
 def _read(session: Session, table: Table, keys: Iterable[Key]) -> dict[Key, Facts]:
     """Read rows under the lock that writing them takes anyway, so that nobody else changes them before the commit."""
-    statement = select_facts(table).with_for_update(key_share=True)
     facts_by_key = {}
     for chunk in in_chunks(keys):
-        for row in session.connection().execute(statement.where(tuple_(*table.primary_key).in_(chunk))):
+        for row in session.connection().execute(_select_locked(table), {"keys": chunk}):
             key, facts = split_row(table, row)
             facts_by_key[key] = facts
     return facts_by_key

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
+from functools import cache
 from typing import Any
 
 from sqlalchemy import Column, ColumnElement, Table, exists, func, select
@@ -92,6 +93,7 @@ def name_uses(uses: Sequence[Use]) -> list[str]:
     return uses_to_tell(name for (name, _condition), holds in zip(uses, answers, strict=True) if holds)
 
 
+@cache  # composing it takes longer than the insert
 def next_key(table: Table) -> ColumnElement[int]:
     """Select, on SQLite, an id that no row of the table has or had."""
     present = select(func.max(table.c.id)).correlate(None).scalar_subquery()

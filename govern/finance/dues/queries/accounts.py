@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date, timedelta
 from typing import Any, NamedTuple
 
-from sqlalchemy import ColumnElement, Select, and_, exists, func, select, true
+from sqlalchemy import ColumnElement, Select, and_, bindparam, exists, func, select, true
 from sqlalchemy.orm import aliased, joinedload
 
 from govern.database import fetch
@@ -284,21 +284,25 @@ def _day_after(last_day: date) -> date:
     return min(last_day, NEVER - DAY) + DAY
 
 
-def _add_invoices(facts: dict[int, Facts]) -> None:
-    """Add the instalments of invoices, and the credit notes that lower an invoice by a part."""
+@build_once
+def _select_instalments() -> Select[*tuple[Any, ...]]:
     note = aliased(Invoice)
-    statement = (
+    return (
         select(Invoice.member_id, Invoice.kind, Invoice.corrects_id, Invoice.issued_on, Replacement.replaced_id)
         .add_columns(note.issued_on.label("cancelled_on"), *Instalment.__table__.columns)
         .join_from(Invoice, Instalment, Instalment.invoice_id == Invoice.id)
         .outerjoin(note, note.cancels_id == Invoice.id)
         .outerjoin(Replacement, Replacement.invoice_id == Invoice.id)
-        .where(Invoice.member_id.in_(facts))
+        .where(Invoice.member_id.in_(bindparam("members")))
         .order_by(Instalment.id)
     )
+
+
+def _add_invoices(facts: dict[int, Facts]) -> None:
+    """Add the instalments of invoices, and the credit notes that lower an invoice by a part."""
     parts_of: dict[int, list[LiveInstalment]] = defaultdict(list)
     # A note that cancels something adds no fact of its own. It only ends the span of what it cancels.
-    for row in db.session.execute(statement):
+    for row in db.session.execute(_select_instalments(), {"members": list(facts)}):
         member_facts = facts[row.member_id]
         until = min(row.cancelled_on or NEVER, row.replaced_on or NEVER)
         if row.kind not in NOTES:
@@ -315,19 +319,24 @@ def _add_invoices(facts: dict[int, Facts]) -> None:
             member_facts.forgiven.setdefault(row.corrects_id, []).append(span)
 
 
-def _add_movements(facts: dict[int, Facts], origins: Mapping[int, int]) -> None:
-    """Add deferrals, write-offs and the movements that count like money, each until the day it was taken back."""
+@build_once
+def _select_movements() -> Select[*tuple[Any, ...]]:
     counter = aliased(AccountMovement)
     statement = (
         select(AccountMovement, counter.on)
         .outerjoin_from(AccountMovement, counter, counter.reverses_id == AccountMovement.id)
         .outerjoin(Recovery, Recovery.movement_id == AccountMovement.id)
         .outerjoin(Payment, Payment.id == Recovery.payment_id)
-        .where(AccountMovement.member_id.in_(facts), AccountMovement.reverses_id.is_(None))
+        .where(AccountMovement.member_id.in_(bindparam("members")), AccountMovement.reverses_id.is_(None))
     )
     # A recovery comes out of its payment, and so off the invoice that the payment names.
     entry_id = func.coalesce(Payment.entry_id, AccountMovement.entry_id)
-    for movement, undone_on, *name in db.session.execute(_with_names(statement, entry_id)):
+    return _with_names(statement, entry_id)
+
+
+def _add_movements(facts: dict[int, Facts], origins: Mapping[int, int]) -> None:
+    """Add deferrals, write-offs and the movements that count like money, each until the day it was taken back."""
+    for movement, undone_on, *name in db.session.execute(_select_movements(), {"members": list(facts)}):
         member_facts = facts[movement.member_id]
         # A movement says how much more is owed, a span how much less.
         span = Span(-movement.amount_minor, first=movement.on, until=undone_on or NEVER, entry=movement.entry_id or 0)

@@ -4,10 +4,25 @@ from collections.abc import Collection, Sequence
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, Select, String, and_, case, cast, exists, func, literal, or_, select
+from sqlalchemy import (
+    ColumnElement,
+    Row,
+    Select,
+    String,
+    and_,
+    bindparam,
+    case,
+    cast,
+    exists,
+    func,
+    literal,
+    or_,
+    select,
+)
 from sqlalchemy.orm import aliased
 
 from govern.database import fetch, holds_text
+from govern.database.statements import build_once
 from govern.extensions import db
 from govern.kernel.actor import STAFF_ROLES, Actor, Capacity, Role
 from govern.kernel.texts import fold
@@ -29,13 +44,17 @@ def list_representatives(member_id: int, day: date, *, awaited: bool = False) ->
 
     ``awaited``: also those that somebody has yet to agree to, or that begin later.
     """
-    statement = (
+    return db.session.execute(_select_representatives(day, awaited=awaited), {"member_id": member_id}).all()
+
+
+@build_once
+def _select_representatives(day: date, *, awaited: bool) -> Select[Appointment, User]:
+    return (
         select(Appointment, User)
         .join(Appointment.user)
-        .where(Appointment.member_id == member_id, stands_on(day) if awaited else valid_on(day))
+        .where(Appointment.member_id == bindparam("member_id"), stands_on(day) if awaited else valid_on(day))
         .order_by(Appointment.role, Appointment.rank, Appointment.id)
     )
-    return db.session.execute(statement).all()
 
 
 def list_delegate_names(day: date, *, awaited: bool = False) -> dict[int | None, str]:

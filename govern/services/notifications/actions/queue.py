@@ -68,26 +68,27 @@ def queue_mail(  # noqa: PLR0913 - the parts of a mail
     else:
         small_print = small_print_lines(str(small), unsubscribe)
     layout = Layout(blocks, small_print, proof)
-    statement = database.upsert_into(Mail).values(
-        key=key,
-        user_id=user_id,
-        to=to.strip(),
-        subject=one_line(str(subject)),
-        text=layout.as_text(),
-        button=Layout(buttons).as_text().strip(),
-        layout=layout.as_json(),
-        language=str(get_locale() or "en"),
-        secret=secret,
-        unsubscribe=unsubscribe,
-        enclosure=enclosure,
-        created_at=now,
-        not_before=now,
-        tries=0,
-        last_error="",
-        urgent=urgent,
-        premise=premise,
-    )
-    db.session.execute(statement.on_conflict_do_nothing(index_elements=["key"]))
+    values = {
+        "key": key,
+        "user_id": user_id,
+        "to": to.strip(),
+        "subject": one_line(str(subject)),
+        "text": layout.as_text(),
+        "button": Layout(buttons).as_text().strip(),
+        "layout": layout.as_json(),
+        "language": str(get_locale() or "en"),
+        "secret": secret,
+        "unsubscribe": unsubscribe,
+        "enclosure": enclosure,
+        "created_at": now,
+        "not_before": now,
+        "tries": 0,
+        "last_error": "",
+        "urgent": urgent,
+        "premise": premise,
+    }
+    statement = database.upsert_into(Mail.__table__).on_conflict_do_nothing(index_elements=["key"])
+    db.session.execute(statement, values)
     db.session.info[QUEUED] = True
 
 
