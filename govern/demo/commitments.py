@@ -70,7 +70,7 @@ WITH_EVIDENCE = ("M01", "M03", "M06", "M13", "M14")
 
 def plan(world: World) -> None:
     line = world.timeline
-    for code, day in (("MARKETING", -290), ("CARE", -190), ("AFTERCARE", -34)):
+    for code, day in (("CARE", -190), ("MARKETING", -34), ("AFTERCARE", -34)):
         line.add_on(day, 10, partial(answer_standard, world, code, silent={"M19"}))
     line.add_on(-28, 10, lambda: hand_in_agreements(world, WITH_EVIDENCE))
     line.add_on(-22, 11, lambda: hand_in_evidence(world, WITH_EVIDENCE))

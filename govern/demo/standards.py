@@ -57,10 +57,10 @@ REVISION = {
 def plan(world: World) -> None:
     line = world.timeline
     line.add_on(-325, 9, lambda: add_laws(world))
-    marketing, aftercare = ON_PAPER
-    # Once a standard asks for agreements, each payment has them checked again. So that one is entered after the dues.
-    for each in (marketing, CARE, aftercare._replace(recorded=-40)):
-        line.add_on(each.recorded, 16, partial(adopt_on_paper, world, each))
+    line.add_on(CARE.recorded, 16, lambda: adopt_on_paper(world, CARE))
+    # Each payment has the standards read again, so the others are entered after the dues have come in.
+    for each in ON_PAPER:
+        line.add_on(-40, 16, partial(adopt_on_paper, world, each))
 
 
 def revise_care_standard(world: World) -> Motion:

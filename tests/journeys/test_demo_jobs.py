@@ -13,10 +13,12 @@ from govern.finance.dues.models import Payment
 from govern.meetings.models import Meeting
 from govern.reviews.models import Review
 from govern.tasks.models import Task
+from govern.voting.votes.models import Ballot
 from tests.journeys.conftest import House
 
 DELEGATE = "Vote as a delegate"
 SECRETARIAT = "Run the secretariat"
+MINISTRY = "Review as a ministry"
 
 
 @pytest.fixture
@@ -62,20 +64,21 @@ def test_each_job_takes_at_most_6_presses_and_the_minutes_28(house, visitor):
     with capture_logs() as logged:
         assert house.mails()
     assert [line for line in logged if line["log_level"] in {"warning", "error"}] == []
-    assert vote(Stranger(visitor(width=390), DELEGATE), "Care Standard 2.0") <= 6
-    assert vote(Stranger(visitor(), DELEGATE), "^Budget 2027") <= 6
+    assert vote(Stranger(visitor(width=390), DELEGATE), house, "Care Standard 2.0") <= 6
+    assert vote(Stranger(visitor(), DELEGATE), house, "^Budget 2027") <= 6
     assert see_how_to_pay(Stranger(visitor(), DELEGATE)) <= 6
     assert record_payment(Stranger(visitor(), SECRETARIAT), house) <= 6
     assert finish_task(Stranger(visitor(), DELEGATE), house) <= 6
-    assert review(Stranger(visitor(), "Review as a ministry"), house) <= 6
+    assert review(Stranger(visitor(), MINISTRY), house) <= 6
     assert circulate_minutes(Stranger(visitor(), SECRETARIAT), house) <= 28
 
 
-def vote(miguel, title):
+def vote(miguel, house, title):
+    before = count(house, Ballot)
     miguel.press("link", title)
     miguel.press("radio", "^For")
     miguel.press("button", "^Cast")
-    expect(miguel.page.get_by_role("button", name="Change my vote", include_hidden=True)).to_be_attached()
+    assert count(house, Ballot) == before + 1
     return miguel.presses
 
 
