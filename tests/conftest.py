@@ -49,7 +49,7 @@ clock.now = lambda: clock._frozen.get() or D + (true_now() - BEGAN)
 
 
 def pytest_addoption(parser):
-    parser.addoption("--ci", action="store_true", help="add the slow tests, PostgreSQL's locks and the main job")
+    parser.addoption("--ci", action="store_true", help="add the other tests, PostgreSQL's locks and the main job")
     parser.addoption("--all", action="store_true", help="add every journey, fault and sweep as well")
 
 
@@ -58,6 +58,23 @@ def pytest_configure(config):
         selection.current = selection.Run.ALL
     elif config.getoption("--ci"):
         selection.current = selection.Run.CI
+
+
+def _is_whole_suite(config):
+    return config.args_source is pytest.Config.ArgsSource.TESTPATHS and not config.getoption("keyword")
+
+
+def pytest_report_header(config):
+    if _is_whole_suite(config) and selection.current is selection.Run.PLAIN:
+        return "All rules and each area's main path. For the other tests, name a folder or add --ci."
+    return None
+
+
+def pytest_ignore_collect(collection_path, config):
+    """Do not even import the files that this run leaves out. None lets pytest decide."""
+    if _is_whole_suite(config) and collection_path.match("test_*.py") and not selection.is_file_wanted(collection_path):
+        return True
+    return None
 
 
 def pytest_collection_modifyitems(config, items):

@@ -54,6 +54,7 @@ def test_a_missing_text_fails_in_portuguese_and_is_only_reported_elsewhere(tmp_p
     assert catalogues.catalogue("es").gettext("The moon") == "The moon"
 
 
+@pytest.mark.slow
 def test_english_pages_read_no_catalogue(demo_app, monkeypatch):
     asked_for = set()
     monkeypatch.setattr(catalogues, "read_po", lambda _file, locale: asked_for.add(locale))

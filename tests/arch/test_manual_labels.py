@@ -1,22 +1,15 @@
 """What the manual points to must exist: its links, and the buttons and fields that it writes in italics."""
 
 import re
-from pathlib import Path
 
 from babel.messages.pofile import read_po
 
 from govern.kernel.catalogues import FILE, FOLDER
 from govern.overview.routes.manual import anchor_of
+from tests.support.manual_labels import DOCS, LABEL, words
 
-DOCS = Path(__file__).resolve().parents[2] / "docs"
-LABEL = re.compile(r"(?<![*\w])\*([A-Z][^*]{1,90})\*(?!\*)")
-VALUE = re.compile(r"%\(\w+\)[sd]|\d+")
 # These also name the buttons of Microsoft and Google, or explain single words.
 OTHER_PAGES = {"send-mail.md", "sign-in-providers.md", "translate.md"}
-
-
-def words(text):
-    return " ".join(re.findall(r"[\w'-]+", VALUE.sub("", text)))
 
 
 def test_every_label_in_the_manual_is_a_text_of_the_application():

@@ -10,8 +10,8 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel.actor import Role
 from govern.meetings.models import Meeting
-from tests.arch.test_manual_labels import DOCS, LABEL, words
 from tests.support import factories
+from tests.support.manual_labels import DOCS, LABEL, words
 
 pytestmark = pytest.mark.slow
 

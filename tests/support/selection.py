@@ -3,6 +3,7 @@
 import os
 import re
 from enum import IntEnum
+from pathlib import Path
 
 
 class Run(IntEnum):
@@ -11,6 +12,34 @@ class Run(IntEnum):
     ALL = 3
 
 
+TESTS = Path(__file__).resolve().parents[1]
+MAIN_PATHS = {
+    "arch": "button_words engine_names locks manual_labels migrations repository run selection tests",
+    "budgets": "budgets spending use_statements",
+    "cli": "checking founding settings setup",
+    "conduct": "changes_of_mind",
+    "demo": "demo",
+    "finance": "banking books debits dues dues_pages dunning ledger next_year sending tariffs",
+    "full_export": "meeting_files",
+    "insights": "how_we_stand",
+    "meetings": "agreed document meetings meetings_pages minutes_end notice room",
+    "moving_in": "old_minutes tables",
+    "overview": "bundle home message_readers register todo",
+    "paper_decisions": "register",
+    "patients": "results rounds",
+    "people": "accounts_sign_in appointments bodies import interests invitations members providers witnesses",
+    "public": "face",
+    "reviews": "reviews",
+    "services": "audit_log cluster_settings files jobs mail papers search",
+    "slips": "deleting",
+    "standards": "commitments editions import_standard standards",
+    "system": "backups",
+    "tasks": "goals tasks",
+    "texts": "docx_layout text_layout",
+    "voting": "ballot_links bylaws contests discussion proxies secrecy votes_casting votes_life votes_pages",
+    "web": "csrf markdown template_loader transaction",
+}
+"""By folder, the files that drive an area's main path. The plain run has these and all of ``tests/rules``."""
 WITH_SERVERS = {"journeys", "faults"}
 """Folders whose tests start a browser or servers."""
 LOCKS_OR_MIGRATES = re.compile(
@@ -30,6 +59,14 @@ current = Run.PLAIN
 def examples(most):
     """Return how many cases a property test draws: a fifth of them in the plain run."""
     return most // 5 if current is Run.PLAIN else most
+
+
+def is_file_wanted(file):
+    """Tell whether a run of the whole suite reads this file of tests."""
+    folder = file.relative_to(TESTS).parts[0]
+    if current is not Run.PLAIN or folder == "rules":
+        return True
+    return file.stem.removeprefix("test_") in MAIN_PATHS.get(folder, "").split()
 
 
 def is_wanted(item, *, named):
