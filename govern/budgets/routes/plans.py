@@ -98,6 +98,7 @@ def _plan_page(year: int, years: Sequence[int]) -> Response:
         currency=current_user.cluster.currency,
         usage=usage,
         total=add_up_usage([usage[line.code] for line in lines]),
+        on_hold=sum(max(usage[line.code].left, 0) for line in lines if not line.usable),
         without_line=list_costs_without_line(year) if lines else [],
         cover=cover,
         is_in_doubt=is_in_doubt,
