@@ -120,7 +120,6 @@ def tell_results() -> None:
         vote = get_vote(decision.vote_id)
         state, _effect = states[decision.id]
         consequences = [sentence for sentence in signals.consequences.send(decision) if sentence]
-        concerns_all_members = bool(consequences) and not vote.confidential
         if not consequences and state in FOLLOWS:
             consequences = [FOLLOWS[state]]
         if decision.vote_id in elections and not vote.annulled_at:
@@ -138,7 +137,7 @@ def tell_results() -> None:
             guarded=vote.id in guarded_vote_ids,
             reach=reach_of_vote(vote),
         )
-        readers = _readers(vote, all_members=concerns_all_members)
+        readers = list_result_readers(decision)
         if _must_reach_members(decision):
             readers = dict(list_people_to_tell(None)) | readers
         for user, invitation in readers.items():
@@ -181,9 +180,10 @@ def _list_untold() -> Sequence[Decision]:
     return db.session.scalars(statement).all()
 
 
-def _readers(vote: Vote, *, all_members: bool) -> dict[User, Appointment | None]:
+def list_result_readers(decision: Decision) -> dict[User, Appointment | None]:
     """Return who is told the result. For somebody who is only invited, the value is that invitation."""
     today = today_here()
+    vote = get_vote(decision.vote_id)
     roll: Sequence[Any]
     if vote.recorded:
         roll = roll_of_prepared(vote, get_profile(vote.profile_id), today)
@@ -196,7 +196,7 @@ def _readers(vote: Vote, *, all_members: bool) -> dict[User, Appointment | None]
         roles.add(Role.SECRETARIAT)
     if any(subject.kind == BUDGET_LINE for subject in subjects_of(vote.motion_id)):
         roles.add(Role.TREASURER)
-    if all_members:
+    if not vote.confidential and any(signals.consequences.send(decision)):
         roles.add(Role.DELEGATE)
 
     readers: dict[User, Appointment | None] = {}

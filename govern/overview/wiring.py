@@ -9,7 +9,7 @@ from govern.overview.handlers.annulments import end_tasks
 from govern.overview.handlers.composition import answer_shortfall
 from govern.overview.handlers.exclusions import propose_exclusions
 from govern.overview.handlers.setup import end_inviting_step
-from govern.overview.mails import hold_back_result, note_result
+from govern.overview.mails import hold_back_result, list_result_readers, note_result
 from govern.overview.queries.accounts import holds_amounts
 from govern.overview.queries.names import list_names
 from govern.overview.queries.open_objects import open_objects, open_with_tasks, select_meeting_items
@@ -36,7 +36,7 @@ from govern.services.files.signals import makers
 from govern.services.jobs.signals import daily_jobs
 from govern.tasks.signals import meeting_items, readable_sources, source_links
 from govern.voting.votes.rules.decisions import CERTIFICATE_DOCUMENT
-from govern.voting.votes.signals import advised, annulled, declared, miscounted, settled
+from govern.voting.votes.signals import advised, annulled, declared, miscounted, result_readers, settled
 from govern.web.signals import coming_roles, waiting_invitation
 
 
@@ -63,6 +63,7 @@ def register(app: Flask) -> None:
     declared.connect(app, note_result, certificates.fix_certificate)
     kinds.fill(app, {CERTIFICATE_DOCUMENT: certificates.KIND})
     miscounted.connect(app, hold_back_result)
+    result_readers.fill(app, list_result_readers)
     annulled.connect(app, withdraw_tariffs, end_tasks)
     has_amounts.fill(app, holds_amounts)
     checks.connect(app, check_register, check_search_texts)

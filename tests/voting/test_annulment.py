@@ -28,6 +28,7 @@ from govern.services.notifications.models import Mail
 from govern.tasks.actions.tasks import assign_task
 from govern.tasks.rules import TaskState
 from govern.voting.elections.actions.seats import seat_elected
+from govern.voting.votes.actions import annulling
 from govern.voting.votes.actions.annulling import annul_decision
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.register import enter_act
@@ -120,7 +121,8 @@ def test_everybody_who_voted_is_told_and_the_register_says_so(house):
     decision = decide(house, title="A flag for the harbour")
     annul(house, decision)
     told = db.session.query(Mail).filter(Mail.subject == "Annulled: A flag for the harbour").all()
-    assert {mail.to for mail in told} == {user.email for code, user in house.delegates.items() if code != "M19"}
+    # M19 had no vote, but got the result like the secretariat.
+    assert {mail.to for mail in told} == {user.email for user in [*house.delegates.values(), house.staff_user]}
     assert states_on([decision], date(2026, 12, 24))[decision.id][0] is DecisionState.ANNULLED
 
 
@@ -184,3 +186,17 @@ def test_who_was_to_take_a_seat_later_does_not(house):
     told = annul(house, decision)
     assert told.count("will not take the seat") == len(places) == 2
     assert not list_seat_holders([place.seat.id for place in places], day + timedelta(days=20))
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+def test_a_ministry_that_was_sent_the_result_hears_of_its_end(house, is_closed):
+    liaison = factories.liaison(factories.department("tourism", "Tourism"))
+    vote = story.prepare(house, story.adopt(house, story.simple()))
+    vote.confidential = is_closed
+    story.open_now(house, vote)
+    story.cast_all(house, vote, story.YES)
+    with story.after_closing(vote):
+        annulling.annul(house.staff, declare(house.staff, vote), reason=REASON)
+    told = db.session.scalars(db.select(Mail.to).where(Mail.subject.startswith("Annulled"))).all()
+    assert told.count(house.delegates["M01"].email) == 1
+    assert (liaison.email in told) is not is_closed

@@ -10,6 +10,7 @@ from sqlalchemy import ColumnElement, Row, SQLColumnExpression, Subquery
 
 from govern.hooks import KeyedSlot, Signal, Slot
 from govern.kernel.actor import Actor
+from govern.people.accounts.models import Appointment, User
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Decision, Motion, Proxy, RecusalContest, Vote
 from govern.voting.votes.rules.lifecycle import VoteKind
@@ -75,6 +76,8 @@ amendment_decided: Signal[[Decision, Vote], None] = Signal()
 """The result of the vote on an amendment is declared."""
 miscounted: Signal[[Decision], bool] = Signal()
 """A result is about to be counted again; a receiver returns True if it has kept that result from being emailed."""
+result_readers: Slot[Callable[[Decision], Mapping[User, Appointment | None]]] = Slot()
+"""Who gets the email with this result. For somebody who is only invited, the value is that invitation."""
 annulled: Signal[[Actor, Decision, str], Sequence[str]] = Signal()
 """A decision is annulled, for this reason; a receiver returns what it did, in sentences."""
 replaced_editions: Slot[Callable[[date], Mapping[int, str]]] = Slot()

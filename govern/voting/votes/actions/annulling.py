@@ -25,7 +25,7 @@ def annul_decision(actor: Actor, decision: Decision, *, reason: str) -> Annulmen
     """Take a declared result away, where the frozen rule lets this person; its number stays taken for ever.
 
     What it brought into force ends in the same transaction; the annulment's effects say so line by line, and everybody
-    who voted is told. RuleBrokenError when the rule names somebody else.
+    who got it is told. RuleBrokenError when the rule names somebody else.
     """
     vote = lock_vote(decision.vote_id)
     terms = terms_of(vote)
@@ -44,6 +44,8 @@ def annul(actor: Actor, decision: Decision, *, reason: str, miscounted: bool = F
     reason = reason.strip()
     if not reason:
         raise InputError(_("Give a reason."))
+    # Asked first, because it depends on what the decision has brought into force.
+    were_told = signals.result_readers.get()(decision)
     vote.annulled_at = clock.now()
     # By-laws that it adopted lapse, decisions that it replaced come back, and other packages undo their part. Each step
     # returns sentences on what it did.
@@ -75,6 +77,11 @@ def annul(actor: Actor, decision: Decision, *, reason: str, miscounted: bool = F
 
     # Everybody who could vote is told. ``inside`` goes only to those without a conflict of interest.
     mails.tell_roll(vote, "annulled", write)
+    # So is whoever else got the result, unless that gave them only its number. The key spares voters a second email.
+    if not vote.confidential:
+        readers = [(user, "") for user, invitation in were_told.items() if invitation is None]
+        invited = [(invitation, user) for user, invitation in were_told.items() if invitation is not None]
+        mails.tell(vote, readers, f"vote-{vote.id}-annulled", write, invited)
     return annulment
 
 
