@@ -7,6 +7,9 @@ import pytest
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.queries.agreement import closing_points
+from govern.finance.dues.actions.assessing import open_year
+from govern.finance.dues.actions.declarations import report_units
+from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment, reverse_payment
 from govern.finance.dunning.actions.exclusions import propose_exclusions
 from govern.finance.dunning.queries import preview
@@ -14,8 +17,9 @@ from govern.kernel.actor import SYSTEM
 from govern.overview.handlers.exclusions import end_exclusions
 from govern.people.members.actions.status import move_member
 from govern.people.members.rules.status import MemberStatus
-from govern.tasks.models import Task
+from govern.tasks.models import Task, TaskEvent
 from tests.support.banking import billed, bring_in, camt, transaction
+from tests.support.dues import on_day
 
 TODAY = date(2026, 11, 20)
 
@@ -109,3 +113,18 @@ def test_a_missing_statement_is_told_with_its_account(late):
     add_account(SYSTEM, name="Savings", number="NL91ABNA0417164300", currency="EUR")
     assert "There are no bank statements for Savings." in preview(TODAY, "EUR").stopped
     assert closing_points(TODAY)[1].text.startswith("Savings: not compared")
+
+
+def test_who_pays_the_older_of_two_years_is_put_before_the_board_again(late):
+    today = date(2027, 12, 1)
+    with on_day(today):
+        report_units(SYSTEM, late, year=2027, units=6, reported_on=date(2026, 12, 1))
+        open_year(SYSTEM, 2027)
+        issue_invoices(SYSTEM, 2027, issued_on=date(2027, 1, 10))
+        bring_in(camt(transaction("-5.00", "charges", day="2027-11-30")))
+        propose_exclusions()
+        record_payment(SYSTEM, late, received_on=today, amount_minor=1560_00)
+        end_exclusions()
+        propose_exclusions()
+    assert [state for _title, state in tasks()] == ["cancelled", "open"]
+    assert any("you will get a new task" in note for note in db.session.scalars(db.select(TaskEvent.note)))

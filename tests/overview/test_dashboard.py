@@ -11,14 +11,18 @@ from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.tariffs import adopt_document
 from govern.insights.actions import count_figures
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.meetings.models import Meeting
+from govern.overview.queries.todo import list_pending
 from govern.people.members.models import Category
+from govern.people.members.queries.register import get_member
 from govern.voting.elections.rules.contests import ContestDraft, Method, OptionDraft, OptionKind
 from govern.voting.votes.actions.casting import cast_by_key
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import contests, factories
 from tests.support import votes as story
+from tests.support.bills import bill_year
+from tests.support.dues import on_day
 from tests.support.moving_in import found_cluster, stored
 from tests.support.pages import flashed, has, leads_to, text_in
 
@@ -130,3 +134,18 @@ def test_no_verdict_from_old_figures_or_in_the_first_days(app, at_d):
     assert "out of date" in text_in(page, "no-verdict")
     assert not has(page, "answer")
     assert not has(page, "tests")
+
+
+def test_last_months_dues_are_shown_with_their_day(small_cluster):
+    bill_year(small_cluster)
+    with on_day(date(2027, 3, 20)):
+        assert "as of" not in text_in(small_cluster.secretary.client().get("/"), "money")
+        assert "as of Sun 28 Feb 2027" in text_in(small_cluster.chair.client().get("/"), "money")
+
+
+def test_the_bill_of_a_member_that_joins_in_march_is_not_late_since_january(small_cluster):
+    bill_year(small_cluster)
+    with on_day(date(2027, 3, 20)):
+        factories.member(get_member(small_cluster.delegates[0].member_id).category, joined_on=date(2027, 3, 20))
+        secretary = factories.actor_of(small_cluster.secretary, Capacity.STAFF, Role.SECRETARIAT)
+        assert [item.due_on for item in list_pending(secretary) if item.kind.name == "year"] == [None]

@@ -169,18 +169,20 @@ def _vote_parts(notice: AccountNotice, standing: Standing, *, is_ahead: bool) ->
     if standing.good and notice.had_vote:
         # It keeps its vote. If it is late, this says by when it must pay to keep it.
         return [standing.way_out]
+    # Who may vote is fixed when a vote opens.
+    from_next_vote = _("Voting rights that are restored apply from the next vote that opens.")
     if standing.good:
         result = _("%(member)s can vote again", member=name)
         if is_ahead:
             result = _("%(member)s can vote again from %(day)s", member=name, day=notice.on)
-        return [Outcome(result, standing.way_out, good=True)]
+        return [Outcome(result, standing.way_out, good=True), from_next_vote]
     if not notice.had_vote:
         result = _("Voting rights for %(member)s remain suspended", member=name)
     elif is_ahead:
         result = _("Voting rights for %(member)s will be suspended on %(day)s", member=name, day=notice.on)
     else:
         result = _("%(member)s has had its vote suspended", member=name)
-    return [Outcome(result, f"{standing.reason} {standing.way_out}", good=False)]
+    return [Outcome(result, f"{standing.reason} {standing.way_out}", good=False), from_next_vote]
 
 
 def account_parts(member_id: int, standing: Standing, on: date) -> list[Part]:

@@ -16,6 +16,7 @@ from govern.finance.dues.rules.access import may_manage_dues
 from govern.finance.dues.second_person import RELIEF
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import live_on
+from govern.finance.invoices.rules.claims import DUES
 from govern.kernel.actor import Actor, Role
 from govern.kernel.currency import Money
 from govern.kernel.links import link_to
@@ -127,21 +128,23 @@ def _unbilled_years(today: date) -> Iterator[PendingItem]:
     if today.month == DECEMBER:
         years.append(today.year + 1)
     for year in years:
-        [(unbilled, set_up_at)] = fetch_rows(_select_is_unbilled(year))
+        [(unbilled, set_up_at, has_bills)] = fetch_rows(_select_is_unbilled(year))
         if unbilled:
             new_year = date(year, 1, 1)
+            # Nobody is late for a day that had passed when the cluster was set up, or when a further member joined.
+            is_due = set_up_at and day_here(set_up_at) <= new_year and not has_bills
             yield PendingItem(
                 UNBILLED_YEAR,
                 headline=_("Send the bills for %(year)s", year=year),
                 link=link_to("dues.year", year_id=year),
-                # Nobody is late for a day that had passed when the cluster was set up.
-                due_on=new_year if set_up_at and day_here(set_up_at) <= new_year else None,
+                due_on=new_year if is_due else None,
             )
 
 
 @build_once
-def _select_is_unbilled(year: int) -> Select[bool, datetime]:
-    return select(is_unbilled(year), select_set_up_time().scalar_subquery())
+def _select_is_unbilled(year: int) -> Select[bool, datetime, bool]:
+    has_bills = exists().where(Invoice.fiscal_year == year, Invoice.kind == DUES)
+    return select(is_unbilled(year), select_set_up_time().scalar_subquery(), has_bills)
 
 
 def _list_unsent(_actor: Actor, today: date) -> Iterator[PendingItem]:

@@ -87,10 +87,14 @@ def _names(late: Sequence[Exclusion]) -> list[str]:
 
 def end_exclusions() -> None:
     """Keep these tasks true: cancel one that names a member who has paid, and give a new one for those still late."""
+    reason = _(
+        "A member's oldest debt has been paid, credited or rescheduled. "
+        "If any debt is still long overdue, you will get a new task."
+    )
     for instalment_ids, still_late in withdraw_exclusions():
         open_tasks = [task for task, _owner in tasks_of(EXCLUSION, *instalment_ids) if task.state in TO_DO]
         for task in open_tasks:
-            drop_task(SYSTEM, task, reason=_("The overdue amount has been paid, credited or rescheduled."))
+            drop_task(SYSTEM, task, reason=reason)
         # Without an open task the board has dealt with the others already.
         if open_tasks and still_late:
             propose_exclusions(SYSTEM, still_late)

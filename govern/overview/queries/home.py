@@ -10,7 +10,7 @@ from sqlalchemy import Select, select, true
 from govern.database.statements import build_once, fetch_rows
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.tariffs import weights
-from govern.finance.dues.queries.totals import YearTotals, list_running_totals
+from govern.finance.dues.queries.totals import YearTotals, as_read_by, list_running_totals
 from govern.finance.dues.rules.access import may_read_ledger, may_read_totals
 from govern.finance.dues.rules.standing import Standing
 from govern.kernel.actor import Actor, Capacity
@@ -36,6 +36,8 @@ class Figures:
 
     dues: Sequence[YearTotals]
     """This year and the next, as far as they have been invoiced."""
+    dues_on: date
+    """The day of these sums: an earlier one for whoever may not read the ledger."""
     late_tasks: int
     open_tasks: int
     ballots_cast: int
@@ -68,8 +70,11 @@ def find_figures(actor: Actor, today: date) -> Figures | None:
     if not roles:
         return None
     [(late_tasks, open_tasks, ballots_cast, ballots_possible, votes)] = fetch_rows(_select_figures(actor, today))
+    best_role = max(roles, key=may_read_ledger)
+    dues_on, _fewest = as_read_by(best_role, today)
     return Figures(
-        dues=list_running_totals(max(roles, key=may_read_ledger), today),
+        dues=list_running_totals(best_role, today),
+        dues_on=dues_on,
         late_tasks=int(late_tasks),
         open_tasks=int(open_tasks),
         ballots_cast=int(ballots_cast),

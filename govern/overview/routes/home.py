@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from datetime import date
 from functools import partial
 from typing import Any, NamedTuple
 
@@ -128,7 +129,7 @@ def home() -> Response:
         currency=current_user.cluster.currency,
         is_meeting_now=cards.meeting is not None and is_running_now(cards.meeting),
         writes_minutes=may_manage_meetings(current),
-        dues=[_dues_meter(totals) for totals in figures.dues] if figures else [],
+        dues=[_dues_meter(totals, figures.dues_on) for totals in figures.dues] if figures else [],
         tasks=_task_meter(figures),
         turnout=_turnout_meter(figures),
     )
@@ -211,7 +212,7 @@ def _explain_missing_role(person: Actor) -> str:
     return str(_("You have no role at present. Ask the secretariat why."))
 
 
-def _dues_meter(totals: YearTotals) -> Meter:
+def _dues_meter(totals: YearTotals, on: date) -> Meter:
     money = partial(formats.current().money, currency=current_user.cluster.currency)
     invoiced = money(totals.invoiced_minor)
     if totals.year < today_here().year and totals.open_minor and totals.overdue_minor is not None:
@@ -233,6 +234,8 @@ def _dues_meter(totals: YearTotals) -> Meter:
         )
     else:
         caption = _("%(part)s of %(all)s paid", part=money(totals.received_minor), all=invoiced)
+    if on < today_here():
+        caption = _("%(sums)s, as of %(day)s", sums=caption, day=formats.current().day(on))
 
     if not any_role(may_read_ledger):
         href = url_for("dues.totals")

@@ -110,7 +110,9 @@ def test_what_was_announced_is_not_told_again(go_to):
     go_to(date(2026, 7, 1))
     assert daily() == []
     aurora.pays(1000_00)
-    assert [mail.subject for mail in daily()] == [BACK]
+    [mail] = daily()
+    assert mail.subject == BACK
+    mail.says("from the next vote that opens")
 
 
 def test_reminders_after_the_day_say_that_the_vote_is_suspended(go_to):
