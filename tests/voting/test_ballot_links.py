@@ -213,3 +213,9 @@ def test_the_message_for_a_chat_leads_through_sign_in_to_the_ballot(app, house, 
     phone.post("/sign-in/link", data={"email": email, "next": sign_in.xpath('//input[@name="next"]/@value')[0]})
     run_due()
     assert has(app.test_client().post(path_of(Mailbox().one("sign-in-link")), follow_redirects=True), "ballot")
+
+
+def test_whoever_leaves_the_ballot_learns_why_they_must_sign_in(app, house):
+    [link] = links_of(house.delegates["M01"], f"/votes/{proxies.opened(house).id}")
+    assert has(follow(app, link).get("/", follow_redirects=True), "came-by-link")
+    assert not has(app.test_client().get("/", follow_redirects=True), "came-by-link")

@@ -52,7 +52,15 @@ def _sign_in_page(form: SignInForm, *, status: int = 200) -> Response:
         shown = {person.appointment_id for person in people}
         everybody = list_demo_appointments(clock.today(cluster.zone))
         others = [person for person in everybody if person.appointment_id not in shown]
-    return page("accounts/sign_in.html", status=status, form=form, people=people, others=others, role_names=ROLE_NAMES)
+    return page(
+        "accounts/sign_in.html",
+        status=status,
+        form=form,
+        people=people,
+        others=others,
+        role_names=ROLE_NAMES,
+        came_by_link=is_limited(),
+    )
 
 
 @bp.route("/sign-in", methods=["GET", "POST"])
