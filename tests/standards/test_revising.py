@@ -164,3 +164,47 @@ def test_a_new_clause_does_not_get_the_code_of_one_under_discussion(story):
     story.upload("# Code\n\nLinen must be changed on request.")
     story.save()
     assert list(story.words) == ["C-02"]
+
+
+def test_a_revised_file_with_another_number_is_pointed_out(story):
+    story.announce()
+    story.upload(f"---\nedition: 2.0\n---\n{WITH_LINEN}")
+    assert "calls itself edition 2.0, but it will be voted on as 1.0" in story.page().text
+    story.upload(f"---\nedition: 1.0\n---\n{WITH_LINEN}")
+    assert "calls itself edition" not in story.page().text
+
+
+def test_members_learn_of_a_revision_that_has_had_no_notice(story):
+    story.move()
+    assert "is revising" not in story.member.get(story.vote).text
+    story.announce()
+    story.upload(WITH_LINEN)
+    story.save()
+    for address in (story.vote, f"{story.vote}/discussion"):
+        answer = story.member.get(address)
+        assert answer.status_code == 403
+        assert "is revising" in answer.text
+
+    mailbox = Mailbox()
+    mailbox.take()
+    story.open()
+    work()
+    [call] = mailbox.take(to=story.delegate.email)
+    call.says("has changed since notice")
+
+
+def test_the_next_edition_sets_no_deadline_in_the_past(story):
+    story.adopt()
+    work()
+    story.wait(days=365)
+    story.begin_edition()
+    story.upload(WITH_LINEN)
+    story.save()
+    story.open()
+    work()
+    mailbox = Mailbox()
+    mailbox.take()
+    story.carry()
+    work()
+    [news] = [mail for mail in mailbox.take(to=story.delegate.email) if mail.subject.endswith("is in force")]
+    news.says("has still not answered 4 clauses", "must answer 1 clause by")

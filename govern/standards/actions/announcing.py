@@ -85,6 +85,16 @@ def _write(
     # A clause that was left unanswered in the edition before keeps its earlier date.
     due = Counter(line.due_on(member.joined_on) for line in lines if line.waits)
     for due_on, count in sorted(due.items()):
+        if due_on < today_here():
+            overdue = ngettext(
+                "%(name)s has still not answered %(num)s clause that was due on %(day)s.",
+                "%(name)s has still not answered %(num)s clauses that were due on %(day)s.",
+                count,
+                name=member.name,
+                day=shown(due_on),
+            )
+            parts.append(overdue)
+            continue
         sentence = ngettext(
             "%(name)s must answer %(num)s clause by %(day)s.",
             "%(name)s must answer %(num)s clauses by %(day)s.",

@@ -65,6 +65,8 @@ def queue_reminder(reminder: Reminder, elector: Elector, appointment: Appointmen
     else:
         subject, lead = _words_of_reminder(stage, title, closing_text(vote.closes_at))
     text: list[Part] = [lead]
+    if is_call and vote.lapsed_notice_at and not vote.announced_at:
+        text.append(_("This vote has changed since notice was given."))
     if reminder.replaced and not is_call:
         text.append(_("This vote is being held again. Earlier votes on it do not count."))
     if reminder.reason and not (vote.confidential and appointment.awaits):
