@@ -24,13 +24,15 @@ from govern.meetings.actions.minutes import circulate, write_minute
 from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, ItemDecision, Meeting
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.item_lines import list_item_lines
-from govern.meetings.queries.meetings import get_item, list_items
+from govern.meetings.queries.meetings import day_of_meeting, get_item, list_items
 from govern.meetings.queries.readers import get_minutes_readers
 from govern.meetings.rules.document import read_closed_title
 from govern.meetings.rules.lifecycle import CAME, Duty, MinutesState, Presence
 from govern.meetings.rules.marks import Notes, ParagraphMark
 from govern.meetings.rules.minutes import check_circulating
+from govern.tasks.actions.tasks import complete_task, replace_task
 from govern.tasks.models import TaskDraft
+from govern.tasks.queries.tasks import get_task
 from govern.tasks.rules import Terms
 
 
@@ -43,6 +45,7 @@ class MarkedEntry:
     heading: str
     draft: DecidedDraft | tuple[Terms, TaskDraft]
     closes_item: bool = False
+    replaced_task_id: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,6 +59,7 @@ class EnteredFacts:
     guests: Sequence[tuple[str, str]]
     approved: Sequence[Meeting]
     settled: Sequence[Correction]
+    done_task_ids: Sequence[int] = ()
 
 
 def send_minutes(actor: Actor, meeting: Meeting, facts: EnteredFacts) -> None:
@@ -73,6 +77,10 @@ def enter_facts(actor: Actor, meeting: Meeting, facts: EnteredFacts) -> None:
     lock_unapproved(meeting)
     if meeting.minutes_state is MinutesState.DRAFT:
         _complete_attendance(actor, meeting, facts)
+
+    for task_id in facts.done_task_ids:
+        note = _("Reported at the meeting on %(day)s.", day=day_of_meeting(meeting))
+        complete_task(actor, get_task(task_id), note=note)
 
     # Items are closed first, so that every decision and task finds its item as it will stay.
     items = [_find_item(actor, meeting, entry) for entry in facts.entries]
@@ -147,6 +155,8 @@ def _enter(actor: Actor, item: AgendaItem, entry: MarkedEntry) -> None:
     else:
         terms, draft = entry.draft
         task = assign_task(actor, item, terms, **draft)
+        if entry.replaced_task_id:
+            replace_task(actor, get_task(entry.replaced_task_id), task)
         entered = db.session.scalars(select(ActionItem).filter_by(task_id=task.id)).one()
     entered.paragraphs = "\n".join(entry.mark.paragraphs)
 

@@ -32,8 +32,8 @@ from govern.people.members.queries.register import list_roll
 from govern.services.cluster.queries import in_cluster_language
 from govern.web.forms import CheckboxList, LinkedRefusal, text_value
 
-KEPT_FIELDS = ("chaired", "members", "guests", "own_item", "approves", "settles")
-"""That everybody may read the document is not among them: it is asked anew each time."""
+KEPT_FIELDS = ("chaired", "members", "guests", "own_item", "approves", "settles", "done")
+"""That everybody may read the document is not among them: it holds only for what the page showed."""
 
 
 def keep_typed(notes: Notes, sent: "MultiDict[str, str]") -> None:
@@ -72,6 +72,7 @@ class FactsForm(FlaskForm):
     own_item = StringField(_l("Or the title of another item"), [Length(max=LONGEST_TITLE)])
     approves = CheckboxList(_l("The last minutes were approved"), validate_choice=False)
     settles = CheckboxList(_l("This version makes the corrections that were asked for"), validate_choice=False)
+    done = CheckboxList(_l("Tick those that were reported as done"), validate_choice=False)
 
     def __init__(self, meeting: Meeting, notes: Notes, items: Sequence[AgendaItem]) -> None:
         super().__init__(MultiDict[str, str](notes.typed))
@@ -91,6 +92,8 @@ class FactsForm(FlaskForm):
         ]
         self.chaired.data = self.chaired.data or self._propose_chair()
         self.approves.offer({str(each.id): f"{each.shown_title}, {meeting_day_text(each)}" for each in self.to_approve})
+        self.to_complete = [task for task in self.mark_forms.open_tasks if task.can_be_completed]
+        self.done.offer({str(task.id): f"{task.title} ({task.owner})" for task in self.to_complete})
         self.settles.offer({str(each.id): f"{each.by}: {each.text}" for each in self.requests})
 
     def _propose_chair(self) -> int:
@@ -119,6 +122,7 @@ class FactsForm(FlaskForm):
             guests=read_names(text_value(self.guests)),
             approved=[each for each in self.to_approve if str(each.id) in (self.approves.data or ())],
             settled=[each for each in self.requests if str(each.id) in (self.settles.data or ())],
+            done_task_ids=[task.id for task in self.to_complete if str(task.id) in (self.done.data or ())],
         )
 
 
@@ -156,4 +160,4 @@ def _to_entry(mark: ParagraphMark, form: MarkedForm) -> MarkedEntry:
         return MarkedEntry(mark, item_id, heading, form.draft, closes_item=bool(form.confidential.data))
     # A list of actions at the end of minutes belongs to no item of the agenda.
     heading = heading or in_cluster_language(messages.gettext("Tasks"))
-    return MarkedEntry(mark, item_id, heading, (form.terms, form.draft))
+    return MarkedEntry(mark, item_id, heading, (form.terms, form.draft), replaced_task_id=form.replaces.data or None)

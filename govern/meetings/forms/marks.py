@@ -13,6 +13,7 @@ from wtforms import BooleanField, HiddenField, SelectField, StringField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, Optional
 
+from govern.kernel.texts import fold
 from govern.meetings.actions.decided import DecidedDraft
 from govern.meetings.forms.decided import DecidedForm
 from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TITLE
@@ -20,6 +21,7 @@ from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.decided_checks import DecisionChecker
 from govern.meetings.queries.meetings import day_of_meeting
+from govern.meetings.queries.open_tasks import list_earlier_tasks
 from govern.meetings.queries.votes import list_prepared
 from govern.meetings.rules.document import read_closed_title
 from govern.meetings.rules.document_cues import decision_words, read_task, suggest_decision
@@ -33,6 +35,8 @@ from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.web.forms import Required, text_value
 
 LONGEST_PROPOSED_HEADING = 80
+UNDECIDED = -1
+"""Several open tasks have the title of a marked one, so the writer must say which it replaces."""
 
 
 class ItemChoiceForm(FlaskForm):
@@ -58,6 +62,8 @@ class MarkedDecisionForm(DecidedForm, ItemChoiceForm):
 class MarkedTaskForm(GivingForm, ItemChoiceForm):
     """``unread_date`` is what the document gives as the date, where that names no certain day."""
 
+    # A task that has been finished since it was chosen is no longer offered, and stays as it is.
+    replaces = SelectField(_l("Does it replace an open task?"), coerce=int, default=0, validate_choice=False)
     unread_date = HiddenField()
     undated = BooleanField(_l("It has no date, and is due by the next meeting"))
 
@@ -65,6 +71,8 @@ class MarkedTaskForm(GivingForm, ItemChoiceForm):
         """Ask for what is missing. Beside her document, a default would state something that she never wrote."""
         if not (self.named or text_value(self.outsider)) and self.owner.data == key_of(SECRETARIAT):
             self.people.errors = [_("Choose who does it.")]
+        if self.replaces.data == UNDECIDED:
+            self.replaces.errors = [_("Choose which open task it replaces, if any.")]
         if self.unread_date.data and not (self.due_on.data or self.due_on.errors or self.undated.data):
             self.due_on.errors = [_("The document says “%(words)s”. Enter that date.", words=self.unread_date.data)]
 
@@ -78,6 +86,7 @@ class MarkForms:
     def __init__(self, meeting: Meeting, items: Sequence[AgendaItem]) -> None:
         self.meeting = meeting
         self.items = items
+        self.open_tasks = list_earlier_tasks(meeting)
 
     @cached_property
     def rules(self) -> list[RuleProfile]:
@@ -116,6 +125,13 @@ class MarkForms:
         form = MarkedTaskForm(typed, prefix=prefix)
         form.offer_items(self.items)
         form.fill(self._owners)
+        choices = [SelectChoice(0, _("No"))]
+        choices += [SelectChoice(task.id, f"{task.title} ({task.owner})") for task in self.open_tasks]
+        if form.replaces.data == UNDECIDED:
+            choices.insert(0, SelectChoice(UNDECIDED, _("Choose")))
+        elif all(task.id != form.replaces.data for task in self.open_tasks):
+            form.replaces.data = 0
+        form.replaces.choices = choices
         return form
 
     def propose(self, mark: ParagraphMark, piece: Piece, following: Sequence[str]) -> Typed:
@@ -149,6 +165,7 @@ class MarkForms:
         title = shorten(words, LONGEST_TITLE, placeholder=" …")
         return {
             "title": [title],
+            "replaces": [str(self._propose_replaced(title))],
             "detail": ["" if title == words else shorten(words, LONGEST_NOTE, placeholder=" …")],
             "owner": [key_of(SECRETARIAT)],
             "people": [str(user_id) for user_id in user_ids],
@@ -156,6 +173,12 @@ class MarkForms:
             "unread_date": [when if due_on is None and any(map(str.isdecimal, when)) else ""],
             "due_on": [due_on.isoformat() if due_on else ""],
         }
+
+    def _propose_replaced(self, title: str) -> int:
+        namesakes = [task.id for task in self.open_tasks if fold(task.title) == fold(title)]
+        if len(namesakes) > 1:
+            return UNDECIDED
+        return namesakes[0] if namesakes else 0
 
 
 def _propose_heading(words: str) -> str:

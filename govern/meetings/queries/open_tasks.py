@@ -19,7 +19,7 @@ from govern.tasks.models import Task
 from govern.tasks.queries.access import is_readable_by
 from govern.tasks.queries.lists import select_rows
 from govern.tasks.queries.tasks import DUE_ORDER
-from govern.tasks.rules import NAMED_PEOPLE, due_words, may_read_tasks_of_others, state_words
+from govern.tasks.rules import NAMED_PEOPLE, TO_DO, due_words, may_read_tasks_of_others, state_words
 
 
 class OpenTask(NamedTuple):
@@ -31,6 +31,7 @@ class OpenTask(NamedTuple):
     due_on: date | None
     state: str
     is_guarded: bool
+    can_be_completed: bool
 
     @property
     def summary(self) -> str:
@@ -61,6 +62,11 @@ def _list_open(meeting: Meeting) -> Sequence[OpenTask]:
     # How the tasks stand today says nothing about a meeting that is history.
     if meeting.recorded or meeting.cancelled_at or meeting.minutes_state is not MinutesState.DRAFT:
         return []
+    return list_earlier_tasks(meeting)
+
+
+def list_earlier_tasks(meeting: Meeting) -> list[OpenTask]:
+    """Return all of them, for the secretariat."""
     today = today_here()
     tasks = []
     for row in db.session.execute(_select_open(today), {"body": meeting.body_id, "start": meeting.starts_at}):
@@ -70,7 +76,10 @@ def _list_open(meeting: Meeting) -> Sequence[OpenTask]:
             # All of them are named, so the line must not blame whoever has done their part.
             progress = _("%(done)s of %(given)s done", done=row.done, given=row.given)
             state = f"{state}, {progress}"
-        tasks.append(OpenTask(task.id, task.title, _who_does_it(row), task.due_on, state, bool(row.is_guarded)))
+        # Each part of a shared task is reported by itself.
+        can_be_completed = task.state in TO_DO and not task.circle
+        owner = _who_does_it(row)
+        tasks.append(OpenTask(task.id, task.title, owner, task.due_on, state, bool(row.is_guarded), can_be_completed))
     return tasks
 
 

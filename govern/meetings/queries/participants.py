@@ -11,7 +11,7 @@ from govern.extensions import db
 from govern.finance.invoices.queries.payers import addresses_in, contacts_of
 from govern.kernel.actor import Capacity, Role
 from govern.meetings.models import Attendance, Meeting
-from govern.meetings.rules.lifecycle import CAME, Participant
+from govern.meetings.rules.lifecycle import CAME, Participant, Presence
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.invited import find_unaccepted_seats
 from govern.people.accounts.queries.people import join_targets
@@ -168,7 +168,8 @@ def list_left_out(meeting: Meeting, attendance: Sequence[Attendance], people: Se
     accepted = split_audience(people).accepted
     names = [f"{holder.name}, {holder.organisation}" for holder in people if holder not in accepted]
     sitting_ids = {holder.user_id for holder in people}
-    came = [line for line in attendance if line.seat_id and line.presence in CAME]
+    # The page that sends the minutes also takes the attendance, so whoever is not ticked yet may have come.
+    came = [line for line in attendance if line.seat_id and line.presence in {*CAME, Presence.INVITED}]
     former = [line for line in came if line.user_id not in sitting_ids]
     return names + [f"{line.name}, {line.organisation}" for line in former]
 

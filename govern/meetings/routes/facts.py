@@ -1,5 +1,6 @@
 """The page on which the secretary reads her document, enters the few facts that Govern needs, and sends both."""
 
+from datetime import date
 from http import HTTPStatus
 from secrets import token_hex
 
@@ -28,7 +29,7 @@ from govern.meetings.queries.document import (
     pair_versions,
 )
 from govern.meetings.queries.item_lines import list_item_lines
-from govern.meetings.queries.meetings import get_meeting, list_items
+from govern.meetings.queries.meetings import day_of_meeting, get_meeting, list_items
 from govern.meetings.queries.participants import list_left_out
 from govern.meetings.queries.readers import get_minutes_readers
 from govern.meetings.routes.approval import AWAITS_CONFIRMATION
@@ -39,6 +40,7 @@ from govern.meetings.routes.released_preview import answer_released_preview, rel
 from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.competition import sensitive_words
 from govern.meetings.rules.corrections import last_day_for_corrections
+from govern.meetings.rules.hints import find_other_day
 from govern.meetings.rules.lifecycle import MinutesState, Presence
 from govern.meetings.rules.marks import MOST_MARKS, MarkKind, ParagraphMark
 from govern.meetings.rules.minutes import check_unapproved
@@ -136,8 +138,17 @@ class FactsPage:
             in_doubt=IN_DOUBT if any(document.in_doubt for document in self.latest.values()) else None,
             silence=last_day_for_corrections(today_here()),
             shown=self.shown,
+            # After a refusal her ticks stay, unless the files or their readers have changed.
+            ticked=request.form if request.form.get("shown") == self.shown else {},
+            other_day=self._find_other_day(),
             seen=released_mark(meeting, self.items, self.documents),
         )
+
+    def _find_other_day(self) -> date | None:
+        main = self.latest.get(None)
+        if main is None or main.sent_at:
+            return None
+        return find_other_day(main.paragraphs, day_of_meeting(self.meeting))
 
     def answer_press(self) -> str:
         """Do what the pressed button says, and return the address at which to go on."""

@@ -14,6 +14,7 @@ from govern.kernel.texts import fold
 
 LANGUAGES = ("en", "de", "es", "fr", "pt", "tr")
 """Languages whose names of months are understood in a day that is written out."""
+OPENING_PARAGRAPHS = 12
 _YEAR_FIRST = r"\b(?P<y>\d{4})-(?P<m>\d{1,2})-(?P<d>\d{1,2})\b"
 
 _DAY_FIRST = r"\b(?P<D>\d{1,2})[./](?P<M>\d{1,2})[./](?P<Y>\d{4})\b"
@@ -100,6 +101,15 @@ def _find_vote_hints(item: MinutedItem, came: Collection[int | None], away: Coll
 def _surname(name: str) -> str:
     words = name.split()
     return words[-1] if words else name
+
+
+def find_other_day(paragraphs: Sequence[str], held_on: date) -> date | None:
+    """Return the first day that the opening of a document names, unless it names the day of the meeting too."""
+    opening = paragraphs[:OPENING_PARAGRAPHS]
+    days = [day for paragraph in opening for day in days_in(paragraph)]
+    # 2/12/2027 may have its month first.
+    is_named = any(day.year == held_on.year and {day.month, day.day} == {held_on.month, held_on.day} for day in days)
+    return days[0] if days and not is_named else None
 
 
 def days_in(text: str) -> Iterator[date]:

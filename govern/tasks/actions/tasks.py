@@ -207,7 +207,17 @@ def drop_task(actor: Actor, task: Task, *, reason: str, action: TaskAction = Tas
     return True
 
 
-def _drop(actor: Actor, task: Task, reason: str, action: TaskAction) -> bool:
+def replace_task(actor: Actor, task: Task, successor: Task) -> None:
+    """Cancel an unfinished task because it has been given again as ``successor``. A series goes on."""
+    lock_task(task)
+    reason = _("It continues as task %(number)s.", number=str(successor.id))
+    # Whoever has the new task would take an email about a cancellation to mean that the work is off.
+    keepers = {(owner_of(each), each.person_id) for each in (successor, *list_parts([successor.id]))}
+    for each in (task, *list_parts([task.id])):
+        _drop(actor, each, reason, TaskAction.CANCEL, tells_owner=(owner_of(each), each.person_id) not in keepers)
+
+
+def _drop(actor: Actor, task: Task, reason: str, action: TaskAction, *, tells_owner: bool = True) -> bool:
     before = task.state
     allowed, task_state = TRANSITIONS[action]
     if before not in allowed:
@@ -218,7 +228,8 @@ def _drop(actor: Actor, task: Task, reason: str, action: TaskAction) -> bool:
     event = add_history(actor, task, EVENT_NAMES[action], reason)
     after = {"state": task.state, "note": event.note}
     record(actor, f"task.{EVENT_NAMES[action]}", "task", task.id, before={"state": before}, after=after)
-    letters.tell_owner(actor, task, event, letters.OF_ACTIONS[action])
+    if tells_owner:
+        letters.tell_owner(actor, task, event, letters.OF_ACTIONS[action])
     return True
 
 
