@@ -294,7 +294,7 @@ def provide(lock: str) -> None:
         fcntl.flock(turn, fcntl.LOCK_EX)
         os.set_inheritable(turn.fileno(), True)
         if not is_current(enough):
-            with meanwhile([sys.executable, "-m", "compileall", "-q", "govern", "migrations"]):
+            with meanwhile([sys.executable, "-m", "compileall", "-q", "govern"]):
                 install(DEVELOPMENT if lock == RUNTIME and was_for_development() else lock)
 
 

@@ -39,6 +39,7 @@ def _start(folder: Path) -> float:
     port, log = free_port(), folder / "start.log"
     command = [str(Path(sys.base_prefix, "bin", "python3")), "run.py", "demo", "--port", str(port)]
     environment = {name: value for name, value in os.environ.items() if not name.startswith("GOVERN_")}
+    environment["TMPDIR"] = str(folder.parent)  # where its compiled templates go
     began = time.monotonic()
     with running(command, folder, environment, log) as demo:
         while demo.poll() is None and time.monotonic() < began + PATIENCE_SECONDS:

@@ -7,6 +7,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import aliased
 
+from govern.database.statements import build_once
 from govern.extensions import db
 from govern.finance.dues.models import AccountMovement, EarlyDiscount, OpenItem, Payment, Recovery
 from govern.finance.dues.queries.accounts import open_on
@@ -31,18 +32,18 @@ def _select_recovered(*where: ColumnElement[bool]) -> Select[int]:
     return total.join(Recovery, Recovery.movement_id == movement.id).where(_stands(movement), *where)
 
 
-def _list_losses() -> Sequence[Any]:
-    """Return the member and the fields of a ``Loss`` for each write-off that is not recovered in full."""
+@build_once
+def _select_losses() -> Select[*tuple[Any, ...]]:
+    """Select the member and the fields of a ``Loss`` for each write-off that is not recovered in full."""
     recovered = _select_recovered(Recovery.write_off_id == AccountMovement.id).scalar_subquery()
     lost = -AccountMovement.amount_minor - recovered
-    statement = (
+    return (
         select(AccountMovement.member_id, AccountMovement.id, Invoice.id, Invoice.number, AccountMovement.on, lost)
         .join(Invoice, Invoice.id == AccountMovement.invoice_id)
         .where(AccountMovement.kind == MovementKind.WRITE_OFF, AccountMovement.reverses_id.is_(None))
         .where(_stands(AccountMovement), lost > 0)
         .order_by(AccountMovement.id)
     )
-    return db.session.execute(statement).all()
 
 
 def list_debtors(members: Collection[int] | None = None) -> dict[int, Debtor]:
@@ -50,7 +51,7 @@ def list_debtors(members: Collection[int] | None = None) -> dict[int, Debtor]:
 
     A successor and the members that merged into it are one debtor, which is there under the key of each.
     """
-    rows = _list_losses()
+    rows = db.session.execute(_select_losses()).all()
     if not rows:
         return {}
     heirs = list_heirs(today_here())

@@ -13,7 +13,7 @@ from govern.kernel.actor import Capacity, Role
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.people.accounts.actions.login import accepting_button
 from govern.people.accounts.actions.mails import link_accepts
-from govern.people.accounts.models import User
+from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.acting import list_voting_appointments
 from govern.people.accounts.queries.invited import Invitation, list_invited_voters
 from govern.people.accounts.queries.people import get_user, list_held
@@ -57,7 +57,9 @@ Reader = tuple[User, str]
 """A person, and the key of the role in which the mail concerns it; "" for whichever it wears."""
 
 
-def tell(vote: Vote, readers: Iterable[Reader], key: str, write: Writer, invited: Iterable[Invitation] = ()) -> None:
+def tell(
+    vote: Vote, readers: Iterable[Reader], key: str, write: Writer, invited: Iterable[tuple[Appointment, User]] = ()
+) -> None:
     """Queue a mail about a vote for each reader, in their language and with only what they may read.
 
     ``write`` words the letter. ``key`` stands for what happened, so that nobody gets it twice. ``invited`` are people
