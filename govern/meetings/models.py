@@ -135,6 +135,10 @@ class Meeting(CorrectableTitle, Model):
         return self.called_at is not None
 
     @property
+    def has_passed_uncalled(self) -> bool:
+        return self.state is MeetingState.PREPARED and self.ends_at <= clock.now()
+
+    @property
     def opening_time(self) -> datetime:
         """When it was opened: at the time for which it was called, unless somebody has stated another."""
         return self.opened_at or self.starts_at
@@ -377,7 +381,7 @@ class Attendance(Model):
     none. ``duty``: who presides, and who takes the minutes.
     ``voting_seat_id``: the seat for the next vote in the room. It differs after a handover during the meeting.
     ``by_post``: on the list because of what it is appointed to, so that it leaves the list when that ends.
-    ``answer``: whether it comes, as it said; ``instead_of``: the line of whoever sends it.
+    ``answer``: whether it comes, as it said; ``instead_of``: the line of whoever it stands in for.
     ``presence`` is how it attended on the whole; when it went and came back stands in Movement.
     """
 

@@ -34,7 +34,7 @@ STEPS = {
     "meeting_decisions": "confirm",
     "meetings": """add_alternate answer_correction answer_from_floor approve cancel circulate close_ballot delete
         close_item correct_figures delete_decided edit_decided edit_other_text preview_minutes upload_minutes
-        demand_secrecy edit edit_agreed edit_item edit_old_minutes edit_vote end floor give_duty
+        demand_secrecy edit edit_agreed edit_item edit_old_minutes edit_vote end floor give_duty record_planned
         mark_from_start move_item note_outcome note_statement object_to_item open_meeting correct_count correct_times
         posted_notice
         correct_attendance order_secrecy contest_conflict correct_minute remove_document rule_conflict set_item_readers

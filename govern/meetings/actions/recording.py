@@ -10,12 +10,16 @@ from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import fold
 from govern.meetings.actions.approval import approve
+from govern.meetings.actions.conflict_mails import send_all_entered
 from govern.meetings.actions.holder_lines import put_on_list
+from govern.meetings.actions.locks import lock_prepared
 from govern.meetings.actions.planning import plan_meeting
 from govern.meetings.models import AgendaItem, Attendance, Meeting
 from govern.meetings.queries.attendance import list_lines
-from govern.meetings.queries.meetings import day_of_meeting
+from govern.meetings.queries.meetings import day_of_meeting, list_items
 from govern.meetings.queries.participants import list_participants
+from govern.meetings.queries.votes import words_to_vote
+from govern.meetings.rules.competition import check_released
 from govern.meetings.rules.lifecycle import ItemKind, MinutesState, Mode, Presence
 from govern.people.bodies.models import Body
 from govern.services.attachments.actions import Upload, add_papers
@@ -40,17 +44,35 @@ def record_held(  # noqa: PLR0913 - what is known of such a meeting
     meeting = plan_meeting(
         actor, body, title=title, starts_at=starts_at, ends_at=ends_at, place=place, mode=Mode.UNSTATED
     )
+    _enter_as_held(actor, meeting, people)
+    return meeting
+
+
+def record_planned(actor: Actor, meeting: Meeting, people: Sequence[tuple[str, str]] = ()) -> None:
+    """Record that a planned meeting was held, though it was never called in Govern. It keeps its agenda."""
+    lock_prepared(meeting)
+    if not meeting.has_passed_uncalled:
+        raise InputError(_("This meeting is in the future. Schedule it instead."))
+    # The body can read the agenda from now on, as after a call.
+    vote_texts = words_to_vote(meeting.id)
+    for item in list_items(meeting.id):
+        check_released(item, *vote_texts.get(item.id, ()))
+    _enter_as_held(actor, meeting, people)
+    list_body_for_ticks(meeting)
+    send_all_entered(meeting)
+
+
+def _enter_as_held(actor: Actor, meeting: Meeting, people: Sequence[tuple[str, str]]) -> None:
     # No notice went out, but only a called meeting counts as held.
     meeting.called_at = clock.now()
     meeting.called_by = actor.signature
     meeting.recorded = True
-    meeting.ended_at = ends_at
+    meeting.ended_at = meeting.ends_at
     for name, organisation in dict.fromkeys(people):
         line = Attendance(meeting_id=meeting.id, name=name, organisation=organisation, presence=Presence.PRESENT)
         db.session.add(line)
     db.session.flush()
     record(actor, "meeting.recorded", "meeting", meeting.id, after={"people": len(people)})
-    return meeting
 
 
 def list_body_for_ticks(meeting: Meeting) -> None:

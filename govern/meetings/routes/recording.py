@@ -12,15 +12,17 @@ from govern.database import start_writing
 from govern.kernel.errors import InputError
 from govern.meetings.actions import recording
 from govern.meetings.actions.document import add_document, read_document
+from govern.meetings.actions.planning import change_meeting
 from govern.meetings.forms.planning import RecordForm
-from govern.meetings.queries.meetings import find_meeting_on
+from govern.meetings.models import Meeting
+from govern.meetings.queries.meetings import find_meeting_on, get_meeting
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.rules.access import may_manage_meetings
 from govern.people.bodies.queries import get_body_by_id, list_bodies
 from govern.services.attachments.forms import uploads
 from govern.services.attachments.rules.uploads import MOST_AT_ONCE
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, date_value, flash_message, text_value
+from govern.web.forms import attempt, date_value, flash_message, run_and_flash, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first, take_files
 
@@ -43,19 +45,28 @@ def record_held() -> Response:
     if form.validate_on_submit():
         if form.guided.data and not form.another.data:
             same_day = find_meeting_on(form.body.data, date_value(form.day))
-        if same_day is not None:
+        # Minutes that were approved at the time are filed as one item, which leaves no room for a planned agenda.
+        has_document = "as_document" in request.form and not form.approved.data
+        if same_day is not None and not (same_day.has_passed_uncalled and has_document):
             form.form_errors = [
                 _("This body already has a meeting on that day. Use that one, or confirm that this was another.")
             ]
-        elif next_page := attempt(form, lambda: _record(form)):
+        elif next_page := attempt(form, lambda: _record(form, same_day)):
             flash_message(_("The meeting has been recorded."))
             return redirect(next_page, code=303)
     return page("meetings/record.html", form=form, same_day=same_day)
 
 
-def _record(form: RecordForm) -> str:
+@bp.post("/<int:meeting_id>/held")
+@allow(may_manage_meetings, meeting=get_meeting)
+def record_planned(meeting: Meeting) -> Response:
+    """Say that a meeting which was scheduled here, and called in some other way, has taken place."""
+    run_and_flash(lambda: recording.record_planned(actor(), meeting), _("The meeting has been recorded."))
+    return redirect(url_for(".show", meeting_id=meeting.id), code=303)
+
+
+def _record(form: RecordForm, planned: Meeting | None) -> str:
     """Record the meeting from the validated form, and return the address of the next step."""
-    starts_at, ends_at = form.period(current_user.cluster.zone)
     files = uploads(form.files.data or [])
     text = text_value(form.text)
     upload = None
@@ -69,17 +80,25 @@ def _record(form: RecordForm) -> str:
             upload = read_document(files[0] if files else None, text)
     # The write lock is taken only now, so that nobody waits while large files are read.
     start_writing()
-    meeting = recording.record_held(
-        actor(),
-        get_body_by_id(form.body.data),
-        title=text_value(form.title),
-        starts_at=starts_at,
-        ends_at=ends_at,
-        place=text_value(form.place),
-        people=form.names(),
-    )
+    meeting = _enter_meeting(form, planned)
     if upload is not None:
         add_document(actor(), meeting, upload)
         return url_for(".preview_minutes", meeting_id=meeting.id)
     recording.file_whole(actor(), meeting, text=text, files=files, approved=bool(form.approved.data))
     return url_for(".minutes", meeting_id=meeting.id)
+
+
+def _enter_meeting(form: RecordForm, planned: Meeting | None) -> Meeting:
+    """Record a new meeting, or the one that was ``planned`` for that day with the details that are typed now."""
+    starts_at, ends_at = form.period(current_user.cluster.zone)
+    title = text_value(form.title)
+    place = text_value(form.place)
+    if planned is None:
+        body = get_body_by_id(form.body.data)
+        return recording.record_held(
+            actor(), body, title=title, starts_at=starts_at, ends_at=ends_at, place=place, people=form.names()
+        )
+    place = place or planned.place
+    change_meeting(actor(), planned, title=title, starts_at=starts_at, ends_at=ends_at, place=place, mode=planned.mode)
+    recording.record_planned(actor(), planned, form.names())
+    return planned

@@ -54,6 +54,7 @@ TABLE = {
     "meetings.join_demand": ("may_demand_assembly", {"delegate"}, {"proposal_id": "@proposal"}),
     "meetings.seal_extract": ("may_read_minutes", EVERYBODY),
     "meetings.extract": ("may_read_minutes", EVERYBODY),
+    "meetings.record_planned": ("may_manage_meetings", STAFF),
     "meetings.record_held": ("may_manage_meetings", STAFF),
     "meetings.release": ("may_release_items", STAFF | {"auditor"}),
     "meetings.note_statement": ("may_manage_meetings", STAFF),
