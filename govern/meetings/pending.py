@@ -147,7 +147,13 @@ def _unfinished_minutes(today: date) -> Iterator[PendingItem]:
                 detail=meeting.body_name,
             )
         elif meeting.has_open_correction:
-            yield _minutes_to_read(meeting)
+            yield PendingItem(
+                MINUTES_TO_READ,
+                headline=_("Answer the request for a correction: %(title)s", title=meeting.title),
+                link=link_to("meetings.minutes", meeting_id=meeting.id),
+                detail=meeting.body_name,
+                due_on=meeting.corrections_until,
+            )
         elif meeting.corrections_until is not None and meeting.corrections_until < today:
             yield PendingItem(
                 MINUTES_TO_APPROVE,

@@ -12,11 +12,11 @@ from govern.meetings.actions.agenda import add_item, change_item, move_item, rem
 from govern.meetings.actions.agreed import assign_task
 from govern.meetings.actions.approval import approve
 from govern.meetings.actions.attendance import add_attendee, record_attendance, remove_attendee
-from govern.meetings.actions.calling import call_meeting, cancel_meeting
+from govern.meetings.actions.calling import call_meeting, cancel_meeting, move_meeting
 from govern.meetings.actions.corrections import answer_correction, ask_correction
 from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.minutes import circulate, write_minute
-from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.queries.attendance import list_attendance, list_with_movements
 from govern.meetings.queries.item_lines import get_item_line, list_item_lines
 from govern.meetings.queries.lists import find_next_meeting, items_of_vote
 from govern.meetings.queries.meetings import get_meeting, list_items
@@ -31,7 +31,9 @@ from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.models import Decision
 from govern.voting.votes.rules.lifecycle import Choice
+from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, circulated, found, hold, mails, minute, plan, vote_on
+from tests.support.pages import has
 
 AFTER = START + timedelta(hours=3)
 
@@ -358,3 +360,31 @@ def test_the_recused_see_no_papers_of_the_item(house):
         "grace": False,
         "chair": False,
     }
+
+
+def test_people_who_are_ticked_off_together_afterwards_did_not_arrive_late(house):
+    meeting = hold(house)
+    with clock.frozen_at(START + timedelta(days=1)):
+        minute(house, meeting)
+    assert [(line.presence, line.movements) for line in list_with_movements(meeting.id)] == [("present", [])] * 3
+
+
+def test_a_move_in_time_alone_gives_no_previous_place(house):
+    meeting = hold(house)
+    with clock.frozen_at(meeting.called_at):
+        Mailbox().take()
+        later = START + timedelta(hours=1)
+        move_meeting(
+            house["staff"], meeting, starts_at=later, ends_at=meeting.ends_at, place=meeting.place, mode=meeting.mode
+        )
+    text = mails("meeting-moved")[0].text
+    assert "Previously scheduled" in text
+    assert text.count(meeting.place) == 1
+
+
+def test_approving_the_minutes_of_an_assembly_points_to_the_next_one(app, house):
+    with clock.frozen_at(START + timedelta(days=1)):
+        meeting_ids = [circulated(house, body=body).id for body in (house.assembly, house.board)]
+    with clock.frozen_at(START + timedelta(days=30)):
+        petra = app.test_client().as_user(house.people["petra"])
+        assert [has(petra.get(f"/meetings/{key}/approve"), "next-assembly") for key in meeting_ids] == [True, False]

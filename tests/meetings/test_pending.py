@@ -3,8 +3,9 @@
 from datetime import timedelta
 
 from govern.kernel import clock
+from govern.meetings.actions.corrections import ask_correction
 from govern.meetings.actions.minutes import circulate
-from tests.support.meetings import START, found, hold, minute, plan
+from tests.support.meetings import START, circulated, found, hold, minute, plan
 from tests.support.todo import waiting_for
 
 
@@ -31,3 +32,11 @@ def test_none_are_asked_for_once_circulated_or_if_the_meeting_was_never_called(a
         minute(house, meeting)
         circulate(house["staff"], meeting)
     assert not is_asked(house["staff"], days=1)
+
+
+def test_an_unanswered_correction_is_named(app, at_d):
+    house = found()
+    with clock.frozen_at(START + timedelta(days=1)):
+        ask_correction(house["hana_seat"], circulated(house), text="I was online.")
+        [item] = waiting_for(house["staff"], "minutes")
+        assert "correction" in str(item.headline)
