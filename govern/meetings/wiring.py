@@ -16,6 +16,7 @@ from govern.meetings.actions.replies import warn_of_quorum
 from govern.meetings.holdings import list_holdings
 from govern.meetings.pending import NOTICES_HELD_UP, OBJECTIONS_TO_RULE_ON, list_pending_items
 from govern.meetings.queries.conflicts import ITEM_CONFLICTS
+from govern.meetings.queries.dues_decisions import list_decisions_on_dues
 from govern.meetings.queries.presence import PEOPLE_HERE
 from govern.meetings.queries.reach import premise_of_meeting
 from govern.meetings.queries.schedule import SCHEDULE
@@ -98,6 +99,7 @@ def register(app: Flask) -> None:
     given_by_mistake.connect(app, forget_mistake)
     missed_goals_changed.connect(app, update_missed_goals_item)
     app.add_template_global(list_waiting_votes)
+    app.add_template_global(list_decisions_on_dues)
     app.add_template_global(find_named_purpose)
     checks.connect(app, check_minutes)
     pending_items.connect(app, list_pending_items)
