@@ -6,15 +6,26 @@ import pytest
 from lxml import html
 
 from govern.extensions import db
+from govern.finance.dues.actions.tariffs import adopt_document, save_draft
 from govern.kernel import clock
+from govern.kernel.actor import Capacity, Role
+from govern.meetings.models import Correction, ItemConflict, ItemDecision
+from govern.meetings.queries.decided_checks import DecisionChecker
+from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.rules.document_cues import suggest_decision
 from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.people import get_user
 from govern.tasks.models import Task
+from govern.voting.votes.models import Decision
+from tests.support.bills import scale
+from tests.support.decided import confirm
+from tests.support.factories import actor_of
 from tests.support.facts_page import Facts, upload
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import stored
-from tests.support.pages import has, text_in
+from tests.support.pages import figures_in, has, leads_to, text_in
 
+FLAT_FEE = scale(rules=[{"name": "Cuota", "components": [{"formula": "1000"}]}])
 HEAD = "Tarea\tResponsable\tFecha\n"
 
 
@@ -86,3 +97,69 @@ def test_a_document_of_another_day_gets_a_warning(small_cluster):
 def test_an_appointment_proposes_its_outcome():
     assert suggest_decision("Se elige por unanimidad al Consejo.").outcome == "unanimous"
     assert suggest_decision("No se elige al Consejo.").outcome is None
+
+
+SARA_FOR_TOMAS = {"attended3": "excused", "substitute6-holder": 3}
+
+
+def with_decision(cluster, words="Se aprueba la feria, con 4 votos a favor y 1 en contra."):
+    facts = record(cluster, "2026-11-16", words)
+    facts.press("present")
+    facts.mark("Resolución", "Se aprueba")
+    return facts
+
+
+def count_voters():
+    [decided] = stored(ItemDecision)
+    return DecisionChecker(get_meeting(1)).read(decided).attended
+
+
+@pytest.mark.slow
+def test_a_substitute_counts_for_an_absent_voter(small_cluster):
+    facts = with_decision(small_cluster)
+    assert "Sara Nieto" in facts.why_refused(**{"substitute6-holder": 3})
+    assert "Tomás Gil" in facts.why_refused(**SARA_FOR_TOMAS, **{"substitute7-holder": 3})
+    facts.send(**{"substitute7-holder": 0})
+    minutes = facts.client.get("/meetings/1/minutes")
+    assert figures_in(minutes, "quorum")[:2] == ["5", "5"]
+    assert text_in(minutes, "without-vote").endswith(": Ulises Paz.")
+
+    confirm(small_cluster.chair.client(), 1)
+    assert len(stored(Decision)) == 1
+    assert has(facts.press("substitutes", **{"substitute6-holder": 0}), "error-summary")
+    assert count_voters() == 5
+
+
+@pytest.mark.slow
+def test_who_stood_in_can_be_corrected_in_circulated_minutes(small_cluster):
+    facts = with_decision(small_cluster)
+    facts.send(**SARA_FOR_TOMAS)
+    facts.press("substitutes")
+    assert (count_voters(), len(stored(Correction))) == (5, 0)
+    facts.press("substitutes", **{"substitute6-holder": 0})
+    assert (count_voters(), len(stored(Correction))) == (4, 1)
+
+
+@pytest.mark.slow
+def test_a_substitute_with_a_conflict_of_interest_does_not_count(small_cluster):
+    with_decision(small_cluster).send(**SARA_FOR_TOMAS)
+    sara = small_cluster.substitute
+    db.session.add(ItemConflict(item_id=1, user_id=sara.id, name=sara.name, ground="Su feria", at=clock.now()))
+    db.session.commit()
+    assert count_voters() == 4
+
+
+@pytest.mark.slow
+def test_billing_points_to_a_decision_on_dues_until_a_fee_scale_names_it(small_cluster):
+    secretary = actor_of(get_user(small_cluster.secretary.id), Capacity.STAFF, Role.SECRETARIAT)
+    adopt_document(secretary, FLAT_FEE, from_year=2026, adopted_by="Asamblea")
+    draft = f"/dues/tariffs/drafts/{save_draft(secretary, FLAT_FEE, from_year=2027).id}"
+    facts = with_decision(small_cluster, "Se aprueba aumentar las cuotas 10% a partir de 2027.")
+    facts.send()
+    confirm(small_cluster.chair.client(), 1)
+    number = stored(Decision)[0].number
+    assert leads_to(facts.client.get("/dues/years/2027"), f"/decisions/{number}", "dues-decisions")
+
+    offered = html.fromstring(facts.client.get(draft).text).get_element_by_id("dues-decisions")
+    facts.client.post(next(offered.iterancestors("form")).action, data={"adopted_by": offered[0].get("value")})
+    assert not has(facts.client.get("/dues/years/2027"), "dues-decisions")

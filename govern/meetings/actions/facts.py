@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from sqlalchemy import select
 
@@ -21,6 +21,7 @@ from govern.meetings.actions.decided import DecidedDraft, add_decided, ask_to_co
 from govern.meetings.actions.document import send_documents, store_notes
 from govern.meetings.actions.locks import lock_unapproved
 from govern.meetings.actions.minutes import circulate, write_minute
+from govern.meetings.actions.substitutes import record_substitutes
 from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, ItemDecision, Meeting
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.item_lines import list_item_lines
@@ -60,6 +61,8 @@ class EnteredFacts:
     approved: Sequence[Meeting]
     settled: Sequence[Correction]
     done_task_ids: Sequence[int] = ()
+    replaced: Mapping[Attendance, Attendance | None] = field(default_factory=dict)
+    """For whom each substitute stood in."""
 
 
 def send_minutes(actor: Actor, meeting: Meeting, facts: EnteredFacts) -> None:
@@ -77,6 +80,7 @@ def enter_facts(actor: Actor, meeting: Meeting, facts: EnteredFacts) -> None:
     lock_unapproved(meeting)
     if meeting.minutes_state is MinutesState.DRAFT:
         _complete_attendance(actor, meeting, facts)
+    record_substitutes(actor, meeting, facts.replaced)
 
     for task_id in facts.done_task_ids:
         note = _("Reported at the meeting on %(day)s.", day=day_of_meeting(meeting))

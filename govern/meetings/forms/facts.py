@@ -5,19 +5,18 @@ from collections.abc import Mapping, Sequence
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from sqlalchemy import select
 from werkzeug.datastructures import MultiDict
 from wtforms import SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length
 
-from govern.extensions import db
 from govern.kernel import messages
 from govern.kernel.errors import InputError
 from govern.meetings.actions.facts import EnteredFacts, MarkedEntry
 from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TITLE
 from govern.meetings.forms.lists import read_names
 from govern.meetings.forms.marks import MarkedDecisionForm, MarkedForm, MarkedTaskForm, MarkForms
+from govern.meetings.forms.substitutes import SUBSTITUTE_PREFIX, make_substitute_forms
 from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting, MinutesDocument
 from govern.meetings.queries.approval import list_to_approve
 from govern.meetings.queries.attendance import list_with_movements
@@ -27,6 +26,7 @@ from govern.meetings.queries.next_agenda import meeting_day_text
 from govern.meetings.rules.lifecycle import Duty, MinutesState, Presence
 from govern.meetings.rules.marks import Notes, ParagraphMark, Typed
 from govern.people.bodies.models import Seat
+from govern.people.bodies.queries import list_seats_on
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.queries.register import list_roll
 from govern.services.cluster.queries import in_cluster_language
@@ -41,6 +41,8 @@ def keep_typed(notes: Notes, sent: "MultiDict[str, str]") -> None:
     notes.typed = {name: sent.getlist(name) for name in KEPT_FIELDS}
     by_prefix: dict[str, Typed] = {}
     for name, values in sent.lists():
+        if name.startswith(SUBSTITUTE_PREFIX):
+            notes.typed[name] = values
         by_prefix.setdefault(name.partition("-")[0], {})[name] = values
     for mark in notes.marks:
         mark.typed = by_prefix.get(mark.key, mark.typed)
@@ -77,6 +79,10 @@ class FactsForm(FlaskForm):
     def __init__(self, meeting: Meeting, notes: Notes, items: Sequence[AgendaItem]) -> None:
         super().__init__(MultiDict[str, str](notes.typed))
         self.lines = list_with_movements(meeting.id)
+        listed_seats = Seat.id.in_([line.seat_id for line in self.lines if line.seat_id])
+        self.seats = list_seats_on(listed_seats, day_of_meeting(meeting), meeting.starts_at)
+        is_assembly = meeting.body_kind is BodyKind.ASSEMBLY
+        self.substitutes = [] if is_assembly else make_substitute_forms(self.lines, self.seats, notes.typed)
         self.unlisted = _name_unlisted_members(meeting, self.lines)
         self.members.offer({str(member_id): name for member_id, name in self.unlisted.items()})
         self.to_approve = list_to_approve(meeting)
@@ -97,10 +103,14 @@ class FactsForm(FlaskForm):
         self.settles.offer({str(each.id): f"{each.by}: {each.text}" for each in self.requests})
 
     def _propose_chair(self) -> int:
-        chair_seats = set(db.session.scalars(select(Seat.id).where(Seat.is_chair)))
+        chair_seats = {seat.id for seat, facts in self.seats.items() if facts.is_chair}
         chairs = [line for line in self.lines if line.duty is Duty.CHAIR]
         chairs += [line for line in self.lines if line.seat_id in chair_seats]
         return chairs[0].id if chairs else 0
+
+    @property
+    def replaced(self) -> dict[Attendance, Attendance | None]:
+        return {form.line: form.chosen for form in self.substitutes}
 
     def to_facts(self) -> EnteredFacts:
         """Return what was entered, or raise InputError with all that the marks still lack."""
@@ -122,6 +132,7 @@ class FactsForm(FlaskForm):
             guests=read_names(text_value(self.guests)),
             approved=[each for each in self.to_approve if str(each.id) in (self.approves.data or ())],
             settled=[each for each in self.requests if str(each.id) in (self.settles.data or ())],
+            replaced=self.replaced,
             done_task_ids=[task.id for task in self.to_complete if str(task.id) in (self.done.data or ())],
         )
 

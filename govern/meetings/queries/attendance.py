@@ -29,7 +29,19 @@ from govern.services.cluster.queries import day_here, today_here
 
 def vote_of(kind: BodyKind, line: Attendance) -> int | None:
     """Return whose vote a person casts: the key of the member in the assembly, of the seat elsewhere, or None."""
-    return line.member_id if kind is BodyKind.ASSEMBLY else line.seat_id
+    if kind is BodyKind.ASSEMBLY:
+        return line.member_id
+    return (find_replaced(line) or line).seat_id
+
+
+def find_replaced(line: Attendance) -> Attendance | None:
+    """Return the absent holder of another seat for whom this person stood in, while the list bears that out."""
+    if line.seat_id is None or line.instead_of is None or line.presence not in CAME:
+        return None
+    holder = db.session.get_one(Attendance, line.instead_of)
+    if holder.presence in CAME or holder.seat_id in {None, line.seat_id}:
+        return None
+    return holder
 
 
 def vote_now(meeting: Meeting, line: Attendance) -> int | None:
@@ -99,7 +111,7 @@ def lines_of(meeting_id: int, user_id: int) -> Sequence[Attendance]:
 def list_stand_ins(lines: Collection[Attendance], day: date, at: datetime | None = None) -> dict[int, dict[int, User]]:
     """Return, by line, the other people (by key) who may vote for its member on ``day``.
 
-    A seat has no stand-ins: it is held in person, and its agenda is only for whoever was appointed to it.
+    The holder of a seat can send nobody: the agenda is only for those who were appointed to the body.
     """
     members = {line.member_id for line in lines if line.seat_id is None and line.member_id is not None}
     voters_of: dict[int | None, dict[int, User]] = {}

@@ -8,7 +8,7 @@ from sqlalchemy import exists, or_, select
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.models import AgendaItem, Attendance, Meeting
-from govern.meetings.queries.attendance import list_attendance, vote_of
+from govern.meetings.queries.attendance import find_replaced, list_attendance, vote_of
 from govern.meetings.queries.decided import IS_DRAFT, list_decided
 from govern.meetings.queries.decided_checks import CheckedDecision, DecisionChecker
 from govern.meetings.queries.hidden_items import conflicted_items
@@ -83,7 +83,9 @@ def _choose(checker: DecisionChecker, checked: CheckedDecision, people: Sequence
         return impartial
 
     with_vote = {voter_key(line) for line in checked.roll if line.entitled and not line.recused}
-    voters = {line.user_id for line in checker.came if vote_of(meeting.body_kind, line) in with_vote}
+    # The roll does not show a substitute's conflict of interest either.
+    holders = [line for line in checker.came if not find_replaced(line)]
+    voters = {line.user_id for line in holders if vote_of(meeting.body_kind, line) in with_vote}
     return _keep_impartial([person for person in people if person.user.id in voters], checked)
 
 

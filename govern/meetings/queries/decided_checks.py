@@ -15,8 +15,8 @@ from govern.kernel import clock
 from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings.models import AgendaItem, ItemConflict, ItemDecision, Meeting
-from govern.meetings.queries.attendance import list_attendance, vote_of
+from govern.meetings.models import AgendaItem, Attendance, ItemConflict, ItemDecision, Meeting
+from govern.meetings.queries.attendance import find_replaced, list_attendance, vote_of
 from govern.meetings.queries.bylaws import ORDINARY, list_rules
 from govern.meetings.queries.conflicts import check_objections_ruled, conflicts_of_meeting
 from govern.meetings.queries.decided import list_decided
@@ -52,7 +52,7 @@ from govern.voting.votes.queries.wording import check_wording
 from govern.voting.votes.rules.figures import BUDGET_LINE
 from govern.voting.votes.rules.lifecycle import Room, VoteKind, VoteState, state_of
 from govern.voting.votes.rules.minuted import Shortfall, StatedOutcome, StatedResult, check_stated_result
-from govern.voting.votes.rules.recusals import settle_recusals
+from govern.voting.votes.rules.recusals import Holder, settle_recusals
 from govern.voting.votes.rules.room import is_second_call, why_not_in_room
 from govern.voting.votes.rules.subjects import SubjectDraft, check_confidential
 
@@ -139,7 +139,8 @@ class DecisionChecker:
         of_item = {} if decided.decision_id else read_item_grounds(self.item_conflicts.get(decided.item_id, ()))
         matters = _list_matters(decided, item_votes)
         roll, conflicts = inherit_conflicts(matters, self._get_roll(profile), self.day, of_item)
-        voters = self._list_voters(roll, terms.proxies)
+        barred = self._list_barred_substitutes(profile, matters, of_item)
+        voters = self._list_voters(roll, terms.proxies, barred)
         binds_members = _binds_members(vote, profile)
         shortfalls = [
             self._judge_notice(decided, profile, binds_members=binds_members),
@@ -148,13 +149,29 @@ class DecisionChecker:
         result = replace(
             decided.result,
             shortfalls=[shortfall for shortfall in shortfalls if shortfall],
-            recused=[self._name_recused(line) for line in roll if line.recused],
+            recused=[self._name_recused(line) for line in roll if line.recused] + [line.name for line in barred],
             documents=list_documents(vote.motion_id) if vote else [],
             binds_members=binds_members,
             advisory=not terms.binding,
         )
         confidential = decided.item.confidential or any(each.confidential for each in item_votes)
         return CheckedDecision(decided, profile, rule, roll, conflicts, voters, result, confidential)
+
+    def _list_barred_substitutes(
+        self, profile: RuleProfile, matters: Sequence[int], of_item: Mapping[Holder, str]
+    ) -> list[Attendance]:
+        """Return the substitutes with a conflict of their own. The roll knows only of those whom they replace."""
+        electors = {elector.seat_id: elector for elector in self._get_roll(profile)}
+        barred = []
+        for line in self.came:
+            holder = find_replaced(line)
+            if holder is None or holder.seat_id not in electors:
+                continue
+            in_person = replace(electors[holder.seat_id], seat_id=line.seat_id, member_id=line.member_id)
+            [judged], _off_roll = inherit_conflicts(matters, [in_person], self.day, of_item)
+            if judged.recused:
+                barred.append(line)
+        return barred
 
     def _name_recused(self, elector: RollLine) -> str:
         """Name the holder of a seat that belongs to no member: its label may be just "Member"."""
@@ -180,14 +197,14 @@ class DecisionChecker:
             )
         return self._rolls[profile.id]
 
-    def _list_voters(self, roll: Sequence[RollLine], most_proxies: int) -> list[Group]:
+    def _list_voters(self, roll: Sequence[RollLine], most_proxies: int, barred: Sequence[Attendance]) -> list[Group]:
         """Return who may vote, each marked as present if they came or were represented."""
         voters = list_voters(line for line in roll if not line.recused)
         if self.lacks_attendance:
             return list(voters.values())
         kind = self.meeting.body_kind
         recused = {voter_key(line) for line in roll if line.recused}
-        here = {vote_of(kind, line) for line in self.came}
+        here = {vote_of(kind, line) for line in self.came if line not in barred}
         # Whoever has a conflict of interest casts nobody else's vote either.
         carriers = {line.user_id for line in self.came if line.user_id and vote_of(kind, line) not in recused}
         proxies = use_proxies(self._proxies, set(voters) - here, carriers, most_proxies)

@@ -108,7 +108,13 @@ def count_here(meeting: Meeting) -> Headcount:
 def list_here(meeting: Meeting) -> Sequence[Any]:
     """Return line, member, seat and account of everybody in the room. Whole objects would cost five times as much."""
     whose = select(
-        Attendance.id, Attendance.member_id, Attendance.seat_id, Attendance.voting_seat_id, Attendance.user_id
+        Attendance.id,
+        Attendance.member_id,
+        Attendance.seat_id,
+        Attendance.voting_seat_id,
+        Attendance.user_id,
+        Attendance.instead_of,
+        Attendance.presence,
     )
     return db.session.execute(whose.where(Attendance.meeting_id == meeting.id, _is_in_room())).all()
 

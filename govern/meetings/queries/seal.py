@@ -20,7 +20,7 @@ from govern.meetings.models import (
     MinutesDocument,
 )
 from govern.meetings.queries.approval import find_writer, list_approved_by
-from govern.meetings.queries.attendance import list_handovers, list_with_movements, vote_of
+from govern.meetings.queries.attendance import find_replaced, list_handovers, list_with_movements, vote_of
 from govern.meetings.queries.conflicts import conflicts_of_meeting
 from govern.meetings.queries.decided import decided_by_item
 from govern.meetings.queries.document import (
@@ -165,6 +165,9 @@ def _count_attendance(meeting: Meeting, attendance: Sequence[Attendance]) -> dic
     facts: dict[str, Any] = {"quorum": [], "represented": represented, "roll_calls": moments, "late_after": None}
     if meeting.body_kind is not BodyKind.ASSEMBLY:
         seated = [line for line in attendance if line.seat_id and line.presence in CAME]
+        if substitutes := [[line.name, holder.name] for line in seated if (holder := find_replaced(line))]:
+            facts["substitutes"] = substitutes
+        seated = [line for line in seated if not find_replaced(line)]
         if without_vote := [line.name for line in seated if voters.isdisjoint({line.seat_id, line.voting_seat_id})]:
             facts["without_vote"] = without_vote
     voters -= {proxy.member_id for proxy in proxies if proxy.in_use}

@@ -15,6 +15,7 @@ from govern.meetings.actions.attendance import mark_rest, record_attendance
 from govern.meetings.actions.document import store_notes
 from govern.meetings.actions.facts import add_guests, enter_facts, find_or_add_item, leave_out_typed_text, send_minutes
 from govern.meetings.actions.locks import lock_unapproved
+from govern.meetings.actions.substitutes import record_substitutes
 from govern.meetings.forms.facts import FactsForm, keep_typed, place_marks, read_presences
 from govern.meetings.forms.lists import read_names
 from govern.meetings.forms.marks import MarkedForm
@@ -181,6 +182,8 @@ class FactsPage:
             add_guests(actor(), self.meeting, read_names(text_value(self.form.guests)))
             self.notes.typed["guests"] = []
             return "attendance"
+        if button == "substitutes":
+            record_substitutes(actor(), self.meeting, self.form.replaced)
         for item in self.items:
             if button == "untype" and subject == str(item.id):
                 leave_out_typed_text(actor(), item)
