@@ -275,6 +275,19 @@ def test_a_batch_booked_by_hand_is_only_tied_to_its_line(app, at_d, go_to):
     assert len(db.session.scalars(db.select(Payment)).all()) == 2
 
 
+def test_a_batch_whose_payment_is_the_newest_entry_stays_paid_when_its_line_is_reopened(app, at_d, go_to):
+    [member], _invoices, batch = collecting(1)
+    go_to(date(2026, 12, 14))
+    bring_in(camt(transaction("1560.00", batch.message, day="2026-12-10", account="", name="")))
+    [row] = list_open()
+    debits = propose_bookings([row])[row.line.id].debits
+    book_batch(SYSTEM, batch, on=date(2026, 12, 10))
+    book_line(SYSTEM, row.line, [DebitPart(debits, 1560_00)])
+    assert [booking.kind for booking in list_bookings(row.line)] == ["known"]
+    reopen(row.line)
+    assert standing_of(member.id, date(2026, 12, 14)).owed_minor == 0
+
+
 def test_debits_credited_one_by_one_and_one_that_comes_back_with_its_charges(app, at_d, go_to):
     members, _invoices, batch = collecting(2)
     go_to(date(2026, 12, 14))

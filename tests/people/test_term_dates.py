@@ -150,3 +150,10 @@ def test_the_second_person_is_not_the_holder_and_agrees_to_what_they_saw(app, bo
     end_appointment(SYSTEM, get_appointment(board.term))
     assert "term has changed" in agree(colleague)
     assert board.last_days() == {date(2026, 12, 31)}
+
+
+@pytest.mark.parametrize("first", [date(2024, 12, 1), date(2025, 2, 1)])
+def test_only_the_first_day_of_a_term_without_an_end_is_corrected(board, first):
+    term = board.seat(factories.user("Dora Lenz"), place=1)
+    assert board.correct("", first=first, term=term).status_code == 303
+    assert (get_appointment(term).valid_from, get_appointment(term).valid_to) == (first, None)

@@ -588,3 +588,11 @@ def test_a_total_in_another_column_is_found(figure, stated):
 def test_amounts_have_the_titles_of_their_own_table(column, titles):
     reading = read("Fairs|60||Rent|70 / Rent|35||Audit|9 / Total|95||Total|79", amounts=f"column-{column}")
     assert [line.title for line in reading.lines] == titles
+
+
+def test_a_row_that_looks_like_a_note_is_not_dropped_once_it_is_marked_as_a_line():
+    sheet = "Title|Amount / Office|900 / Fairs, about three hundred| / Audit|100"
+    assert named_rows(read(sheet)) == []
+    marked = read(sheet, **{"row-3": "cost"})
+    assert marked.is_stopped
+    assert named_rows(marked) == [3]
