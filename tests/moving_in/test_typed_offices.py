@@ -9,6 +9,7 @@ from tests.support import factories
 from tests.support.bills import fill, submit
 from tests.support.moving_in import bring_in, stored, upload
 from tests.support.pages import has, leads_to
+from tests.support.seats import press
 
 HEAD = "Nombre,Cargo,Órgano,Desde,Correo\n"
 
@@ -55,3 +56,20 @@ def test_mexican_and_turkish_auditors_are_understood(secretary):
     rows = "Norma,Comisario,,15/03/2026,n@example.org\nGül,Üye,Denetim Kurulu,15/03/2026,g@example.org"
     bring_in(secretary, "offices", HEAD + rows, document="Acta")
     assert [held.role for held in list_waiting()] == ["auditor", "seat"]
+
+
+def test_a_typed_holder_can_stay_until_replaced(secretary):
+    assert "stays" in fill(secretary.get("/move-in/offices"), "typed")[1]
+    row = {"name": "Ana", "office": "Chair", "body": "Board", "email": "ana@example.org", "stays": "yes"}
+    preview = submit(secretary, "/move-in/offices", "typed", first_day="2026-03-15", last_day="2028-03-14", **row)
+    assert secretary.post(preview.location, data={"document": "Acta"}).status_code == 303
+    [chair] = list_waiting()
+    assert (chair.valid_to, chair.term_to) == (None, date(2028, 3, 14))
+
+
+def test_cancel_asks_before_it_discards_the_rows(secretary):
+    preview = upload(secretary, "offices", f"{HEAD}Ana Ruiz,Presidenta,Board,15/03/2026,ana@example.org")
+    question = press(secretary, secretary.get(preview), "cancel-import")
+    assert leads_to(secretary.get(preview), "/move-in/offices?upload=1")
+    assert press(secretary, question, "confirm").status_code == 303
+    assert not leads_to(secretary.get(preview), "/move-in/offices?upload=1")

@@ -161,6 +161,9 @@ def _columns_page(upload: Upload, sheet: Sheet, form: PlainForm, unclear: Sequen
 @bp.post("/imports/<int:upload_id>/cancel")
 @allow(may_import_table, upload=get_upload)
 def cancel(upload: Upload) -> Response:
+    """Discard the rows. Where they may have been typed, so that no file has them, ask first."""
+    if "ask" in request.form:
+        return page("moving_in/cancel.html", run=upload.run, crumbs=_crumbs(upload.kind), back=_address_of(upload.run))
     run_and_flash(lambda: actions.cancel_import(upload.run), _("The import has been cancelled. Nothing was changed."))
     return redirect(url_for("moving_in.table", kind_id=upload.kind.key), code=303)
 

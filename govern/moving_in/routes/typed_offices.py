@@ -40,7 +40,9 @@ def type_offices() -> Response:
         rows = _read_sent()
     else:
         rows = _read_uploaded(upload) if upload else []
-    columns = [column for column in OFFICES.columns if not column.rare or any(row.get(column.key) for row in rows)]
+    # The preview points to "Stays until replaced", and nobody can add a column here.
+    wanted = {"stays"} | {key for row in rows for key, text in row.items() if text}
+    columns = [column for column in OFFICES.columns if not column.rare or column.key in wanted]
     if not rows or "more" in request.form:
         rows += [{}] * min(EMPTY_ROWS, MOST_TYPED - len(rows))
     elif form.validate_on_submit() and (run := attempt(form, lambda: _save(rows, columns, upload))):
