@@ -167,6 +167,7 @@ def test_holder_and_secretariat_are_reminded_before_a_term_ends(app, two_years):
         assert said in home_of(app, *ada)
     with on(2029, 2, 1):
         assert sits(app, two_years, "Ada Reis"), "stays until replaced"
+        said = "Term of office has ended: Board"
         assert said in home_of(app, two_years["staff"], "staff")
         assert said not in home_of(app, *ada), "nothing is left that she could do"
 

@@ -18,7 +18,7 @@ from govern.people.accounts.actions.ending import dismiss
 from govern.people.accounts.actions.people import invite
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.rules.appointments import Awaits
-from govern.people.bodies.actions.bodies import renew_terms
+from govern.people.bodies.actions.terms import renew_terms
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import today_here
 from govern.services.jobs.actions.queue import run_due

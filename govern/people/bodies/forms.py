@@ -10,7 +10,7 @@ from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from govern.people.bodies.rules import SEAT_KINDS, BodyKind
 from govern.web.dates import DateField
-from govern.web.forms import EditForm, Required
+from govern.web.forms import CheckboxList, EditForm, Required
 
 LONGEST = 200
 MOST_SEATS = 1000
@@ -53,6 +53,9 @@ class CallingForm(EditForm):
 
 
 class RenewalForm(FlaskForm):
+    # The action takes only those whose term is ending.
+    people = CheckboxList(_l("Who has been reappointed?"), coerce=int, choices=[], validate_choice=False)
+    last_day = DateField(_l("Last day of the new term"), [Optional()])
     document = StringField(_l("Decision"), validators=[Length(max=LONGEST)])
 
 

@@ -1,4 +1,4 @@
-"""Tell a body, or its chair, of a change to one of its seats."""
+"""Tell a body, or its chair, of a change to one of its seats, and of terms that end."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -6,17 +6,17 @@ from secrets import token_hex
 
 from govern.kernel.actor import Actor, Role
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.models import User
+from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import list_chairs, list_holders, list_seat_holders
 from govern.people.accounts.rules.appointments import Awaits
-from govern.people.bodies.models import Seat
-from govern.people.bodies.queries import facts_on, list_seats
-from govern.people.bodies.rules import SeatFacts
+from govern.people.bodies.models import Body, Seat
+from govern.people.bodies.queries import facts_on, get_seat, list_seats
+from govern.people.bodies.rules import SeatFacts, describe_term_end
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.rules.shape import Fact, Facts
+from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing
 
 
 def tell_chair(actor: Actor, seat: Seat, what: str) -> None:
@@ -66,5 +66,28 @@ def _send(actor: Actor, readers: Sequence[User], seat: Seat, what: str, facts: S
                     Facts([Fact(what, seat.full_name, wraps=True), *facts]),
                 ],
                 button=(_("See the seats"), link(f"/bodies/{seat.body_id}", "")),
+                user_id=reader.id,
+            )
+
+
+def tell_of_term_end(body: Body, appointments: Sequence[Appointment], last_day: date) -> None:
+    """Email the secretariat and the body's chair. The key sends it once before the last day, and once after."""
+    today = today_here()
+    is_over = last_day < today
+    seats = dict.fromkeys(f"{get_seat(each.seat_id or 0).label}: {each.user.name}" for each in appointments)
+    for reader in [*list_holders({Role.SECRETARIAT}, today), *list_chairs(body.id)]:
+        with translated_for(reader):
+            lead = _("These seats are now vacant.") if is_over else _("No successor has been recorded for these seats.")
+            queue_mail(
+                key=f"term-end:{body.id}:{last_day}:{int(is_over)}:{reader.id}",
+                to=reader.email,
+                subject=describe_term_end(body.name, is_over=is_over),
+                text=[
+                    lead,
+                    Listing([Item(seat) for seat in seats]),
+                    Facts([Fact(_("Last day"), last_day)]),
+                    _("The secretariat can hold an election, invite a successor or record another term."),
+                ],
+                button=(_("See the seats"), link(f"/bodies/{body.id}", "")),
                 user_id=reader.id,
             )

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from datetime import date
 from typing import Any
 
-from sqlalchemy import Row, Select, bindparam, exists, func, or_, select
+from sqlalchemy import Row, Select, and_, bindparam, exists, func, or_, select
 
 from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
@@ -16,6 +16,7 @@ from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.validity import agreed_on, has_left, in_office_on, stands_on
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.queries import LAST_DAY_OF_TERM, list_seat_doubts, term_is_ending
+from govern.people.bodies.rules import describe_term_end
 
 VACANCY = PendingKind(
     name="vacancy",
@@ -45,17 +46,17 @@ TERM_ENDS = PendingKind(
 def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
     if actor.is_staff:
         for body in fetch_rows(_select_ending_terms(today)):
-            yield _term_ends(body)
+            yield _term_ends(body, today)
         yield from _vacancies(today)
     elif actor.seat_id is not None:
         for body in fetch_rows(_select_own_ending_term(today), seat_id=actor.seat_id):
-            yield _term_ends(body)
+            yield _term_ends(body, today)
 
 
-def _term_ends(body: Row[*tuple[Any, ...]]) -> PendingItem:
+def _term_ends(body: Row[*tuple[Any, ...]], today: date) -> PendingItem:
     return PendingItem(
         TERM_ENDS,
-        headline=_("Term of office ends: %(title)s", title=body.name),
+        headline=describe_term_end(body.name, is_over=body.ends_on < today),
         link=link_to("bodies.show", body_id=body.id),
         due_on=body.ends_on,
     )
@@ -92,13 +93,14 @@ def _vacancies(today: date) -> Iterator[PendingItem]:
 
 @build_once
 def _select_vacancies(today: date) -> Select[*tuple[Any, ...]]:
-    """Select the seats that fell vacant when a member left or a term ended, until a successor is named."""
+    """Select the seats that fell vacant when the chair or a member left or a term ended, until a successor is named."""
     of_this_seat = Appointment.seat_id == Seat.id
     is_taken = exists().where(of_this_seat, in_office_on(today))
     has_successor = exists().where(of_this_seat, stands_on(today), ~agreed_on(today))
     # The appointment would still run, but it no longer counts: the holder's member has left.
     holder_dropped_out = exists().where(of_this_seat, agreed_on(today))
-    must_be_filled = or_(holder_dropped_out, has_left(Seat.member_id, today), Body.term_months > 0)
+    has_lost_chair = and_(Seat.is_chair, exists().where(of_this_seat))
+    must_be_filled = or_(has_lost_chair, holder_dropped_out, has_left(Seat.member_id, today), Body.term_months > 0)
     return (
         select(Seat.id, Seat.label, Body.name.label("body_name"))
         .join(Seat.body)

@@ -15,10 +15,10 @@ from govern.kernel.messages import gettext as _
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.acting import sitting
 from govern.people.accounts.queries.people import list_seat_holders
-from govern.people.accounts.queries.validity import in_office_on, last_instant_of, stands_on
+from govern.people.accounts.queries.validity import in_office_on, is_term, last_instant_of, lost_by, stands_on
 from govern.people.accounts.rules.names import seat_label
 from govern.people.bodies.models import Body, Seat, SeatRequest, SeatVersion
-from govern.people.bodies.rules import ABOLISHED_SEAT, SOON, BodyKind, SeatFacts, SeatKind, propose_facts
+from govern.people.bodies.rules import ABOLISHED_SEAT, RENEWABLE_FOR, SOON, BodyKind, SeatFacts, SeatKind, propose_facts
 from govern.people.members.models import Member
 from govern.services.cluster.queries import today_here
 
@@ -168,12 +168,37 @@ LAST_DAY_OF_TERM = func.coalesce(Appointment.valid_to, Appointment.term_to)
 
 
 def term_is_ending(day: date) -> ColumnElement[bool]:
-    """Condition: the appointment's term of office ends soon or is over, and no successor is appointed."""
+    """Condition on an appointment and its seat: the term ends soon or is over, and no successor is appointed."""
     later = aliased(Appointment)
     follows = exists().where(
         later.seat_id == Appointment.seat_id, later.valid_from > Appointment.valid_from, stands_on(day, later)
     )
-    return and_(in_office_on(day), day + SOON >= LAST_DAY_OF_TERM, ~follows.correlate(Appointment))
+    is_open = or_(in_office_on(day), _has_run_out(day))
+    return and_(day + SOON >= LAST_DAY_OF_TERM, is_open, ~follows.correlate(Appointment))
+
+
+def _has_run_out(day: date) -> ColumnElement[bool]:
+    """Condition: the term reached its last day not long ago, and since then neither seat nor holder has had another."""
+    other = aliased(Appointment)
+    other_seat = aliased(Seat)
+    is_superseded = exists().where(
+        other_seat.id == other.seat_id,
+        other_seat.body_id == Seat.body_id,
+        or_(other.seat_id == Seat.id, other.user_id == Appointment.user_id),
+        func.coalesce(other.valid_to, date.max) > Appointment.valid_to,
+        or_(other.ended_at.is_(None), other.valid_from > Appointment.valid_from),
+        is_term(other),
+    )
+    return and_(
+        Appointment.valid_to < day,
+        Appointment.valid_to >= day - RENEWABLE_FOR,
+        Appointment.ended_at.is_(None),
+        is_term(),
+        Appointment.user.has(User.active),
+        ~Seat.abolished,
+        ~is_superseded.correlate(Appointment, Seat),
+        ~lost_by(day),
+    )
 
 
 def list_ending(body_id: int, day: date) -> Sequence[Row[Appointment, User, date]]:
@@ -185,6 +210,12 @@ def list_ending(body_id: int, day: date) -> Sequence[Row[Appointment, User, date
         .where(Seat.body_id == body_id, term_is_ending(day))
     )
     return db.session.execute(statement.order_by(Seat.position, Appointment.id)).all()
+
+
+def list_still_in_office(ending: Sequence[Row[Appointment, User, date]]) -> list[int]:
+    """Return the ids of those people from ``list_ending`` who have not lost their seat yet."""
+    today = today_here()
+    return [user.id for appointment, user, _last_day in ending if (appointment.valid_to or date.max) >= today]
 
 
 def list_seat_doubts(day: date) -> dict[Seat, list[str]]:

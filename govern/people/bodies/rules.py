@@ -26,6 +26,8 @@ class BodyKind(StrEnum):
 
 SOON = timedelta(weeks=8)
 """How long before a term of office ends its holder and the secretariat are reminded."""
+RENEWABLE_FOR = timedelta(days=365)
+"""How long after a term has run out it can still be renewed, if nobody has taken the seat."""
 
 
 class SeatKind(StrEnum):
@@ -123,3 +125,9 @@ def may_read_bodies(actor: Actor, *_objects: object) -> bool:
 def may_change_bodies(actor: Actor, *_objects: object) -> bool:
     """The secretariat may add and change bodies and seats."""
     return actor.is_staff
+
+
+def describe_term_end(body_name: str, *, is_over: bool) -> str:
+    if is_over:
+        return _("Term of office has ended: %(title)s", title=body_name)
+    return _("Term of office ends: %(title)s", title=body_name)

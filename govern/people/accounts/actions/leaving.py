@@ -44,7 +44,7 @@ from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.queries.term_dates import dates_of_term, is_elected_term
 from govern.people.accounts.rules.access import may_sign_out_person
 from govern.people.accounts.rules.appointments import AGREED_FIRST, Ending
-from govern.people.accounts.rules.leaving import Belonging, Departure, first_day_after
+from govern.people.accounts.rules.leaving import Belonging, Departure, Successor, first_day_after
 from govern.people.accounts.rules.term_dates import YEARS, TermDates
 from govern.people.bodies.models import Seat
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
@@ -98,6 +98,22 @@ def see_off(actor: Actor, person: Person, departure: Departure) -> Handover:
     _announce(actor, person.user, handover)
     if departure.closes_account:
         tell_duties(person.user)
+    return handover
+
+
+def take_over(actor: Actor, vacancy: Vacancy, successor: Successor, *, document: str) -> Handover:
+    """Fill a seat that is vacant already, as if its last holder had been replaced."""
+    predecessor = vacancy.appointment.user
+    user = find_or_add_successor(actor, successor, predecessor)
+    handover = Handover()
+    departure = Departure(appointment_ids=(), last_day=today_here(), document=document)
+    _appoint_successor(actor, user, [vacancy], departure, handover)
+    # The form may have named neither the days nor the seats that are given up.
+    if (request_to_check := _ask_to_check(handover.began[0])) not in handover.warnings:
+        handover.warnings.append(request_to_check)
+    for label in dict.fromkeys(map(get_appointment_label, handover.given_up)):
+        handover.warnings.append(_("Vacant seat: %(title)s", title=label))
+    _announce(actor, predecessor, handover)
     return handover
 
 
@@ -210,17 +226,20 @@ def _appoint_successor(
         handover.began.append(new)
         handover.warnings += filter(None, signals.succeeded.send(new))
         if new.seat_id is not None and _has_other_dates(new, vacancy, departure):
-            days = dates_of_term(new).words
-            handover.warnings.append(_("Check the term of %(name)s: %(days)s.", name=successor.name, days=days))
+            handover.warnings.append(_ask_to_check(new))
         if vacancy.appointment in handover.kept:
             new.relieves_id = vacancy.appointment.id
             new.inherits = canonical_text(_describe_rest(actor, vacancy.appointment.user, departure))
             relieve_last_one(actor, new)
 
 
+def _ask_to_check(new: Appointment) -> str:
+    return _("Check the term of %(name)s: %(days)s.", name=new.user.name, days=dates_of_term(new).words)
+
+
 def _has_other_dates(new: Appointment, vacancy: Vacancy, departure: Departure) -> bool:
     """Tell whether the successor's term is anything but the rest of the old one, as the page promised."""
-    promised = TermDates(first_day_after(departure.last_day, today_here()), vacancy.valid_to or vacancy.term_to)
+    promised = TermDates(first_day_after(departure.last_day, today_here()), vacancy.last_day)
     return dates_of_term(new) != promised
 
 

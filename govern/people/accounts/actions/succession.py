@@ -28,6 +28,7 @@ from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.mailboxes import find_person
 from govern.people.accounts.queries.people import list_held
 from govern.people.accounts.queries.signed_in import capacity_of
+from govern.people.accounts.queries.terms import list_terms
 from govern.people.accounts.queries.validity import stands_on
 from govern.people.accounts.rules.appointments import AGREED_FIRST, Awaits, check_other
 from govern.people.accounts.rules.leaving import Successor
@@ -55,6 +56,32 @@ class Vacancy(NamedTuple):
     first_day: date
     valid_to: date | None
     term_to: date | None
+
+    @property
+    def last_day(self) -> date | None:
+        return self.valid_to or self.term_to
+
+
+def find_vacancy(seat_id: int) -> Vacancy | None:
+    """Return a seat that its holder has left, with the last days of their term if any of it remains."""
+    today = today_here()
+    body = db.session.get_one(Seat, seat_id).body
+    in_body = list_terms(body_id=body.id, day=today)
+    in_seat = [term for term in in_body if term.appointment.seat_id == seat_id]
+    if not in_seat or any(term.is_held or term.first > today for term in in_seat):
+        return None
+    old = in_seat[0].appointment
+    ends = {(old.valid_to, old.term_to)}
+    may_be_cut_short = old.ended_at is not None or not body.term_months
+    if may_be_cut_short and old.valid_to is not None and old.valid_to < today:
+        # The day of leaving has replaced the term's last day. Those who began with the holder still have it.
+        colleagues = [term.appointment for term in in_body if term.is_held and term.first == old.valid_from]
+        ends = {(colleague.valid_to, colleague.term_to) for colleague in colleagues}
+    if len(ends) == 1:
+        valid_to, term_to = ends.pop()
+        if (valid_to or term_to or date.min) >= today:
+            return Vacancy(old, today, valid_to, term_to)
+    return Vacancy(old, today, None, None)
 
 
 def list_other_seats(user: User, appointment: Appointment) -> list[Appointment]:

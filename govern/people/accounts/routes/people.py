@@ -11,9 +11,10 @@ from govern.extensions import db
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.actions.consent import AWAITED, describe_outcome
-from govern.people.accounts.actions.leaving import see_off
+from govern.people.accounts.actions.leaving import see_off, take_over
 from govern.people.accounts.actions.mails import ROLE_NAMES
 from govern.people.accounts.actions.people import check_is_chairs_seat, invite
+from govern.people.accounts.actions.succession import Vacancy, find_vacancy, list_other_seats
 from govern.people.accounts.forms import InvitationForm, knows_whose
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.invited import list_invited_by
@@ -93,10 +94,13 @@ def new() -> Response:
                 field.data = chosen
     is_valid = form.validate_on_submit()
     holder = _find_holder(form)
+    vacancy = _find_vacancy(form)
     is_answered = _knows_last_day(form, holder)
     is_ready = is_valid and is_answered and knows_whose(form, actor(), _member_of(form))
 
     def act() -> Appointment:
+        if vacancy is not None:
+            return _fill(form, vacancy)
         return _replace(form, holder) if holder else _invite(form)
 
     if is_ready and (made := attempt(form, act)):
@@ -104,21 +108,39 @@ def new() -> Response:
             describe_outcome(made, _("%(name)s has been appointed and will get an email.", name=text_value(form.name)))
         )
         return redirect(url_for("people.index"), code=303)
-    return page("accounts/new.html", form=form, holder=holder)
+    return page("accounts/new.html", form=form, holder=holder, vacancy=vacancy)
+
+
+def _find_seat_id(form: InvitationForm) -> int | None:
+    target = text_value(form.target)
+    kind, _colon, key = target.partition(":")
+    is_seat = kind == Capacity.SEAT and target in (form.target.choices or ())
+    return int(key) if is_seat and form.role.data in {Role.SEAT, Role.CHAIR} else None
+
+
+def _find_vacancy(form: InvitationForm) -> Vacancy | None:
+    """Return the chosen seat if it is vacant, and the person completes a term in it or moves to it from another."""
+    seat_id = _find_seat_id(form)
+    vacancy = find_vacancy(seat_id) if seat_id else None
+    if vacancy is None:
+        return None
+    invited = find_person(text_value(form.email), text_value(form.name))
+    first_day = form.since.data or today_here()
+    if invited == vacancy.appointment.user or first_day > today_here():
+        return None
+    changes_seats = invited is not None and list_other_seats(invited, vacancy.appointment)
+    if vacancy.last_day is None and not changes_seats:
+        return None
+    return vacancy._replace(first_day=first_day)
 
 
 def _find_holder(form: InvitationForm) -> Appointment | None:
     """Return the appointment of whoever holds the chosen seat, unless that is the person being invited."""
-    target = text_value(form.target)
-    kind, _colon, key = target.partition(":")
-    if (
-        kind != Capacity.SEAT
-        or target not in (form.target.choices or ())
-        or form.role.data not in {Role.SEAT, Role.CHAIR}
-    ):
+    seat_id = _find_seat_id(form)
+    if seat_id is None:
         return None
     invited = find_person(text_value(form.email), text_value(form.name))
-    holders = list_seat_holders([int(key)], today_here())
+    holders = list_seat_holders([seat_id], today_here())
     if not holders or invited in [user for _appointment, user in holders]:
         return None
     holder, _user = holders[0]
@@ -154,6 +176,17 @@ def _replace(form: InvitationForm, holder: Appointment) -> Appointment:
         term_ends_on=form.last_day.data,
     )
     handover = see_off(actor(), get_person(holder.user_id), departure)
+    warn_of_what_is_left(handover)
+    return handover.began[0]
+
+
+def _fill(form: InvitationForm, vacancy: Vacancy) -> Appointment:
+    if form.role.data == Role.CHAIR:
+        check_is_chairs_seat(db.session.get_one(Seat, vacancy.appointment.seat_id))
+    if form.last_day.data:
+        vacancy = vacancy._replace(valid_to=form.last_day.data, term_to=None)
+    successor = Successor(text_value(form.email), text_value(form.name))
+    handover = take_over(actor(), vacancy, successor, document=text_value(form.document))
     warn_of_what_is_left(handover)
     return handover.began[0]
 

@@ -1,16 +1,11 @@
-"""Add and change bodies, and renew their terms of office."""
-
-from datetime import timedelta
+"""Add and change bodies."""
 
 from sqlalchemy import exists, select
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
-from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.actions.announcements import tell_chairs
-from govern.people.accounts.actions.mails import appointed as tell_appointed
-from govern.people.accounts.actions.people import appoint
 from govern.people.accounts.queries.people import list_seat_holders
 from govern.people.bodies import queries, signals
 from govern.people.bodies.actions.seats import SEAT_PARTS
@@ -89,33 +84,3 @@ def change_calling(actor: Actor, body: Body, *, notice_days: int, demand_percent
     db.session.flush()
     after = {"notice_days": notice_days, "demand_percent": demand_percent}
     record(actor, "body.changed", "body", body.id, before=before, after=after)
-
-
-def renew_terms(actor: Actor, body: Body, *, document: str) -> list[str]:
-    """Give another term to everybody whose term ends soon and who has no successor, and return their names."""
-    ending = queries.list_ending(body.id, today_here())
-    if not ending:
-        raise RuleBrokenError(_("No terms of office are ending soon."))
-    if not document.strip():
-        raise RuleBrokenError(_("Name the decision that gives them another term."))
-    names = []
-    began = []
-    for old, user, last_day_of_term in ending:
-        first_day = last_day_of_term + timedelta(days=1)
-        renewed = appoint(
-            actor,
-            user,
-            old.kind,
-            old.role,
-            valid_from=first_day,
-            seat_id=old.seat_id,
-            document=document.strip(),
-            awaits=old.awaits,  # another term is no way round accepting
-        )
-        if renewed.awaits is None:
-            tell_appointed(user, renewed, queries.get_seat(old.seat_id or 0).label)
-        if user.name not in names:
-            names.append(user.name)
-            began.append(renewed)
-    tell_chairs(actor, began=began)
-    return names

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
-from flask import redirect, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
@@ -15,6 +15,7 @@ from govern.people.accounts.rules.access import may_read_person
 from govern.people.accounts.rules.term_dates import may_correct_term
 from govern.people.bodies import queries, rules
 from govern.people.bodies.actions import bodies as actions
+from govern.people.bodies.actions.terms import renew_terms
 from govern.people.bodies.forms import KINDS, BodyForm, CallingForm, NameForm, RenewalForm, RulesForm
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.routes.blueprint import bp
@@ -23,7 +24,7 @@ from govern.people.members.queries.categories import list_colleges
 from govern.services.cluster.queries import today_here
 from govern.services.deletions.routes import deletion_page
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, editing, flash_message, prefilled, submitted, text_value
+from govern.web.forms import Required, attempt, editing, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 
 
@@ -119,11 +120,19 @@ def notice(body: Body) -> Response:
 @bp.post("/<int:body_id>/terms")
 @allow(rules.may_change_bodies, body=queries.get_body_by_id)
 def renew(body: Body) -> Response:
-    """Give another term to all whose term of office ends soon."""
+    """Give another term to those who are ticked."""
     form = RenewalForm()
+    user_ids = None
+    # The form of earlier releases asked neither who nor until when.
+    if "last_day" in request.form:
+        user_ids = form.people.data or []
+        if not body.term_months:
+            form.last_day.validators = [Required()]
 
     def act() -> list[str]:
-        return actions.renew_terms(actor(), body, document=form.document.data or "")
+        return renew_terms(
+            actor(), body, document=text_value(form.document), user_ids=user_ids, until=form.last_day.data
+        )
 
     if form.validate_on_submit() and (names := attempt(form, act)):
         flash_message(
@@ -157,6 +166,9 @@ def _show(body: Body, form: RulesForm | RenewalForm) -> Response:
     if may_change and chosen_day is None:
         seat_warnings = warn_of_former_members([term.appointment.id for term in terms], today)
         ending = queries.list_ending(body.id, today)
+        renewal_form.people.offer({str(user.id): user.name for _appointment, user, _last_day in ending})
+        if "last_day" not in request.form:
+            renewal_form.people.data = queries.list_still_in_office(ending)
     return page(
         "bodies/show.html",
         form=form,

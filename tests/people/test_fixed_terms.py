@@ -1,0 +1,96 @@
+"""A board whose terms were entered with their last day, in a body that has no usual length of term."""
+
+from datetime import date, time
+
+import pytest
+from sqlalchemy import update
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.terms import list_terms
+from tests.support.mailbox import Mailbox
+from tests.support.online import read_english, work
+from tests.support.pages import flashed, has, to_do, wrong_fields
+from tests.support.seats import can_chair, holders_shown, leave, press
+from tests.support.small_cluster import ZONE
+
+LAST_DAY = date(2028, 3, 11)
+
+
+@pytest.fixture
+def small(small_cluster):
+    db.session.execute(update(Appointment).where(Appointment.seat_id.is_not(None)).values(valid_to=LAST_DAY))
+    read_english()
+    return small_cluster
+
+
+def on(day):
+    return clock.frozen_at(clock.at_local(date.fromisoformat(day), time(20), ZONE))
+
+
+def renew(small, **typed):
+    office = small.secretary.client()
+    return press(office, office.get(f"/bodies/{small.board_id}"), "renewal", document="Assembly", **typed)
+
+
+@pytest.mark.parametrize("day", ["2028-02-20", "2028-03-20"])
+def test_a_renewal_asks_who_and_until_when_even_after_the_last_day(small, day):
+    with on(day):
+        assert wrong_fields(renew(small, people=small.chair.id)) == ["last_day"]
+        assert renew(small, people=[], last_day="2030-03-11").status_code == 422
+        assert renew(small, people=small.chair.id, last_day=LAST_DAY).status_code == 422
+        assert renew(small, people=small.chair.id, last_day="2030-03-11").status_code == 303
+        office = small.secretary.client()
+        assert holders_shown(office, small.board_id, "2030-03-11") == {"Presidenta": small.chair.name}
+        assert holders_shown(office, small.board_id, "2030-03-12") == {}
+        assert can_chair(small.chair.client())
+
+
+def test_the_form_of_earlier_releases_renews_for_as_long_again(small):
+    with on("2028-02-20"):
+        small.secretary.client().post(f"/bodies/{small.board_id}/terms", data={"document": "Assembly"})
+        assert {term.last for term in list_terms(body_id=small.board_id)} == {LAST_DAY, date(2030, 3, 11)}
+
+
+def test_home_keeps_a_lapsed_board_for_a_year_and_its_vacant_chair_for_good(small):
+    board = f"/bodies/{small.board_id}"
+    with on("2028-03-12"):
+        assert to_do(small.secretary.client().get("/"))[board] == "Term of office has ended: Consejo Directivo"
+    with on("2029-06-01"):
+        assert "Vacant seat: Presidenta" in to_do(small.secretary.client().get("/")).values()
+        assert not has(small.secretary.client().get(board), "renewal")
+
+
+def warnings_on(day):
+    with on(day):
+        work()
+        return Mailbox().take("term-end")
+
+
+@pytest.mark.slow
+@pytest.mark.reads_back("mail:term-end")
+def test_one_email_comes_before_terms_end_and_one_after(small):
+    assert warnings_on("2028-01-14") == []
+    before = warnings_on("2028-01-15")
+    assert {mail.to for mail in before} == {small.secretary.email, small.chair.email}
+    before[0].says("Sat 11 Mar 2028", "Presidenta: Patricia Núñez")
+    assert warnings_on("2028-03-11") == []
+    [after] = warnings_on("2028-03-12")
+    assert after.to == small.secretary.email
+    after.says("These seats are now vacant.")
+    assert warnings_on("2028-03-13") == []
+
+
+@pytest.mark.parametrize("resigns_on", ["2026-11-10", "2026-11-20", "2026-11-30"])
+def test_a_substitute_who_is_invited_to_a_vacant_seat_moves_up_for_the_rest_of_its_term(small, resigns_on):
+    office = small.secretary.client()
+    sara = small.substitute
+    assert leave(office, small.treasurer.id, small.treasurer.appointment_id, last_day=resigns_on).status_code == 303
+    with on("2027-03-20"):
+        office = small.secretary.client()
+        page = office.get(f"/people/invite?role=seat&target=seat:{small.treasurer.seat_id}")
+        answer = press(office, page, "invite", email=sara.email, name=sara.name, document="Minutes")
+        [term] = [term for term in list_terms(user_id=sara.id, day=date(2027, 3, 20)) if term.is_held]
+        assert (term.label, term.last, term.appointment.awaits) == ("Tesorero", LAST_DAY, None)
+        assert "11 Mar 2028" in flashed(office.get(answer.location), "warn")
