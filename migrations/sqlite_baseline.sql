@@ -1969,7 +1969,7 @@ CREATE TRIGGER search_document_changed AFTER UPDATE OF title, body ON search_doc
 
 CREATE TRIGGER search_document_removed AFTER DELETE ON search_document BEGIN INSERT INTO search_index_pending VALUES (OLD.id) ON CONFLICT DO NOTHING; END;
 
-CREATE TRIGGER search_vote_added AFTER INSERT ON vote  BEGIN
+CREATE TRIGGER search_vote_added AFTER INSERT ON vote  BEGIN 
     INSERT INTO search_document (kind, source_id, vote_id, title, body)
         SELECT 'vote', NEW.id, NEW.id, motion.title, '' FROM motion WHERE motion.id = NEW.motion_id;
     INSERT INTO search_document (kind, source_id, vote_id, title, body)
@@ -1979,14 +1979,14 @@ CREATE TRIGGER search_vote_added AFTER INSERT ON vote  BEGIN
 
 CREATE TRIGGER search_vote_removed AFTER DELETE ON vote  BEGIN DELETE FROM search_document WHERE kind IN ('vote', 'papers') AND source_id = OLD.id; END;
 
-CREATE TRIGGER search_item_added AFTER INSERT ON agenda_item  BEGIN
+CREATE TRIGGER search_item_added AFTER INSERT ON agenda_item  BEGIN 
     INSERT INTO search_document (kind, source_id, vote_id, meeting_id, title, body)
         VALUES ('item', NEW.id, NEW.vote_id, NEW.meeting_id, NEW.title, NEW.purpose);
     INSERT INTO search_document (kind, source_id, vote_id, meeting_id, title, body)
         VALUES ('minute', NEW.id, NEW.vote_id, NEW.meeting_id, NEW.title, NEW.minute);
  END;
 
-CREATE TRIGGER search_item_changed AFTER UPDATE OF title, purpose, minute, vote_id, meeting_id ON agenda_item  BEGIN
+CREATE TRIGGER search_item_changed AFTER UPDATE OF title, purpose, minute, vote_id, meeting_id ON agenda_item  BEGIN 
     UPDATE search_document SET title = NEW.title, vote_id = NEW.vote_id, meeting_id = NEW.meeting_id,
         body = CASE WHEN kind = 'item' THEN NEW.purpose ELSE NEW.minute END
         WHERE kind IN ('item', 'minute') AND source_id = NEW.id;
@@ -2110,38 +2110,38 @@ CREATE TABLE promise (
 
 CREATE INDEX ix_promise_department_id ON promise (department_id);
 
-CREATE TRIGGER search_vote_frozen AFTER UPDATE OF text ON vote WHEN (NEW.text <> '') BEGIN UPDATE search_document SET body =
+CREATE TRIGGER search_vote_frozen AFTER UPDATE OF text ON vote WHEN (NEW.text <> '') BEGIN UPDATE search_document SET body = 
     COALESCE((SELECT CASE WHEN vote.text = '' THEN motion.text ELSE vote.text END
               FROM vote JOIN motion ON motion.id = vote.motion_id WHERE vote.id = search_document.source_id), '')
     || COALESCE((SELECT char(10) || group_concat(trim(label || ' ' || detail), char(10)) FROM contest_option
                  WHERE vote_id = search_document.source_id AND standing = 'accepted' AND barred = ''), '')
  WHERE kind = 'papers' AND source_id = NEW.id; END;
 
-CREATE TRIGGER search_option_added AFTER INSERT ON contest_option  BEGIN UPDATE search_document SET body =
+CREATE TRIGGER search_option_added AFTER INSERT ON contest_option  BEGIN UPDATE search_document SET body = 
     COALESCE((SELECT CASE WHEN vote.text = '' THEN motion.text ELSE vote.text END
               FROM vote JOIN motion ON motion.id = vote.motion_id WHERE vote.id = search_document.source_id), '')
     || COALESCE((SELECT char(10) || group_concat(trim(label || ' ' || detail), char(10)) FROM contest_option
                  WHERE vote_id = search_document.source_id AND standing = 'accepted' AND barred = ''), '')
  WHERE kind = 'papers' AND source_id = NEW.vote_id; END;
 
-CREATE TRIGGER search_option_changed AFTER UPDATE OF label, detail, standing, barred ON contest_option  BEGIN UPDATE search_document SET body =
+CREATE TRIGGER search_option_changed AFTER UPDATE OF label, detail, standing, barred ON contest_option  BEGIN UPDATE search_document SET body = 
     COALESCE((SELECT CASE WHEN vote.text = '' THEN motion.text ELSE vote.text END
               FROM vote JOIN motion ON motion.id = vote.motion_id WHERE vote.id = search_document.source_id), '')
     || COALESCE((SELECT char(10) || group_concat(trim(label || ' ' || detail), char(10)) FROM contest_option
                  WHERE vote_id = search_document.source_id AND standing = 'accepted' AND barred = ''), '')
  WHERE kind = 'papers' AND source_id = NEW.vote_id; END;
 
-CREATE TRIGGER search_option_removed AFTER DELETE ON contest_option  BEGIN UPDATE search_document SET body =
+CREATE TRIGGER search_option_removed AFTER DELETE ON contest_option  BEGIN UPDATE search_document SET body = 
     COALESCE((SELECT CASE WHEN vote.text = '' THEN motion.text ELSE vote.text END
               FROM vote JOIN motion ON motion.id = vote.motion_id WHERE vote.id = search_document.source_id), '')
     || COALESCE((SELECT char(10) || group_concat(trim(label || ' ' || detail), char(10)) FROM contest_option
                  WHERE vote_id = search_document.source_id AND standing = 'accepted' AND barred = ''), '')
  WHERE kind = 'papers' AND source_id = OLD.vote_id; END;
 
-CREATE TRIGGER search_motion_changed AFTER UPDATE OF title, text ON motion  BEGIN
+CREATE TRIGGER search_motion_changed AFTER UPDATE OF title, text ON motion  BEGIN 
     UPDATE search_document SET title = NEW.title
         WHERE kind IN ('vote', 'papers') AND source_id IN (SELECT id FROM vote WHERE motion_id = NEW.id);
- UPDATE search_document SET body =
+ UPDATE search_document SET body = 
     COALESCE((SELECT CASE WHEN vote.text = '' THEN motion.text ELSE vote.text END
               FROM vote JOIN motion ON motion.id = vote.motion_id WHERE vote.id = search_document.source_id), '')
     || COALESCE((SELECT char(10) || group_concat(trim(label || ' ' || detail), char(10)) FROM contest_option
@@ -2247,9 +2247,9 @@ CREATE TABLE "correction" (
 	text_after VARCHAR NOT NULL,
 	user_id INTEGER, role VARCHAR DEFAULT '' NOT NULL, addendum BOOLEAN DEFAULT 0 NOT NULL, of_document BOOLEAN DEFAULT 0 NOT NULL, revision INTEGER,
 	CONSTRAINT pk_correction PRIMARY KEY (id),
+	CONSTRAINT fk_correction_meeting_id_meeting FOREIGN KEY(meeting_id) REFERENCES meeting (id),
 	CONSTRAINT fk_correction_item_id_agenda_item FOREIGN KEY(item_id) REFERENCES agenda_item (id),
 	CONSTRAINT fk_correction_member_id_member FOREIGN KEY(member_id) REFERENCES member (id),
-	CONSTRAINT fk_correction_meeting_id_meeting FOREIGN KEY(meeting_id) REFERENCES meeting (id),
 	CONSTRAINT fk_correction_user_id_user FOREIGN KEY(user_id) REFERENCES user (id)
 );
 
@@ -2283,11 +2283,11 @@ CREATE TABLE "attendance" (
 	answered_at DATETIME,
 	instead_of INTEGER, voting_seat_id INTEGER,
 	CONSTRAINT pk_attendance PRIMARY KEY (id),
-	CONSTRAINT uq_attendance_meeting_id_name_organisation UNIQUE (meeting_id, name, organisation),
-	CONSTRAINT fk_attendance_meeting_id_meeting FOREIGN KEY(meeting_id) REFERENCES meeting (id),
-	CONSTRAINT fk_attendance_seat_id_seat FOREIGN KEY(seat_id) REFERENCES seat (id),
 	CONSTRAINT fk_attendance_member_id_member FOREIGN KEY(member_id) REFERENCES member (id),
 	CONSTRAINT fk_attendance_user_id_user FOREIGN KEY(user_id) REFERENCES user (id),
+	CONSTRAINT fk_attendance_meeting_id_meeting FOREIGN KEY(meeting_id) REFERENCES meeting (id),
+	CONSTRAINT uq_attendance_meeting_id_name_organisation UNIQUE (meeting_id, name, organisation),
+	CONSTRAINT fk_attendance_seat_id_seat FOREIGN KEY(seat_id) REFERENCES seat (id),
 	CONSTRAINT fk_attendance_instead_of_attendance FOREIGN KEY(instead_of) REFERENCES attendance (id)
 );
 
@@ -2390,7 +2390,7 @@ CREATE INDEX ix_meeting_starts_at ON meeting (starts_at);
 
 CREATE INDEX ix_meeting_body ON meeting (body_id, starts_at);
 
-CREATE TRIGGER search_paper_added AFTER INSERT ON paper WHEN (NEW.on_kind = 'agenda_item') BEGIN
+CREATE TRIGGER search_paper_added AFTER INSERT ON paper WHEN (NEW.on_kind = 'agenda_item') BEGIN 
     DELETE FROM search_document WHERE kind = 'paper' AND source_id = NEW.earlier_id;
     INSERT INTO search_document (kind, source_id, vote_id, meeting_id, title, body) SELECT 'paper', NEW.id, vote_id, meeting_id, NEW.title, NEW.name FROM agenda_item WHERE id = NEW.on_id;
  END;
@@ -2399,7 +2399,7 @@ CREATE TRIGGER search_paper_taken AFTER UPDATE OF taken_at ON paper  BEGIN DELET
 
 CREATE TRIGGER search_paper_removed AFTER DELETE ON paper  BEGIN DELETE FROM search_document WHERE kind = 'paper' AND source_id = OLD.id; END;
 
-CREATE TRIGGER search_paper_hidden AFTER UPDATE OF vote_id ON agenda_item  BEGIN
+CREATE TRIGGER search_paper_hidden AFTER UPDATE OF vote_id ON agenda_item  BEGIN 
     UPDATE search_document SET vote_id = NEW.vote_id WHERE kind = 'paper'
         AND source_id IN (SELECT id FROM paper WHERE on_kind = 'agenda_item' AND on_id = NEW.id);
  END;
@@ -2720,9 +2720,9 @@ CREATE TABLE "ballot" (
 	rank INTEGER DEFAULT '0' NOT NULL,
 	proxy_id INTEGER,
 	CONSTRAINT pk_ballot PRIMARY KEY (elector_id),
+	CONSTRAINT uq_ballot_vote_id_user_id UNIQUE (vote_id, user_id),
 	CONSTRAINT fk_ballot_elector_id_elector FOREIGN KEY(elector_id) REFERENCES elector (id),
 	CONSTRAINT fk_ballot_vote_id_vote FOREIGN KEY(vote_id) REFERENCES vote (id),
-	CONSTRAINT uq_ballot_vote_id_user_id UNIQUE (vote_id, user_id),
 	CONSTRAINT fk_ballot_proxy_id_proxy FOREIGN KEY(proxy_id) REFERENCES proxy (id)
 );
 
@@ -2740,8 +2740,8 @@ CREATE TABLE "option_ballot" (
 	rank INTEGER DEFAULT '0' NOT NULL,
 	proxy_id INTEGER,
 	CONSTRAINT pk_option_ballot PRIMARY KEY (elector_id),
-	CONSTRAINT fk_option_ballot_vote_id_vote FOREIGN KEY(vote_id) REFERENCES vote (id),
 	CONSTRAINT fk_option_ballot_elector_id_elector FOREIGN KEY(elector_id) REFERENCES elector (id),
+	CONSTRAINT fk_option_ballot_vote_id_vote FOREIGN KEY(vote_id) REFERENCES vote (id),
 	CONSTRAINT uq_option_ballot_vote_id_user_id UNIQUE (vote_id, user_id),
 	CONSTRAINT fk_option_ballot_proxy_id_proxy FOREIGN KEY(proxy_id) REFERENCES proxy (id)
 );
@@ -2758,8 +2758,8 @@ CREATE TABLE "ballot_receipt" (
 	commitment VARCHAR NOT NULL,
 	proxy_id INTEGER,
 	CONSTRAINT pk_ballot_receipt PRIMARY KEY (elector_id),
-	CONSTRAINT uq_ballot_receipt_vote_id_user_id UNIQUE (vote_id, user_id),
 	CONSTRAINT fk_ballot_receipt_elector_id_elector FOREIGN KEY(elector_id) REFERENCES elector (id),
+	CONSTRAINT uq_ballot_receipt_vote_id_user_id UNIQUE (vote_id, user_id),
 	CONSTRAINT fk_ballot_receipt_vote_id_vote FOREIGN KEY(vote_id) REFERENCES vote (id),
 	CONSTRAINT fk_ballot_receipt_proxy_id_proxy FOREIGN KEY(proxy_id) REFERENCES proxy (id)
 );
@@ -3510,9 +3510,9 @@ CREATE TABLE item_decision (
 	CONSTRAINT fk_item_decision_decision_id_decision FOREIGN KEY(decision_id) REFERENCES decision (id)
 );
 
-CREATE INDEX ix_item_decision_decision_id ON item_decision (decision_id);
-
 CREATE INDEX ix_item_decision_item_id ON item_decision (item_id);
+
+CREATE INDEX ix_item_decision_decision_id ON item_decision (decision_id);
 
 CREATE TABLE minutes_upload (
 	meeting_id INTEGER NOT NULL,
@@ -3669,25 +3669,25 @@ CREATE TABLE "task" (
 	outsider VARCHAR DEFAULT '' NOT NULL,
 	unannounced BOOLEAN DEFAULT 0 NOT NULL,
 	CONSTRAINT pk_task PRIMARY KEY (id),
-	CONSTRAINT fk_task_department_id_department FOREIGN KEY(department_id) REFERENCES department (id),
-	CONSTRAINT fk_task_person_id_user FOREIGN KEY(person_id) REFERENCES user (id),
 	CONSTRAINT fk_task_parent_id_task FOREIGN KEY(parent_id) REFERENCES task (id),
-	CONSTRAINT fk_task_series_id_task_series FOREIGN KEY(series_id) REFERENCES task_series (id),
 	CONSTRAINT fk_task_given_by_user FOREIGN KEY(given_by) REFERENCES user (id),
-	CONSTRAINT fk_task_chair_body_id_body FOREIGN KEY(chair_body_id) REFERENCES body (id),
 	CONSTRAINT fk_task_member_id_member FOREIGN KEY(member_id) REFERENCES member (id),
-	CONSTRAINT fk_task_body_id_body FOREIGN KEY(body_id) REFERENCES body (id)
+	CONSTRAINT fk_task_person_id_user FOREIGN KEY(person_id) REFERENCES user (id),
+	CONSTRAINT fk_task_chair_body_id_body FOREIGN KEY(chair_body_id) REFERENCES body (id),
+	CONSTRAINT fk_task_body_id_body FOREIGN KEY(body_id) REFERENCES body (id),
+	CONSTRAINT fk_task_series_id_task_series FOREIGN KEY(series_id) REFERENCES task_series (id),
+	CONSTRAINT fk_task_department_id_department FOREIGN KEY(department_id) REFERENCES department (id)
 );
+
+CREATE INDEX ix_task_source ON task (source_kind, source_id);
 
 CREATE INDEX ix_task_parent_id ON task (parent_id);
 
-CREATE INDEX ix_task_source ON task (source_kind, source_id);
+CREATE UNIQUE INDEX ix_task_occurrence ON task (series_id, number);
 
 CREATE INDEX ix_task_member ON task (member_id, state);
 
 CREATE INDEX ix_task_due_on ON task (due_on);
-
-CREATE UNIQUE INDEX ix_task_occurrence ON task (series_id, number);
 
 CREATE TABLE "action_item" (
 	id INTEGER NOT NULL,

@@ -29,9 +29,12 @@ def dump(connection):
     parts = [HEAD.format(version=version)]
     inserts = []
     for kind, name, sql in connection.execute(SCHEMA).fetchall():
-        parts.append(sql.replace(" \n", "\n") + ";")
         if kind == "table":
             inserts.append(f'INSERT INTO "{name}" ')
+            parts.append(sql.replace(" \n", "\n") + ";")
+        else:
+            # A trigger must stay as it is to the letter, or an upgrade would report it as changed.
+            parts.append(f"{sql};")
     parts += [statement for statement in connection.iterdump() if statement.startswith(tuple(inserts))]
     return "\n\n".join(parts) + "\n"
 
