@@ -8,6 +8,7 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.meetings.models import Meeting
 from tests.support import factories
@@ -33,7 +34,7 @@ def list_paths():
 
 
 @cache
-def read_steps(client, address):
+def read_steps(client, address, within):
     """Return the words of each link, button, field and heading of a page, with the address that one is then at."""
     response = client.get(address, follow_redirects=True)
     if response.status_code != 200 or response.mimetype != "text/html":
@@ -42,24 +43,26 @@ def read_steps(client, address):
     for hidden in page.find_class("vh"):
         hidden.drop_tree()
     steps = []
-    for element in page.xpath(NAMED):
+    for element in page.xpath(f"//{within}{NAMED}"):
         # A count or a hint may follow the name.
         name = next(filter(None, map(words, element.itertext())), "")
         steps.append((name, urljoin(address, element.get("href"))))
     return steps
 
 
-def can_follow(client, address, names):
+def can_follow(client, address, names, within="body"):
     if not names:
         return True
-    targets = {target for name, target in read_steps(client, address) if name == words(names[0])}
-    return any(can_follow(client, target, names[1:]) for target in sorted(targets))
+    targets = {target for name, target in read_steps(client, address, within) if name == words(names[0])}
+    # The menu is on every page, so only the first step may use it.
+    return any(can_follow(client, target, names[1:], "main") for target in sorted(targets))
 
 
 def test_every_menu_path_of_the_manual_can_be_followed(house, personas):
     administrator = house.test_client().as_user(factories.staff("Ada Min", Role.ADMIN), "staff")
     readers = [administrator, personas["delegate"], personas["liaison"]]
-    running = db.session.scalar(select(Meeting.id).where(Meeting.opened_at.is_not(None), Meeting.ended_at.is_(None)))
+    begun = select(Meeting.id).where(Meeting.starts_at < clock.now())
+    running = db.session.scalar(begun.order_by(Meeting.starts_at.desc()))
     paths = list_paths()
     assert set(STARTS) < set(paths)
     lost = []
@@ -74,3 +77,4 @@ def test_words_that_exist_on_other_pages_are_no_path(personas):
     assert can_follow(personas["secretariat"], "/", ["Money", "Books", "Periods"])
     assert not can_follow(personas["secretariat"], "/", ["Books", "Periods"])
     assert not can_follow(personas["secretariat"], "/", ["Money", "Bank", "Periods"])
+    assert not can_follow(personas["secretariat"], "/", ["Money", "Budget"])
