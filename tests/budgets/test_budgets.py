@@ -57,9 +57,8 @@ def test_each_payer_has_a_column_and_a_line_says_whether_it_may_be_used(app, hou
         said = read(app, house, "/budgets/2027")
     assert "Own share Department of Health Department of Tourism Sum 2026 State" in said
     assert "Line L1 L1 1,000.00 - - 1,000.00 900.00 Left 1,000.00" in said
-    assert (
-        "Line L6 L6 · aftercare 6,000.00 10,000.00 8,000.00 24,000.00 700.00 Left 24,000.00 Under review until" in said
-    )
+    assert "Line L6 L6 · aftercare 6,000.00 10,000.00 8,000.00 24,000.00 700.00 Cannot be" in said
+    assert "used yet 24,000.00 Under review until" in said
     assert "All lines 7,000.00 10,000.00 8,000.00 EUR 25,000.00 1,600.00" in said
 
 
