@@ -9,6 +9,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.terms import list_terms
+from govern.people.bodies.queries import list_ending
 from tests.support.mailbox import Mailbox
 from tests.support.online import read_english, work
 from tests.support.pages import flashed, has, to_do, wrong_fields
@@ -94,3 +95,17 @@ def test_a_substitute_who_is_invited_to_a_vacant_seat_moves_up_for_the_rest_of_i
         [term] = [term for term in list_terms(user_id=sara.id, day=date(2027, 3, 20)) if term.is_held]
         assert (term.label, term.last, term.appointment.awaits) == ("Tesorero", LAST_DAY, None)
         assert "11 Mar 2028" in flashed(office.get(answer.location), "warn")
+
+
+def test_moving_up_names_the_renewal_that_it_cancels_and_the_new_seat_lapses_like_any_other(small):
+    sara = small.substitute
+    with on("2028-02-20"):
+        office = small.secretary.client()
+        renew(small, people=sara.id, last_day="2030-03-11")
+        leave(office, small.treasurer.id, small.treasurer.appointment_id, last_day="2028-02-20")
+        page = office.get(f"/people/invite?role=seat&target=seat:{small.treasurer.seat_id}")
+        answer = press(office, page, "invite", email=sara.email, name=sara.name, document="Minutes")
+        assert "was to begin on Sun 12 Mar 2028" in flashed(office.get(answer.location), "warn")
+    with on("2028-03-20"):
+        lapsed = {term.seat_id: user.id for term, user, _last_day in list_ending(small.board_id, date(2028, 3, 20))}
+        assert lapsed[small.treasurer.seat_id] == sara.id

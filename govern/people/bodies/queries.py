@@ -8,7 +8,7 @@ from datetime import date, datetime
 from sqlalchemy import ColumnElement, Row, and_, exists, func, or_, select
 from sqlalchemy.orm import aliased, joinedload
 
-from govern.database import fetch
+from govern.database import fetch, start_of_day_here
 from govern.extensions import db
 from govern.kernel.actor import Role
 from govern.kernel.messages import gettext as _
@@ -181,12 +181,14 @@ def _has_run_out(day: date) -> ColumnElement[bool]:
     """Condition: the term reached its last day not long ago, and since then neither seat nor holder has had another."""
     other = aliased(Appointment)
     other_seat = aliased(Seat)
+    # A later term that was ended before its first day took nobody's place.
+    came_later = and_(other.valid_from > Appointment.valid_from, other.ended_at >= start_of_day_here(other.valid_from))
     is_superseded = exists().where(
         other_seat.id == other.seat_id,
         other_seat.body_id == Seat.body_id,
         or_(other.seat_id == Seat.id, other.user_id == Appointment.user_id),
         func.coalesce(other.valid_to, date.max) > Appointment.valid_to,
-        or_(other.ended_at.is_(None), other.valid_from > Appointment.valid_from),
+        or_(other.ended_at.is_(None), came_later),
         is_term(other),
     )
     return and_(

@@ -217,6 +217,8 @@ def _appoint_successor(
         if any(other.valid_from >= first_day or is_elected_term(other) for other in others):
             first_day = max(first_day, today)
         for other in others:
+            if other.valid_from > first_day:
+                handover.warnings.append(_describe_lost_term(other))
             _give_up(actor, other, first_day, document=departure.document)
         handover.given_up += others
         moves_up = any(other.awaits is None for other in others)
@@ -231,6 +233,15 @@ def _appoint_successor(
             new.relieves_id = vacancy.appointment.id
             new.inherits = canonical_text(_describe_rest(actor, vacancy.appointment.user, departure))
             relieve_last_one(actor, new)
+
+
+def _describe_lost_term(coming: Appointment) -> str:
+    return _(
+        "%(name)s also gives up the term that was to begin on %(day)s: %(title)s.",
+        name=coming.user.name,
+        day=coming.valid_from,
+        title=get_appointment_label(coming),
+    )
 
 
 def _ask_to_check(new: Appointment) -> str:
@@ -278,7 +289,7 @@ def _announce(actor: Actor, user: User, handover: Handover) -> None:
         if deputy.user not in {user, successor}:
             tell_ended(actor, [deputy])
     if handover.began:
-        given_up = [Item(get_appointment_label(appointment)) for appointment in handover.given_up]
+        given_up = [Item(label) for label in dict.fromkeys(map(get_appointment_label, handover.given_up))]
         # A task's title may be confidential, and the successor has yet to prove their address.
         passed_on = [
             Item(detail) for detail in dict.fromkeys(belonging.for_successor for belonging in handover.passed_on)

@@ -136,7 +136,10 @@ def renew(body: Body) -> Response:
 
     if form.validate_on_submit() and (names := attempt(form, act)):
         flash_message(
-            _("Another term has been recorded for %(names)s. They will get an email.", names=", ".join(names))
+            _(
+                "Another term has been recorded for %(names)s. Those who have accepted their seat will get an email.",
+                names=", ".join(names),
+            )
         )
         return redirect(url_for(".show", body_id=body.id), code=303)
     return _show(body, form)
