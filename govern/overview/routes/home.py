@@ -129,7 +129,7 @@ def home() -> Response:
         currency=current_user.cluster.currency,
         is_meeting_now=cards.meeting is not None and is_running_now(cards.meeting),
         writes_minutes=may_manage_meetings(current),
-        dues=[_dues_meter(totals, figures.dues_on) for totals in figures.dues] if figures else [],
+        dues=_dues_meters(figures),
         tasks=_task_meter(figures),
         turnout=_turnout_meter(figures),
     )
@@ -210,6 +210,12 @@ def _explain_missing_role(person: Actor) -> str:
     if awaited:
         return str(_("You cannot use your new role yet. We will email you about the next step."))
     return str(_("You have no role at present. Ask the secretariat why."))
+
+
+def _dues_meters(figures: Figures | None) -> list[Meter]:
+    if figures is None:
+        return []
+    return [_dues_meter(totals, figures.dues_on) for totals in figures.dues]
 
 
 def _dues_meter(totals: YearTotals, on: date) -> Meter:
