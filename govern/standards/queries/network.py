@@ -129,7 +129,8 @@ def _cover_of(book: CommitmentBook, member: Party, question: Question) -> Cover:
     day = book.catalogue.day
     fitting = [proof for proof in book.proofs_of(member, question) if proof.fits(question.clause, member.category_code)]
     checked = [proof for proof in fitting if proof.verdict]
-    partner_ids = [proof.other_side(member.id) for proof in checked if proof.counts_on(day)]
+    running = [proof for proof in fitting if proof.counts_on(day)]
+    partner_ids = [proof.other_side(member.id) for proof in running if proof.verdict]
     last = last_proof(checked, day)
     ends_on = None
     if last and last.last and last.last <= day + WARNING_PERIOD:
@@ -138,6 +139,6 @@ def _cover_of(book: CommitmentBook, member: Party, question: Question) -> Cover:
         member=member,
         partner_ids=frozenset(filter(None, partner_ids)),
         ends_on=ends_on,
-        has_running=any(proof.counts_on(day) for proof in fitting),
+        has_running=bool(running),
         awaits_check=any(not proof.verdict and proof.counts_from(day) for proof in fitting),
     )
