@@ -31,7 +31,8 @@ def demo(port: int, instance: str | None) -> None:
     # The server stops first, so that requests under way still have their database.
     with ExitStack() as after_server, serving_in_thread(server):
         click.echo(f"Govern is starting. Open {origin}")
-        app = _prepare(start, instance, origin)
+        with memory.without_collecting():
+            app = _prepare(start, instance, origin)
         people = _describe_people(app)
         _start_working(app, after_server)
         memory.give_back()

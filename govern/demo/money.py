@@ -1,7 +1,6 @@
 """The fee scale, this year's bills, who paid, and who did not and was reminded."""
 
 from datetime import date
-from functools import partial
 
 from govern.demo.books import IBAN, MINOR
 from govern.demo.founding import World
@@ -11,7 +10,7 @@ from govern.finance.direct_debits.actions.mandates import add_mandate
 from govern.finance.direct_debits.rules.mandates import Scheme
 from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.invoicing import issue_invoices
-from govern.finance.dues.actions.payments import record_payment
+from govern.finance.dues.actions.payments import Received, record_payments
 from govern.finance.dues.actions.replacing import keep_invoices
 from govern.finance.dues.actions.requests import ask_relief
 from govern.finance.dues.actions.tariffs import adopt_tariff
@@ -27,7 +26,7 @@ from govern.finance.invoices.rules.sender import INVOICES, Sender
 from govern.kernel import clock
 from govern.services.cluster.queries import get_cluster
 
-OVERPAID = 40 * MINOR
+OVERPAID = {"M05": 40 * MINOR}
 LEVELS = (Level(15), Level(45), Level(75))
 TOLERANCE = 5_00
 # Who pays in two halves: the amount of each, and the day relative to D on which the second is due.
@@ -42,8 +41,7 @@ def plan(world: World) -> None:
     line.add_on(-325, 11, lambda: set_reminder_terms(world, None))
     line.add_on(line.budget_adopted - 20, 10, lambda: _assess(world))
     line.add_on(billed, 10, lambda: _bill(world, first_due=line.on(billed + 14)))
-    for place, organisation in enumerate(ORGANISATIONS):
-        line.add_on(billed + 3 + place // 2, 11, partial(_pay_what_is_due, world, organisation.code))
+    line.add_on(billed + 15, 11, lambda: _record_payments(world, first_day=billed + 3))
     line.add_on(-30, 11, lambda: sign_mandate(world))
     line.add_on(-15, 9, lambda: send_reminders(world))
     line.add_on(-12, 15, lambda: ask_for_instalments(world))
@@ -68,12 +66,20 @@ def _bill(world: World, first_due: date) -> None:
         keep_invoices(staff, line.dues_year, early, reason="These members asked to pay in two halves.")
 
 
-def _pay_what_is_due(world: World, code: str) -> None:
-    if code in HALVES:
-        half, _second_due = HALVES[code]
-        pay(world, code, half)
-    else:
-        pay_in_full(world, code)
+def _record_payments(world: World, first_day: int) -> None:
+    """Two members pay each day, and the secretariat enters them all together."""
+    line = world.timeline
+    owed = {assessment.member_id: assessment.amount_minor for assessment in list_assessments(line.dues_year)}
+    received = []
+    for place, organisation in enumerate(ORGANISATIONS):
+        code = organisation.code
+        member = world.members[code]
+        if code in HALVES:
+            amount, _second_due = HALVES[code]
+        else:
+            amount = owed[member.id] + OVERPAID.get(code, 0)
+        received.append(Received(member.id, line.on(first_day + place // 2), amount, f"Dues {code}"))
+    record_payments(world.staff(FINANCE), received)
 
 
 def say_who_bills(world: World) -> None:
@@ -119,21 +125,6 @@ def adopt_fee_scale(world: World) -> None:
         ],
         bands=[(None if below is None else below * MINOR, votes) for below, votes in BANDS],
         adopted_by="General assembly",
-    )
-
-
-def pay_in_full(world: World, code: str) -> None:
-    amounts = {a.member_id: a.amount_minor for a in list_assessments(world.timeline.dues_year)}
-    pay(world, code, amounts[world.members[code].id] + (OVERPAID if code == "M05" else 0))
-
-
-def pay(world: World, code: str, minor: int) -> None:
-    record_payment(
-        world.staff(FINANCE),
-        world.members[code],
-        received_on=clock.today(ZONE),
-        amount_minor=minor,
-        reference=f"Dues {code}",
     )
 
 

@@ -2,6 +2,8 @@
 
 import ctypes
 import gc
+from collections.abc import Iterator
+from contextlib import contextmanager
 
 _ARENA_MAX = -8
 """glibc's M_ARENA_MAX."""
@@ -18,6 +20,16 @@ def one_arena() -> None:
 def collect_rarely() -> None:
     """Look for garbage less often: modules and statements are many objects that stay, and each look walks them all."""
     gc.set_threshold(50_000, 10, 10)
+
+
+@contextmanager
+def without_collecting() -> Iterator[None]:
+    """Look for no garbage during a start, which keeps nearly all that it makes."""
+    gc.disable()
+    try:
+        yield
+    finally:
+        gc.enable()
 
 
 def give_back() -> None:

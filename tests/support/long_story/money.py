@@ -7,10 +7,9 @@ from functools import partial
 from govern.demo.books import MINOR
 from govern.demo.founding import World
 from govern.demo.money import (
+    OVERPAID,
     adopt_fee_scale,
     ask_for_instalments,
-    pay,
-    pay_in_full,
     say_who_bills,
     send_reminders,
     set_reminder_terms,
@@ -21,10 +20,11 @@ from govern.demo.timeline import ZONE
 from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.declarations import declare_units, propose_relief
 from govern.finance.dues.actions.invoicing import issue_invoices
+from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.replacing import correct_invoice
 from govern.finance.dues.actions.tariffs import save_draft
 from govern.finance.dues.queries.replacements import Basis
-from govern.finance.dues.queries.tariffs import document_of, find_tariff
+from govern.finance.dues.queries.tariffs import document_of, find_tariff, list_assessments
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.invoices.actions.sending import note_posted
 from govern.finance.invoices.queries.invoices import find_live_invoice
@@ -135,3 +135,18 @@ def plan_reminders(world: World) -> None:
         line.add_on(offset, 10, lambda: send_reminders(world))
     line.add_on(-20, 9, lambda: set_reminder_terms(world, 5))
     line.add_on(-12, 9, lambda: ask_for_instalments(world))
+
+
+def pay_in_full(world: World, code: str) -> None:
+    amounts = {a.member_id: a.amount_minor for a in list_assessments(world.timeline.dues_year)}
+    pay(world, code, amounts[world.members[code].id] + OVERPAID.get(code, 0))
+
+
+def pay(world: World, code: str, minor: int) -> None:
+    record_payment(
+        world.staff(FINANCE),
+        world.members[code],
+        received_on=clock.today(ZONE),
+        amount_minor=minor,
+        reference=f"Dues {code}",
+    )
