@@ -41,7 +41,7 @@ from govern.standards.queries.laws import CHANGED
 from govern.standards.routes.blueprint import bp
 from govern.standards.routes.evidence import PAPERS
 from govern.standards.routes.notation import NOTATION
-from govern.standards.routes.revision import describe_amended_explanations
+from govern.standards.routes.revision import describe_before_opening
 from govern.standards.routes.search import find_clauses
 from govern.standards.rules.access import may_manage_standards, may_read_standards
 from govern.tasks.signals import source_links
@@ -108,7 +108,7 @@ def register(app: Flask) -> None:
     draft_kinds.fill(app, {"standard": EDITION_DRAFT})
     draft_links.connect(app, _link_to_draft)
     notations.fill(app, {"standards": NOTATION})
-    opening_parts.fill(app, {"standards": PagePart("standards/before_opening.html", describe_amended_explanations)})
+    opening_parts.fill(app, {"standards": PagePart("standards/before_opening.html", describe_before_opening)})
     replaced_editions.fill(app, list_replaced)
     settled.connect(app, enter_adopted)
     consequences.connect(app, say_in_force)

@@ -21,10 +21,12 @@ from govern.standards.queries.editions import is_free_label, list_courses, list_
 from govern.standards.queries.faults import faults_of
 from govern.standards.queries.laws import list_instruments
 from govern.standards.queries.revisions import text_to_store
+from govern.standards.queries.stated_numbers import StatedNumbers, read_stated_numbers
 from govern.standards.rules.blocks import read_blocks, without_asides
 from govern.standards.rules.clauses import read_clauses
 from govern.standards.rules.codes import parts_of
 from govern.standards.rules.faults import lacks_source
+from govern.standards.rules.reading import Reading
 from govern.standards.rules.revision_notes import without_notes
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import find_assembly_profile, find_profile_for, find_profile_in_force
@@ -61,6 +63,18 @@ def draft_edition(  # noqa: PLR0913 - the fields of an edition
     db.session.flush()
     record(actor, "edition.drafted", "edition", edition.id, after=_audit_values(edition))
     return edition
+
+
+def draft_from_file(actor: Actor, standard: Standard, reading: Reading) -> Edition:
+    """Store a text that was brought, under the number that it gives itself."""
+    edition = draft_edition(actor, standard, label=reading.edition, text=reading.text)
+    note_stated_numbers(actor, edition, StatedNumbers(reading.stated_edition, reading.stated_edition))
+    return edition
+
+
+def note_stated_numbers(actor: Actor, edition: Edition, stated: StatedNumbers) -> None:
+    if stated != read_stated_numbers(edition):
+        record(actor, "edition.number_read", "edition", edition.id, after=stated._asdict())
 
 
 def _check_label(standard_id: int, label: str, besides: int = 0) -> None:

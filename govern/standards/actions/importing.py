@@ -5,7 +5,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.services.cluster.queries import today_here
-from govern.standards.actions.editions import draft_edition
+from govern.standards.actions.editions import draft_from_file
 from govern.standards.actions.standards import code_of, found_standard
 from govern.standards.models import Edition, Standard
 from govern.standards.queries.editions import in_force, is_unused
@@ -29,4 +29,4 @@ def import_edition(actor: Actor, reading: Reading) -> Edition:
             # Clauses that stay keep the codes, sources and proofs of the edition in force.
             if adopted.standard is standard:
                 reading = reading.following(adopted.text)
-    return draft_edition(actor, standard, label=reading.edition, text=reading.text)
+    return draft_from_file(actor, standard, reading)

@@ -16,7 +16,13 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
-from govern.standards.actions.editions import name_subject, revise_edition, store_edition, title_of_motion
+from govern.standards.actions.editions import (
+    name_subject,
+    note_stated_numbers,
+    revise_edition,
+    store_edition,
+    title_of_motion,
+)
 from govern.standards.models import Revision, UndoPoint
 from govern.standards.queries.amendments import list_lapsing, list_threatened, read_last_moved
 from govern.standards.queries.editions import Draft, find_earlier, list_courses
@@ -27,6 +33,7 @@ from govern.standards.queries.revisions import (
     text_to_store,
     words_of_version,
 )
+from govern.standards.queries.stated_numbers import StatedNumbers, follows_file, read_stated_numbers
 from govern.standards.rules.blocks import Block, read_blocks, without_asides, write_blocks
 from govern.standards.rules.clauses import read_clauses
 from govern.standards.rules.corrections import LineCorrection, follow, read_corrections, with_blocks
@@ -82,6 +89,8 @@ def bring_text(actor: Actor, draft: Draft, reading: Reading) -> None:
         corrections = read_corrections(earlier.edition.text)
     text = reading.following(draft.text, fallback, corrections).text
     _store(actor, draft, annotate(draft.edition, text, draft.text))
+    confirmed = read_stated_numbers(draft.edition).confirmed if draft.motion else reading.stated_edition
+    note_stated_numbers(actor, draft.edition, StatedNumbers(confirmed, reading.stated_edition))
 
 
 def correct_draft(actor: Actor, draft: Draft, corrected: Corrected, decisions: Decisions) -> None:
@@ -126,8 +135,18 @@ def write_draft(actor: Actor, draft: Draft, blocks: Sequence[Block], decisions: 
         _publish(actor, draft.motion, without_asides(text))
         draft.edition.revision = None
         db.session.flush()
+        _confirm_number(actor, draft)
     elif text != draft.text:
         _store(actor, draft, text)
+
+
+def _confirm_number(actor: Actor, draft: Draft) -> None:
+    """Let the number follow a revised file. That waits for its text, because a new number ends the notice too."""
+    edition = draft.edition
+    stated = read_stated_numbers(edition)
+    if follows_file(edition, stated):
+        set_number_and_start(actor, draft, label=stated.latest, from_on=edition.from_on, months=edition.months)
+    note_stated_numbers(actor, edition, StatedNumbers(stated.latest, stated.latest))
 
 
 def _check_codes(draft: Draft, blocks: Sequence[Block]) -> None:
@@ -216,6 +235,8 @@ def discard_revision(actor: Actor, draft: Draft) -> None:
         draft.edition.revision = None
         db.session.flush()
         record(actor, "edition.revision_discarded", "edition", draft.edition.id)
+        confirmed = read_stated_numbers(draft.edition).confirmed
+        note_stated_numbers(actor, draft.edition, StatedNumbers(confirmed, confirmed))
 
 
 def set_number_and_start(actor: Actor, draft: Draft, *, label: str, from_on: date | None, months: int | None) -> None:

@@ -13,6 +13,7 @@ from govern.standards.forms.editions import EditionForm
 from govern.standards.forms.preview import PreviewForm, name_of, value_of
 from govern.standards.queries.editions import Draft, find_course, has_namesake, is_unused, list_adopted
 from govern.standards.queries.faults import faults_of
+from govern.standards.queries.stated_numbers import follows_file, read_stated_numbers
 from govern.standards.routes import labels
 from govern.standards.routes.notation import wording
 from govern.standards.routes.revision import describe_revision
@@ -92,6 +93,7 @@ def draft_page(draft: Draft, whole: EditionForm | None = None, source: PreviewFo
         clause_wording=clause_wording,
         standard_labels=labels,
         **_naming(draft),
+        **_numbering(draft),
         **_corrections(draft),
         **_choices(draft, source),
         **describe_revision(clause_wording.courses, draft, _as_proposed(draft, source), was_sent=source.is_for(text)),
@@ -129,6 +131,13 @@ def _naming(draft: Draft) -> dict[str, Any]:
     if has_namesake(draft.standard, draft.standard.title):
         hint = _("Another standard has this name. If this text replaces it, draft a new edition of that one instead.")
     return {"asks_name": True, "name_hint": hint}
+
+
+def _numbering(draft: Draft) -> dict[str, Any]:
+    """Return the number that the file gives itself if the edition has another, and whether confirming takes it."""
+    stated = read_stated_numbers(draft.edition)
+    other_number = stated.latest if stated.latest != draft.edition.label else ""
+    return {"other_number": other_number, "takes_number": follows_file(draft.edition, stated)}
 
 
 def _corrections(draft: Draft) -> dict[str, Any]:

@@ -126,23 +126,10 @@ def revise(draft: Draft) -> Response:
         set_number_and_start(actor(), draft, **values)
         if reading:
             bring_text(actor(), draft, reading)
-            _warn_of_other_number(draft, reading.stated_edition)
 
     if form.validate_on_submit() and accepted(form, act):
         return redirect_to_draft(draft)
     return draft_page(draft, form)
-
-
-def _warn_of_other_number(draft: Draft, stated: str) -> None:
-    """A motion keeps its number unless somebody changes it, because that would end its notice at once."""
-    if stated and stated != draft.edition.label:
-        warning = _(
-            "The text calls itself edition %(stated)s, but it will be voted on as %(label)s. "
-            "If that is wrong, change the edition below.",
-            stated=stated,
-            label=draft.edition.label,
-        )
-        flash_message(warning, kind="warn")
 
 
 def _propose_label(draft: Draft, stated: str) -> str:

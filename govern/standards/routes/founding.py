@@ -10,7 +10,7 @@ from govern.database import start_writing
 from govern.kernel.errors import InputError
 from govern.people.bodies.queries import get_body_by_id, list_bodies
 from govern.services.cluster.queries import get_department_by_id, list_departments
-from govern.standards.actions.editions import draft_edition, update_reviewers
+from govern.standards.actions.editions import draft_edition, draft_from_file, update_reviewers
 from govern.standards.actions.review_dates import set_review_date
 from govern.standards.actions.standards import change_standard, code_of, found_standard, remove_standard
 from govern.standards.forms.editions import NewStandardForm, StandardForm
@@ -45,7 +45,7 @@ def new() -> Response:
         code = text_value(form.code).upper() or code_of(title)
         standard = found_standard(actor(), code=code, title=title, **_chosen_values(form))
         if reading:
-            return draft_edition(actor(), standard, label=reading.edition, text=reading.text)
+            return draft_from_file(actor(), standard, reading)
         return draft_edition(actor(), standard, label="1.0", text="")
 
     if form.validate_on_submit() and (edition := attempt(form, act)):

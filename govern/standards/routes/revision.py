@@ -4,14 +4,16 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import has_data, today_here
+from govern.services.cluster.rules.settings import Extra
 from govern.standards.forms.revision import read_correction
 from govern.standards.queries.amendments import list_adopted_amendments, list_lapsing, list_threatened, list_undone
-from govern.standards.queries.editions import Course, Draft, find_earlier
+from govern.standards.queries.editions import Course, Draft, find_course, find_earlier
 from govern.standards.queries.questions import get_catalogue
 from govern.standards.queries.revisions import Comparison, find_last_seen, propose_origins, words_of_version
 from govern.standards.queries.stakes import count_stakes
-from govern.standards.routes.notation import editor
+from govern.standards.queries.stated_numbers import read_stated_numbers
+from govern.standards.routes.notation import editor, wording
 from govern.standards.rules.access import may_manage_standards
 from govern.standards.rules.blocks import Block, read_blocks, write_blocks
 from govern.standards.rules.changes import compare_blocks, lost_references
@@ -117,10 +119,21 @@ def _list_fields(
     return fields
 
 
-def describe_amended_explanations(vote: VoteDetail) -> dict[str, Any]:
-    """Return the way to the marks, for the pages that open a vote, if an amendment may have changed a meaning."""
+def describe_before_opening(vote: VoteDetail) -> dict[str, Any]:
+    """Return what the pages that open a vote ask to be checked in a standard."""
+    values: dict[str, Any] = {"marks_href": _find_marks_to_check(vote), "other_number": ""}
+    course = find_course(wording().courses, vote.motion.id) if has_data(Extra.STANDARDS) else None
+    if course and course.is_editable:
+        stated = read_stated_numbers(course.edition).confirmed
+        if stated != course.edition.label:
+            values |= {"other_number": stated, "edition": course.edition}
+    return values
+
+
+def _find_marks_to_check(vote: VoteDetail) -> str | None:
+    """Return the way to the marks if an amendment may have changed a meaning."""
     if read_notes(vote.motion.text).follows:
         for adopted in list_adopted_amendments([vote.motion.id]):
             if any(change.rewords_explanation for change in adopted.amended.changes):
-                return {"marks_href": editor(vote.motion)}
-    return {"marks_href": None}
+                return editor(vote.motion)
+    return None

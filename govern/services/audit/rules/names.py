@@ -169,6 +169,7 @@ ACTIONS = {
     "edition.deleted": _("Draft edition deleted"),
     "edition.drafted": _("Edition of a standard drafted"),
     "edition.moved": _("Edition of a standard put to the vote"),
+    "edition.number_read": _("Edition number read from a file"),
     "edition.revised": _("Draft edition changed"),
     "edition.revision_discarded": _("Revised text deleted"),
     "edition.revision_drafted": _("Revised text drafted"),
