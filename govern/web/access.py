@@ -66,15 +66,20 @@ def allow(
     rule: Rule,
     *,
     refusal: type[Exception] = NotAllowedError,
-    explain: Callable[..., str] = lambda *_objects: "",
+    instead: Callable[..., Response | None] = lambda *_objects: None,
     **loaders: Callable[[Any], Any],
 ) -> Callable[[View], View]:
     """Declare a view's access rule: it runs only for somebody signed in for whom ``rule(actor, *objects)`` is true.
 
     ``allow(rule, vote=get_vote)`` turns the URL's ``vote_id`` into the object ``vote``, for the rule and the view.
     ``refusal=NotFoundError`` is for a thing of which outsiders must not learn that it exists.
-    ``explain(*objects)`` may give a refusal a better reason than the usual one.
+    ``instead(*objects)`` may return a page for a refused reader who has done nothing wrong. The view does not run.
     """
+
+    def turn_away(objects: list[Any]) -> Response:
+        if request.method in {"GET", "HEAD"} and (other_page := instead(*objects)):
+            return other_page
+        raise refusal
 
     def decorate(view: View) -> View:
         @wraps(view)
@@ -93,10 +98,10 @@ def allow(
             if request.method in {"GET", "HEAD"} and len(current_user.roles) > 1:
                 allowed = [role for role in current_user.roles if rule(role, *objects)]
                 if not allowed:
-                    raise refusal(explain(*objects))
+                    return turn_away(objects)
                 return roles.open_in_best_role(partial(view, **kwargs, **loaded), allowed, objects)
             if not rule(me, *objects):
-                raise refusal(explain(*objects))
+                return turn_away(objects)
             return view(**kwargs, **loaded)
 
         # The application refuses to start with a view that lacks this mark.

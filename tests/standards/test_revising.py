@@ -1,5 +1,6 @@
 """A text under discussion takes a revised file, and nothing that members have said or won is lost unasked."""
 
+from functools import partial
 from io import BytesIO
 
 import pytest
@@ -169,9 +170,27 @@ def test_a_new_clause_does_not_get_the_code_of_one_under_discussion(story):
 def test_a_revised_file_with_another_number_is_pointed_out(story):
     story.announce()
     story.upload(f"---\nedition: 2.0\n---\n{WITH_LINEN}")
-    assert "calls itself edition 2.0, but it will be voted on as 1.0" in story.page().text
-    story.upload(f"---\nedition: 1.0\n---\n{WITH_LINEN}")
-    assert "calls itself edition" not in story.page().text
+    story.save()
+    assert has(story.page(), "other-number")
+    check = partial(story.office.post, f"{story.vote}/check", data={"closes_on": "2026-12-16"})
+    assert leads_to(check(), story.draft, "other-number")
+    submit(story.office, story.draft, "edition-form", label="2.0")
+    assert not has(check(), "other-number")
+
+
+@pytest.mark.parametrize("is_confirmed", [True, False])
+def test_a_number_from_the_earlier_file_follows_the_revised_one(story, is_confirmed):
+    story.upload(f'+++\nversion = "1.4"\n+++\n{FIRST}')
+    story.announce()
+    story.upload(f'+++\nversion = "2.0"\n+++\n{WITH_LINEN}')
+    assert has(story.page(), "new-number")
+    assert (story.course.edition.label, bool(story.course.vote.announced_at)) == ("1.4", True)
+    if not is_confirmed:
+        story.press(f"{story.draft}/discard")
+    story.save()
+    label = "2.0" if is_confirmed else "1.4"
+    assert (story.course.edition.label, story.motion.title[-3:]) == (label, label)
+    assert ("2.3" in story.words, has(story.page(), "other-number")) == (is_confirmed, False)
 
 
 def test_members_learn_of_a_revision_that_has_had_no_notice(story):
@@ -182,7 +201,7 @@ def test_members_learn_of_a_revision_that_has_had_no_notice(story):
     story.save()
     for address in (story.vote, f"{story.vote}/discussion"):
         answer = story.member.get(address)
-        assert answer.status_code == 403
+        assert answer.status_code == 200
         assert "is revising" in answer.text
 
     mailbox = Mailbox()

@@ -23,7 +23,7 @@ from govern.voting.discussion.rules.access import (
 from govern.voting.discussion.rules.amendments import AmendmentState, may_withdraw_amendment
 from govern.voting.votes.forms.motions import PassageForm
 from govern.voting.votes.routes import wording
-from govern.voting.votes.routes.locks import explain_revision
+from govern.voting.votes.routes.lapsed_notice import show_lapsed_notice
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, editing, flash_message, submitted
 from govern.web.pages import page
@@ -75,7 +75,7 @@ def new_amendment(vote: Forum) -> Response:
 
 
 @bp.get("/<int:vote_id>/amendments/<int:number>")
-@allow(may_read_discussion, vote=get_forum, explain=explain_revision)
+@allow(may_read_discussion, vote=get_forum, instead=show_lapsed_notice)
 def amendment(vote: Forum, number: int) -> Response:
     """Show an amendment: the old and the new words side by side, and its state."""
     amendment = get_amendment(vote.motion.id, number)

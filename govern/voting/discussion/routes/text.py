@@ -26,7 +26,7 @@ from govern.voting.discussion.rules.comments import is_late
 from govern.voting.votes.queries.motions import count_versions
 from govern.voting.votes.queries.proposals import find_proposed
 from govern.voting.votes.routes import labels as vote_labels
-from govern.voting.votes.routes.locks import explain_revision
+from govern.voting.votes.routes.lapsed_notice import show_lapsed_notice
 from govern.voting.votes.rules.lifecycle import VoteState
 from govern.web.access import actor, allow
 from govern.web.markdown import as_file
@@ -52,7 +52,7 @@ def _part_of(clauses: list[labels.Passage]) -> dict[str, Any]:
 
 
 @bp.get("/<int:vote_id>/discussion")
-@allow(may_read_discussion, vote=get_forum, explain=explain_revision)
+@allow(may_read_discussion, vote=get_forum, instead=show_lapsed_notice)
 def index(vote: Forum) -> Response:
     """Show the text clause by clause, with comments, answers and amendments."""
     me = actor()
@@ -87,7 +87,7 @@ def index(vote: Forum) -> Response:
 
 
 @bp.get("/<int:vote_id>/versions")
-@allow(may_read_discussion, vote=get_forum, explain=explain_revision)
+@allow(may_read_discussion, vote=get_forum, instead=show_lapsed_notice)
 def versions(vote: Forum) -> Response:
     """List the versions of the text that the reader may see, and show two of them side by side."""
     found = list_readable_versions(actor(), vote.motion)
@@ -100,7 +100,7 @@ def versions(vote: Forum) -> Response:
 
 
 @bp.get("/<int:vote_id>/versions/<int:number>.md")
-@allow(may_read_discussion, vote=get_forum, explain=explain_revision)
+@allow(may_read_discussion, vote=get_forum, instead=show_lapsed_notice)
 def text_file(vote: Forum, number: int) -> Response:
     """Send one version of the text as a Markdown file."""
     for version in list_readable_versions(actor(), vote.motion):

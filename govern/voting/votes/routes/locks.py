@@ -14,7 +14,7 @@ from govern.voting.bylaws.rules.roll import explain_no_vote
 from govern.voting.votes.queries.ballots import OwnElector
 from govern.voting.votes.queries.votes import VoteDetail
 from govern.voting.votes.routes.labels import by_another
-from govern.voting.votes.rules.access import may_cast_ballot, may_discuss_vote
+from govern.voting.votes.rules.access import may_cast_ballot
 from govern.voting.votes.rules.casting import AWAY, PREDECESSOR_VOTED, has_predecessor_voted, may_replace, rank_of
 from govern.web.access import actor
 
@@ -114,12 +114,3 @@ def _lock_by_gates(own: OwnElector) -> BallotLock | None:
         return None
     cause = _("The delegate or another deputy has already voted. You cannot change that vote.")
     return BallotLock(_("%(name)s has voted", name=own.elector.label if own.elector else ""), cause)
-
-
-def explain_revision(vote: VoteDetail) -> str:
-    """Tell whoever follows the link of a notice that has lapsed why the vote is hidden again; "" for anybody else."""
-    if vote.differs_from_notice and any(may_discuss_vote(role, vote) for role in current_user.roles):
-        return str(
-            _("The secretariat is revising this motion. You can read it again once the new version has been sent out.")
-        )
-    return ""
