@@ -11,8 +11,10 @@ from govern.kernel.actor import Capacity, Role
 from govern.kernel.clock import local_day
 from govern.kernel.messages import shown
 from govern.people.accounts.models import User
-from govern.people.accounts.queries.people import list_holders
+from govern.people.accounts.queries.people import list_chairs, list_holders
 from govern.people.accounts.rules.appointments import capacity_key
+from govern.people.bodies.queries import list_bodies
+from govern.people.bodies.rules import BodyKind
 from govern.reviews.models import ReviewPause
 from govern.reviews.queries.liaisons import list_liaisons
 from govern.reviews.queries.reviews import ReviewLine
@@ -137,35 +139,34 @@ def mail_reply(line: ReviewLine, pause: ReviewPause) -> None:
 
 
 def mail_objection(line: ReviewLine) -> None:
-    """Tell the secretariat what a department has objected to, and what would remove the objection."""
-    send(
-        f"review-objected:{line.id}:{clock.now():%Y%m%d%H%M%S}",
-        secretariat(),
-        lambda role: Words(
-            subject=_(
-                "Objection from the %(department)s to %(code)s",
-                department=line.department,
-                code=line.review.subject_code,
-            ),
-            text=[
-                _(
-                    "%(by)s objects to %(subject)s of decision %(number)s. Only this part is blocked.",
-                    by=line.review.answered_by,
-                    subject=line.review.subject_title,
-                    number=line.number,
-                ),
-                Quote(line.review.remedy, _("What would remove the objection")),
-            ],
-            button=(_("See the objection"), _link(line.id, role)),
-        ),
-    )
+    """Tell the secretariat and the board's chair what a department has objected to."""
+    review = line.review
+
+    def write(role: str) -> Words:
+        subject = _(
+            "Objection from the %(department)s to %(code)s", department=line.department, code=review.subject_code
+        )
+        text: list[Part] = [
+            _(
+                "%(by)s objects to %(subject)s of decision %(number)s. Only this part is blocked.",
+                by=review.answered_by,
+                subject=review.subject_title,
+                number=line.number,
+            )
+        ]
+        # The chair may have a conflict of interest in the matter, so the department's words are left to the page.
+        if role == Capacity.STAFF:
+            text.append(Quote(review.remedy, _("What would remove the objection")))
+        return Words(subject=subject, text=text, button=(_("See the objection"), _link(line.id, role)))
+
+    send(f"review-objected:{line.id}:{clock.now():%Y%m%d%H%M%S}", _secretariat_and_chair(), write)
 
 
 def mail_objection_withdrawn(line: ReviewLine) -> None:
-    """Tell the secretariat that the objection of a moment ago was a mistake."""
+    """Tell the same people that the objection of a moment ago was a mistake."""
     send(
         f"review-taken-back:{line.id}:{clock.now():%Y%m%d%H%M%S}",
-        secretariat(),
+        _secretariat_and_chair(),
         lambda role: Words(
             subject=_("Objection to %(code)s withdrawn", code=line.review.subject_code),
             text=_(
@@ -258,6 +259,15 @@ def liaisons_of(department_id: int) -> Sequence[tuple[User, str]]:
 def secretariat() -> Sequence[tuple[User, str]]:
     """Return the people of the secretariat, as ``send`` takes them."""
     return [(user, Capacity.STAFF) for user in list_holders({Role.SECRETARIAT}, today_here())]
+
+
+def _secretariat_and_chair() -> list[tuple[User, str]]:
+    readers = dict(secretariat())
+    for body in list_bodies():
+        if body.kind is BodyKind.BOARD:
+            for chair in list_chairs(body.id):
+                readers.setdefault(chair, "")
+    return list(readers.items())
 
 
 def _link(review_id: int, role: str) -> str:

@@ -3,7 +3,9 @@
 import pytest
 
 from govern.extensions import db
+from govern.kernel.actor import Capacity, Role
 from govern.people.accounts.queries.people import get_user
+from govern.people.bodies.rules import BodyKind
 from govern.reviews.actions.annulments import withdraw_reviews
 from govern.reviews.actions.answers import answer_review, ask_question, reply_to_question
 from govern.reviews.actions.clocks import record_deemings
@@ -11,7 +13,7 @@ from govern.reviews.actions.reminders import remind_departments
 from govern.reviews.models import ReviewPause
 from govern.reviews.rules.clock import Answer, Ground
 from govern.voting.votes.models import Decision
-from tests.support import spending
+from tests.support import factories, spending
 from tests.support.budgets import line
 from tests.support.mailbox import Mailbox
 from tests.support.reviews import _world, on_day, review
@@ -112,3 +114,18 @@ def test_what_is_spent_of_a_departments_money(lite_app):
         spending.change(line("L6", 100, {tourism: 200}))
         facts = box.one("overspent", to=helena).facts
     assert (facts["Planned"], facts["Over budget"]) == ("EUR 300.00", "EUR 400.25")
+
+
+def test_the_chair_hears_of_an_objection_and_of_its_withdrawal(world):
+    box = Mailbox()
+    with on_day(2):
+        seat = factories.seat(
+            factories.body(code="COUNCIL", name="Council", kind=BodyKind.BOARD), 1, "Chair", is_chair=True
+        )
+        chair = factories.user("Clara Lind")
+        factories.appointment(chair, Capacity.SEAT, Role.CHAIR, seat_id=seat.id)
+        objection = {"ground": next(iter(Ground)), "remark": "Too much.", "remedy": "Lower it to 9,500."}
+        answer_review(world["tourism"], review(world, "tourism", "L3"), answer=Answer.OBJECTED, **objection)
+        box.one("review-objected", to=chair.email).says("Line L3", "2026-001")
+        answer_review(world["tourism"], review(world, "tourism", "L3"), answer=Answer.NO_OBJECTION)
+        box.one("review-taken-back", to=chair.email).says("Line L3")
