@@ -10,7 +10,9 @@ from govern.budgets.queries.motions import find_draft, lines_of
 from govern.budgets.rules.income import split_income
 from govern.extensions import db
 from govern.kernel.actor import Role
+from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.models import Vote
 from govern.voting.votes.routes.wording import motion_text
 from tests.support import budgets, factories
 from tests.support import votes as story
@@ -150,3 +152,10 @@ def test_an_early_draft_neither_hides_last_years_shares_nor_pairs_lines_by_its_c
 def test_a_draft_that_lacks_last_years_share_of_a_line_says_so(house, client):
     draft_early(house, "Line L1")
     assert "300.00" in figures_in(client.get(DRAFT), "remarks")
+
+
+def test_last_years_rule_is_proposed(house, client):
+    used = db.session.scalars(db.select(RuleProfile.code).join(Vote, Vote.profile_id == RuleProfile.id)).one()
+    story.adopt(house, story.simple(), code="another")
+    field = form_of(client.get(DRAFT)).inputs["profile"]
+    assert (field.value_options[0], field.value) == ("", used)

@@ -12,6 +12,7 @@ from govern.budgets.queries.plans import LAST_DECLARED_FIRST
 from govern.extensions import db
 from govern.kernel.clock import local_day
 from govern.services.cluster.queries import get_cluster
+from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Decision, Motion, Subject, SubjectShare, Vote
 from govern.voting.votes.queries.register import took_effect
 from govern.voting.votes.queries.subjects import drafts_of, subjects_of
@@ -52,6 +53,18 @@ def find_last_advice(year: int) -> int | None:
     )
     last = db.session.scalar(statement.order_by(*LAST_DECLARED_FIRST).limit(1))
     return last.vote_id if last and last.advisory else None
+
+
+def find_last_rule_code() -> str | None:
+    """Return the code of the rule under which the latest budget was adopted. Its later changes may have had another."""
+    statement = (
+        select(RuleProfile.code)
+        .join(Vote, Vote.profile_id == RuleProfile.id)
+        .join(Decision, Decision.vote_id == Vote.id)
+        .join(Budget, Budget.motion_id == Vote.motion_id)
+        .where(took_effect())
+    )
+    return db.session.scalar(statement.order_by(Budget.year.desc(), Decision.id).limit(1))
 
 
 def _select_motions(year: int) -> Select[int]:

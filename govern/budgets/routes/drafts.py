@@ -12,6 +12,7 @@ from govern.budgets.forms.drafts import DraftForm
 from govern.budgets.forms.grid import Grid, written_rows
 from govern.budgets.queries.income import find_adopted_income
 from govern.budgets.queries.limits import breaches_of
+from govern.budgets.queries.motions import find_last_rule_code
 from govern.budgets.queries.sheets import find_sheet_fields
 from govern.budgets.routes.blueprint import YEAR, bp
 from govern.budgets.routes.draft_income import begin_income, find_stored_income
@@ -136,7 +137,9 @@ def save_draft(year: int) -> Response:
 
 def _usual_rule_code() -> str:
     rule = find_profile_for("budget", today_here())
-    return rule.code if rule else ""
+    if rule:
+        return rule.code
+    return find_last_rule_code() or ""
 
 
 @bp.post(f"/{YEAR}/draft/sums")
