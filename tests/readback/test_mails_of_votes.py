@@ -7,6 +7,7 @@ from io import BytesIO
 import pytest
 
 from govern.extensions import db
+from govern.finance.dues.actions.invoicing import charge_costs
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.overview.mails import LONGEST_WORDS, tell_results
@@ -252,3 +253,20 @@ def test_a_vote_on_paper(lite_app, house):
     mail = Mailbox().one("paper-vote", to=house.to["M01"])
     assert mail.outcomes == ["Decided on paper: By-laws: Statutes"]
     mail.says("Petra Lund", "Samir Okoye", "Minutes 7/26", words)
+
+
+@pytest.mark.reads_back("mail:suspended-notice", "mail:suspended-opening")
+def test_a_member_whose_vote_is_suspended_is_told_why(house):
+    charge_costs(house.staff, house.members["M02"], amount_minor=225_00, text="Costs", issued_on=date(2026, 1, 10))
+    box = Mailbox()
+    box.take()
+    vote = story.prepare(house, house.rule)
+    announce_vote(house.staff, vote)
+    box.one("suspended-notice", to=house.to["M02"]).says("Member M02", "284 days overdue", "before it opens")
+    story.open_now(house, vote)
+    remind_due()
+    box.one("suspended-opening", to=house.to["M02"]).says("Member M02", "284 days overdue", CLOSES)
+    with clock.frozen_at(D + timedelta(days=13, hours=12)):
+        remind_due()
+        assert not box.take(to=house.to["M02"])
+    assert not box.take("suspended-opening")

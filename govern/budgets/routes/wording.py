@@ -1,6 +1,7 @@
 """How the lines of a budget are shown and amended wherever the words of a motion are."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from datetime import date
 from fractions import Fraction
 from textwrap import shorten
 from typing import Any
@@ -28,10 +29,12 @@ from govern.reviews.queries.reviews import ReviewLine
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, list_payers, today_here
 from govern.services.notifications.rules.shape import Part, Quote
-from govern.texts import plain
+from govern.texts import diff_words, plain
+from govern.texts.differences import Difference, list_differences
 from govern.voting.votes.actions.ballot_mails import FIRST_WORDS
 from govern.voting.votes.forms.motions import PassageForm
-from govern.voting.votes.models import Motion
+from govern.voting.votes.models import Motion, Vote
+from govern.voting.votes.queries.motions import find_text_of_lapsed_notice
 from govern.voting.votes.routes.wording import Notation, passage_text
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.subjects import SubjectDraft
@@ -48,6 +51,21 @@ def _payers() -> Sequence[Department]:
         cache["govern.payers"] = list_payers(ended=True)
     payers: Sequence[Department] = cache["govern.payers"]
     return payers
+
+
+def _read_standing(motion_id: int) -> tuple[int, date | None, Mapping[int, Sequence[BudgetLine]]]:
+    """Return a motion's year, the day it was declared, and the lines of that year and the last as they were before it.
+
+    They are read once for a page. Any other request may change them.
+    """
+    is_page = has_request_context() and request.method == "GET"
+    known = request.environ.setdefault("govern.budgets.standing", {}) if is_page else {}
+    if motion_id not in known:
+        year, declared_on = find_standing(motion_id)
+        lines = read_years({year, year - 1}, declared_on or today_here(), reviewed=False, before=motion_id)
+        known[motion_id] = (year, declared_on, lines)
+    year, declared_on, lines = known[motion_id]
+    return year, declared_on, lines
 
 
 def _codes() -> dict[int, str]:
@@ -147,6 +165,37 @@ def _tell_change(motion: Motion) -> list[Part]:
     return [Quote("\n\n".join([first_words, "\n".join(quoted), headline]))]
 
 
+def _compare_with_notice(vote: Vote, motion: Motion) -> list[Difference]:
+    """Return how a budget differs from its lapsed notice: the total first, then line by line, then its words."""
+    if not any(map(figures.is_budget_line, figures.split(motion.text).lines)):
+        return []
+    noticed = find_text_of_lapsed_notice(vote)
+    if noticed is None:
+        return []
+    old_headline, old_lines, old_words = _take_apart(noticed, motion.id)
+    headline, lines, words = _take_apart(motion.text, motion.id)
+    pairs = [(old_headline, headline)]
+    continued = match_lines(lines, old_lines)
+    for line in lines:
+        old = continued.get(line.code)
+        pairs.append((_in_words(old) if old else "", _in_words(line)))
+    pairs += [(_in_words(old), "") for old in old_lines if old not in continued.values()]
+    changes = []
+    for before, after in pairs:
+        if before != after:
+            changes.append(Difference(diff_words(before.removeprefix("- "), after.removeprefix("- "))))
+    return changes + list_differences(old_words, words)
+
+
+def _take_apart(text: str, motion_id: int) -> tuple[str, list[SubjectDraft], str]:
+    """Return a budget's headline, its lines, and its other words as plain text."""
+    words, rows = figures.split(text)
+    income = split_income(words, get_cluster().currency).income
+    lines = [line for line in map(_read_line, rows) if line]
+    worded = "\n".join(map(_row_in_words, words.split("\n")))
+    return _write_headline(text, motion_id, income), lines, plain(worded)
+
+
 def draw_headline(text: str, motion_id: int) -> Markup | None:
     """Draw a budget's costs, its income and the gap, for a page that shows its lines one by one."""
     income = split_income(text, get_cluster().currency).income
@@ -159,10 +208,10 @@ def _write_headline(text: str, motion_id: int, income: Income | None) -> str:
     lines = [line for line in map(_read_line, figures.split(text).lines) if line]
     if not lines:
         return ""
-    year, declared_on = find_standing(motion_id)
+    year, declared_on, lines_by_year = _read_standing(motion_id)
     if income is None and declared_on:
         return ""
-    plan = read_years({year}, declared_on or today_here(), reviewed=False, before=motion_id)[year]
+    plan = lines_by_year[year]
     whole = overlaid(plan, lines)
     currency = get_cluster().currency
     money = formats.current().money
@@ -220,9 +269,8 @@ def draw(text: str, motion_id: int | None, level: int) -> Markup | None:
         return None
     # A row that cannot be read is still part of the motion, so it is shown as it was written.
     unread = [row for row, line in read.items() if not line]
-    year, declared_on = find_standing(motion_id)
+    year, declared_on, lines_by_year = _read_standing(motion_id)
     is_undecided = declared_on is None
-    lines_by_year = read_years({year, year - 1}, declared_on or today_here(), reviewed=False, before=motion_id)
     plan = {line.code: line for line in lines_by_year[year]}
     whole = overlaid(plan.values(), lines)
     continued = match_lines(whole, lines_by_year[year - 1])
@@ -375,6 +423,7 @@ NOTATION = Notation(
     summed_up=sum_up,
     changed_by=_list_later_decisions,
     told=lambda motion, _is_held_again: _tell_change(motion),
+    revised=_compare_with_notice,
     is_partial=True,
 )
 

@@ -5,6 +5,8 @@ from dataclasses import dataclass
 from govern.kernel.messages import gettext as _
 from govern.people.members.rules.status import ON_THE_ROLL, MemberStatus
 
+SUSPENDED = _("The member is suspended, so it has no vote. Ask the secretariat.")
+
 
 @dataclass(frozen=True, slots=True)
 class Rights:
@@ -27,7 +29,7 @@ FULL = Rights()
 def why_no_vote_by_rights(rights: Rights, *, suspended: bool, college: str | None, category: str) -> str:
     """Say why membership itself gives no vote, and whom to ask; "" when it does. Dues are not considered."""
     if suspended:
-        return _("The member is suspended, so it has no vote. Ask the secretariat.")
+        return SUSPENDED
     if rights.restricted:
         return _("The right to vote is restricted: %(reason)s.", reason=rights.restricted)
     if not rights.votes:

@@ -17,7 +17,7 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import Message
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import caseless
-from govern.people.members.rules.voting_rights import RollMember, why_no_vote
+from govern.people.members.rules.voting_rights import SUSPENDED, RollMember, why_no_vote
 from govern.voting.bylaws.rules.simulation import category_shares, voices_of
 from govern.voting.bylaws.rules.terms import ALL, Terms
 from govern.voting.bylaws.rules.terms import days as count_of_days
@@ -108,6 +108,28 @@ def _why_no_vote(member: RollMember, standing: Standing, weight: int) -> str:
 
 
 _LATE = re.compile(r".+ is (\d+) days? late, and the vote is suspended .+", re.DOTALL)
+_RESTRICTED = re.compile(r"The right to vote is restricted: (.+)\.", re.DOTALL)
+
+
+def is_for_late_dues(reason: str) -> bool:
+    return _LATE.fullmatch(reason) is not None
+
+
+def is_vote_suspended(reason: str) -> bool:
+    """Return whether the ``reason`` on a roll takes a vote away for a time, and not from somebody who never has one."""
+    return bool(reason == SUSPENDED or is_for_late_dues(reason) or _RESTRICTED.fullmatch(reason))
+
+
+def explain_before_opening(reason: str) -> str:
+    """Reword why an elector would have no vote. Paying restores the right, but not in a vote that has opened."""
+    late = _LATE.fullmatch(reason)
+    if late is None:
+        return reason
+    return _(
+        "Dues are %(days)s overdue. For this vote, the payment must be recorded, or instalments or relief agreed, "
+        "before it opens.",
+        days=count_of_days(int(late[1])),
+    )
 
 
 def explain_no_vote(reason: str, frozen_on: date | None, who: str = "it has") -> str:
@@ -117,6 +139,8 @@ def explain_no_vote(reason: str, frozen_on: date | None, who: str = "it has") ->
     """
     if not reason:
         return ""
+    if restricted := _RESTRICTED.fullmatch(reason):
+        return _("The right to vote is restricted: %(reason)s.", reason=restricted[1])
     late = _LATE.fullmatch(reason)
     if late is None or frozen_on is None:
         # A stored reason without names or figures is a known message, and has a translation.

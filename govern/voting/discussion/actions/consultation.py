@@ -22,6 +22,7 @@ from govern.voting.discussion.models import Discussion
 from govern.voting.discussion.queries.forum import Forum, find_window, list_concerned
 from govern.voting.discussion.rules.comments import MOST_GRACE
 from govern.voting.votes.actions import mails
+from govern.voting.votes.actions.notice import describe_revision
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.votes import get_motion, lock_vote
 from govern.voting.votes.queries.wording import tell_changes
@@ -79,7 +80,7 @@ def _write_consultation(
         sentences.append(_("The department may comment until the vote opens."))
     if vacant:
         sentences.append(_("The department currently has no representative. Name one."))
-    changes = tell_changes(get_motion(vote.motion_id))
+    changes = describe_revision(vote) + tell_changes(get_motion(vote.motion_id))
     return mails.Letter(subject, " ".join(sentences), _("Read and discuss the text"), inside=changes)
 
 

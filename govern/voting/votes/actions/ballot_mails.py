@@ -22,6 +22,7 @@ from govern.services.notifications.rules.shape import Fact, Facts, Part, Quote
 from govern.texts import plain
 from govern.voting.votes.actions.held_again import Replaced, describe_correction
 from govern.voting.votes.actions.mails import closing_of, may_read_words
+from govern.voting.votes.actions.notice import describe_revision
 from govern.voting.votes.models import Elector, Motion, Vote
 from govern.voting.votes.queries.advice import is_advice, stricter_words
 from govern.voting.votes.queries.premises import premise_of_silence, premise_of_vote
@@ -80,6 +81,8 @@ def queue_reminder(reminder: Reminder, elector: Elector, appointment: Appointmen
         more += changes or [Quote(_first_words(reminder.motion))]
         if is_call and reminder.replaced:
             text += describe_correction(reminder.replaced)
+        elif is_call:
+            text += describe_revision(vote)
     text.append(ONLY_ADVICE if is_advice(vote) else stricter_words(vote))
     text.append(Facts(facts))
     if appointment.awaits:

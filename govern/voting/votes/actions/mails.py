@@ -146,13 +146,13 @@ def tell_roll(vote: Vote, what: str, write: Writer, *, without: Collection[str] 
         return
     statement = select(Elector.member_id, Elector.seat_id).where(Elector.vote_id == vote.id, Elector.entitled.is_(True))
     electors = [elector for elector in db.session.execute(statement) if party_of(*elector) not in without]
-    tell(vote, _list_readers(electors), f"vote-{vote.id}-{what}", write, list_invited_for(electors))
+    tell(vote, list_readers(electors), f"vote-{vote.id}-{what}", write, list_invited_for(electors))
 
 
 def tell_expected(vote: Vote, what: str, write: Writer) -> None:
     """Write to everybody who could vote in a prepared vote if it opened today."""
     electors = [(line.member_id, line.seat_id) for line in _list_expected(vote)]
-    tell(vote, _list_readers(electors), f"vote-{vote.id}-{what}", write, list_invited_for(electors))
+    tell(vote, list_readers(electors), f"vote-{vote.id}-{what}", write, list_invited_for(electors))
 
 
 def send_notice(vote: Vote, write: Writer) -> None:
@@ -162,7 +162,7 @@ def send_notice(vote: Vote, write: Writer) -> None:
     invited = list_invited_for(electors)
     # The key holds the time, because a changed motion needs a second notice.
     key = f"vote-{vote.id}-announced-{vote.announced_at:%Y%m%d%H%M%S}"
-    tell(vote, _list_readers(electors), key, write, invited)
+    tell(vote, list_readers(electors), key, write, invited)
 
     topic = notice_topic(vote.id)
     begin_notice(topic, {party_of(line.member_id, line.seat_id): line.label for line in lines})
@@ -179,7 +179,7 @@ def _list_expected(vote: Vote) -> list[RollLine]:
 def tell_elector(vote: Vote, member_id: int | None, seat_id: int | None, key: str, write: Writer) -> None:
     """Write to those who vote for one member or one seat, or are invited to."""
     electors = [(member_id, seat_id)]
-    tell(vote, _list_readers(electors), key, write, list_invited_for(electors))
+    tell(vote, list_readers(electors), key, write, list_invited_for(electors))
 
 
 def tell_delegate(arguments: Mapping[str, Any]) -> None:
@@ -209,7 +209,7 @@ def tell_delegate(arguments: Mapping[str, Any]) -> None:
     tell(vote, delegates, f"cast-for-{elector.id}-{caster_id or -proxy_id}", write)
 
 
-def _list_readers(electors: Iterable[Any]) -> Sequence[Reader]:
+def list_readers(electors: Iterable[Any]) -> Sequence[Reader]:
     """Everybody who may cast the vote of one of these (member, seat), once, also who may do so for several."""
     members, seats = _members_and_seats(electors)
     appointments = list_voting_appointments(members, seats, today_here())

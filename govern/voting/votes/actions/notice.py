@@ -5,12 +5,15 @@ from contextlib import contextmanager
 
 from govern.extensions import db
 from govern.kernel.canonical import digest, sha256_hex
+from govern.services.notifications.actions.changes import list_of_changes, quote_difference
+from govern.services.notifications.rules.shape import Part
 from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.votes import signals
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.documents import find_last_document_change, identify_documents
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion, lock_vote
+from govern.voting.votes.queries.wording import list_changes_since_notice
 from govern.voting.votes.rules.figures import describe_subjects_for_log
 from govern.voting.votes.rules.lifecycle import VoteKind
 
@@ -47,6 +50,15 @@ def update_notice(vote: Vote, hash_before: str) -> None:
         vote.announced_at = None
     elif vote.lapsed_notice_of == hash_now or _matches_old_hash(vote):
         vote.announced_at = vote.lapsed_notice_at
+
+
+def describe_revision(vote: Vote) -> list[Part]:
+    """Return the parts of a mail that say what has changed since a lapsed notice, in the language now in force."""
+    if vote.lapsed_notice_at is None:
+        return []
+    changes = list_changes_since_notice(vote, get_motion(vote.motion_id))
+    quoted = [quote_difference(change) for change in changes]
+    return [list_of_changes(quoted)] if quoted else []
 
 
 def _matches_old_hash(vote: Vote) -> bool:

@@ -16,8 +16,9 @@ from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes import signals
 from govern.voting.votes.actions import mails
 from govern.voting.votes.actions.held_again import describe_correction, find_replaced
-from govern.voting.votes.actions.notice import hash_question, update_notice
+from govern.voting.votes.actions.notice import describe_revision, hash_question, update_notice
 from govern.voting.votes.actions.recusals import mail_proposed_recusals
+from govern.voting.votes.actions.suspended import tell_suspended_of_notice
 from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.documents import list_documents, name_documents
 from govern.voting.votes.queries.reach import notice_topic
@@ -168,7 +169,10 @@ def announce_vote(
         if replaced is not None:
             said.append(_("This vote is being held again. Earlier votes on it do not count."))
             inside += describe_correction(replaced)
+        else:
+            inside += describe_revision(vote)
         inside += tell_changes(motion, is_held_again=replaced is not None)
         return mails.Letter(_("Notice of a vote"), said, button_text, inside=inside, perishable=True)
 
     mails.send_notice(vote, write)
+    tell_suspended_of_notice(vote, write)

@@ -30,6 +30,7 @@ from govern.services.notifications.rules.shape import Item, Listing, Part
 from govern.voting.votes.actions.ballot_mails import Reminder, queue_reminder, title_for
 from govern.voting.votes.actions.held_again import find_replaced
 from govern.voting.votes.actions.mails import closing_of, is_guarded
+from govern.voting.votes.actions.suspended import tell_suspended_of_opening
 from govern.voting.votes.models import Elector, Vote, VoteReminder
 from govern.voting.votes.queries.premises import premise_of_vote
 from govern.voting.votes.queries.reach import call_topic, list_uncalled
@@ -101,6 +102,8 @@ def remind(vote: Vote, stage: ReminderStage, *, reason: str = "") -> set[str]:
 
     For a party that has not been called yet, the mail of any stage is its call.
     """
+    if not _was_done(vote, ReminderStage.OPENED):
+        tell_suspended_of_opening(vote)
     _note_done(vote, stage)
     _note_done(vote, ReminderStage.OPENED)
     reminder = Reminder(

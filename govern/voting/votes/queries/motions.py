@@ -26,6 +26,16 @@ def get_version_text(motion_id: int, number: int) -> str:
     return db.session.scalar(statement) or get_motion(motion_id).text
 
 
+def find_text_of_lapsed_notice(vote: Vote) -> str | None:
+    """Return the text as it was when the vote's lapsed notice went out; None without one, or if it holds again."""
+    if vote.lapsed_notice_at in {None, vote.announced_at}:
+        return None
+    # A vote that is held again has the notice of the earlier one, which is older than its own first version.
+    was_out = or_(TextVersion.made_at <= vote.lapsed_notice_at, TextVersion.number == 1)
+    statement = select(TextVersion.text).where(TextVersion.motion_id == vote.motion_id, was_out)
+    return db.session.scalar(statement.order_by(TextVersion.number.desc()).limit(1))
+
+
 def first_version(motion: Motion) -> TextVersion:
     """Return the words as they were drafted, as a row that is not stored yet."""
     return TextVersion(

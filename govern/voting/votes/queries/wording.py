@@ -9,8 +9,9 @@ from govern.kernel.messages import shown
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, list_payers
 from govern.services.notifications.rules.shape import Part
+from govern.texts.differences import Difference
 from govern.voting.votes import signals
-from govern.voting.votes.models import Motion
+from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.subjects import SubjectDraft, check_subjects
@@ -64,6 +65,11 @@ def readable_motion(text: str, motion_id: int) -> str:
     for notation in signals.notations.all().values():
         text = notation.summed_up(text, motion_id) or text
     return readable(text)
+
+
+def list_changes_since_notice(vote: Vote, motion: Motion) -> list[Difference]:
+    """Return how a motion differs from its lapsed notice, where its text does not say so itself."""
+    return [change for notation in signals.notations.all().values() for change in notation.revised(vote, motion)]
 
 
 def tell_changes(motion: Motion, *, is_held_again: bool = False) -> list[Part]:

@@ -14,7 +14,6 @@ from werkzeug.wrappers import Response
 
 from govern.counting.electors import Elector
 from govern.counting.motion import count_motion
-from govern.finance.dues.queries.accounts import list_late
 from govern.finance.dunning.queries import bank_known_until
 from govern.people.accounts.queries.people import list_invited, list_seat_holders
 from govern.people.members.rules.admission import SUBJECT as ADMISSION
@@ -22,7 +21,7 @@ from govern.services.cluster.queries import today_here, translated_for, uses
 from govern.services.cluster.rules.settings import Extra
 from govern.voting.bylaws.queries.profiles import as_shown, bylaw_of
 from govern.voting.bylaws.rules.choices import METHOD_EXPLANATIONS, WITH_MAJORITY
-from govern.voting.bylaws.rules.roll import RollLine
+from govern.voting.bylaws.rules.roll import RollLine, explain_before_opening, is_for_late_dues
 from govern.voting.bylaws.rules.sentences import sentences
 from govern.voting.votes import signals
 from govern.voting.votes.actions import recusals as recusals_actions
@@ -244,6 +243,7 @@ def _check_page_values(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
         "recused": [line for line in planned.roll if line.recused],
         "sisters": _offer_sisters(planned, vote),
         "without": [line for line in planned.roll if not line.entitled],
+        "why_no_vote": explain_before_opening,
         "sentences": sentences(as_shown(bylaw)),
         "majority": None if kind else labels.majority(bylaw.rule, vote.body_kind),
         "method": next((each for each in bylaw.question if each in EXPLANATIONS), None),
@@ -297,8 +297,7 @@ def _remark_on_no_effect(planned: Opening) -> list[Remark]:
 
 def _remark_on_arrears(planned: Opening) -> list[Remark]:
     """Warn of members that would have no vote for late dues, and say how recent the bank statements are."""
-    late = {member_id for member_id, one in list_late(planned.day).items() if not one.good}
-    number = sum(1 for line in planned.roll if not line.entitled and line.member_id in late)
+    number = sum(1 for line in planned.roll if is_for_late_dues(line.reason))
     if not number:
         return []
     known = bank_known_until()

@@ -13,10 +13,11 @@ from markupsafe import Markup
 from govern import texts
 from govern.services.cluster.queries import get_cluster, list_payers
 from govern.services.notifications.rules.shape import Part
+from govern.texts.differences import Difference
 from govern.voting.votes import signals
 from govern.voting.votes.forms.motions import PassageForm
 from govern.voting.votes.forms.subject_line import build_subject_form
-from govern.voting.votes.models import Motion
+from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.wording import read_subject, readable
 from govern.voting.votes.rules.figures import is_line
 from govern.web.markdown import markdown
@@ -35,6 +36,7 @@ class Notation:
     ``editor``: the address at which the text of a motion is changed, in the place of the general form.
     ``changed_by``: the numbers of the later decisions that change what a motion has set.
     ``told``: what a mail says of the changes that a motion makes, given whether its vote is held again; [] if nothing.
+    ``revised``: how the motion of a vote differs from its lapsed notice; [] if in nothing.
     ``amended``: the amended words of a motion, with whatever the feature derives from them brought up to date.
     ``is_partial``: a text may hold only what changes, so that even a record cannot draw it without its motion.
     """
@@ -49,6 +51,7 @@ class Notation:
     changed_by: Callable[[str, int], list[str] | None] = lambda _text, _motion_id: None
     is_partial: bool = False
     told: Callable[[Motion, bool], list[Part]] = lambda _motion, _is_held_again: []
+    revised: Callable[[Vote, Motion], list[Difference]] = lambda _vote, _motion: []
     amended: Callable[[Motion, str], str] = lambda _motion, words: words
 
 
