@@ -22,6 +22,7 @@ class Timing(Enum):
     DEADLINE = auto()
     PAY_BY = auto()
     BEGINS = auto()
+    LAST_DAY = auto()
     IN_MEETING = auto()
 
 

@@ -1,4 +1,4 @@
--- What the migrations up to 0150 make of an empty SQLite database. Later ones run on top of it.
+-- What the migrations up to 0151 make of an empty SQLite database. Later ones run on top of it.
 -- Written by `python -m tests.baseline`; tests/arch/test_migrations.py compares the two ways.
 
 CREATE TABLE alembic_version (
@@ -557,7 +557,7 @@ CREATE TABLE appointment (
 	valid_to DATE,
 	ended_at DATETIME,
 	document VARCHAR NOT NULL,
-	recorded_at DATETIME NOT NULL, awaits VARCHAR(32), term_to DATE, ending VARCHAR(32), relieves_id INTEGER, inherits VARCHAR DEFAULT '' NOT NULL,
+	recorded_at DATETIME NOT NULL, awaits VARCHAR(32), term_to DATE, ending VARCHAR(32), relieves_id INTEGER, inherits VARCHAR DEFAULT '' NOT NULL, resigned BOOLEAN DEFAULT 0 NOT NULL, full_valid_to DATE, full_term_to DATE,
 	CONSTRAINT pk_appointment PRIMARY KEY (id),
 	CONSTRAINT ck_appointment_target CHECK ((kind = 'member') = (member_id IS NOT NULL) AND (kind = 'seat') = (seat_id IS NOT NULL) AND (kind = 'liaison') = (department_id IS NOT NULL)),
 	CONSTRAINT ck_appointment_period CHECK (valid_to IS NULL OR valid_to >= valid_from),
@@ -2248,8 +2248,8 @@ CREATE TABLE "correction" (
 	user_id INTEGER, role VARCHAR DEFAULT '' NOT NULL, addendum BOOLEAN DEFAULT 0 NOT NULL, of_document BOOLEAN DEFAULT 0 NOT NULL, revision INTEGER,
 	CONSTRAINT pk_correction PRIMARY KEY (id),
 	CONSTRAINT fk_correction_meeting_id_meeting FOREIGN KEY(meeting_id) REFERENCES meeting (id),
-	CONSTRAINT fk_correction_item_id_agenda_item FOREIGN KEY(item_id) REFERENCES agenda_item (id),
 	CONSTRAINT fk_correction_member_id_member FOREIGN KEY(member_id) REFERENCES member (id),
+	CONSTRAINT fk_correction_item_id_agenda_item FOREIGN KEY(item_id) REFERENCES agenda_item (id),
 	CONSTRAINT fk_correction_user_id_user FOREIGN KEY(user_id) REFERENCES user (id)
 );
 
@@ -2283,10 +2283,10 @@ CREATE TABLE "attendance" (
 	answered_at DATETIME,
 	instead_of INTEGER, voting_seat_id INTEGER,
 	CONSTRAINT pk_attendance PRIMARY KEY (id),
-	CONSTRAINT fk_attendance_member_id_member FOREIGN KEY(member_id) REFERENCES member (id),
-	CONSTRAINT fk_attendance_user_id_user FOREIGN KEY(user_id) REFERENCES user (id),
-	CONSTRAINT fk_attendance_meeting_id_meeting FOREIGN KEY(meeting_id) REFERENCES meeting (id),
 	CONSTRAINT uq_attendance_meeting_id_name_organisation UNIQUE (meeting_id, name, organisation),
+	CONSTRAINT fk_attendance_meeting_id_meeting FOREIGN KEY(meeting_id) REFERENCES meeting (id),
+	CONSTRAINT fk_attendance_user_id_user FOREIGN KEY(user_id) REFERENCES user (id),
+	CONSTRAINT fk_attendance_member_id_member FOREIGN KEY(member_id) REFERENCES member (id),
 	CONSTRAINT fk_attendance_seat_id_seat FOREIGN KEY(seat_id) REFERENCES seat (id),
 	CONSTRAINT fk_attendance_instead_of_attendance FOREIGN KEY(instead_of) REFERENCES attendance (id)
 );
@@ -2721,8 +2721,8 @@ CREATE TABLE "ballot" (
 	proxy_id INTEGER,
 	CONSTRAINT pk_ballot PRIMARY KEY (elector_id),
 	CONSTRAINT uq_ballot_vote_id_user_id UNIQUE (vote_id, user_id),
-	CONSTRAINT fk_ballot_elector_id_elector FOREIGN KEY(elector_id) REFERENCES elector (id),
 	CONSTRAINT fk_ballot_vote_id_vote FOREIGN KEY(vote_id) REFERENCES vote (id),
+	CONSTRAINT fk_ballot_elector_id_elector FOREIGN KEY(elector_id) REFERENCES elector (id),
 	CONSTRAINT fk_ballot_proxy_id_proxy FOREIGN KEY(proxy_id) REFERENCES proxy (id)
 );
 
@@ -2740,9 +2740,9 @@ CREATE TABLE "option_ballot" (
 	rank INTEGER DEFAULT '0' NOT NULL,
 	proxy_id INTEGER,
 	CONSTRAINT pk_option_ballot PRIMARY KEY (elector_id),
-	CONSTRAINT fk_option_ballot_elector_id_elector FOREIGN KEY(elector_id) REFERENCES elector (id),
-	CONSTRAINT fk_option_ballot_vote_id_vote FOREIGN KEY(vote_id) REFERENCES vote (id),
 	CONSTRAINT uq_option_ballot_vote_id_user_id UNIQUE (vote_id, user_id),
+	CONSTRAINT fk_option_ballot_vote_id_vote FOREIGN KEY(vote_id) REFERENCES vote (id),
+	CONSTRAINT fk_option_ballot_elector_id_elector FOREIGN KEY(elector_id) REFERENCES elector (id),
 	CONSTRAINT fk_option_ballot_proxy_id_proxy FOREIGN KEY(proxy_id) REFERENCES proxy (id)
 );
 
@@ -2758,9 +2758,9 @@ CREATE TABLE "ballot_receipt" (
 	commitment VARCHAR NOT NULL,
 	proxy_id INTEGER,
 	CONSTRAINT pk_ballot_receipt PRIMARY KEY (elector_id),
-	CONSTRAINT fk_ballot_receipt_elector_id_elector FOREIGN KEY(elector_id) REFERENCES elector (id),
-	CONSTRAINT uq_ballot_receipt_vote_id_user_id UNIQUE (vote_id, user_id),
 	CONSTRAINT fk_ballot_receipt_vote_id_vote FOREIGN KEY(vote_id) REFERENCES vote (id),
+	CONSTRAINT uq_ballot_receipt_vote_id_user_id UNIQUE (vote_id, user_id),
+	CONSTRAINT fk_ballot_receipt_elector_id_elector FOREIGN KEY(elector_id) REFERENCES elector (id),
 	CONSTRAINT fk_ballot_receipt_proxy_id_proxy FOREIGN KEY(proxy_id) REFERENCES proxy (id)
 );
 
@@ -3253,7 +3253,7 @@ CREATE TABLE "paper_vote" (
 	undo_asked_by_id INTEGER,
 	undo_asked_by VARCHAR,
 	undone_at DATETIME,
-	undone_by VARCHAR,
+	undone_by VARCHAR, undo_reason VARCHAR,
 	CONSTRAINT pk_paper_vote PRIMARY KEY (id),
 	CONSTRAINT fk_paper_vote_profile_id_rule_profile FOREIGN KEY(profile_id) REFERENCES rule_profile (id),
 	CONSTRAINT fk_paper_vote_tariff_draft_id_tariff_draft FOREIGN KEY(tariff_draft_id) REFERENCES tariff_draft (id),
@@ -3501,7 +3501,7 @@ CREATE TABLE item_decision (
 	written_at DATETIME NOT NULL,
 	decision_id INTEGER,
 	asked VARCHAR NOT NULL,
-	attended VARCHAR NOT NULL, source VARCHAR, paragraphs VARCHAR DEFAULT '' NOT NULL,
+	attended VARCHAR NOT NULL, source VARCHAR, paragraphs VARCHAR DEFAULT '' NOT NULL, replaces_number VARCHAR, seats_unchecked BOOLEAN DEFAULT 0 NOT NULL,
 	CONSTRAINT pk_item_decision PRIMARY KEY (id),
 	CONSTRAINT fk_item_decision_item_id_agenda_item FOREIGN KEY(item_id) REFERENCES agenda_item (id),
 	CONSTRAINT fk_item_decision_profile_id_rule_profile FOREIGN KEY(profile_id) REFERENCES rule_profile (id),
@@ -3536,9 +3536,9 @@ CREATE TABLE clearing (
 	CONSTRAINT fk_clearing_account_code_account FOREIGN KEY(account_code) REFERENCES account (code)
 );
 
-CREATE INDEX ix_clearing_entry_id ON clearing (entry_id);
-
 CREATE INDEX ix_clearing_booking_id ON clearing (booking_id);
+
+CREATE INDEX ix_clearing_entry_id ON clearing (entry_id);
 
 CREATE TABLE entry_correction (
 	entry_id INTEGER NOT NULL,
@@ -3669,25 +3669,25 @@ CREATE TABLE "task" (
 	outsider VARCHAR DEFAULT '' NOT NULL,
 	unannounced BOOLEAN DEFAULT 0 NOT NULL,
 	CONSTRAINT pk_task PRIMARY KEY (id),
-	CONSTRAINT fk_task_parent_id_task FOREIGN KEY(parent_id) REFERENCES task (id),
-	CONSTRAINT fk_task_given_by_user FOREIGN KEY(given_by) REFERENCES user (id),
+	CONSTRAINT fk_task_body_id_body FOREIGN KEY(body_id) REFERENCES body (id),
+	CONSTRAINT fk_task_chair_body_id_body FOREIGN KEY(chair_body_id) REFERENCES body (id),
+	CONSTRAINT fk_task_department_id_department FOREIGN KEY(department_id) REFERENCES department (id),
 	CONSTRAINT fk_task_member_id_member FOREIGN KEY(member_id) REFERENCES member (id),
 	CONSTRAINT fk_task_person_id_user FOREIGN KEY(person_id) REFERENCES user (id),
-	CONSTRAINT fk_task_chair_body_id_body FOREIGN KEY(chair_body_id) REFERENCES body (id),
-	CONSTRAINT fk_task_body_id_body FOREIGN KEY(body_id) REFERENCES body (id),
-	CONSTRAINT fk_task_series_id_task_series FOREIGN KEY(series_id) REFERENCES task_series (id),
-	CONSTRAINT fk_task_department_id_department FOREIGN KEY(department_id) REFERENCES department (id)
+	CONSTRAINT fk_task_parent_id_task FOREIGN KEY(parent_id) REFERENCES task (id),
+	CONSTRAINT fk_task_given_by_user FOREIGN KEY(given_by) REFERENCES user (id),
+	CONSTRAINT fk_task_series_id_task_series FOREIGN KEY(series_id) REFERENCES task_series (id)
 );
-
-CREATE INDEX ix_task_source ON task (source_kind, source_id);
-
-CREATE INDEX ix_task_parent_id ON task (parent_id);
 
 CREATE UNIQUE INDEX ix_task_occurrence ON task (series_id, number);
 
-CREATE INDEX ix_task_member ON task (member_id, state);
+CREATE INDEX ix_task_parent_id ON task (parent_id);
+
+CREATE INDEX ix_task_source ON task (source_kind, source_id);
 
 CREATE INDEX ix_task_due_on ON task (due_on);
+
+CREATE INDEX ix_task_member ON task (member_id, state);
 
 CREATE TABLE "action_item" (
 	id INTEGER NOT NULL,
@@ -3698,8 +3698,8 @@ CREATE TABLE "action_item" (
 	due_on DATE,
 	source VARCHAR, paragraphs VARCHAR DEFAULT '' NOT NULL,
 	CONSTRAINT pk_action_item PRIMARY KEY (id),
-	CONSTRAINT fk_action_item_item_id_agenda_item FOREIGN KEY(item_id) REFERENCES agenda_item (id),
 	CONSTRAINT fk_action_item_task_id_task FOREIGN KEY(task_id) REFERENCES task (id),
+	CONSTRAINT fk_action_item_item_id_agenda_item FOREIGN KEY(item_id) REFERENCES agenda_item (id),
 	CONSTRAINT uq_action_item_task_id UNIQUE (task_id)
 );
 
@@ -3912,6 +3912,6 @@ CREATE TABLE standard_undo (
 	CONSTRAINT fk_standard_undo_edition_id_standard_edition FOREIGN KEY(edition_id) REFERENCES standard_edition (id)
 );
 
-INSERT INTO "alembic_version" VALUES('0150');
+INSERT INTO "alembic_version" VALUES('0151');
 
 INSERT INTO "fund" VALUES('dues','Dues','general',NULL,NULL);

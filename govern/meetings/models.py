@@ -491,7 +491,7 @@ class ActionItem(Model):
     item: Mapped[AgendaItem] = relationship(viewonly=True)
 
 
-@certified(without=("asked", "paragraphs"))
+@certified(without=("asked", "paragraphs", "seats_unchecked"))
 class ItemDecision(Model):
     """A decision as it is written under an item: a draft until it is confirmed, and has its ``decision``."""
 
@@ -523,6 +523,10 @@ class ItemDecision(Model):
     asked: Mapped[str] = mapped_column(default="[]")
     # JSON: the lines of the attendance list that counted as present when it was confirmed.
     attended: Mapped[str] = mapped_column(default="[]")
+    # The wrongly minuted decision of the same meeting that this one replaces, as its writer says.
+    replaces_number: Mapped[str | None]
+    # It reads like an election, and the secretariat has yet to say that the seats are right.
+    seats_unchecked: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     item: Mapped[AgendaItem] = relationship(viewonly=True)
     vote: Mapped[Vote | None] = relationship(lazy="joined", viewonly=True)

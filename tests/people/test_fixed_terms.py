@@ -7,10 +7,16 @@ from sqlalchemy import update
 
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.actor import SYSTEM
+from govern.people.accounts.actions.appointment_days import tell_first_day
+from govern.people.accounts.actions.term_dates import correct_term
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.terms import list_terms
+from govern.people.accounts.rules.term_dates import TermDates
+from govern.people.bodies.models import Seat
 from govern.people.bodies.queries import list_ending
 from tests.support.mailbox import Mailbox
+from tests.support.moving_in import stored
 from tests.support.online import read_english, work
 from tests.support.pages import flashed, has, to_do, wrong_fields
 from tests.support.seats import can_chair, holders_shown, leave, press
@@ -109,3 +115,68 @@ def test_moving_up_names_the_renewal_that_it_cancels_and_the_new_seat_lapses_lik
     with on("2028-03-20"):
         lapsed = {term.seat_id: user.id for term, user, _last_day in list_ending(small.board_id, date(2028, 3, 20))}
         assert lapsed[small.treasurer.seat_id] == sara.id
+
+
+def invite_substitute(small, seat_id, **typed):
+    office = small.secretary.client()
+    page = office.get(f"/people/invite?role=seat&target=seat:{seat_id}")
+    sara = small.substitute
+    return press(office, page, "invite", email=sara.email, name=sara.name, document="Minutes", **typed)
+
+
+def seats_of(person, day):
+    return [(term.label, term.last) for term in list_terms(user_id=person.id, day=day) if term.is_held]
+
+
+def test_a_substitute_moves_to_a_seat_that_nobody_ever_held(small):
+    office = small.secretary.client()
+    press(office, office.get(f"/bodies/{small.board_id}/seats/new"), "main", label="Tercer vocal")
+    seat_id = stored(Seat)[-1].id
+    assert invite_substitute(small, seat_id, last_day="2026-11-19").status_code == 422
+    assert invite_substitute(small, seat_id).status_code == 303
+    assert seats_of(small.substitute, date(2026, 11, 21)) == [("Tercer vocal", LAST_DAY)]
+    assert stored(Appointment)[-1].awaits is None
+    Mailbox().take(to=small.substitute.email)[-1].says("Tercer vocal")
+
+
+def test_a_planned_resignation_leaves_a_vacancy_with_its_own_last_day_and_nothing_to_renew(small):
+    tomas = small.treasurer
+    db.session.get(Appointment, tomas.appointment_id).valid_to = date(2029, 1, 31)
+    leave(small.secretary.client(), tomas.id, tomas.appointment_id, last_day="2026-11-30")
+    assert list_ending(small.board_id, date(2026, 11, 30)) == []
+    with on("2026-12-01"):
+        assert list_ending(small.board_id, date(2026, 12, 1)) == []
+        assert "Vacant seat: Tesorero" in to_do(small.secretary.client().get("/")).values()
+        invite_substitute(small, tomas.seat_id)
+        assert seats_of(small.substitute, date(2026, 12, 2)) == [("Tesorero", date(2029, 1, 31))]
+
+
+def test_a_successor_who_is_named_before_the_resignation_takes_effect_completes_the_term(small):
+    tomas = small.treasurer
+    leave(small.secretary.client(), tomas.id, tomas.appointment_id, last_day="2026-11-30")
+    invite_substitute(small, tomas.seat_id, holder_last_day="2026-11-30")
+    assert seats_of(small.substitute, date(2026, 12, 1)) == [("Tesorero", LAST_DAY)]
+
+
+def test_a_withdrawn_resignation_can_be_renewed_again(small):
+    tomas = small.treasurer
+    leave(small.secretary.client(), tomas.id, tomas.appointment_id, last_day="2026-11-30")
+    term = db.session.get(Appointment, tomas.appointment_id)
+    correct_term(SYSTEM, term, TermDates(term.valid_from, LAST_DAY), reason="He stays")
+    assert term in [row.Appointment for row in list_ending(small.board_id, LAST_DAY)]
+
+
+def test_home_does_not_call_a_lapsed_term_due(small):
+    with on("2028-03-14"):
+        assert "last day: Sat 11 Mar" in " ".join(small.secretary.client().get("/").text.split())
+
+
+def test_a_late_email_on_the_first_day_names_that_day_and_none_follows_the_last(small):
+    term = db.session.get(Appointment, small.treasurer.appointment_id)
+    job = {"appointment": term.id, "day": term.valid_from.isoformat()}
+    with on("2028-03-12"):
+        tell_first_day(job)
+        assert Mailbox().take("begins") == []
+    tell_first_day(job)
+    [mail] = Mailbox().take("begins")
+    mail.says("Your role began on Thu 12 Mar 2026")

@@ -122,6 +122,8 @@ def _describe_date(item: PendingItem) -> str:
     if item.due_on is not None:
         day = writer.day(item.due_on)
         distance = writer.until(item.due_on, clock.now())
+        if item.timing is Timing.LAST_DAY:
+            return str(_("last day: %(day)s, %(distance)s", day=day, distance=distance))
         if item.timing is Timing.PAY_BY:
             return str(_("until %(moment)s, %(distance)s", moment=day, distance=distance))
         return str(_("due %(day)s, %(distance)s", day=day, distance=distance))

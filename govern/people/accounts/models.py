@@ -2,7 +2,7 @@
 
 from datetime import date, datetime
 
-from sqlalchemy import CheckConstraint, ForeignKey, Index
+from sqlalchemy import CheckConstraint, ForeignKey, Index, false
 from sqlalchemy.orm import Mapped, declared_attr, mapped_column, relationship
 
 from govern.database import Instant, choice_type
@@ -59,6 +59,8 @@ class Appointment(Model):
 
     ``kind`` says which of member, seat, department is filled. Days are the cluster's; ``valid_to`` is the last day.
     ``term_to``: the last day of a term of office after which the person stays until somebody follows.
+    ``resigned``: ``valid_to`` is the day on which the holder leaves a seat. ``full_valid_to`` and ``full_term_to``
+    then keep the term's own last days.
     ``awaits``: who has yet to agree; it gives no right before. A liaison with a ``rank`` is a deputy.
     ``role``: for a seat, always the one that the seat gives (``Seat.role``), unless the seat is still unchecked.
     ``relieves_id``: the appointment of the last secretary or administrator, which lasts until this one can act.
@@ -90,6 +92,9 @@ class Appointment(Model):
     valid_from: Mapped[date]
     valid_to: Mapped[date | None]
     term_to: Mapped[date | None]
+    resigned: Mapped[bool] = mapped_column(default=False, server_default=false())
+    full_valid_to: Mapped[date | None]
+    full_term_to: Mapped[date | None]
     ended_at: Mapped[datetime | None] = mapped_column(Instant)
     ending: Mapped[Ending | None] = mapped_column(choice_type(Ending))
     relieves_id: Mapped[int | None]
@@ -103,6 +108,13 @@ class Appointment(Model):
     @property
     def target_id(self) -> int | None:
         return self.member_id or self.seat_id or self.department_id
+
+    @property
+    def full_term(self) -> tuple[date | None, date | None]:
+        """``valid_to`` and ``term_to`` as they were before any resignation."""
+        if self.resigned:
+            return self.full_valid_to, self.full_term_to
+        return self.valid_to, self.term_to
 
 
 class SignInSession(Model):

@@ -11,12 +11,12 @@ from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.pending import PendingItem, PendingKind, RareItems
+from govern.pending import PendingItem, PendingKind, RareItems, Timing
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.validity import agreed_on, has_left, in_office_on, stands_on
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.queries import LAST_DAY_OF_TERM, list_seat_doubts, term_is_ending
-from govern.people.bodies.rules import describe_term_end
+from govern.people.bodies.rules import RENEWABLE_FOR, describe_term_end
 
 VACANCY = PendingKind(
     name="vacancy",
@@ -59,6 +59,7 @@ def _term_ends(body: Row[*tuple[Any, ...]], today: date) -> PendingItem:
         headline=describe_term_end(body.name, is_over=body.ends_on < today),
         link=link_to("bodies.show", body_id=body.id),
         due_on=body.ends_on,
+        timing=Timing.LAST_DAY,
     )
 
 
@@ -100,7 +101,16 @@ def _select_vacancies(today: date) -> Select[*tuple[Any, ...]]:
     # The appointment would still run, but it no longer counts: the holder's member has left.
     holder_dropped_out = exists().where(of_this_seat, agreed_on(today))
     has_lost_chair = and_(Seat.is_chair, exists().where(of_this_seat))
-    must_be_filled = or_(has_lost_chair, holder_dropped_out, has_left(Seat.member_id, today), Body.term_months > 0)
+    # A resignation that was entered ahead takes effect while nobody is looking.
+    holder_resigned = exists().where(
+        of_this_seat,
+        Appointment.resigned,
+        Appointment.ended_at.is_(None),
+        Appointment.valid_to >= today - RENEWABLE_FOR,
+    )
+    must_be_filled = or_(
+        has_lost_chair, holder_resigned, holder_dropped_out, has_left(Seat.member_id, today), Body.term_months > 0
+    )
     return (
         select(Seat.id, Seat.label, Body.name.label("body_name"))
         .join(Seat.body)

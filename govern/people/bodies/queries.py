@@ -174,7 +174,7 @@ def term_is_ending(day: date) -> ColumnElement[bool]:
         later.seat_id == Appointment.seat_id, later.valid_from > Appointment.valid_from, stands_on(day, later)
     )
     is_open = or_(in_office_on(day), _has_run_out(day))
-    return and_(day + SOON >= LAST_DAY_OF_TERM, is_open, ~follows.correlate(Appointment))
+    return and_(day + SOON >= LAST_DAY_OF_TERM, is_open, ~Appointment.resigned, ~follows.correlate(Appointment))
 
 
 def _has_run_out(day: date) -> ColumnElement[bool]:

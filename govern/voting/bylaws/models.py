@@ -106,6 +106,7 @@ class PaperVote(Model):
     earlier: Mapped[bool] = mapped_column(default=False, server_default=false())
     undo_asked_by_id: Mapped[int | None]
     undo_asked_by: Mapped[str | None]
+    undo_reason: Mapped[str | None]
     undone_at: Mapped[datetime | None] = mapped_column(Instant)
     undone_by: Mapped[str | None]
 

@@ -47,11 +47,20 @@ def tell_first_day(arguments: Mapping[str, Any]) -> None:
     # A corrected first day has a job of its own. Jobs that earlier releases queued do not name their day.
     if arguments.get("day", today_here().isoformat()) != appointment.valid_from.isoformat():
         return
+    # The job runs late if the server was off.
+    if appointment.valid_to is not None and appointment.valid_to < today_here():
+        return
     user = appointment.user
     label = get_appointment_label(appointment)
     if appointment.awaits is None:
         with written_for(user):
             subject = _("From today you act for %(label)s", label=appointment_text(appointment))
+            if appointment.valid_from < today_here():
+                subject = _(
+                    "Your role began on %(day)s: %(label)s",
+                    day=shown(appointment.valid_from),
+                    label=appointment_text(appointment),
+                )
             said = ""
             if appointment.valid_to:
                 said = _("The last day is %(day)s.", day=shown(appointment.valid_to))

@@ -87,11 +87,19 @@ def shorten(actor: Actor, appointment: Appointment, last_day: date, *, document:
     """Make ``last_day`` the last of an appointment, if it is one of its days."""
     if not appointment.valid_from <= last_day <= (appointment.valid_to or date.max):
         return
+    note_resignation(appointment)
     # Whoever leaves does not stay until somebody follows.
     appointment.term_to = None
     end_before(actor, appointment, last_day + timedelta(days=1), document=document)
     if last_day < today_here():
         signals.past_corrected.send(appointment)
+
+
+def note_resignation(appointment: Appointment) -> None:
+    """Keep the last days of a seat's term for a successor, before the day of leaving overwrites them."""
+    if appointment.seat_id is not None:
+        appointment.full_valid_to, appointment.full_term_to = appointment.full_term
+        appointment.resigned = True
 
 
 def check_not_last_one(appointment: Appointment) -> None:

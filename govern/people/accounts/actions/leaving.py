@@ -28,6 +28,7 @@ from govern.people.accounts.actions.ending import (
     shorten,
 )
 from govern.people.accounts.actions.mails import appointment_text
+from govern.people.accounts.actions.people import ask_or_tell
 from govern.people.accounts.actions.succession import (
     Vacancy,
     fill_vacancy,
@@ -105,6 +106,22 @@ def take_over(actor: Actor, vacancy: Vacancy, successor: Successor, *, document:
     """Fill a seat that is vacant already, as if its last holder had been replaced."""
     predecessor = vacancy.appointment.user
     user = find_or_add_successor(actor, successor, predecessor)
+    handover = _fill_vacant_seat(actor, user, vacancy, document)
+    _announce(actor, predecessor, handover)
+    return handover
+
+
+def change_seats(actor: Actor, user: User, vacancy: Vacancy, *, document: str) -> Handover:
+    """Move a person to the seat from ``find_move``."""
+    handover = _fill_vacant_seat(actor, user, vacancy, document)
+    ask_or_tell(actor, user, handover.began[0])
+    tell_others(actor, began=handover.began, ended=handover.given_up)
+    return handover
+
+
+def _fill_vacant_seat(actor: Actor, user: User, vacancy: Vacancy, document: str) -> Handover:
+    if vacancy.valid_to is not None and vacancy.valid_to < today_here():
+        raise RuleBrokenError(_("The last day has passed. Choose a later one."))
     handover = Handover()
     departure = Departure(appointment_ids=(), last_day=today_here(), document=document)
     _appoint_successor(actor, user, [vacancy], departure, handover)
@@ -113,7 +130,6 @@ def take_over(actor: Actor, vacancy: Vacancy, successor: Successor, *, document:
         handover.warnings.append(request_to_check)
     for label in dict.fromkeys(map(get_appointment_label, handover.given_up)):
         handover.warnings.append(_("Vacant seat: %(title)s", title=label))
-    _announce(actor, predecessor, handover)
     return handover
 
 
@@ -167,7 +183,7 @@ def _vacate(actor: Actor, office: Sequence[Appointment], departure: Departure, h
     if departure.is_mistake and actor.is_staff and first.seat_id:
         # The seat was the right person's all along.
         first_day = first.valid_from
-    vacancy = Vacancy(first, first_day, last.valid_to, last.term_to)
+    vacancy = Vacancy(first, first_day, *last.full_term)
     if departure.term_ends_on is not None:
         if departure.term_ends_on < first_day:
             raise InputError(_("The last day cannot be before the first day."))

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.kernel.actor import Actor
+from govern.kernel.actor import Actor, Capacity
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts import signals
@@ -61,6 +61,10 @@ class Vacancy(NamedTuple):
     def last_day(self) -> date | None:
         return self.valid_to or self.term_to
 
+    @property
+    def has_predecessor(self) -> bool:
+        return bool(self.appointment.user_id)
+
 
 def find_vacancy(seat_id: int) -> Vacancy | None:
     """Return a seat that its holder has left, with the last days of their term if any of it remains."""
@@ -71,17 +75,33 @@ def find_vacancy(seat_id: int) -> Vacancy | None:
     if not in_seat or any(term.is_held or term.first > today for term in in_seat):
         return None
     old = in_seat[0].appointment
-    ends = {(old.valid_to, old.term_to)}
-    may_be_cut_short = old.ended_at is not None or not body.term_months
+    ends = {old.full_term}
+    may_be_cut_short = not old.resigned and (old.ended_at is not None or not body.term_months)
     if may_be_cut_short and old.valid_to is not None and old.valid_to < today:
-        # The day of leaving has replaced the term's last day. Those who began with the holder still have it.
+        # Earlier releases kept no last day of a term that was left. Those who began with the holder still have it.
         colleagues = [term.appointment for term in in_body if term.is_held and term.first == old.valid_from]
-        ends = {(colleague.valid_to, colleague.term_to) for colleague in colleagues}
+        ends = {colleague.full_term for colleague in colleagues}
     if len(ends) == 1:
         valid_to, term_to = ends.pop()
         if (valid_to or term_to or date.min) >= today:
             return Vacancy(old, today, valid_to, term_to)
     return Vacancy(old, today, None, None)
+
+
+def find_move(user: User, seat_id: int) -> Vacancy | None:
+    """Return a seat in which the person succeeds nobody, if they would move to it from another in the same body."""
+    today = today_here()
+    seat = db.session.get_one(Seat, seat_id)
+    # Never stored: it describes the office, as a predecessor's appointment would.
+    office = Appointment(kind=Capacity.SEAT, role=seat.role, seat_id=seat_id, rank=0, title="")
+    others = list_other_seats(user, office)
+    if not others or _find_held(user, office, None):
+        return None
+    if seat.body.term_months:
+        return Vacancy(office, today, None, None)
+    # Without a usual term they keep their own last day, or moving would make the seat theirs for ever.
+    latest = max(others, key=lambda other: other.valid_from)
+    return Vacancy(office, today, *latest.full_term)
 
 
 def list_other_seats(user: User, appointment: Appointment) -> list[Appointment]:

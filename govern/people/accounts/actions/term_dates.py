@@ -12,7 +12,7 @@ from govern.people.accounts import signals
 from govern.people.accounts.actions.announcements import list_readers
 from govern.people.accounts.actions.appointment_days import plan_days
 from govern.people.accounts.actions.appointments import check_sole_holder, take_role_of_seat
-from govern.people.accounts.actions.ending import check_not_last_one
+from govern.people.accounts.actions.ending import check_not_last_one, note_resignation
 from govern.people.accounts.actions.inviting import release_office, send_invitation
 from govern.people.accounts.actions.mails import ROLE_NAMES, appointment_text
 from govern.people.accounts.actions.people import ask_or_tell, check_mandate, check_seat_owner
@@ -226,6 +226,12 @@ def _set_dates(appointment: Appointment, old: TermDates, new: TermDates) -> None
     if stays_until_followed(appointment):
         appointment.term_to = new.last
         return
+    full_term = TermDates(new.first, appointment.full_valid_to or appointment.full_term_to)
+    if appointment.ended_at is not None and new.end < old.end:
+        note_resignation(appointment)
+    elif new.last is None or old.end <= full_term.end <= new.end:
+        # With the whole term back, a resignation is withdrawn.
+        appointment.resigned = False
     appointment.valid_to = new.last
     appointment.term_to = None
     if new.end > old.end and appointment.ended_at is not None:

@@ -11,10 +11,10 @@ from govern.extensions import db
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.actions.consent import AWAITED, describe_outcome
-from govern.people.accounts.actions.leaving import see_off, take_over
+from govern.people.accounts.actions.leaving import change_seats, see_off, take_over
 from govern.people.accounts.actions.mails import ROLE_NAMES
 from govern.people.accounts.actions.people import check_is_chairs_seat, invite
-from govern.people.accounts.actions.succession import Vacancy, find_vacancy, list_other_seats
+from govern.people.accounts.actions.succession import Vacancy, find_move, find_vacancy, list_other_seats
 from govern.people.accounts.forms import InvitationForm, knows_whose
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.invited import list_invited_by
@@ -94,7 +94,7 @@ def new() -> Response:
                 field.data = chosen
     is_valid = form.validate_on_submit()
     holder = _find_holder(form)
-    vacancy = _find_vacancy(form)
+    vacancy = None if holder else _find_vacancy(form)
     is_answered = _knows_last_day(form, holder)
     is_ready = is_valid and is_answered and knows_whose(form, actor(), _member_of(form))
 
@@ -121,12 +121,14 @@ def _find_seat_id(form: InvitationForm) -> int | None:
 def _find_vacancy(form: InvitationForm) -> Vacancy | None:
     """Return the chosen seat if it is vacant, and the person completes a term in it or moves to it from another."""
     seat_id = _find_seat_id(form)
-    vacancy = find_vacancy(seat_id) if seat_id else None
-    if vacancy is None:
+    first_day = form.since.data or today_here()
+    if seat_id is None or first_day > today_here():
         return None
     invited = find_person(text_value(form.email), text_value(form.name))
-    first_day = form.since.data or today_here()
-    if invited == vacancy.appointment.user or first_day > today_here():
+    vacancy = find_vacancy(seat_id)
+    if invited is not None and (vacancy is None or invited == vacancy.appointment.user):
+        vacancy = find_move(invited, seat_id)
+    if vacancy is None:
         return None
     changes_seats = invited is not None and list_other_seats(invited, vacancy.appointment)
     if vacancy.last_day is None and not changes_seats:
@@ -186,7 +188,11 @@ def _fill(form: InvitationForm, vacancy: Vacancy) -> Appointment:
     if form.last_day.data:
         vacancy = vacancy._replace(valid_to=form.last_day.data, term_to=None)
     successor = Successor(text_value(form.email), text_value(form.name))
-    handover = take_over(actor(), vacancy, successor, document=text_value(form.document))
+    invited = find_person(successor.email, successor.name)
+    if invited is not None and not vacancy.has_predecessor:
+        handover = change_seats(actor(), invited, vacancy, document=text_value(form.document))
+    else:
+        handover = take_over(actor(), vacancy, successor, document=text_value(form.document))
     warn_of_what_is_left(handover)
     return handover.began[0]
 
