@@ -21,6 +21,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import AgendaItem, ItemVote, Meeting
+from govern.meetings.queries.decided import find_decided
 from govern.overview import signals
 from govern.overview.models import UntoldResult
 from govern.overview.queries.register import states_on
@@ -124,6 +125,9 @@ def tell_results() -> None:
             consequences = [FOLLOWS[state]]
         if decision.vote_id in elections and not vote.annulled_at:
             consequences += seat_words(elections[decision.vote_id].candidates)
+        decided = find_decided(decision.id) if decision.stated else None
+        if decided and decided.replaces_number:
+            consequences.append(_("It replaces decision %(number)s.", number=decided.replaces_number))
         # The text is in the cluster's language, so the totals and levels that are written into it must be too.
         with translated_for():
             words = plain(readable_motion(vote.text, vote.motion_id)).strip()

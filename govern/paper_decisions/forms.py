@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
 from flask_wtf.file import FileField
 from wtforms import BooleanField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
@@ -52,3 +53,7 @@ class DecisionForm(AdoptionForm):
             outcome="rejected" if self.rejected.data else "adopted",
             confidential=bool(self.confidential.data),
         )
+
+
+class UndoForm(FlaskForm):
+    reason = StringField(_l("Reason"), [Length(max=LONGEST_TITLE)])

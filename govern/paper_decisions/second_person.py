@@ -47,6 +47,7 @@ def describe_paper_request(paper_vote: PaperVote, *, open_to_all: bool = False) 
         headline=_("Agree to undo a record: %(title)s", title=paper_vote.title),
         asked_by_id=paper_vote.undo_asked_by_id,
         asked_by=paper_vote.undo_asked_by or "",
+        reason=paper_vote.undo_reason or "",
     )
 
 

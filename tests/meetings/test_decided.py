@@ -50,8 +50,9 @@ from tests.support.decided import WORDS, confirm, offered, rule_draft, write
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, found, hold, mails, minute, plan, vote_on
 from tests.support.moving_in import faults_of_check, stored
-from tests.support.pages import has, refusal, text_in, to_do
+from tests.support.pages import has, leads_to, refusal, text_in, to_do, wrong_fields
 from tests.support.paper import undo
+from tests.support.seats import press
 from tests.support.spending import change
 from tests.support.votes import simple
 
@@ -381,3 +382,34 @@ def test_the_email_calls_them_decisions_and_explains_its_checkpoint(house, peopl
     checkpoint = read_checkpoint(mail.text.encode())
     above = mail.text.partition(f"\n\n{checkpoint.origin}")[0]
     assert "you do not need to read it" in above.splitlines()[-1]
+
+
+def test_a_corrected_decision_waits_for_the_undoing_and_is_linked_with_the_old_one(house, people):
+    meeting, item = held(house)
+    write(people.petra, item)
+    confirm(people.irene, meeting)
+    results()
+    circulate(house["staff"], get_meeting(meeting))
+    page = people.petra.get(f"/meetings/items/{item}/decided")
+    assert wrong_fields(press(people.petra, page, "form-card", text=WORDS, outcome="unanimous")) == ["replaces"]
+    assert write(people.petra, item, replaces="2026-001").status_code == 303
+    assert write(people.petra, item, replaces="2026-001").status_code == 422
+    assert press(people.irene, people.irene.get("/meetings/decided/2/edit"), "form-card").status_code == 303
+    assert offered(people.irene, meeting) == ""
+
+    assert people.petra.post("/votes/on-paper/1/undo-request", data={"reason": "x" * 5000}).status_code == 422
+    people.petra.post("/votes/on-paper/1/undo-request", data={"reason": "The street was mistyped"})
+    Mailbox().take("second-person-asked")[0].says("The street was mistyped")
+    assert "mistyped" in text_in(people.irene.get("/votes/on-paper/1"), "undo-reason")
+    people.irene.post("/votes/on-paper/1/undo")
+    assert any(f"/meetings/{meeting}/decisions" in link for link in to_do(people.irene.get("/")))
+    assert not has(people.owen.get("/decisions/2026-001"), "replacement")
+
+    confirm(people.irene, meeting)
+    old = people.owen.get("/decisions/2026-001")
+    assert "mistyped" in text_in(old, "acts")
+    assert leads_to(old, "/decisions/2026-002", "replacement")
+    assert leads_to(people.owen.get("/decisions/2026-002"), "/decisions/2026-001", "replacement")
+    results()["owen"].says("It replaces decision 2026-001.")
+    approve_later(house, meeting)
+    assert faults_of_check() == []

@@ -163,3 +163,15 @@ def test_billing_points_to_a_decision_on_dues_until_a_fee_scale_names_it(small_c
     offered = html.fromstring(facts.client.get(draft).text).get_element_by_id("dues-decisions")
     facts.client.post(next(offered.iterancestors("form")).action, data={"adopted_by": offered[0].get("value")})
     assert not has(facts.client.get("/dues/years/2027"), "dues-decisions")
+
+
+@pytest.mark.slow
+def test_a_decision_that_is_marked_in_a_corrected_document_says_what_it_replaces(small_cluster):
+    facts = with_decision(small_cluster, "Se aprueba por unanimidad la feria de 80,000.")
+    facts.send()
+    confirm(small_cluster.chair.client(), 1)
+    upload(facts.client, 1, "Se aprueba por unanimidad la feria de 60,000.")
+    key = facts.mark("Resolución", "Se aprueba")
+    assert facts.why_refused()
+    facts.send(**{f"{key}-replaces": "2026-001"})
+    assert [decided.replaces_number for decided in stored(ItemDecision)] == [None, "2026-001"]

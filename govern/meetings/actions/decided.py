@@ -20,7 +20,7 @@ from govern.meetings.actions.locks import lock_unapproved, lock_unsealed
 from govern.meetings.actions.revisions import withhold_main_document
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.meetings.queries.confirmers import list_waiting_decisions
-from govern.meetings.queries.decided import IS_DRAFT, list_decided
+from govern.meetings.queries.decided import IS_DRAFT, list_decided, list_replaceable
 from govern.meetings.queries.decided_checks import DecisionChecker, check_settleable
 from govern.meetings.queries.document import find_paragraphs_now
 from govern.meetings.queries.votes import is_taken, list_votes
@@ -50,6 +50,7 @@ class DecidedDraft:
     profile_id: int | None = None
     vote_id: int | None = None
     inquorate: bool = False
+    replaces_number: str | None = None
 
 
 def add_decided(actor: Actor, item: AgendaItem, draft: DecidedDraft) -> ItemDecision:
@@ -144,7 +145,10 @@ def ask_again(_arguments: object = None) -> None:
 
 
 def _to_columns(actor: Actor, item: AgendaItem, decided: ItemDecision, draft: DecidedDraft) -> dict[str, object]:
+    if draft.replaces_number and draft.replaces_number not in list_replaceable(item.meeting_id, by=decided):
+        raise InputError(_("Choose a decision of this meeting that has not been replaced yet."))
     columns: dict[str, object] = {
+        "replaces_number": draft.replaces_number,
         "stated": draft.result.to_text(),
         "inquorate": draft.inquorate,
         "vote_id": draft.vote_id,
@@ -204,6 +208,8 @@ def _record_change(actor: Actor, item: AgendaItem, before: str, after: str) -> N
 def _in_words(decided: ItemDecision) -> str:
     with translated_for():
         lines = [decided.title, decided.text, decided.mover, decided.result.headline, *decided.result.remarks]
+        if decided.replaces_number:
+            lines.append(str(_("It replaces decision %(number)s.", number=decided.replaces_number)))
     return "\n".join(filter(None, lines))
 
 

@@ -1,19 +1,25 @@
 """The form for a decision under an agenda item."""
 
+from collections.abc import Mapping
+from textwrap import shorten
+
 from flask_babel import lazy_gettext as _l
 from wtforms import BooleanField, IntegerField, RadioField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import InputRequired, Length, NumberRange, Optional
+from wtforms.validators import InputRequired, Length, NoneOf, NumberRange, Optional
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions.decided import DecidedDraft
 from govern.meetings.forms.limits import LONGEST_TEXT, LONGEST_TITLE
+from govern.meetings.models import ItemDecision
+from govern.meetings.rules.lifecycle import MinutesState
 from govern.voting.votes.rules.minuted import STATED_OUTCOMES, StatedOutcome, StatedResult
 from govern.voting.votes.rules.room import Numbers
 from govern.web.forms import EditForm, text_value
 
 MOST_VOTES = 10**12
+UNANSWERED = "?"
 
 
 def figure_field(label: str) -> IntegerField:
@@ -48,6 +54,30 @@ class DecidedForm(StatedFiguresForm):
     secret = BooleanField(_l("It was a secret ballot on paper"))
     inquorate = BooleanField(_l("There was no quorum at that point in the meeting"))
     confidential = BooleanField(_l("Close this item to others"))
+    replaces = SelectField(
+        _l("Does it replace a decision that was minuted wrongly?"),
+        [NoneOf([UNANSWERED], message=_l("Choose which decision it replaces, if any."))],
+        default="",
+        validate_choice=False,
+    )
+
+    def offer_replaceable(self, earlier: Mapping[str, ItemDecision], *, is_new: bool, with_words: bool = True) -> None:
+        """Offer the meeting's confirmed decisions. Where a correction is likely, no answer is chosen beforehand."""
+        if not earlier:
+            return
+        choices = [SelectChoice("", str(_("No")))]
+        for number, decided in earlier.items():
+            words = shorten(decided.text, 80, placeholder=" …")
+            choices.append(SelectChoice(number, f"{number}: {words}" if with_words else number))
+        may_correct = any(
+            decided.annulled_at or decided.item.minutes_state is MinutesState.CIRCULATED for decided in earlier.values()
+        )
+        if is_new and may_correct:
+            choices.insert(0, SelectChoice(UNANSWERED, str(_("Choose"))))
+            if not self.replaces.raw_data:
+                # A browser shows the first choice. A form of an earlier release, which lacks the field, still passes.
+                self.replaces.data = None
+        self.replaces.choices = choices
 
     def to_draft(self, vote_id: int | None) -> DecidedDraft:
         figures = self.read_figures()
@@ -64,5 +94,6 @@ class DecidedForm(StatedFiguresForm):
             mover=text_value(self.mover),
             profile_id=self.rule.data,
             vote_id=vote_id,
+            replaces_number=self.replaces.data or None,
             inquorate=bool(self.inquorate.data),
         )

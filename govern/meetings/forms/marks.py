@@ -17,8 +17,9 @@ from govern.kernel.texts import fold
 from govern.meetings.actions.decided import DecidedDraft
 from govern.meetings.forms.decided import DecidedForm
 from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TITLE
-from govern.meetings.models import AgendaItem, Meeting
+from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.queries.decided import list_replaceable
 from govern.meetings.queries.decided_checks import DecisionChecker
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.open_tasks import list_earlier_tasks
@@ -105,10 +106,16 @@ class MarkForms:
     def _owners(self) -> Offer:
         return offer_in_meeting(self.meeting.body_id, self.meeting.body.name)
 
+    @cached_property
+    def _replaceable(self) -> dict[str, ItemDecision]:
+        return list_replaceable(self.meeting.id)
+
     def for_mark(self, mark: ParagraphMark) -> MarkedForm:
         typed: MultiDict[str, str] = MultiDict(mark.typed)
         if mark.kind == MarkKind.DECISION:
-            return self.for_decision(mark.key, typed)
+            form = self.for_decision(mark.key, typed)
+            form.offer_replaceable(self._replaceable, is_new=True)
+            return form
         return self.for_task(mark.key, typed)
 
     def for_decision(self, prefix: str, typed: "MultiDict[str, str]") -> MarkedDecisionForm:

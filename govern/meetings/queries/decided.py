@@ -48,3 +48,11 @@ def select_items_with_entries(meeting_id: int) -> Select[int]:
     has_decision = exists().where(ItemDecision.item_id == AgendaItem.id)
     has_task = exists().where(ActionItem.item_id == AgendaItem.id)
     return select(AgendaItem.id).where(AgendaItem.meeting_id == meeting_id, has_decision | has_task)
+
+
+def list_replaceable(meeting_id: int, *, by: ItemDecision | None = None) -> dict[str, ItemDecision]:
+    """Return, by number, the meeting's confirmed decisions that nothing replaces yet, or only ``by``."""
+    written = list_decided(meeting_id)
+    taken = {decided.replaces_number for decided in written if decided is not by}
+    confirmed = {decided.decision.number: decided for decided in written if decided.decision}
+    return {number: decided for number, decided in confirmed.items() if number not in taken}

@@ -19,7 +19,7 @@ from govern.meetings.models import AgendaItem, Attendance, ItemConflict, ItemDec
 from govern.meetings.queries.attendance import find_replaced, list_attendance, vote_of
 from govern.meetings.queries.bylaws import ORDINARY, list_rules
 from govern.meetings.queries.conflicts import check_objections_ruled, conflicts_of_meeting
-from govern.meetings.queries.decided import list_decided
+from govern.meetings.queries.decided import list_decided, list_replaceable
 from govern.meetings.queries.meetings import day_of_meeting, roll_time
 from govern.meetings.queries.notice import agenda_given_at, words_given_at
 from govern.meetings.queries.presence import list_proxies
@@ -83,6 +83,8 @@ class CheckedDecision:
     def mark(self) -> str:
         """A hash of what the confirming person reads."""
         words = [self.decided.title, self.decided.text, self.decided.mover]
+        if self.decided.replaces_number:
+            words.append(self.decided.replaces_number)
         return digest([self.decided.id, words, self.profile.id, self.result.to_text(), self.confidential])
 
 
@@ -277,6 +279,10 @@ class DecisionChecker:
     def _check(self, checked: CheckedDecision) -> None:
         decided = checked.decided
         result = checked.result
+        number = decided.replaces_number
+        if number and not list_replaceable(self.meeting.id, by=decided)[number].annulled_at:
+            # Otherwise both would be in force.
+            raise RuleBrokenError(_("Two people must first undo decision %(number)s from its page.", number=number))
         # The register may not reach back to a meeting that is recorded afterwards.
         may_be_unknown = self.meeting.recorded and (checked.rule.can_tie or result.outcome != StatedOutcome.ADOPTED)
         if self.lacks_attendance or not (checked.attended or may_be_unknown):

@@ -397,7 +397,7 @@ def _item(minutes: Minutes, line: ItemLine) -> dict[str, object]:
 def _decided(decided: ItemDecision) -> dict[str, object]:
     """Return what is sealed of a recorded decision. After the approval it can no longer be undone."""
     decision = decided.decision
-    return {
+    sealed: dict[str, object] = {
         "number": decision.number if decision else None,
         "title": decided.title,
         "text": decided.text,
@@ -406,6 +406,9 @@ def _decided(decided: ItemDecision) -> dict[str, object]:
         "confirmed_by": decision.declared_by if decision else None,
         "annulled": decided.annulled_at is not None,
     }
+    if decided.replaces_number:
+        sealed["replaces"] = decided.replaces_number
+    return sealed
 
 
 def _corrections(found: Minutes) -> list[dict[str, object]]:

@@ -13,7 +13,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions import decided as actions
 from govern.meetings.forms.decided import DecidedForm, StatedFiguresForm
 from govern.meetings.models import AgendaItem, ItemDecision
-from govern.meetings.queries.decided import IS_SETTLED, get_decided
+from govern.meetings.queries.decided import IS_SETTLED, get_decided, list_replaceable
 from govern.meetings.queries.decided_checks import DecisionChecker
 from govern.meetings.queries.meetings import get_item
 from govern.meetings.queries.papers import may_read_papers
@@ -49,6 +49,7 @@ def new_decided(agenda_item: AgendaItem) -> Response:
         if vote is None:
             raise RuleBrokenError(_("This vote has already been opened or withdrawn."))
     form = DecidedForm()
+    form.offer_replaceable(list_replaceable(item.meeting_id), is_new=True)
     rules = _offer_rules(form, item)
 
     def act() -> None:
@@ -71,6 +72,8 @@ def new_decided(agenda_item: AgendaItem) -> Response:
 def edit_decided(decided: ItemDecision) -> Response:
     item = decided.item
     form = editing(DecidedForm, **_to_fields(decided))
+    # A chair may have a conflict of interest in another item.
+    form.offer_replaceable(list_replaceable(item.meeting_id, by=decided), is_new=False, with_words=actor().is_staff)
     rules = _offer_rules(form, item)
 
     def act() -> None:
@@ -143,6 +146,7 @@ def _to_fields(decided: ItemDecision) -> dict[str, object]:
         "weighted": result.weighted,
         "secret": result.secret,
         "inquorate": decided.inquorate,
+        "replaces": decided.replaces_number or "",
         "confidential": decided.item.confidential,
     }
     if decided.vote_id is None:

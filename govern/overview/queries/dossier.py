@@ -5,12 +5,13 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
-from sqlalchemy import exists
+from sqlalchemy import exists, select
 from sqlalchemy.orm import aliased
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
+from govern.meetings.models import ItemDecision
 from govern.meetings.queries.document import is_decision_reworded
 from govern.meetings.queries.lists import items_of_vote
 from govern.overview.queries.register import states_on
@@ -63,6 +64,9 @@ class DeclaredVote:
     chain: Sequence[RelatedDecision]
     corrected: Corrected | None
     """Set where today's way of counting gives another result."""
+    replaces: str | None
+    replaced_by: str | None
+    """The numbers of the decisions before and after it, where minutes were corrected."""
 
 
 def get_decision_head(number: str) -> DeclaredVote:
@@ -72,6 +76,10 @@ def get_decision_head(number: str) -> DeclaredVote:
     has_chain = Motion.follows_id.is_not(None) | exists().where(later.follows_id == Motion.id)
     has_acts = exists().where((RegisterAct.decision_id == Decision.id) | (RegisterAct.by_id == Decision.id))
     statement = with_corrections(select_details()).add_columns(has_chain.label("has_chain"), has_acts.label("has_acts"))
+    successor = aliased(Decision)
+    replaces = select(ItemDecision.replaces_number).where(ItemDecision.decision_id == Decision.id)
+    replaced_by = select(successor.number).join(ItemDecision).where(ItemDecision.replaces_number == number)
+    statement = statement.add_columns(replaces.label("replaces"), replaced_by.label("replaced_by"))
     statement = statement.where(Decision.number == number, Decision.numbered)
     row = db.session.execute(statement).one_or_none()
     if row is None:
@@ -83,6 +91,8 @@ def get_decision_head(number: str) -> DeclaredVote:
         notes=notes_by_vote[detail.vote.id],
         chain=list_chain(detail.motion) if row.has_chain else [],
         corrected=corrected_of(row),
+        replaces=row.replaces,
+        replaced_by=row.replaced_by,
         acts=acts_of(decision_of(detail).id) if row.has_acts else (),
     )
 

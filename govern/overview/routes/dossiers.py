@@ -124,6 +124,8 @@ def decision(decision: DeclaredVote) -> Response:
         today=today,
         notes=decision.notes.told_to(reader),
         chain=decision.chain,
+        replaces=decision.replaces,
+        replaced_by=decision.replaced_by,
         mine=mine,
         read_reach=partial(reach_of_vote, decision.detail.vote),
         may_see_roll=may_see_roll(reader, decision.detail),
@@ -186,6 +188,8 @@ def _on_paper(declared: DeclaredVote, reader: Actor, *, official: bool = False) 
             steps = steps_of(loads(dossier.decision.result))
             values["steps"] = translate_sentences(declared.detail, steps)
     values["notes"] = declared.notes.told_to(reader)
+    values["replaces"] = declared.replaces
+    values["replaced_by"] = declared.replaced_by
     values["sender"] = sender_on(today)
     values["language"] = get_cluster().locale
     return values

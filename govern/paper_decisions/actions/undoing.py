@@ -5,6 +5,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.meetings.actions.decided import ask_to_confirm
 from govern.meetings.models import ItemDecision
 from govern.meetings.queries.decided import find_decided
 from govern.meetings.rules.lifecycle import MinutesState
@@ -29,7 +30,7 @@ from govern.voting.votes.models import PaperDecision
 from govern.voting.votes.queries.votes import lock_vote
 
 
-def ask_to_undo(actor: Actor, paper_vote: PaperVote) -> None:
+def ask_to_undo(actor: Actor, paper_vote: PaperVote, *, reason: str = "") -> None:
     """Ask a second person to undo a record; RuleBrokenError at once if they could not."""
     paper_vote = _lock_standing(actor, paper_vote)
     if paper_vote.undo_asked_by_id is not None:
@@ -37,6 +38,7 @@ def ask_to_undo(actor: Actor, paper_vote: PaperVote) -> None:
     _check_nothing_rests_on(paper_vote)
     paper_vote.undo_asked_by_id = actor.user_id
     paper_vote.undo_asked_by = actor.signature
+    paper_vote.undo_reason = reason or None
     record(actor, "paper_vote.undo_asked", "paper_vote", paper_vote.id, after={"title": paper_vote.title})
     ask_second_person(describe_paper_request(paper_vote))
 
@@ -65,6 +67,7 @@ def keep(actor: Actor, paper_vote: PaperVote) -> None:
     tell_asker_of_refusal(actor, describe_paper_request(paper_vote))
     paper_vote.undo_asked_by_id = None
     paper_vote.undo_asked_by = None
+    paper_vote.undo_reason = None
     record(actor, "paper_vote.kept", "paper_vote", paper_vote.id, after={"title": paper_vote.title})
 
 
@@ -77,7 +80,9 @@ def undo(actor: Actor, paper_vote: PaperVote) -> None:
     if decided and decided.decision:
         # Its number is one of the series and stands in the minutes, so it stays taken.
         lock_vote(decided.decision.vote_id)
-        annul(actor, decided.decision, reason=in_cluster_language(_("Entered by mistake.")))
+        annul(actor, decided.decision, reason=paper_vote.undo_reason or in_cluster_language(_("Entered by mistake.")))
+        # Its replacement may have waited for this.
+        ask_to_confirm(decided.item.meeting)
     else:
         _remove_entries(actor, paper_vote)
     paper_vote.undone_at = clock.now()

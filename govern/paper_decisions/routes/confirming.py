@@ -11,6 +11,7 @@ from govern.kernel.actor import Actor
 from govern.meetings.rules.competition import sensitive_words
 from govern.paper_decisions.actions import confirming, undoing
 from govern.paper_decisions.actions.entering import ask_with_minutes
+from govern.paper_decisions.forms import UndoForm
 from govern.paper_decisions.queries import find_keeping_body, get_entry, list_closed_entries, list_entries, list_waiting
 from govern.paper_decisions.routes.blueprint import bp
 from govern.paper_decisions.second_person import describe_paper_request
@@ -35,7 +36,7 @@ from govern.voting.votes.routes.labels import OUTCOMES
 from govern.voting.votes.rules.decisions import TAKES_EFFECT
 from govern.web import acting
 from govern.web.access import actor, allow
-from govern.web.forms import run_and_flash
+from govern.web.forms import run_and_flash, text_value
 from govern.web.pages import page
 
 
@@ -71,6 +72,10 @@ def list_sensitive_words(entries: Sequence[PaperDecision]) -> tuple[str, ...]:
 @bp.get("/<int:paper_vote_id>")
 @allow(may_read_paper_vote, paper_vote=get_paper_vote)
 def show(paper_vote: PaperVote) -> Response:
+    return _show(paper_vote, UndoForm())
+
+
+def _show(paper_vote: PaperVote, form: UndoForm) -> Response:
     waits = paper_vote.settled_at is None
     kept_by = find_keeping_body(paper_vote)
     tells_members = waits and not paper_vote.earlier and kept_by is None
@@ -80,6 +85,7 @@ def show(paper_vote: PaperVote) -> Response:
     entries = list_entries(paper_vote)
     return page(
         "paper_decisions/show.html",
+        form=form,
         vote=paper_vote,
         entries=entries,
         closed=list_closed_entries(actor(), paper_vote),
@@ -125,8 +131,11 @@ def refuse(paper_vote: PaperVote) -> Response:
 @bp.post("/<int:paper_vote_id>/undo-request")
 @allow(may_confirm_paper_vote, paper_vote=get_paper_vote)
 def ask_to_undo(paper_vote: PaperVote) -> Response:
+    form = UndoForm()
+    if not form.validate_on_submit():
+        return _show(paper_vote, form)
     done = _("A second person must now agree. They will find it on their home page.")
-    run_and_flash(lambda: undoing.ask_to_undo(actor(), paper_vote), done)
+    run_and_flash(lambda: undoing.ask_to_undo(actor(), paper_vote, reason=text_value(form.reason)), done)
     return redirect(url_for(".show", paper_vote_id=paper_vote.id), code=303)
 
 
