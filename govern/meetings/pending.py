@@ -13,7 +13,16 @@ from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.meetings.models import AgendaItem, Attendance, Correction, ItemConflict, Meeting, MinutesDocument, Proposal
+from govern.meetings.models import (
+    AgendaItem,
+    Attendance,
+    Correction,
+    ItemConflict,
+    ItemDecision,
+    Meeting,
+    MinutesDocument,
+    Proposal,
+)
 from govern.meetings.queries.access import is_attended_by, is_of_own_body
 from govern.meetings.queries.confirmers import list_approval_confirmers
 from govern.meetings.queries.conflicts import AWAITS_RULING, may_rule_on_conflict
@@ -26,6 +35,7 @@ from govern.pending import PendingItem, PendingKind, RareItems, Timing
 from govern.people.bodies.models import Body
 from govern.services.notifications.models import NoticeParty
 from govern.services.notifications.queries import list_tellings
+from govern.voting.votes.models import Vote
 
 MEETING = PendingKind(
     name="meeting",
@@ -352,3 +362,23 @@ def _notices_held_up(_actor: Actor, _today: date) -> Iterator[PendingItem]:
 NOTICES_HELD_UP = RareItems(
     may_manage_meetings, select(Meeting.id).where(_HAS_RUNNING_NOTICE).exists(), _notices_held_up
 )
+
+
+SEATS_TO_CHECK = PendingKind(name="minuted_election", menu_entry="bodies", icon="landmark", action=_("Answer"))
+_UNCHECKED_ELECTIONS = (
+    select(ItemDecision).join(ItemDecision.vote).where(ItemDecision.seats_unchecked, Vote.annulled_at.is_(None))
+)
+
+
+def _minuted_elections(_actor: Actor, _today: date) -> Iterator[PendingItem]:
+    for decided in db.session.scalars(_UNCHECKED_ELECTIONS.order_by(ItemDecision.id)):
+        if decision := decided.decision:
+            yield PendingItem(
+                SEATS_TO_CHECK,
+                headline=_("Does decision %(number)s change any seats?", number=decision.number),
+                link=link_to("meetings.check_seats", decided_id=decided.id),
+                detail=decision.shown_title,
+            )
+
+
+MINUTED_ELECTIONS = RareItems(may_manage_meetings, _UNCHECKED_ELECTIONS.exists(), _minuted_elections)

@@ -14,7 +14,7 @@ from govern.meetings.actions.missed_goals import update_missed_goals_item
 from govern.meetings.actions.past_lists import follow_corrected_term
 from govern.meetings.actions.replies import warn_of_quorum
 from govern.meetings.holdings import list_holdings
-from govern.meetings.pending import NOTICES_HELD_UP, OBJECTIONS_TO_RULE_ON, list_pending_items
+from govern.meetings.pending import MINUTED_ELECTIONS, NOTICES_HELD_UP, OBJECTIONS_TO_RULE_ON, list_pending_items
 from govern.meetings.queries.conflicts import ITEM_CONFLICTS
 from govern.meetings.queries.dues_decisions import list_decisions_on_dues
 from govern.meetings.queries.presence import PEOPLE_HERE
@@ -103,6 +103,13 @@ def register(app: Flask) -> None:
     app.add_template_global(find_named_purpose)
     checks.connect(app, check_minutes)
     pending_items.connect(app, list_pending_items)
-    rare_items.fill(app, {"item_objections": OBJECTIONS_TO_RULE_ON, "notice_held_up": NOTICES_HELD_UP})
+    rare_items.fill(
+        app,
+        {
+            "item_objections": OBJECTIONS_TO_RULE_ON,
+            "notice_held_up": NOTICES_HELD_UP,
+            "minuted_elections": MINUTED_ELECTIONS,
+        },
+    )
     premises.fill(app, {"meeting": premise_of_meeting})
     member_holdings.connect(app, list_holdings)

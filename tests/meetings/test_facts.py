@@ -8,11 +8,13 @@ from lxml import html
 from govern.extensions import db
 from govern.finance.dues.actions.tariffs import adopt_document, save_draft
 from govern.kernel import clock
-from govern.kernel.actor import Capacity, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
+from govern.meetings.actions.attendance import record_attendance
 from govern.meetings.models import Correction, ItemConflict, ItemDecision
 from govern.meetings.queries.decided_checks import DecisionChecker
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.rules.document_cues import suggest_decision
+from govern.meetings.rules.lifecycle import Presence
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import get_user
 from govern.tasks.models import Task
@@ -23,7 +25,9 @@ from tests.support.factories import actor_of
 from tests.support.facts_page import Facts, upload
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import stored
-from tests.support.pages import figures_in, has, leads_to, text_in
+from tests.support.pages import figures_in, has, leads_to, text_in, to_do
+from tests.support.paper import undo
+from tests.support.seats import press, write_up
 
 FLAT_FEE = scale(rules=[{"name": "Cuota", "components": [{"formula": "1000"}]}])
 HEAD = "Tarea\tResponsable\tFecha\n"
@@ -175,3 +179,38 @@ def test_a_decision_that_is_marked_in_a_corrected_document_says_what_it_replaces
     assert facts.why_refused()
     facts.send(**{f"{key}-replaces": "2026-001"})
     assert [decided.replaces_number for decided in stored(ItemDecision)] == [None, "2026-001"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_undone", [False, True])
+def test_home_points_from_a_minuted_election_to_the_seats_until_dismissed_or_undone(small_cluster, is_undone):
+    facts = with_decision(small_cluster, "Se aprueba por unanimidad la feria.\n\nSe elige por unanimidad a Sara.")
+    facts.mark("Resolución", "Se elige")
+    facts.send()
+    office = facts.client
+
+    def pointers():
+        return [link for link in to_do(office.get("/")) if link.startswith("/meetings/decided/")]
+
+    assert pointers() == []
+    confirm(small_cluster.chair.client(), 1)
+    assert pointers() == ["/meetings/decided/2/seats"]
+    page = office.get("/meetings/decided/2/seats")
+    assert leads_to(page, f"/bodies/{small_cluster.board_id}", "form-card")
+    if is_undone:
+        undo(office, small_cluster.chair.client(), "/votes/on-paper/2")
+    else:
+        press(office, page, "form-card")
+    assert pointers() == []
+
+
+@pytest.mark.slow
+def test_a_substitute_stands_in_without_a_document(small_cluster):
+    write_up(small_cluster.board_id, date(2026, 11, 16))
+    office = small_cluster.secretary.client()
+    record_attendance(SYSTEM, get_meeting(1), dict.fromkeys(range(1, 8), Presence.PRESENT) | {3: Presence.ABSENT})
+    assert leads_to(office.get("/meetings/1/minutes/edit"), "/meetings/1/substitutes", "register")
+    page = office.get("/meetings/1/substitutes")
+    assert press(office, page, "form-card", **{"substitute6-holder": 2}).status_code == 422
+    answer = press(office, page, "form-card", **{"substitute6-holder": 3})
+    assert figures_in(office.get(answer.location), "quorum")[:2] == ["5", "5"]

@@ -19,14 +19,12 @@ from govern.meetings.forms.marks import MarkedDecisionForm, MarkedForm, MarkedTa
 from govern.meetings.forms.substitutes import SUBSTITUTE_PREFIX, make_substitute_forms
 from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting, MinutesDocument
 from govern.meetings.queries.approval import list_to_approve
-from govern.meetings.queries.attendance import list_with_movements
+from govern.meetings.queries.attendance import list_seats_of_lines, list_with_movements
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.minutes import list_corrections
 from govern.meetings.queries.next_agenda import meeting_day_text
 from govern.meetings.rules.lifecycle import Duty, MinutesState, Presence
 from govern.meetings.rules.marks import Notes, ParagraphMark, Typed
-from govern.people.bodies.models import Seat
-from govern.people.bodies.queries import list_seats_on
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.queries.register import list_roll
 from govern.services.cluster.queries import in_cluster_language
@@ -79,8 +77,7 @@ class FactsForm(FlaskForm):
     def __init__(self, meeting: Meeting, notes: Notes, items: Sequence[AgendaItem]) -> None:
         super().__init__(MultiDict[str, str](notes.typed))
         self.lines = list_with_movements(meeting.id)
-        listed_seats = Seat.id.in_([line.seat_id for line in self.lines if line.seat_id])
-        self.seats = list_seats_on(listed_seats, day_of_meeting(meeting), meeting.starts_at)
+        self.seats = list_seats_of_lines(meeting, self.lines)
         is_assembly = meeting.body_kind is BodyKind.ASSEMBLY
         self.substitutes = [] if is_assembly else make_substitute_forms(self.lines, self.seats, notes.typed)
         self.unlisted = _name_unlisted_members(meeting, self.lines)

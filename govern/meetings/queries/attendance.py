@@ -23,7 +23,9 @@ from govern.people.accounts.models import User
 from govern.people.accounts.queries.acting import list_voting_appointments
 from govern.people.accounts.queries.validity import has_left
 from govern.people.accounts.rules.appointments import capacity_key
-from govern.people.bodies.rules import BodyKind
+from govern.people.bodies.models import Seat
+from govern.people.bodies.queries import list_seats_on
+from govern.people.bodies.rules import BodyKind, SeatFacts
 from govern.services.cluster.queries import day_here, today_here
 
 
@@ -42,6 +44,12 @@ def find_replaced(line: Attendance) -> Attendance | None:
     if holder.presence in CAME or holder.seat_id in {None, line.seat_id}:
         return None
     return holder
+
+
+def list_seats_of_lines(meeting: Meeting, lines: Sequence[Attendance]) -> dict[Seat, SeatFacts]:
+    """Return the seats of those on the list, as they were when the meeting began."""
+    listed = Seat.id.in_([line.seat_id for line in lines if line.seat_id])
+    return list_seats_on(listed, day_of_meeting(meeting), meeting.starts_at)
 
 
 def vote_now(meeting: Meeting, line: Attendance) -> int | None:

@@ -26,6 +26,7 @@ from govern.meetings.routes import (
     recording,
     replies,
     signatures,
+    substitutes,
     times,
     voting,
     writing,

@@ -277,9 +277,12 @@ def describe_register(meeting: Meeting) -> dict[str, Any]:
     elif {line.seat_id for line in count.roll} - {person.voting_seat_id for person in people}:
         # Nobody on the list votes for some seat, so it may have a new holder.
         new_holders = list_alternates(meeting)
+    seats_without_vote = {person.seat_id for person in people if person.seat_id}
+    seats_without_vote -= {line.seat_id for line in count.roll if line.entitled}
     return _describe_quorum(meeting, count) | {
         "new_holders": new_holders,
         "unlisted": unlisted,
+        "has_substitutes": meeting.body_kind is not BodyKind.ASSEMBLY and bool(seats_without_vote),
         "people": [person for person in people if vote_now(meeting, person) is not None],
         "guests": [person for person in people if vote_now(meeting, person) is None],
         "minuted": any(person.duty is Duty.MINUTES for person in people),

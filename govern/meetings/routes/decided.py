@@ -11,6 +11,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions import decided as actions
+from govern.meetings.actions.minuted_elections import mark_seats_checked
 from govern.meetings.forms.decided import DecidedForm, StatedFiguresForm
 from govern.meetings.models import AgendaItem, ItemDecision
 from govern.meetings.queries.decided import IS_SETTLED, get_decided, list_replaceable
@@ -22,13 +23,15 @@ from govern.meetings.routes.blueprint import bp
 from govern.meetings.routes.writing import back_to_item
 from govern.meetings.rules.access import may_manage_meetings, may_oversee_meeting
 from govern.meetings.rules.minutes import check_unapproved
+from govern.people.bodies.queries import list_bodies
+from govern.people.bodies.rules import BodyKind
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.lists import in_state
 from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, select_details
 from govern.voting.votes.rules.lifecycle import VoteKind, VoteState
 from govern.web.access import actor, allow
-from govern.web.forms import editing, flash_message, run_and_flash, submitted
+from govern.web.forms import PlainForm, editing, flash_message, run_and_flash, submitted
 from govern.web.pages import page
 
 
@@ -107,6 +110,17 @@ def correct_figures(decided: ItemDecision) -> Response:
     if submitted(form, lambda: actions.correct_figures(actor(), decided, form.read_figures()), _("Saved.")):
         return back_to_item(decided.item)
     return page("meetings/correct_figures.html", form=form, decided=decided)
+
+
+@bp.route("/decided/<int:decided_id>/seats", methods=["GET", "POST"])
+@allow(may_manage_meetings, decided=get_decided)
+def check_seats(decided: ItemDecision) -> Response:
+    """Point from a minuted election to the seats. Its words do not say reliably which body was elected."""
+    form = PlainForm()
+    if submitted(form, lambda: mark_seats_checked(actor(), decided), _("Saved.")):
+        return redirect(url_for("overview.home"), code=303)
+    bodies = [body for body in list_bodies() if body.kind is not BodyKind.ASSEMBLY]
+    return page("meetings/check_seats.html", form=form, decided=decided, bodies=bodies)
 
 
 @bp.post("/items/<int:agenda_item_id>/closed")

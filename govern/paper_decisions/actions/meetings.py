@@ -12,6 +12,7 @@ from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions.item_votes import link_vote
+from govern.meetings.actions.minuted_elections import note_election
 from govern.meetings.models import ItemDecision, Meeting
 from govern.meetings.queries.confirmers import list_waiting_decisions
 from govern.meetings.queries.decided import IS_DRAFT, list_decided
@@ -75,6 +76,8 @@ def _confirm(actor: Actor, checked: CheckedDecision) -> None:
 
     if decision.takes_effect and (rule_draft := find_draft(vote.motion_id)):
         check_latest(rule_draft.profile, today_here())
+    if decision.takes_effect:
+        note_election(decided)
     carry_out(decision, vote, day_of_meeting(decided.item.meeting))
 
 

@@ -106,6 +106,8 @@ TABLE = {
     "meetings.set_item_readers": ("may_manage_meetings", STAFF),
     "meetings.edit_other_text": ("may_manage_meetings", STAFF),
     "meetings.correct_figures": ("may_manage_meetings", STAFF, {"decided_id": "@decided"}),
+    "meetings.check_seats": ("may_manage_meetings", STAFF),
+    "meetings.substitutes": ("may_manage_meetings", STAFF),
     "meetings.close_item": ("may_manage_meetings", STAFF),
     "meetings.circulate": ("may_manage_meetings", STAFF),
     "meetings.minutes": ("may_read_minutes", EVERYBODY),
