@@ -23,6 +23,12 @@ MailText = tuple[str, Parts, str]
 """Subject, text and button of a mail."""
 
 
+def _ask_to_pass_on(member_id: int, name: str) -> str:
+    if any(reader.invitation for reader in readers_for_member(member_id).values()):
+        return str(gettext("Nobody at %(name)s has accepted their invitation yet. Please pass this on.", name=name))
+    return str(gettext("Nobody acts for %(name)s in Govern. Please pass this on.", name=name))
+
+
 def mail_owner(owner: Owner, key: str, path: str, words: Callable[[], MailText], *, but: int = 0) -> None:
     """Email everybody who answers for a member or body, in their language, with a button that leads to ``path``.
 
@@ -40,7 +46,7 @@ def mail_owner(owner: Owner, key: str, path: str, words: Callable[[], MailText],
                     # The words address the member, so the secretariat must learn for whom it stands in.
                     name = get_member(owner.member_id).name
                     subject = f"{name}: {subject}"
-                    parts.insert(0, gettext("Nobody acts for %(name)s in Govern. Please pass this on.", name=name))
+                    parts.insert(0, _ask_to_pass_on(owner.member_id, name))
                 queue_mail(
                     key=f"{key}:{user.id}",
                     to=user.email,

@@ -37,7 +37,7 @@ def task_of_objection(actor: Actor, line: ReviewLine) -> None:
     if review.answer is not Answer.OBJECTED:
         return
     assign_task(
-        actor,
+        SYSTEM,
         title=_("Propose a response to the objection to %(code)s for the board to consider", code=review.subject_code),
         detail=review.remedy,
         due_on=today_here() + timedelta(days=PROPOSAL_DAYS),

@@ -1,6 +1,7 @@
 """What the page beside a document takes from earlier meetings and the register, and what it warns of."""
 
 from datetime import date, timedelta
+from urllib.parse import urlsplit
 
 import pytest
 from lxml import html
@@ -10,13 +11,14 @@ from govern.finance.dues.actions.tariffs import adopt_document, save_draft
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.meetings.actions.attendance import record_attendance
-from govern.meetings.models import Correction, ItemConflict, ItemDecision
+from govern.meetings.models import Attendance, Correction, ItemConflict, ItemDecision
 from govern.meetings.queries.decided_checks import DecisionChecker
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.rules.document_cues import suggest_decision
 from govern.meetings.rules.lifecycle import Presence
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import get_user
+from govern.people.accounts.rules.appointments import Awaits
 from govern.tasks.models import Task
 from govern.voting.votes.models import Decision
 from tests.support.bills import scale
@@ -213,4 +215,44 @@ def test_a_substitute_stands_in_without_a_document(small_cluster):
     page = office.get("/meetings/1/substitutes")
     assert press(office, page, "form-card", **{"substitute6-holder": 2}).status_code == 422
     answer = press(office, page, "form-card", **{"substitute6-holder": 3})
-    assert figures_in(office.get(answer.location), "quorum")[:2] == ["5", "5"]
+    assert "Sara Nieto suplió a Tomás Gil" in text_in(office.get(answer.location), "main")
+    assert figures_in(office.get("/meetings/1/minutes/edit"), "register-count")[:2] == ["5", "5"]
+
+
+@pytest.mark.slow
+def test_an_older_answer_beside_the_document_does_not_undo_who_stood_in(small_cluster):
+    facts = with_decision(small_cluster)
+    facts.press(attended3="excused")
+    facts.client.post("/meetings/1/substitutes", data={"substitute6-holder": 3})
+    facts.send()
+    assert count_voters() == 5
+
+
+@pytest.mark.slow
+def test_earlier_tasks_are_offered_with_their_due_date_and_meeting(small_cluster):
+    with_tasks(small_cluster, "2026-10-15", "15/12/2026", ("Cifras", "Tomás")).send()
+    offered = text_in(record(small_cluster, "2026-11-16", "Acta").page(), "earlier-tasks")
+    assert "15 dic 2026 · Sesión" in offered
+
+
+def test_a_secretary_who_is_also_administrator_takes_minutes_for_the_secretariat(small_cluster):
+    record(small_cluster, "2026-11-16", "Acta").client.post("/meetings/1/attendance", data={"minutes": "1"})
+    assert stored(Attendance)[-1].organisation == "Secretaría"
+
+
+@pytest.mark.slow
+@pytest.mark.reads_back("mail:minutes-waiting")
+def test_a_delegate_who_has_not_accepted_a_seat_is_led_to_its_minutes_and_task(small_cluster):
+    andres = small_cluster.seated_delegate
+    db.session.get(Appointment, andres.appointment_id).awaits = Awaits.PERSON
+    get_user(andres.id).locale = "en"
+    client = andres.client()
+    with_tasks(small_cluster, "2026-11-16", "15/12/2026", ("Directorio", "Andrés")).send()
+    mailbox = Mailbox()
+    mailbox.one("task-assigned", to=andres.email).says("You can read what it is once you have accepted")
+    mail = mailbox.one("minutes-waiting")
+    mail.says("The minutes of the Consejo Directivo are ready.")
+    mail.never_says("Directorio")
+    assert (mail.to, mail.files) == (andres.email, {})
+    page = client.post(urlsplit(mail.button).path, follow_redirects=True)
+    assert "Directorio" in text_in(page, "main")

@@ -23,6 +23,7 @@ from govern.reviews.rules.access import may_read_reviews
 from govern.reviews.rules.clock import Answer, Ground, ReviewState, clock_of
 from govern.reviews.rules.effects import EffectState
 from govern.services.notifications.models import Mail
+from govern.tasks.models import TaskEvent
 from govern.tasks.queries.tasks import tasks_of
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories as make
@@ -88,6 +89,7 @@ def test_an_objection_freezes_its_own_line_only(world):
         (row,) = tasks_of("review", review(world, "tourism", "L3").id)
         assert row.Task.due_on == DAY_0 + timedelta(days=9 + 14)
         assert row.Task.detail == "Open call"
+        assert db.session.scalar(select(TaskEvent.by).filter_by(task_id=row.Task.id)) == "Govern"
         told = db.session.scalars(select(Mail.user_id).where(Mail.key.startswith("review-objected"))).all()
         assert told == [world["petra"]]
     with on_day(16):

@@ -12,9 +12,13 @@ from govern.meetings.models import Correction, Meeting
 from govern.meetings.queries.approval import revision_mark
 from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.queries.next_agenda import meeting_day_text
+from govern.meetings.queries.participants import list_participants, split_audience
 from govern.meetings.rules.corrections import describe_silence
 from govern.meetings.rules.document import ENCLOSED_MINUTES
 from govern.meetings.rules.lifecycle import Participant
+from govern.people.accounts.actions.login import accepting_button
+from govern.people.accounts.actions.mails import link_accepts
+from govern.people.accounts.actions.people import has_signed_in
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import list_holders
 from govern.services.cluster.queries import today_here, translated_for
@@ -53,6 +57,24 @@ def send_circulated(meeting: Meeting, people: Sequence[Participant], lines: Sequ
                 button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", reader.role)),
                 user_id=reader.user_id,
                 enclosure=f"{ENCLOSED_MINUTES}:{meeting.id}",
+            )
+
+
+def send_minutes_waiting(meeting: Meeting, told: Sequence[Participant]) -> None:
+    """Tell those who use Govern, but have not accepted their seat, that minutes wait. It gives none of their words."""
+    told_ids = {person.user_id for person in told}
+    for reader, invitation in split_audience(list_participants(meeting.body, today_here())).invited:
+        if reader.user_id in told_ids or not has_signed_in(invitation.user):
+            continue
+        with translated_for(reader):
+            queue_mail(
+                key=f"minutes-waiting:{meeting.id}:{reader.user_id}",
+                to=reader.email,
+                subject=_("Accept your seat to read the minutes of %(day)s", day=meeting_day_text(meeting)),
+                text=[_("The minutes of the %(body)s are ready.", body=meeting.body.name), link_accepts(invitation)],
+                button=accepting_button(invitation, f"/meetings/{meeting.id}/minutes"),
+                user_id=reader.user_id,
+                secret=True,
             )
 
 

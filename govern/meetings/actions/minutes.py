@@ -100,6 +100,7 @@ def circulate(actor: Actor, meeting: Meeting) -> None:
     lines = list_item_lines(actor, meeting.id, with_tasks=True)
     readers = list_minutes_recipients(meeting)
     mails.send_circulated(meeting, readers, lines)
+    mails.send_minutes_waiting(meeting, readers)
     announce_tasks(actor, meeting, {reader.user_id for reader in readers})
     ask_to_confirm(meeting)
     forget_upload(meeting)

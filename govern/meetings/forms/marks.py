@@ -133,7 +133,7 @@ class MarkForms:
         form.offer_items(self.items)
         form.fill(self._owners)
         choices = [SelectChoice(0, _("No"))]
-        choices += [SelectChoice(task.id, f"{task.title} ({task.owner})") for task in self.open_tasks]
+        choices += [SelectChoice(task.id, task.label) for task in self.open_tasks]
         if form.replaces.data == UNDECIDED:
             choices.insert(0, SelectChoice(UNDECIDED, _("Choose")))
         elif all(task.id != form.replaces.data for task in self.open_tasks):

@@ -32,13 +32,22 @@ class OpenTask(NamedTuple):
     state: str
     is_guarded: bool
     can_be_completed: bool
+    given_in: str
+
+    @property
+    def label(self) -> str:
+        """Its name in a list to choose from, where several may have the same title and owner."""
+        return f"{self.title} ({self.owner} · {self._due} · {self.given_in})"
 
     @property
     def summary(self) -> str:
         """Its owner, date and state, in the language now in force."""
+        return f"{self.owner} · {self._due} · {self.state}"
+
+    @property
+    def _due(self) -> str:
         # Here "by the next meeting" would be read as the one after.
-        due = due_words(self.due_on) if self.due_on else _("for this meeting")
-        return f"{self.owner} · {due} · {self.state}"
+        return due_words(self.due_on) if self.due_on else _("for this meeting")
 
 
 def list_open_for_all(meeting: Meeting) -> list[OpenTask]:
@@ -79,7 +88,18 @@ def list_earlier_tasks(meeting: Meeting) -> list[OpenTask]:
         # Each part of a shared task is reported by itself.
         can_be_completed = task.state in TO_DO and not task.circle
         owner = _who_does_it(row)
-        tasks.append(OpenTask(task.id, task.title, owner, task.due_on, state, bool(row.is_guarded), can_be_completed))
+        tasks.append(
+            OpenTask(
+                task.id,
+                task.title,
+                owner,
+                task.due_on,
+                state,
+                bool(row.is_guarded),
+                can_be_completed,
+                task.source_label,
+            )
+        )
     return tasks
 
 

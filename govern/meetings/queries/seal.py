@@ -132,6 +132,8 @@ def facts_of(minutes: Minutes) -> dict[str, Any]:
         facts["reworded_decisions"] = [entry.id for entry in touched if isinstance(entry, ItemDecision)]
         facts["reworded_tasks"] = [entry.id for entry in touched if isinstance(entry, ActionItem)]
 
+    if substitutes := [[line.name, holder.name] for line in minutes.attendance if (holder := find_replaced(line))]:
+        facts["substitutes"] = substitutes
     # The list of a meeting that was recorded afterwards may be names alone, of which no quorum can be counted.
     names_voters = any(vote_of(meeting.body_kind, line) for line in minutes.attendance)
     if not meeting.recorded or (meeting.has_document and names_voters):
@@ -165,8 +167,6 @@ def _count_attendance(meeting: Meeting, attendance: Sequence[Attendance]) -> dic
     facts: dict[str, Any] = {"quorum": [], "represented": represented, "roll_calls": moments, "late_after": None}
     if meeting.body_kind is not BodyKind.ASSEMBLY:
         seated = [line for line in attendance if line.seat_id and line.presence in CAME]
-        if substitutes := [[line.name, holder.name] for line in seated if (holder := find_replaced(line))]:
-            facts["substitutes"] = substitutes
         seated = [line for line in seated if not find_replaced(line)]
         if without_vote := [line.name for line in seated if voters.isdisjoint({line.seat_id, line.voting_seat_id})]:
             facts["without_vote"] = without_vote

@@ -5,10 +5,12 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.meetings.actions.decided import ask_to_confirm
+from govern.meetings.actions.document import store_notes
 from govern.meetings.actions.substitutes import record_substitutes
 from govern.meetings.forms.substitutes import make_substitute_forms
 from govern.meetings.models import Meeting
 from govern.meetings.queries.attendance import list_attendance, list_seats_of_lines
+from govern.meetings.queries.document import get_notes
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.rules.access import may_manage_meetings
@@ -27,6 +29,11 @@ def substitutes(meeting: Meeting) -> Response:
 
     def act() -> None:
         record_substitutes(actor(), meeting, {question.line: question.chosen for question in questions})
+        # An older answer beside the document would otherwise undo this when the minutes are sent.
+        notes = get_notes(meeting.id)
+        for question in questions:
+            notes.typed.pop(question.holder.name, None)
+        store_notes(meeting, notes)
         # A decision may have lacked this voter.
         ask_to_confirm(meeting)
 

@@ -112,6 +112,7 @@ def _mail_new_task(task: Task, event: TaskEvent, giver_id: int | None, told: Col
                 _due_fact(task),
                 Fact(_("Assigned by"), event.by, wraps=True),
             ]
+            withheld = "" if reader.reads_words else _("You can read what it is once you have accepted the invitation.")
             detail = ""
             if reader.reads_words:
                 facts.append(Fact(_("Source"), task.source_label, wraps=True))
@@ -120,7 +121,7 @@ def _mail_new_task(task: Task, event: TaskEvent, giver_id: int | None, told: Col
                 key=f"task-assigned:{event.id}:{reader.user.id}",
                 to=reader.user.email,
                 subject=subject,
-                text=[opening, Facts(facts), _link_accepts(reader)],
+                text=[opening, withheld, Facts(facts), _link_accepts(reader)],
                 button=_button(label, task, reader),
                 more=[Quote(detail)],
                 user_id=reader.user.id,

@@ -264,7 +264,8 @@ def _place(row: Row[*tuple[Any, ...]]) -> int:
 
 
 def _capacity(key: str, group: Sequence[Row[*tuple[Any, ...]]], *, current: bool) -> HeldCapacity:
-    first = group[0]
+    # A founder is administrator first, but signs minutes and tasks for the secretariat.
+    first = next((row for row in group if row.role is Role.SECRETARIAT), group[0])
     if first.member_left:
         return HeldCapacity(key, Capacity.NONE, _label(first), frozenset(), current, left_id=first.member_id)
     return HeldCapacity(
