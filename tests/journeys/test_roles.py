@@ -88,11 +88,11 @@ def test_three_mails_two_tabs_three_ballots(house, visitor):
     two.context, two.page = one.context, one.context.new_page()
     for tab, link in ((one, first), (two, second)):
         tab.page.goto(house.address + link)
-        tab.press("Sign in and open the ballot")
+        tab.press("Open your ballot")
         tab.page.get_by_role("radio", name="For").first.check()
     two.press("Cast")
     two.page.goto(house.address + third)
-    two.press("Sign in and open the ballot")
+    two.press("Open your ballot")
     two.page.get_by_role("radio", name="Against").check()
     two.press("Cast")
     one.press("Cast")  # opened first, sent last: it still counts for the member it was opened for
