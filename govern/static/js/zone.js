@@ -12,12 +12,13 @@
   function follow(source, target, propose) {
     let proposed = propose();
     if (!target.value) target.value = proposed;
-    source.addEventListener("change", () => {
+    // Not on "change": that comes when the person enters the next field, and what they type would be appended.
+    source.addEventListener("input", () => {
       const isUntouched = !target.value || target.value === proposed;
       proposed = propose();
       if (!isUntouched) return;
       target.value = proposed;
-      target.dispatchEvent(new Event("change"));
+      target.dispatchEvent(new Event("input"));
     });
   }
 
