@@ -44,6 +44,7 @@ def propose(member, vote, place, old, new):
         page.get_by_label("Should the own share make up for it?").select_option(
             label="No: the total becomes EUR 19,000.00"
         )
+        page.get_by_label("Yes, lower these shares").check()
         member.press("Propose an amendment")
     member.check_on_a_phone()
     return page.url.partition("/votes/")[2]
