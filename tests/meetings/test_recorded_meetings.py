@@ -190,6 +190,19 @@ def test_pasted_minutes_keep_their_order_and_claim_nothing(house, staff):
         assert "In person" not in staff.get(page).text
 
 
+@pytest.mark.parametrize("remark", [", for Rui", " (for Rui)", " - for Rui"])
+def test_a_typed_name_is_recognised_before_a_remark_and_any_other_is_shown_as_a_guest(house, staff, remark):
+    name = db.session.get(User, house.people["hana"]).name
+    people = f"{name}{remark}\nJosé (Pepe) Sá-Lima"
+    key = record(staff, house, day="2026-11-19", people=people, guided="y")
+    preview = staff.get(f"/meetings/{key}/minutes/preview")
+    [line] = [line for line in list_attendance(key) if name in line.name]
+    assert (line.user_id, line.organisation, line.presence) == (house.people["hana"], "for Rui", Presence.PRESENT)
+    [guest] = [line for line in list_attendance(key) if line.user_id is None]
+    assert text_in(preview, f"attendee-{guest.id}") == "José (Pepe) Sá-Lima Guest"
+    assert "Guest" not in text_in(preview, f"attendee-{line.id}")
+
+
 def test_whoever_chaired_is_offered_the_signature_that_the_email_asks_for(app, house, staff):
     page = staff.post("/meetings/record", data=FORM | {"body": house.assembly.id, "day": "2026-11-19"}).location
     key = int(page.split("/")[2])

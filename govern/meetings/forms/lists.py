@@ -1,5 +1,6 @@
 """The filter of the list of meetings."""
 
+import re
 from datetime import datetime
 
 from werkzeug.datastructures import MultiDict
@@ -23,6 +24,16 @@ def meeting_filter(args: "MultiDict[str, str]") -> MeetingFilter:
 
 
 def read_names(text: str) -> list[tuple[str, str]]:
-    """Return (name, organisation) from lines such as "Ana Reis, Alder Clinic"."""
-    lines = [line.partition(",") for line in text.splitlines() if line.strip(" ,")]
-    return [(name.strip(), organisation.strip()) for name, _comma, organisation in lines]
+    """Return (name, organisation) from lines such as "Ana Reis, Alder Clinic" or "Ana Reis (treasurer)"."""
+    return [_split_name(line.strip()) for line in text.splitlines() if line.strip(" ,")]
+
+
+def _split_name(line: str) -> tuple[str, str]:
+    # The name must stand alone, or its bearer is not recognised and is listed a second time, as a guest.
+    name, bracket, remark = line.partition("(")
+    if name and bracket and "," not in name:
+        remark, _bracket, rest = remark.partition(")")
+        if not rest or rest.startswith(","):
+            return name.strip(), f"{remark}{rest}".strip()
+    name, *organisation = re.split(r",|\s[-\N{EN DASH}\N{EM DASH}]\s", line, maxsplit=1)
+    return name.strip(), "".join(organisation).strip()
