@@ -139,6 +139,14 @@ def test_a_substitute_moves_to_a_seat_that_nobody_ever_held(small):
     Mailbox().take(to=small.substitute.email)[-1].says("Tercer vocal")
 
 
+def test_a_substitute_who_moves_to_a_lapsed_seat_keeps_her_own_last_day(small):
+    db.session.get(Appointment, small.substitute.appointment_id).valid_to = date(2029, 1, 31)
+    db.session.get(Appointment, small.substitute.appointment_id).valid_from = date(2026, 6, 1)
+    with on("2028-04-03"):
+        invite_substitute(small, small.treasurer.seat_id)
+        assert seats_of(small.substitute, date(2028, 4, 4)) == [("Tesorero", date(2029, 1, 31))]
+
+
 def test_a_planned_resignation_leaves_a_vacancy_with_its_own_last_day_and_nothing_to_renew(small):
     tomas = small.treasurer
     db.session.get(Appointment, tomas.appointment_id).valid_to = date(2029, 1, 31)

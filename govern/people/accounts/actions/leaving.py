@@ -35,6 +35,7 @@ from govern.people.accounts.actions.succession import (
     find_or_add_successor,
     list_other_seats,
     tell_successor,
+    with_own_last_day,
 )
 from govern.people.accounts.actions.term_dates import correct_term
 from govern.people.accounts.models import Appointment, User
@@ -122,6 +123,7 @@ def change_seats(actor: Actor, user: User, vacancy: Vacancy, *, document: str) -
 def _fill_vacant_seat(actor: Actor, user: User, vacancy: Vacancy, document: str) -> Handover:
     if vacancy.valid_to is not None and vacancy.valid_to < today_here():
         raise RuleBrokenError(_("The last day has passed. Choose a later one."))
+    vacancy = with_own_last_day(user, vacancy)
     handover = Handover()
     departure = Departure(appointment_ids=(), last_day=today_here(), document=document)
     _appoint_successor(actor, user, [vacancy], departure, handover)

@@ -94,14 +94,19 @@ def find_move(user: User, seat_id: int) -> Vacancy | None:
     seat = db.session.get_one(Seat, seat_id)
     # Never stored: it describes the office, as a predecessor's appointment would.
     office = Appointment(kind=Capacity.SEAT, role=seat.role, seat_id=seat_id, rank=0, title="")
-    others = list_other_seats(user, office)
-    if not others or _find_held(user, office, None):
+    if not list_other_seats(user, office) or _find_held(user, office, None):
         return None
-    if seat.body.term_months:
-        return Vacancy(office, today, None, None)
-    # Without a usual term they keep their own last day, or moving would make the seat theirs for ever.
+    return Vacancy(office, today, None, None)
+
+
+def with_own_last_day(user: User, vacancy: Vacancy) -> Vacancy:
+    """Let somebody who changes seats keep their last day if nothing else gives one, or they would sit for ever."""
+    others = list_other_seats(user, vacancy.appointment)
+    if not others or vacancy.last_day or db.session.get_one(Seat, vacancy.appointment.seat_id).body.term_months:
+        return vacancy
     latest = max(others, key=lambda other: other.valid_from)
-    return Vacancy(office, today, *latest.full_term)
+    valid_to, term_to = latest.full_term
+    return vacancy._replace(valid_to=valid_to, term_to=term_to)
 
 
 def list_other_seats(user: User, appointment: Appointment) -> list[Appointment]:
