@@ -13,6 +13,7 @@ from govern.kernel.actor import Capacity, Role
 from govern.overview.mails import LONGEST_WORDS, tell_results
 from govern.people.accounts.actions.leaving import see_off
 from govern.people.accounts.queries.leaving import get_person
+from govern.people.accounts.rules.appointments import Awaits
 from govern.people.accounts.rules.leaving import Departure
 from govern.people.interests.rules import InterestKind
 from govern.people.members.actions.restrictions import restrict_vote
@@ -270,3 +271,17 @@ def test_a_member_whose_vote_is_suspended_is_told_why(house):
         remind_due()
         assert not box.take(to=house.to["M02"])
     assert not box.take("suspended-opening")
+
+
+def test_an_unconfirmed_address_hears_of_a_suspended_vote_but_not_of_the_debt(house):
+    charge_costs(house.staff, house.members["M02"], amount_minor=225_00, text="Costs", issued_on=date(2026, 1, 10))
+    address = factories.delegate(house.members["M02"], role=Role.ALTERNATE, awaits=Awaits.PERSON).email
+    vote = story.prepare(house, house.rule)
+    announce_vote(house.staff, vote)
+    box = Mailbox()
+    notice = box.one("suspended-notice", to=address)
+    story.open_now(house, vote)
+    remind_due()
+    for mail in (notice, box.one("suspended-opening", to=address)):
+        mail.says("Member M02 cannot vote")
+        assert "overdue" not in mail.text
