@@ -68,7 +68,7 @@ GIVEN = {
 """What Babel translates."""
 NO_WORDS = re.compile(r"\b\d+\s[A-Z][a-z]{2}\b|\{\w+\}|\b[a-f0-9]{2,}\b|\b(?:minute|hour|day)s? ago\b")
 """Placeholders, fingerprints, distances and days, which Babel writes."""
-CODES = {"FRST", "RCUR", "UTF", "XLSX", "Zone"}
+CODES = {"Factur-X", "FRST", "RCUR", "UTF", "XLSX", "Zone"}
 """Of a file for the bank, of an encoding, of a kind of file, and of a field in the log."""
 WORDS = re.compile(r"[^\W\d_]{3,}(?:[ '-][^\W\d_]+)*")
 
