@@ -166,12 +166,16 @@ def list_left_out(meeting: Meeting, attendance: Sequence[Attendance], people: Se
         reached = {person.member_id for person in people}
         return [member.name for member in list_roll(today_here()) if member.id not in reached]
     accepted = split_audience(people).accepted
-    names = [f"{holder.name}, {holder.organisation}" for holder in people if holder not in accepted]
+    names = [_with_organisation(holder) for holder in people if holder not in accepted]
     sitting_ids = {holder.user_id for holder in people}
     # The page that sends the minutes also takes the attendance, so whoever is not ticked yet may have come.
     came = [line for line in attendance if line.seat_id and line.presence in {*CAME, Presence.INVITED}]
     former = [line for line in came if line.user_id not in sitting_ids]
-    return names + [f"{line.name}, {line.organisation}" for line in former]
+    return names + [_with_organisation(line) for line in former]
+
+
+def _with_organisation(person: Participant | Attendance) -> str:
+    return f"{person.name}, {person.organisation}" if person.organisation else person.name
 
 
 def _awaits_acceptance(day: date) -> ColumnElement[bool]:
