@@ -147,6 +147,20 @@ def test_a_substitute_who_moves_to_a_lapsed_seat_keeps_her_own_last_day(small):
         assert seats_of(small.substitute, date(2028, 4, 4)) == [("Tesorero", date(2029, 1, 31))]
 
 
+@pytest.mark.parametrize(
+    ("own", "expected", "warning"),
+    [(date(2029, 1, 31), date(2029, 1, 31), "31 Jan 2029"), (LAST_DAY, None, "no last day")],
+)
+def test_a_substitute_who_follows_a_finished_term_keeps_what_is_left_of_her_own(small, own, expected, warning):
+    sara, tomas = small.substitute, small.treasurer
+    db.session.get(Appointment, sara.appointment_id).valid_to = own
+    with on("2028-02-20"):
+        office = small.secretary.client()
+        answer = leave(office, tomas.id, tomas.appointment_id, last_day=LAST_DAY, email=sara.email, name=sara.name)
+        assert warning in flashed(office.get(answer.location), "warn")
+        assert seats_of(sara, date(2028, 3, 12)) == [("Tesorero", expected)]
+
+
 def test_a_planned_resignation_leaves_a_vacancy_with_its_own_last_day_and_nothing_to_renew(small):
     tomas = small.treasurer
     db.session.get(Appointment, tomas.appointment_id).valid_to = date(2029, 1, 31)

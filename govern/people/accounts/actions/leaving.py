@@ -123,7 +123,6 @@ def change_seats(actor: Actor, user: User, vacancy: Vacancy, *, document: str) -
 def _fill_vacant_seat(actor: Actor, user: User, vacancy: Vacancy, document: str) -> Handover:
     if vacancy.valid_to is not None and vacancy.valid_to < today_here():
         raise RuleBrokenError(_("The last day has passed. Choose a later one."))
-    vacancy = with_own_last_day(user, vacancy)
     handover = Handover()
     departure = Departure(appointment_ids=(), last_day=today_here(), document=document)
     _appoint_successor(actor, user, [vacancy], departure, handover)
@@ -234,15 +233,14 @@ def _appoint_successor(
         # The past of the successor's own seat is not rewritten on the way.
         if any(other.valid_from >= first_day or is_elected_term(other) for other in others):
             first_day = max(first_day, today)
+        term = with_own_last_day(vacancy._replace(first_day=first_day), others)
         for other in others:
             if other.valid_from > first_day:
                 handover.warnings.append(_describe_lost_term(other))
             _give_up(actor, other, first_day, document=departure.document)
         handover.given_up += others
         moves_up = any(other.awaits is None for other in others)
-        new = fill_vacancy(
-            actor, successor, vacancy._replace(first_day=first_day), document=departure.document, moves_up=moves_up
-        )
+        new = fill_vacancy(actor, successor, term, document=departure.document, moves_up=moves_up)
         handover.began.append(new)
         handover.warnings += filter(None, signals.succeeded.send(new))
         if new.seat_id is not None and _has_other_dates(new, vacancy, departure):
@@ -263,7 +261,11 @@ def _describe_lost_term(coming: Appointment) -> str:
 
 
 def _ask_to_check(new: Appointment) -> str:
-    return _("Check the term of %(name)s: %(days)s.", name=new.user.name, days=dates_of_term(new).words)
+    name = new.user.name
+    dates = dates_of_term(new)
+    if dates.last is None:
+        return _("Check the term of %(name)s: it begins on %(day)s and has no last day.", name=name, day=dates.first)
+    return _("Check the term of %(name)s: %(days)s.", name=name, days=dates.words)
 
 
 def _has_other_dates(new: Appointment, vacancy: Vacancy, departure: Departure) -> bool:

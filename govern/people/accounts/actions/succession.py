@@ -99,12 +99,12 @@ def find_move(user: User, seat_id: int) -> Vacancy | None:
     return Vacancy(office, today, None, None)
 
 
-def with_own_last_day(user: User, vacancy: Vacancy) -> Vacancy:
+def with_own_last_day(vacancy: Vacancy, given_up: Sequence[Appointment]) -> Vacancy:
     """Let somebody who changes seats keep their last day if nothing else gives one, or they would sit for ever."""
-    others = list_other_seats(user, vacancy.appointment)
-    if not others or vacancy.last_day or db.session.get_one(Seat, vacancy.appointment.seat_id).body.term_months:
+    has_last_day = vacancy.last_day is not None and vacancy.last_day >= vacancy.first_day
+    if not given_up or has_last_day or db.session.get_one(Seat, vacancy.appointment.seat_id).body.term_months:
         return vacancy
-    latest = max(others, key=lambda other: other.valid_from)
+    latest = max(given_up, key=lambda appointment: appointment.valid_from)
     valid_to, term_to = latest.full_term
     return vacancy._replace(valid_to=valid_to, term_to=term_to)
 
