@@ -402,6 +402,7 @@ def test_a_corrected_decision_waits_for_the_undoing_and_is_linked_with_the_old_o
     Mailbox().take("second-person-asked")[0].says("The street was mistyped")
     assert "mistyped" in text_in(people.irene.get("/votes/on-paper/1"), "undo-reason")
     people.irene.post("/votes/on-paper/1/undo")
+    assert "/decisions/2026-001" in Mailbox().take("vote-annulled")[0].button
     assert any(f"/meetings/{meeting}/decisions" in link for link in to_do(people.irene.get("/")))
     assert not has(people.owen.get("/decisions/2026-001"), "replacement")
 

@@ -1,5 +1,7 @@
 """Annul a declared result, with everything that it brought into force."""
 
+from dataclasses import replace
+
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -73,7 +75,11 @@ def annul(actor: Actor, decision: Decision, *, reason: str, miscounted: bool = F
     def write() -> mails.Letter:
         outcome = Outcome(_("Decision %(number)s has been annulled.", number=decision.number), good=False)
         listing = Listing([Item(effect) for effect in effects])
-        return mails.Letter(_("Annulled"), [outcome], inside=[Quote(reason, _("Reason")), listing])
+        letter = mails.Letter(_("Annulled"), [outcome], inside=[Quote(reason, _("Reason")), listing])
+        # Govern held no vote on it, so its readers know it only as a decision.
+        if decision.stated:
+            return replace(letter, go=_("See the decision"), path=f"/decisions/{decision.number}")
+        return letter
 
     # Everybody who could vote is told. ``inside`` goes only to those without a conflict of interest.
     mails.tell_roll(vote, "annulled", write)
