@@ -80,7 +80,9 @@ def test_she_chooses_between_open_tasks_with_the_same_title(small_cluster):
 def test_who_has_resigned_since_is_named_before_the_attendance_is_ticked(small_cluster):
     db.session.get(Appointment, small_cluster.treasurer.appointment_id).ended_at = clock.now() - timedelta(hours=1)
     facts = record(small_cluster, "2026-11-16", "Acta")
-    assert "Tomás Gil" in text_in(facts.page(), "left-out")
+    assert text_in(facts.page(), "left-out").endswith("Tomás Gil, Tesorero")
+    db.session.execute(db.update(Attendance).values(organisation=""))
+    assert text_in(facts.page(), "left-out").endswith("Tomás Gil")
 
 
 def test_her_yes_outlasts_a_refusal_but_not_a_change_of_what_was_shown(small_cluster):
