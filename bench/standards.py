@@ -17,6 +17,7 @@ from bench.unit import both, in_units
 from govern import database
 from govern.extensions import db
 from govern.kernel import clock, memory
+from govern.meetings.actions.invited import follow_appointments
 from govern.services.cluster.queries import today_here
 from govern.services.jobs.actions.queue import plan_daily, run_due
 from govern.services.jobs.models import Job
@@ -103,6 +104,9 @@ def _night() -> list[tuple[float, str]]:
     def commit(_connection: Connection) -> None:
         spans.append(began[0] and (time.perf_counter() - began[0]) * KILO)
 
+    # The further delegates were copied into their tables. Appointing each would have invited them there and then.
+    follow_appointments()
+    db.session.commit()
     while run_due():  # what the story itself has queued belongs to no night
         pass
     event.listen(db.engine, "begin", begin)
