@@ -9,14 +9,16 @@ piece. What it waits for the server counts like anybody's wait; what it waits fo
 
 import asyncio
 import re
+import sys
 import time
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import timedelta
 from html import unescape
 from http import HTTPStatus
 from random import Random
-from urllib.parse import urlencode
+from urllib.parse import urlencode, urlsplit
 
 from sqlalchemy import func, select, text
 
@@ -25,7 +27,7 @@ from bench.browser import Browsers
 from bench.figures import Figure, Row
 from bench.installation import POSTGRESQL, SQLITE, installed
 from bench.material import World, add_members, found_world
-from bench.serving import Server, serving_alone
+from bench.serving import SERVE_LOG, Server, serving_alone
 from bench.unit import both, in_units
 from govern.extensions import db
 from govern.kernel import clock
@@ -63,7 +65,7 @@ class Hall:
     slow: frozenset[str]
     """The cookies of the slow phones."""
     outcome: load.Outcome = field(default_factory=load.Outcome)
-    errors: int = 0
+    errors: Counter[str] = field(default_factory=Counter)
     receipts: dict[str, float] = field(default_factory=dict)
 
     async def ask(self, cookie: str, path: str, form: dict[str, str] | None = None, *, htmx: bool = True) -> str:
@@ -78,11 +80,12 @@ class Hall:
                 answer = await self._exchange(request.replace(b"\r\n", headers, 1), is_slow=cookie in self.slow)
             head, _gap, body = answer.decode().partition("\r\n\r\n")
             status = int(head[9:12])
-        except (OSError, ValueError):
-            status = HTTPStatus.SERVICE_UNAVAILABLE
+        except (OSError, ValueError) as error:
             self.outcome.latencies.append(WITHIN)
+            self.errors[f"{type(error).__name__} at {urlsplit(path).path}"] += 1
+            return ""
         if status >= HTTPStatus.BAD_REQUEST:
-            self.errors += 1
+            self.errors[f"{status} at {urlsplit(path).path}"] += 1
             return ""
         moved = re.search(r"\r\nLocation: ([^#\r]+)", head)
         return await self.ask(cookie, moved[1]) if moved else body
@@ -113,7 +116,7 @@ class Hall:
             await asyncio.sleep(random.uniform(0, len(phones) / ARRIVALS_A_SECOND))
             page = await self.ask(cookie, f"/meetings/{self.meeting}", htmx=False)
             if page and not POLLED.search(page):
-                self.errors += 1
+                self.errors["a page that does not poll"] += 1
 
         used = self.server.cpu()
         await asyncio.gather(*map(open_page, phones))
@@ -179,9 +182,13 @@ def _row(engine: str, phones: int, *, small: bool = False, with_units: bool = Fa
             hall = Hall(server, *keys, slow=frozenset(cookies[SLOW_EVERY - 1 :: SLOW_EVERY]))
             arrival = asyncio.run(hall.arrive(cookies))
             seconds, used = asyncio.run(hall.play(secretary, opening, cookies))
+        if hall.errors:
+            # The log goes with the installation's folder.
+            print((inst.folder / SERVE_LOG).read_text(errors="replace"), file=sys.stderr)
         stored = db.session.scalars(select(func.count(Ballot.elector_id))).one()
     figures = [
-        Figure("errors and ballots missing", hall.errors + phones - min(stored, len(hall.receipts)), 0),
+        Figure("errors", hall.errors.total(), 0),
+        Figure("ballots or receipts missing", phones - min(stored, len(hall.receipts)), 0),
         Figure("last receipt on a good line after", seconds, WITHIN, "s"),
         Figure("p99", hall.outcome.at(0.99), MOST_MILLISECONDS, "ms"),
     ]
@@ -194,6 +201,8 @@ def _row(engine: str, phones: int, *, small: bool = False, with_units: bool = Fa
         figures.append(in_units("its vote", each, VOTE_UNITS))
     else:
         detail += f"; a phone's arrival {both(arrival)}, its vote {both(each)}"
+    for error, count in hall.errors.most_common():
+        detail += f"; {count} x {error}"
     return Row(f"a hall of {phones:,} phones, 5% of them slow, arrives and votes, {inst.label}", figures, detail)
 
 

@@ -19,6 +19,7 @@ CLIENTS = 16
 START_SECONDS = 30
 TICKS = os.sysconf("SC_CLK_TCK")
 MOST_TRIES = 400
+SERVE_LOG = "serve.log"
 
 
 @dataclass(frozen=True)
@@ -86,7 +87,7 @@ def serving_by_gthread(environment: Mapping[str, str], folder: Path) -> Iterator
 @contextmanager
 def serving_alone(environment: Mapping[str, str], folder: Path) -> Iterator[Server]:
     """The same for ``govern serve`` itself, which has no floor."""
-    address, log = ("127.0.0.1", free_port()), folder / "serve.log"
+    address, log = ("127.0.0.1", free_port()), folder / SERVE_LOG
     with _running(
         ["govern", "serve", "--port", str(address[1]), "--workers", str(WORKERS)], environment, log
     ) as process:
