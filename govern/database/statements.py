@@ -18,6 +18,9 @@ def build_once(build: Builder) -> Builder:
     Home runs some thirty small queries, and SQLAlchemy takes far longer to build one than the database to answer it.
     A reused statement must not contain the time: use ``at_this_instant()``, and take the day as an argument wherever
     a condition depends on it. Make an id a ``bindparam`` where you can, so that everybody shares the statement.
+
+    Give no CTE a name. Requests that arrive together may each build a cached part, and SQLAlchemy refuses a statement
+    that holds two CTEs of one name.
     """
     return cast(Builder, lru_cache(maxsize=STATEMENTS_PER_BUILDER)(build))
 

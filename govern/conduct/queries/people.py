@@ -31,7 +31,7 @@ _OWN = aliased(Member)
 _ACCUSED = aliased(Member)
 _LINKED = aliased(Case)
 _PERSON = aliased(User)
-_HEIRS = select_heirs(date.max).cte("heirs")
+_HEIRS = select_heirs(date.max).cte()
 """A merger ties its members from when it is recorded, also before its day."""
 
 

@@ -278,7 +278,7 @@ def is_unused(standard: Standard) -> bool:
 def _select_editions_with_votes(day: date) -> Any:
     """Select each edition once for every vote on its motion, or on one that took it up again, oldest first."""
     first = select(Edition.id.label("edition_id"), Edition.motion_id).where(Edition.motion_id.is_not(None))
-    chain = first.cte("edition_motion", recursive=True)
+    chain = first.cte(recursive=True)
     others = select(Edition.motion_id).where(Edition.motion_id.is_not(None))
     again = select(chain.c.edition_id, Motion.id).join(Motion, Motion.follows_id == chain.c.motion_id)
     chain = chain.union_all(again.where(Motion.id.not_in(others)))

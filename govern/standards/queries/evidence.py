@@ -120,7 +120,7 @@ def _select_proofs(day: date) -> Select[*tuple[Any, ...]]:
     partner = aliased(Member)
     owner_category = aliased(Category)
     partner_category = aliased(Category)
-    out = out_of_network(day).cte("out_of_network")
+    out = out_of_network(day).cte()
     is_agreement = Evidence.partner_id.is_not(None)
     is_licence = Evidence.licence_id.is_not(None)
     # A licence counts for its own days, so that renewing it renews the evidence.

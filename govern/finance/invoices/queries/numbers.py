@@ -20,7 +20,7 @@ NOT_UNDONE = Invoice.id.not_in(select(_NOTE.c.cancels_id).where(_NOTE.c.sequence
 def _select_accountant_numbers() -> CTE:
     entered = AccountantNumber.__table__
     replacement = Replacement.__table__
-    numbers = select(entered.c.invoice_id, entered.c.number).cte("accountant_numbers", recursive=True)
+    numbers = select(entered.c.invoice_id, entered.c.number).cte(recursive=True)
     handed_on = (
         select(replacement.c.invoice_id, numbers.c.number)
         .join_from(numbers, replacement, replacement.c.replaced_id == numbers.c.invoice_id)

@@ -42,7 +42,7 @@ def select_heirs(day: date) -> Select[*tuple[Any, ...]]:
     direct = (
         select(Succession.from_id.label("member_id"), Succession.to_id.label("heir_id"))
         .where(has_happened)
-        .cte("successors", recursive=True)
+        .cte(recursive=True)
     )
     further = (
         select(direct.c.member_id, Succession.to_id)
@@ -58,6 +58,6 @@ def select_heirs(day: date) -> Select[*tuple[Any, ...]]:
 def absorbed_by(member_id: int, day: date) -> Select[Any]:
     """Select the ids of the members whose open dues ``member_id`` has inherited by ``day``, through any chain."""
     done = select(Succession.from_id).where(Succession.on <= day)
-    first = done.where(Succession.to_id == member_id).cte("absorbed", recursive=True)
+    first = done.where(Succession.to_id == member_id).cte(recursive=True)
     further = done.join(first, Succession.to_id == first.c.from_id)
     return select(first.union(further).c.from_id)

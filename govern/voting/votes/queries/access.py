@@ -204,7 +204,7 @@ def _repeated_with_conflicts() -> Select[int]:
     further = _select_repeats().subquery()
     recused = select(Elector.vote_id).where(Elector.recused.is_(True))
     has_conflicts = or_(first.c.later_id.in_(recused), first.c.later_id.in_(select(Conflict.vote_id)))
-    repeated = select(first.c.earlier_id).where(has_conflicts).cte("repeated", recursive=True)
+    repeated = select(first.c.earlier_id).where(has_conflicts).cte(recursive=True)
     one_step_back = select(further.c.earlier_id).join(repeated, repeated.c.earlier_id == further.c.later_id)
     return select(repeated.union(one_step_back).c.earlier_id)
 
@@ -408,7 +408,7 @@ def _select_ties(day: date) -> CTE:
         .join(Subject, and_(Subject.kind == SUBJECT, Subject.code == competitor.c.number))
         .where(unopened_vote.exists())
     )
-    return union_all(declared, competing).cte("ties")
+    return union_all(declared, competing).cte()
 
 
 def _select_own_lines(day: date) -> Subquery:
@@ -419,7 +419,7 @@ def _select_own_lines(day: date) -> Subquery:
     These are the lines that the reader would have on rolls that are not drawn up yet, to look for conflicts of
     interest.
     """
-    sits = sitting(day).cte("sits")
+    sits = sitting(day).cte()
     is_assembly = Body.kind == BodyKind.ASSEMBLY
     is_voting_seat = and_(~is_assembly, Seat.body_id == Vote.body_id, Seat.votes.is_(True))
     fills_a_seat = exists().where(is_voting_seat, sits.c.seat_id == Seat.id, sits.c.member_id == Member.id)
