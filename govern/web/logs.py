@@ -15,6 +15,7 @@ def configure() -> None:
             structlog.processors.format_exc_info,
             structlog.processors.JSONRenderer(),
         ],
-        logger_factory=lambda *_names: structlog.PrintLogger(sys.stderr),  # whatever it is when a line is written
+        # One write for a line and its end, or the long lines of two workers run into each other.
+        logger_factory=lambda *_names: structlog.WriteLogger(sys.stderr),  # whatever it is when a line is written
         cache_logger_on_first_use=False,
     )
