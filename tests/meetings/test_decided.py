@@ -414,3 +414,15 @@ def test_a_corrected_decision_waits_for_the_undoing_and_is_linked_with_the_old_o
     results()["owen"].says("It replaces decision 2026-001.")
     approve_later(house, meeting)
     assert faults_of_check() == []
+
+
+def test_a_replacement_that_is_undone_replaces_nothing(house, people):
+    meeting, item = held(house)
+    write(people.petra, item)
+    confirm(people.irene, meeting)
+    assert undo(people.petra, people.irene, "/votes/on-paper/1") == ""
+    write(people.petra, item, replaces="2026-001")
+    confirm(people.irene, meeting)
+    assert has(people.owen.get("/decisions/2026-001"), "replacement")
+    assert undo(people.petra, people.irene, "/votes/on-paper/2") == ""
+    assert not has(people.owen.get("/decisions/2026-001"), "replacement")

@@ -20,7 +20,7 @@ from govern.reviews.queries.reviews import ReviewLine, lines_of
 from govern.reviews.rules.effects import Effect
 from govern.tasks.models import Task
 from govern.tasks.queries.tasks import list_readable, tasks_from
-from govern.voting.votes.models import Decision, Motion, RegisterAct
+from govern.voting.votes.models import Decision, Motion, RegisterAct, Vote
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.dossiers import DossierContents, read_dossier_contents
 from govern.voting.votes.queries.motions import RelatedDecision, list_chain
@@ -79,6 +79,7 @@ def get_decision_head(number: str) -> DeclaredVote:
     successor = aliased(Decision)
     replaces = select(ItemDecision.replaces_number).where(ItemDecision.decision_id == Decision.id)
     replaced_by = select(successor.number).join(ItemDecision).where(ItemDecision.replaces_number == number)
+    replaced_by = replaced_by.where(ItemDecision.vote.has(Vote.annulled_at.is_(None)))
     statement = statement.add_columns(replaces.label("replaces"), replaced_by.label("replaced_by"))
     statement = statement.where(Decision.number == number, Decision.numbered)
     row = db.session.execute(statement).one_or_none()
