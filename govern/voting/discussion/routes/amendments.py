@@ -23,7 +23,7 @@ from govern.voting.discussion.rules.access import (
 from govern.voting.discussion.rules.amendments import AmendmentState, may_withdraw_amendment
 from govern.voting.votes.forms.motions import PassageForm
 from govern.voting.votes.routes import wording
-from govern.voting.votes.routes.lapsed_notice import show_lapsed_notice
+from govern.voting.votes.routes.notice_links import show_lapsed_notice
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, editing, flash_message, submitted
 from govern.web.pages import page

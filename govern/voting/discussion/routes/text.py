@@ -26,7 +26,7 @@ from govern.voting.discussion.rules.comments import is_late
 from govern.voting.votes.queries.motions import count_versions
 from govern.voting.votes.queries.proposals import find_proposed
 from govern.voting.votes.routes import labels as vote_labels
-from govern.voting.votes.routes.lapsed_notice import show_lapsed_notice
+from govern.voting.votes.routes.notice_links import show_lapsed_notice
 from govern.voting.votes.rules.lifecycle import VoteState
 from govern.web.access import actor, allow
 from govern.web.markdown import as_file

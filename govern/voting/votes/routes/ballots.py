@@ -35,8 +35,8 @@ from govern.voting.votes.routes.for_others import (
     find_marked,
     values_beside_ballot,
 )
-from govern.voting.votes.routes.lapsed_notice import show_lapsed_notice
 from govern.voting.votes.routes.locks import find_ballot_lock
+from govern.voting.votes.routes.notice_links import follow_notice_link
 from govern.voting.votes.routes.page_values import (
     declared_values,
     head_values,
@@ -57,7 +57,7 @@ COUNTED = {VoteState.CLOSED, VoteState.DECLARED}
 
 
 @bp.get("/<int:vote_id>")
-@allow(may_see_vote, vote=get_any_vote_detail, instead=show_lapsed_notice)
+@allow(may_see_vote, vote=get_any_vote_detail, instead=follow_notice_link)
 def show(vote: VoteDetail) -> Response:
     """Show a vote's page: its ballot, its result, or what a prepared vote still lacks."""
     if vote.vote.recorded and vote.decision:
