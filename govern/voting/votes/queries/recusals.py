@@ -26,7 +26,7 @@ from govern.voting.votes.models import Conflict, Elector, RecusalContest, ToldRe
 from govern.voting.votes.queries.access import read_grounds
 from govern.voting.votes.queries.concerned import describe_concern, select_concerned
 from govern.voting.votes.queries.subjects import subjects_of
-from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, get_vote_detail
+from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, get_vote, get_vote_detail
 from govern.voting.votes.rules import recusals
 from govern.voting.votes.rules.lifecycle import VoteState
 from govern.voting.votes.rules.recusals import Holder, ProposedRecusal, Tie
@@ -88,7 +88,7 @@ def inherit_conflicts(
     """Recuse whoever has a conflict of interest in these votes or their item. Also return those off the roll."""
     grounds = dict(of_item)
     for vote_id in vote_ids:
-        grounds |= _find_inherited_grounds(get_any_vote_detail(vote_id), day)
+        grounds |= _find_inherited_grounds(get_vote(vote_id), day)
     if not grounds:
         return roll, {}
     holders = _list_holders_by_seat(roll, day)
@@ -125,7 +125,7 @@ def _find_grounds(vote: Vote, day: date, subjects: Sequence[SubjectDraft] | None
     """
     grounds = {}
     if vote.follows_id:
-        grounds = _find_inherited_grounds(get_any_vote_detail(vote.follows_id), day)
+        grounds = _find_inherited_grounds(get_vote(vote.follows_id), day)
     if subjects is None:
         subjects = subjects_of(vote.motion_id)
     if subjects:
@@ -211,12 +211,10 @@ def list_entered_recusals(vote: Vote) -> list[ProposedRecusal]:
     return [proposal for proposal in _propose(vote, roll, grounds, day) if not proposal.lifted]
 
 
-def _find_inherited_grounds(earlier: VoteDetail, day: date) -> dict[Holder, str]:
-    """Return the conflicts of interest that the next vote on the same matter takes over from ``earlier``."""
-    vote = earlier.vote
-    if earlier.opened:
+def _find_inherited_grounds(vote: Vote, day: date) -> dict[Holder, str]:
+    """Return the conflicts of interest that the next vote on the same matter takes over from this one."""
+    if vote.opens_at is not None:
         conflicts = db.session.scalars(select(Conflict).where(Conflict.vote_id == vote.id))
-        # Nothing of the earlier vote is frozen yet, so its conflicts are worked out as they are today.
         off_roll = {conflict.member_id: conflict.ground for conflict in conflicts}
         if vote.withdrawn_at and not vote.inquorate:
             # Withdrawing an open vote is how a wrong recusal is put right, so its recusals are not inherited.
@@ -224,7 +222,8 @@ def _find_inherited_grounds(earlier: VoteDetail, day: date) -> dict[Holder, str]
         else:
             recused = _list_frozen_recusals(vote.id, contests={})
     else:
-        roll = _list_possible_electors(earlier, day)
+        # Nothing of the earlier vote is frozen yet, so its conflicts are worked out as they are today.
+        roll = _list_possible_electors(get_any_vote_detail(vote.id), day)
         grounds = _find_grounds(vote, day)
         off_roll = recusals.find_conflicts_off_roll(roll, grounds, _list_holders_by_seat(roll, day))
         recused = [proposal for proposal in _propose(vote, roll, grounds, day) if not proposal.lifted]
