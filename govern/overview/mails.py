@@ -127,7 +127,7 @@ def tell_results() -> None:
             consequences += seat_words(elections[decision.vote_id].candidates)
         decided = find_decided(decision.id) if decision.stated else None
         if decided and decided.replaces_number:
-            consequences.append(_("It replaces decision %(number)s.", number=decided.replaces_number))
+            consequences.append(_("Entered to replace decision %(number)s.", number=decided.replaces_number))
         # The text is in the cluster's language, so the totals and levels that are written into it must be too.
         with translated_for():
             words = plain(readable_motion(vote.text, vote.motion_id)).strip()

@@ -411,12 +411,12 @@ def test_a_corrected_decision_waits_for_the_undoing_and_is_linked_with_the_old_o
     assert "mistyped" in text_in(old, "acts")
     assert leads_to(old, "/decisions/2026-002", "replacement")
     assert leads_to(people.owen.get("/decisions/2026-002"), "/decisions/2026-001", "replacement")
-    results()["owen"].says("It replaces decision 2026-001.")
+    results()["owen"].says("Entered to replace decision 2026-001.")
     approve_later(house, meeting)
     assert faults_of_check() == []
 
 
-def test_a_replacement_that_is_undone_replaces_nothing(house, people):
+def test_a_decision_that_is_corrected_twice_leads_only_to_the_one_that_stands(house, people):
     meeting, item = held(house)
     write(people.petra, item)
     confirm(people.irene, meeting)
@@ -426,3 +426,39 @@ def test_a_replacement_that_is_undone_replaces_nothing(house, people):
     assert has(people.owen.get("/decisions/2026-001"), "replacement")
     assert undo(people.petra, people.irene, "/votes/on-paper/2") == ""
     assert not has(people.owen.get("/decisions/2026-001"), "replacement")
+    write(people.petra, item, replaces="2026-002")
+    assert not has(people.owen.get("/decisions/2026-001"), "replacement")
+    confirm(people.irene, meeting)
+    for number in ("2026-001", "2026-002"):
+        assert "replaced by decision 2026-003" in text_in(people.owen.get(f"/decisions/{number}"), "replacement")
+
+
+@pytest.mark.parametrize("is_approved", [False, True])
+def test_an_undone_decision_leads_the_secretariat_to_enter_it_again_while_she_can(house, people, is_approved):
+    meeting, item = held(house)
+    write(people.petra, item)
+    confirm(people.irene, meeting)
+    address = "/decisions/2026-001"
+    assert not has(people.petra.get(address), "enter-again")
+    assert undo(people.petra, people.irene, "/votes/on-paper/1") == ""
+    assert leads_to(people.petra.get(address), f"/meetings/items/{item}/decided", "enter-again")
+    assert not has(people.owen.get(address), "enter-again")
+    if is_approved:
+        circulate(house["staff"], get_meeting(meeting))
+        approve_later(house, meeting)
+    else:
+        write(people.petra, item, replaces="2026-001")
+    page = people.petra.get(address)
+    assert (page.status_code, has(page, "enter-again")) == (200, False)
+
+
+def test_the_email_about_a_new_decision_says_in_each_language_that_it_is_unconfirmed(house, people):
+    meeting, item = held(house)
+    circulate(house["staff"], get_meeting(meeting))
+    owen = db.session.scalar(db.select(User.email).where(User.name.startswith("Owen")))
+    irene = db.session.scalar(db.select(User.email).where(User.name.startswith("Irene")))
+    db.session.execute(db.update(User).filter_by(email=owen).values(locale="es"))
+    write(people.petra, item)
+    mailbox = Mailbox()
+    mailbox.take("minutes-revised", to=irene)[0].says("Added", "It has no effect until it is confirmed.")
+    mailbox.take("minutes-revised", to=owen)[0].says("Añadido", "No surte efecto hasta que se confirme.")

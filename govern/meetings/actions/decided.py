@@ -209,7 +209,7 @@ def _in_words(decided: ItemDecision) -> str:
     with translated_for():
         lines = [decided.title, decided.text, decided.mover, decided.result.headline, *decided.result.remarks]
         if decided.replaces_number:
-            lines.append(str(_("It replaces decision %(number)s.", number=decided.replaces_number)))
+            lines.append(str(_("Entered to replace decision %(number)s.", number=decided.replaces_number)))
     return "\n".join(filter(None, lines))
 
 

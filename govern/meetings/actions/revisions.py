@@ -11,6 +11,7 @@ from govern.kernel.canonical import canonical_text
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import ActionItem, Correction, ItemDecision, Meeting, MinutesDocument
 from govern.meetings.queries.attendance import list_minutes_recipients
+from govern.meetings.queries.decided import IS_DRAFT, list_decided
 from govern.meetings.queries.document import (
     DocumentVersion,
     latest_by_item,
@@ -74,10 +75,13 @@ def _send_revision(meeting_id: int) -> None:
     versions = [
         each for each in pair_versions(list_minutes_documents(meeting)) if each.document.revision == meeting.revision
     ]
-    changes = _list_changes(meeting, corrections, versions)
 
+    changes_by_locale = {}
     for reader in {person.user_id: person for person in list_minutes_recipients(meeting)}.values():
         with translated_for(reader):
+            if reader.locale not in changes_by_locale:
+                changes_by_locale[reader.locale] = _list_changes(meeting, corrections, versions)
+            changes = changes_by_locale[reader.locale]
             queue_mail(
                 key=f"minutes-revised:{meeting.id}:{meeting.revision}:{reader.user_id}",
                 to=reader.email,
@@ -115,6 +119,7 @@ def _list_changes(
         changes.append(Item(_("Check the times, the notice, the attendance and the list of items.")))
     return [
         list_of_changes(changes),
+        Listing(_list_unconfirmed(meeting, guarded), _("Waiting for a second person")),
         Listing(_list_unchanged(meeting, guarded), _("Not changed, although their paragraph was")),
     ]
 
@@ -125,6 +130,11 @@ def _quote_version(version: DocumentVersion) -> list[Item]:
     if may_quote and version.differences:
         return [quote_difference(each) for each in version.differences]
     return [Item(_("There is a new document. Read it in full."))]
+
+
+def _list_unconfirmed(meeting: Meeting, guarded: Collection[int]) -> list[Item]:
+    drafts = list_decided(meeting.id, IS_DRAFT, ItemDecision.item_id.not_in(guarded))
+    return [Item(draft.title, note=_("It has no effect until it is confirmed.")) for draft in drafts]
 
 
 def _list_unchanged(meeting: Meeting, guarded: Collection[int]) -> list[Item]:

@@ -8,7 +8,8 @@ from sqlalchemy.orm import contains_eager
 from govern.database import fetch
 from govern.extensions import db
 from govern.meetings.models import ActionItem, AgendaItem, ItemDecision
-from govern.voting.votes.models import Vote
+from govern.meetings.rules.lifecycle import MinutesState
+from govern.voting.votes.models import Decision, Vote
 
 IS_DRAFT = ItemDecision.decision_id.is_(None)
 IS_SETTLED = exists().where(ItemDecision.vote_id == Vote.id)
@@ -56,3 +57,25 @@ def list_replaceable(meeting_id: int, *, by: ItemDecision | None = None) -> dict
     taken = {decided.replaces_number for decided in written if decided is not by}
     confirmed = {decided.decision.number: decided for decided in written if decided.decision}
     return {number: decided for number, decided in confirmed.items() if number not in taken}
+
+
+def select_standing_replacement(number: str) -> Select[str]:
+    """Select the number of the decision that stands in place of this one, past any that were undone in turn."""
+    confirmed = (
+        select(Decision.number, Vote.annulled_at)
+        .select_from(ItemDecision)
+        .join(ItemDecision.decision)
+        .join(ItemDecision.vote)
+    )
+    first = confirmed.where(ItemDecision.replaces_number == number).cte(recursive=True)
+    further = confirmed.join(first, ItemDecision.replaces_number == first.c.number)
+    replacements = first.union(further)
+    return select(replacements.c.number).where(replacements.c.annulled_at.is_(None))
+
+
+def find_item_to_correct(undone: Decision) -> AgendaItem | None:
+    """Return the item under which an undone decision can still be entered again, unless that has been done."""
+    decided = find_decided(undone.id)
+    if decided is None or decided.item.minutes_state is MinutesState.APPROVED:
+        return None
+    return decided.item if undone.number in list_replaceable(decided.item.meeting_id) else None

@@ -12,6 +12,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
 from govern.meetings.models import ItemDecision
+from govern.meetings.queries.decided import select_standing_replacement
 from govern.meetings.queries.document import is_decision_reworded
 from govern.meetings.queries.lists import items_of_vote
 from govern.overview.queries.register import states_on
@@ -20,7 +21,7 @@ from govern.reviews.queries.reviews import ReviewLine, lines_of
 from govern.reviews.rules.effects import Effect
 from govern.tasks.models import Task
 from govern.tasks.queries.tasks import list_readable, tasks_from
-from govern.voting.votes.models import Decision, Motion, RegisterAct, Vote
+from govern.voting.votes.models import Decision, Motion, RegisterAct
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.dossiers import DossierContents, read_dossier_contents
 from govern.voting.votes.queries.motions import RelatedDecision, list_chain
@@ -66,7 +67,7 @@ class DeclaredVote:
     """Set where today's way of counting gives another result."""
     replaces: str | None
     replaced_by: str | None
-    """The numbers of the decisions before and after it, where minutes were corrected."""
+    """Where minutes were corrected: the number of the decision before it, and of the one that stands in its place."""
 
 
 def get_decision_head(number: str) -> DeclaredVote:
@@ -76,10 +77,8 @@ def get_decision_head(number: str) -> DeclaredVote:
     has_chain = Motion.follows_id.is_not(None) | exists().where(later.follows_id == Motion.id)
     has_acts = exists().where((RegisterAct.decision_id == Decision.id) | (RegisterAct.by_id == Decision.id))
     statement = with_corrections(select_details()).add_columns(has_chain.label("has_chain"), has_acts.label("has_acts"))
-    successor = aliased(Decision)
     replaces = select(ItemDecision.replaces_number).where(ItemDecision.decision_id == Decision.id)
-    replaced_by = select(successor.number).join(ItemDecision).where(ItemDecision.replaces_number == number)
-    replaced_by = replaced_by.where(ItemDecision.vote.has(Vote.annulled_at.is_(None)))
+    replaced_by = select_standing_replacement(number)
     statement = statement.add_columns(replaces.label("replaces"), replaced_by.label("replaced_by"))
     statement = statement.where(Decision.number == number, Decision.numbered)
     row = db.session.execute(statement).one_or_none()

@@ -12,6 +12,8 @@ from werkzeug.wrappers import Response
 
 from govern.finance.invoices.queries.papers import sender_on
 from govern.kernel.actor import Actor, Capacity, Role
+from govern.meetings.queries.decided import find_item_to_correct
+from govern.meetings.rules.access import may_manage_meetings
 from govern.overview.queries.dossier import DeclaredVote, Dossier, decision_of, get_decision_head, load_dossier
 from govern.overview.routes.blueprint import bp
 from govern.overview.routes.decision_rows import EFFECTS, OUTCOMES, effect_tag
@@ -113,6 +115,10 @@ def decision(decision: DeclaredVote) -> Response:
     if dossier.state is DecisionState.SUPERSEDED:
         later_edition = find_later_edition(dossier.decision.id, today)
 
+    item_to_correct = None
+    if dossier.decision.stated and decision.detail.vote.annulled_at and may_manage_meetings(reader):
+        item_to_correct = find_item_to_correct(dossier.decision)
+
     keeps_register = may_manage_register(reader)
     return page(
         "overview/decision.html",
@@ -126,6 +132,7 @@ def decision(decision: DeclaredVote) -> Response:
         chain=decision.chain,
         replaces=decision.replaces,
         replaced_by=decision.replaced_by,
+        item_to_correct=item_to_correct,
         mine=mine,
         read_reach=partial(reach_of_vote, decision.detail.vote),
         may_see_roll=may_see_roll(reader, decision.detail),
