@@ -32,7 +32,9 @@ def test_the_ministry_is_led_to_the_text_of_an_open_or_withdrawn_vote(small_clus
     page = liaison.get(address, follow_redirects=True)
     assert (page.status_code, page.request.path) == (200, f"{address}/discussion")
     assert "A lean budget" in page.text
+    assert "Voting is under way" in page.text
     assert "Withdrawn" not in page.text
+    assert "no open votes that you can see" in liaison.get("/votes/").text
     press(small_cluster.secretary, f"{address}/withdraw", reason="Too soon")
     assert "Withdrawn" in liaison.get(address, follow_redirects=True).text
 
