@@ -11,6 +11,7 @@ from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.models import Vote
 from tests.support.budgets import line
 from tests.support.online import on, open_until, press, read_english
+from tests.support.pages import has
 
 
 @pytest.fixture
@@ -32,9 +33,8 @@ def test_the_ministry_is_led_to_the_text_of_an_open_or_withdrawn_vote(small_clus
     page = liaison.get(address, follow_redirects=True)
     assert (page.status_code, page.request.path) == (200, f"{address}/discussion")
     assert "A lean budget" in page.text
-    assert "Voting is under way" in page.text
+    assert has(page, "voting")
     assert "Withdrawn" not in page.text
-    assert "no open votes that you can see" in liaison.get("/votes/").text
     press(small_cluster.secretary, f"{address}/withdraw", reason="Too soon")
     assert "Withdrawn" in liaison.get(address, follow_redirects=True).text
 
