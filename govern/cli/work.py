@@ -58,6 +58,13 @@ def lock_as_only_worker(app: Flask) -> IO[bytes]:
     return file
 
 
+def announce_worker(app: Flask) -> None:
+    """Tell the pages and the monitors that a worker is starting, so that they raise no alarm yet."""
+    from govern.people.installation.actions import note_start
+
+    _run_in_transaction(app, note_start)
+
+
 def run_round(app: Flask) -> list[str]:
     """Do everything once, mails after what causes them; returns what failed, in words."""
     failures = _run_periodic(app) + _ask_witnesses(app) + _send_mails(app, lambda: True)
@@ -132,6 +139,7 @@ class Worker:
 
     def run(self) -> None:
         """Work round after round; after a failure wait as long as after a round without."""
+        announce_worker(self.app)
         mailing = threading.Thread(target=self._mail, name="govern-mail", daemon=True)
         asking = threading.Thread(target=self._witness, name="govern-witnesses", daemon=True)
         exporting = threading.Thread(target=self._export, name="govern-exports", daemon=True)

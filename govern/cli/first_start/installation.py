@@ -21,6 +21,7 @@ from govern.cli.founding import add_cluster
 from govern.cli.migrating import revisions
 from govern.cli.restore import restore_backup
 from govern.cli.upgrading import upgrade_database
+from govern.cli.work import announce_worker
 from govern.extensions import db
 from govern.kernel.actor import Role
 from govern.kernel.errors import GovernError, RuleBrokenError
@@ -96,6 +97,9 @@ class Installation:
         self._store_address()
         app = self._make_app()
         upgrade_database(app)
+        # The first pages are served before the worker begins.
+        with opened(app):
+            announce_worker(app)
         self._use(app)
         self._is_started.value = True
 

@@ -32,11 +32,19 @@ from govern.services.notifications.actions.server_url import PLAIN, STARTTLS, gu
 from govern.services.notifications.rules.server import Server
 
 
+def note_start() -> None:
+    """Note that a worker is starting. Until a round only the first start counts, or restarts would hide a failure."""
+    if find_instant(Event.START) is None:
+        _note(Event.START)
+
+
 def note_round() -> None:
     """Note that the worker is running, but not at every round: each note is a write to the disk."""
     last = find_instant(Event.ROUND)
     if last is None or abs(clock.now() - last) > ROUND_NOTED:
         _note(Event.ROUND)
+    if find_instant(Event.START) is not None:
+        end_alarms(Event.START)
 
 
 def raise_alarm(event: Event, reason: str = "") -> None:

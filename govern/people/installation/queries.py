@@ -2,7 +2,6 @@
 
 import shutil
 from collections.abc import Iterator, Sequence
-from ctypes.util import find_library
 from dataclasses import dataclass
 from datetime import date, datetime
 from pathlib import Path
@@ -33,7 +32,6 @@ from govern.people.installation.rules.signs import (
     disk_sign,
     mail_sign,
     old_database_sign,
-    paper_sign,
     paused_sign,
     refused_sign,
     unsealed_sign,
@@ -50,7 +48,6 @@ from govern.services.notifications.actions.server_url import read_server
 from govern.services.notifications.queries import find_pause, is_held, is_paused, list_undelivered
 from govern.services.notifications.rules.server import Server
 
-LIBRARIES = ("pango-1.0", "pangoft2-1.0", "harfbuzz-subset")
 _MEGABYTE = 1_000_000
 
 
@@ -61,7 +58,6 @@ def list_signs(settings: Settings) -> list[Sign]:
         *_expiring_secret(),
         *signals.unwatched_signs.send(),
         *_database_signs(settings),
-        paper_sign(able=all(map(find_library, LIBRARIES))),
         *_unsealed(),
         zone_sign(clock.ZONES_HERE, clock.ZONES_PACKAGED, clock.now().date()),
     ]
@@ -79,7 +75,7 @@ def list_watched_signs(settings: Settings) -> list[Sign]:
         *_undelivered(),
         *(alarm_sign(alarm.event, alarm.reason) for alarm in list_alarms()),
         *(sign for signs in signals.watched_signs.send() for sign in signs),
-        worker_sign(find_instant(Event.ROUND), now),
+        _judge_worker(),
         backup_sign(backup_at, now),
         disk_sign(free_megabytes(settings.instance)),
     ]
@@ -107,7 +103,11 @@ def awaits_confirmation() -> bool:
 
 
 def select_unconfirmed_restore() -> ScalarSelect[datetime]:
-    return select(ServerEvent.at).where(ServerEvent.event == Event.RESTORED).scalar_subquery()
+    return _select_instant(Event.RESTORED)
+
+
+def _select_instant(event: Event) -> ScalarSelect[datetime]:
+    return select(ServerEvent.at).where(ServerEvent.event == event).scalar_subquery()
 
 
 @dataclass(frozen=True, slots=True)
@@ -139,18 +139,29 @@ def find_restore() -> Restore | None:
 
 def is_idle() -> bool:
     """Tell whether the worker has not been seen for longer than it should."""
-    return worker_sign(find_instant(Event.ROUND), clock.now()).level != OK
+    return _judge_worker().level != OK
+
+
+def _judge_worker() -> Sign:
+    instants = select(_select_instant(Event.ROUND), _select_instant(Event.START))
+    round_at, started_at = db.session.execute(instants).one()
+    return worker_sign(round_at, started_at, clock.now())
 
 
 @build_once
 def _select_signs_of_outage() -> Executable:
-    last_round = select(ServerEvent.at).where(ServerEvent.event == Event.ROUND).scalar_subquery()
-    return select(select_unconfirmed_restore().is_not(None), is_paused(), exists().where(is_held()), last_round)
+    return select(
+        select_unconfirmed_restore().is_not(None),
+        is_paused(),
+        exists().where(is_held()),
+        _select_instant(Event.ROUND),
+        _select_instant(Event.START),
+    )
 
 
 def find_outage() -> Outage | None:
     """Return why mails do not go out; None while they do. Every page asks, so this takes one statement."""
-    [(is_restored, has_pause, has_held, round_at)] = fetch_rows(_select_signs_of_outage())
+    [(is_restored, has_pause, has_held, round_at, started_at)] = fetch_rows(_select_signs_of_outage())
     if is_restored:
         return Outage.RESTORED
     if config.current().is_demo:  # it writes its mails into files
@@ -159,7 +170,7 @@ def find_outage() -> Outage | None:
         return Outage.NO_SERVER
     if has_pause:
         return Outage.PAUSED
-    if worker_sign(round_at, clock.now()).level != OK:
+    if worker_sign(round_at, started_at, clock.now()).level != OK:
         return Outage.NO_WORKER
     if has_held:
         return Outage.HELD

@@ -8,8 +8,9 @@ from govern.people.installation.rules.signs import BAD, Sign
 
 
 class Event(StrEnum):
-    """What is noted of the server; all but the worker's round are alarms."""
+    """What is noted of the server; all but the worker's start and round are alarms."""
 
+    START = "start"
     ROUND = "round"
     BACKUP_FAILED = "backup"
     BACKUP_FLAWED = "flawed-backup"

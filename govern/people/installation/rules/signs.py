@@ -16,6 +16,8 @@ ROUND_AGE = timedelta(minutes=15)
 """The worker does a round every few seconds, or every ten minutes where a timer starts it."""
 ROUND_NOTED = timedelta(minutes=1)
 """Rounds are noted no more often: each note is a write to the disk."""
+START_AGE = timedelta(minutes=2)
+"""How long a worker that is starting may take to finish its first round."""
 FREE_MEGABYTES = 500
 MOST_NAMED = 5
 
@@ -96,12 +98,14 @@ def backup_sign(last: datetime | None, now: datetime) -> Sign:
     return Sign(OK, "backup", _("The last backup was made on %(time)s.", time=last))
 
 
-def worker_sign(last: datetime | None, now: datetime) -> Sign:
-    """Judge whether the worker runs, from when it was ``last`` seen."""
-    if last is None or now - last > ROUND_AGE:
-        text = _("The worker is not running, so no emails are going out. On the server, run: govern work")
-        return Sign(WARN, "worker", text)
-    return Sign(OK, "worker", _("The worker is running."))
+def worker_sign(round_at: datetime | None, started_at: datetime | None, now: datetime) -> Sign:
+    """Judge whether the worker runs, from its last round and from when it was started."""
+    if round_at is not None and now - round_at <= ROUND_AGE:
+        return Sign(OK, "worker", _("The worker is running."))
+    if started_at is not None and abs(now - started_at) <= START_AGE:
+        return Sign(OK, "worker", _("The worker is starting."))
+    text = _("The worker is not running, so no emails are going out. On the server, run: govern work")
+    return Sign(WARN, "worker", text)
 
 
 def mail_sign(server: str, *, demo: bool) -> Sign:
