@@ -1,6 +1,7 @@
 """The ``govern`` command and its subcommands, each imported when it is called: `govern count` needs no database."""
 
 from importlib import import_module
+from typing import NamedTuple
 
 import click
 
@@ -9,31 +10,39 @@ from govern.cli.refusing import refuse
 from govern.kernel import memory
 from govern.kernel.errors import GovernError, InputError
 
-# Name of the command: its module, and its name there.
+
+class Subcommand(NamedTuple):
+    """Where a command is defined, and its line in ``govern --help``."""
+
+    module: str
+    attribute: str
+    summary: str
+
+
 COMMANDS = {
-    "backup": ("backup", "backup"),
-    "bank": ("bank", "bank"),
-    "check": ("checking", "check"),
-    "compare": ("comparing", "compare"),
-    "confirm-restore": ("confirming", "confirm_restore"),
-    "count": ("recount", "count"),
-    "demo": ("demo", "demo"),
-    "department": ("founding", "department"),
-    "doctor": ("doctor", "doctor"),
-    "dues": ("dues", "dues_group"),
-    "export": ("bundles", "export"),
-    "import": ("importing", "import_group"),
-    "init": ("founding", "init"),
-    "move": ("moving", "move"),
-    "replace-key": ("upgrading", "replace_key"),
-    "restore": ("restore", "restore"),
-    "run": ("run", "run"),
-    "setup": ("installing", "setup"),
-    "serve": ("serving", "serve"),
-    "unlock": ("unlocking", "unlock"),
-    "upgrade": ("upgrading", "upgrade"),
-    "verify": ("bundles", "verify"),
-    "work": ("work", "work"),
+    "backup": Subcommand("backup", "backup", "Back up the database, keys and files."),
+    "bank": Subcommand("bank", "bank", "Show what a bank statement says."),
+    "check": Subcommand("checking", "check", "Check the books, the votes and the log."),
+    "compare": Subcommand("comparing", "compare", "Show how two texts differ."),
+    "confirm-restore": Subcommand("confirming", "confirm_restore", "Let a restored copy replace the original."),
+    "count": Subcommand("recount", "count", "Recount a vote from its file."),
+    "demo": Subcommand("demo", "demo", "Serve the demo."),
+    "department": Subcommand("founding", "department", "Add a department that reviews decisions."),
+    "doctor": Subcommand("doctor", "doctor", "Say what is wrong with the installation, if anything."),
+    "dues": Subcommand("dues", "dues_group", "Try a fee scale on a list of members."),
+    "export": Subcommand("bundles", "export", "Export a decision, or the whole record."),
+    "import": Subcommand("importing", "import_group", "Import members, payments or a standard."),
+    "init": Subcommand("founding", "init", "Found a cluster with the settings that you have made."),
+    "move": Subcommand("moving", "move", "Move from SQLite to PostgreSQL."),
+    "replace-key": Subcommand("upgrading", "replace_key", "Replace a key that is lost for good."),
+    "restore": Subcommand("restore", "restore", "Restore a backup."),
+    "run": Subcommand("run", "run", "Run the pages, the worker and the nightly backup."),
+    "setup": Subcommand("installing", "setup", "Found a cluster, and write its settings and services."),
+    "serve": Subcommand("serving", "serve", "Serve the pages, without the worker."),
+    "unlock": Subcommand("unlocking", "unlock", "Remove a person's two-step verification."),
+    "upgrade": Subcommand("upgrading", "upgrade", "Bring the database to this version."),
+    "verify": Subcommand("bundles", "verify", "Verify a bundle or an extract of minutes."),
+    "work": Subcommand("work", "work", "Run the worker, which sends emails and runs jobs."),
 }
 
 
@@ -44,9 +53,16 @@ class Commands(click.Group):
     def get_command(self, _ctx: click.Context, cmd_name: str) -> click.Command | None:
         if cmd_name not in COMMANDS:
             return None
-        module, name = COMMANDS[cmd_name]
-        command: click.Command = getattr(import_module(f"govern.cli.{module}"), name)
+        subcommand = COMMANDS[cmd_name]
+        module = import_module(f"govern.cli.{subcommand.module}")
+        command: click.Command = getattr(module, subcommand.attribute)
         return command
+
+    def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
+        """List the commands from the table. Click would import each, and with them the whole application."""
+        rows = [(name, COMMANDS[name].summary) for name in self.list_commands(ctx)]
+        with formatter.section("Commands"):
+            formatter.write_dl(rows)
 
 
 @click.group(cls=Commands, context_settings={"help_option_names": ["-h", "--help"]})
