@@ -7,6 +7,7 @@ from typing import NamedTuple
 from sqlalchemy import Connection, create_engine, event
 
 from govern import config
+from govern.cli.baseline import read_baseline_revision, run_baseline
 from govern.database import sqlite
 from govern.extensions import db
 
@@ -34,7 +35,7 @@ class Trigger(NamedTuple):
 
 
 def lacks_triggers() -> bool:
-    """Tell whether ``govern check`` would miss a trigger. This is quick; ``restore_triggers`` takes seconds."""
+    """Tell whether ``govern check`` would miss a trigger. Unlike ``restore_triggers``, this is quick."""
     from govern.finance.ledger.queries.invariants import check_triggers as check_books
     from govern.services.audit.queries.self_checks import check_triggers as check_log
     from govern.voting.votes.queries.checks import check_frozen_triggers as check_votes
@@ -88,7 +89,12 @@ def _migrate(connection: Connection, revision: str) -> None:
     from alembic.operations import Operations
     from alembic.script import ScriptDirectory
 
-    newest_first = list(ScriptDirectory(str(config.MIGRATIONS)).walk_revisions("base", revision))
+    reached = "base"
+    baseline = read_baseline_revision()
+    if connection.dialect.name == "sqlite" and revision >= baseline:
+        run_baseline(connection)
+        reached = baseline
+    newest_first = list(ScriptDirectory(str(config.MIGRATIONS)).iterate_revisions(revision, reached))
     context = MigrationContext.configure(connection, opts={"target_metadata": db.metadata})
     with Operations.context(context):
         for migration in reversed(newest_first):
