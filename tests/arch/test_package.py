@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.journeys.conftest import free_port, wait_until_up
+from tests.support.ports import free_port, wait_until_up
 
 ROOT = Path(__file__).resolve().parents[2]
 UV = [sys.executable, "-m", "uv", "--offline", "--no-cache"]

@@ -26,11 +26,11 @@ from govern.services.audit.models import AuditEntry
 from govern.services.cluster.queries import list_departments
 from govern.services.notifications.models import Mail
 from tests.conftest import _postgres_database
-from tests.journeys.conftest import free_port, wait_until_up
 from tests.support import secrecy as secret
 from tests.support import votes as story
 from tests.support.commands import damage, opened, run
 from tests.support.pages import leads_to, to_do
+from tests.support.ports import free_port, wait_until_up
 
 ROOT = Path(__file__).parents[2]
 SAMPLE = ROOT / "tests" / "samples" / "376f59b"

@@ -24,8 +24,8 @@ from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.actions.preparing import prepare_vote
-from tests.journeys.conftest import wait_until_up
 from tests.support import factories
+from tests.support.ports import wait_until_up
 
 SECRET = "k" * 40
 # Makes processes that share nothing with this one, and are born with everything imported.

@@ -20,8 +20,8 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.models import Ballot, Decision, Elector, Vote
 from govern.voting.votes.queries.counting import count_bytes
 from tests.faults.room import cast, members, open_one, run, send, serve, sign_in
-from tests.journeys.conftest import free_port
 from tests.support import factories
+from tests.support.ports import free_port
 
 MEMBERS = 100
 SECONDS_OPEN = 15

@@ -17,8 +17,8 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.voting.votes.models import Ballot, Elector
 from tests.faults.room import SECRET, cast, members, open_one, run, serve, sign_in, workers_of
-from tests.journeys.conftest import free_port
 from tests.support import factories
+from tests.support.ports import free_port
 
 ELECTORS = 320
 CLIENTS = 16

@@ -21,8 +21,8 @@ from govern.kernel.actor import Capacity, Role
 from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
 from tests.faults import room
-from tests.journeys.conftest import free_port, wait_until_up
 from tests.support import factories
+from tests.support.ports import free_port, wait_until_up
 from tests.support.wire import connect, head, read_answer
 
 pytestmark = pytest.mark.usefixtures("true_clock")

@@ -11,8 +11,8 @@ import pytest
 
 from govern import config
 from govern.cli.archives import read_archive
-from tests.journeys.conftest import wait_until_up
 from tests.support.commands import damage, run
+from tests.support.ports import wait_until_up
 from tests.support.running import LONGEST_WAIT, Running
 
 SAMPLE = Path(__file__).parents[1] / "samples" / "376f59b" / "instance"

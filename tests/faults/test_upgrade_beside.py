@@ -13,8 +13,8 @@ from urllib.request import urlopen
 import pytest
 
 from tests.faults.room import SECRET, environment
-from tests.journeys.conftest import free_port
 from tests.support.commands import run
+from tests.support.ports import free_port
 
 ROOT = Path(__file__).parents[2]
 pytestmark = pytest.mark.usefixtures("true_clock")

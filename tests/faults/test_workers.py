@@ -14,7 +14,7 @@ from bench.processes import children_of
 from govern import config
 from govern.people.accounts.rules.limits import PASSWORD_BY_ACCOUNT
 from tests.faults import room
-from tests.journeys.conftest import free_port, wait_until_up
+from tests.support.ports import free_port, wait_until_up
 from tests.support.running import LONGEST_WAIT, Running
 
 pytestmark = pytest.mark.usefixtures("true_clock")
@@ -54,7 +54,7 @@ def test_what_one_worker_founds_counts_or_uses_up_holds_in_the_other(tmp_path):
     with Running(tmp_path) as govern:
         link = govern.wait_for(r"/start/\S+")
         wait_until_up(f"{govern.address}/health", govern.process)
-        [web_server] = children_of(govern.process.pid)
+        [web_server] = filter(children_of, children_of(govern.process.pid))  # the other waits for the backup
         workers = room.workers_of(SimpleNamespace(pid=web_server))
         ada = Visitor(govern.address, workers)
         lake = {"cluster": "Lake Health", "zone": "Europe/Zurich", "currency": "CHF", "locale": "en"}

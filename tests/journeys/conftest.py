@@ -6,8 +6,6 @@ import os
 import re
 import shutil
 import socket
-import time
-import urllib.request
 from contextlib import ExitStack, contextmanager
 from datetime import timedelta
 from pathlib import Path
@@ -33,6 +31,7 @@ from govern.services.cluster.queries import today_here
 from govern.voting.votes.actions.casting import cast_by_key
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support.factories import ZONE
+from tests.support.ports import free_port
 
 CHROMIUM = shutil.which("chromium-headless-shell") or shutil.which("chromium") or shutil.which("chromium-browser")
 """The headless shell is the same engine without a desktop browser around it, and takes less processor time."""
@@ -81,24 +80,6 @@ MEASURES = f"""({{
   cut: {CUT_TABLES},
   parts: {PARTS},
 }})"""
-
-
-def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
-
-
-def wait_until_up(url, process, seconds=300):
-    end = time.monotonic() + seconds
-    while time.monotonic() < end:
-        assert process.poll() is None, "the server ended"
-        try:
-            with urllib.request.urlopen(url, timeout=20):  # noqa: S310 - our own server
-                return
-        except OSError:
-            time.sleep(0.1)
-    raise AssertionError(f"{url} did not answer in {seconds} s")
 
 
 class House:

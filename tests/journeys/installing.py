@@ -7,7 +7,8 @@ from contextlib import contextmanager
 
 from aiosmtpd.controller import Controller
 
-from tests.journeys.conftest import Visitor, free_port
+from tests.journeys.conftest import Visitor
+from tests.support.ports import free_port
 
 LONGEST_WAIT = 120
 MEMBERS = "Name;Type;Contact person;E-mail\n" + "".join(

@@ -13,8 +13,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.journeys.conftest import free_port, wait_until_up
 from tests.journeys.installing import MEMBERS, Person, bill, mail_server, open_vote
+from tests.support.ports import free_port, wait_until_up
 
 ROOT = Path(__file__).resolve().parents[2]
 PAGE = ROOT / "docs" / "how-to" / "install.md"

@@ -5,9 +5,9 @@ import re
 import pytest
 
 from govern.kernel.encryption import is_encrypted
-from tests.journeys.conftest import wait_until_up
 from tests.journeys.installing import MEMBERS, Person, bill, mail_server, open_vote
 from tests.support.commands import run
+from tests.support.ports import wait_until_up
 from tests.support.running import Running
 
 INVOICE_NUMBER = re.compile(r"\b\d{4}-\d{4}\b")

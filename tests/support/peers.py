@@ -9,6 +9,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.ports import free_port
+
 ROOT = Path(__file__).resolve().parents[2]
 PEERS = ROOT / ".peers"
 
@@ -23,12 +25,6 @@ def run(name, *arguments, cwd=None):
     """A command of aics-witness or aics-tlog."""
     command = [program(f"python/bin/{name}"), *map(str, arguments)]
     return subprocess.run(command, cwd=cwd, capture_output=True, text=True, check=False)
-
-
-def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
 
 
 @contextmanager

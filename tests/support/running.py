@@ -8,7 +8,7 @@ import sys
 import time
 from pathlib import Path
 
-from tests.journeys.conftest import free_port
+from tests.support.ports import free_port
 
 ROOT = Path(__file__).resolve().parents[2]
 LONGEST_WAIT = 180
