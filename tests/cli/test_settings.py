@@ -1,11 +1,13 @@
 """Settings: production never runs on a demonstration's secrets, and a key is never empty or open to others."""
 
 import os
+import runpy
 import shutil
 import socket
 import sqlite3
 import subprocess
 import sys
+from contextlib import closing
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -14,7 +16,8 @@ import pytest
 from govern import config
 from govern.cli import serving
 from govern.config import SettingsError
-from tests.faults import room
+from govern.kernel.errors import GovernError
+from tests.support.commands import run
 
 ROOT = Path(__file__).parents[2]
 SECRET = "s" * 40
@@ -28,6 +31,20 @@ def start(tmp_path, arguments=("-c", "import wsgi"), **given):
     return subprocess.run(command, cwd=ROOT, env=env, capture_output=True, text=True, check=False)
 
 
+@pytest.fixture
+def refusal_of_wsgi(machine, monkeypatch):
+    """Runs the entry point in this process, and returns the words with which it refuses these settings."""
+
+    def refusal(**given):
+        for name, value in {"GOVERN_INSTANCE": str(machine), **given}.items():
+            monkeypatch.setenv(name, value)
+        with pytest.raises((GovernError, SettingsError)) as refused:
+            runpy.run_module("govern.wsgi")
+        return str(refused.value)
+
+    return refusal
+
+
 @pytest.mark.parametrize(
     ("given", "told"),
     [
@@ -37,16 +54,14 @@ def start(tmp_path, arguments=("-c", "import wsgi"), **given):
         ({"GOVERN_MODE": "test", "GOVERN_SECRET_KEY": SECRET}, "only production is served"),
     ],
 )
-def test_production_does_not_start(tmp_path, given, told):
-    done = start(tmp_path, **given)
-    assert done.returncode == 1
-    assert told in done.stderr
+def test_production_does_not_start(tmp_path, refusal_of_wsgi, given, told):
+    assert told in refusal_of_wsgi(**given)
     assert list(tmp_path.iterdir()) == []
 
 
-def test_production_does_not_start_in_a_demonstrations_folder(tmp_path):
+def test_production_does_not_start_in_a_demonstrations_folder(tmp_path, refusal_of_wsgi):
     (tmp_path / "demo.key").write_text("x")
-    assert "must not be a demo's" in start(tmp_path, GOVERN_SECRET_KEY=SECRET).stderr
+    assert "must not be a demo's" in refusal_of_wsgi(GOVERN_SECRET_KEY=SECRET)
 
 
 @pytest.mark.slow
@@ -58,19 +73,18 @@ def test_production_starts_with_a_secret_of_its_own(tmp_path, sqlite_template):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("version", [None, "0027"])
-def test_no_server_starts_without_a_database_or_on_an_old_one(tmp_path, sqlite_template, version):
+def test_no_server_starts_without_a_database_or_on_an_old_one(tmp_path, sqlite_template, refusal_of_wsgi, version):
     told = "There is no database yet. Make one with: govern setup"
     if version is not None:
         shutil.copy(sqlite_template, tmp_path / "govern.db")
-        with sqlite3.connect(tmp_path / "govern.db") as connection:
+        with closing(sqlite3.connect(tmp_path / "govern.db")) as connection, connection:
             connection.execute("UPDATE alembic_version SET version_num = ?", (version,))
         told = f"The database has version {version}, this program needs "
-    assert told in start(tmp_path, GOVERN_SECRET_KEY=SECRET).stderr
+    assert told in refusal_of_wsgi(GOVERN_SECRET_KEY=SECRET)
     with socket.create_server(("127.0.0.1", 0)) as taken:  # asked for too early, it would be what is complained about
-        done = room.run(tmp_path, "serve", "--port", str(taken.getsockname()[1]))
-    assert done.returncode == 1
-    assert done.stderr.startswith(told)
-    assert done.stderr.count("\n") == 1
+        said = run(tmp_path, "serve", "--port", taken.getsockname()[1], status=1)
+    assert said.startswith(told)
+    assert "\n" not in said
 
 
 def test_what_is_no_production_is_not_served(lite_app):
@@ -117,10 +131,9 @@ def test_the_flask_command_names_the_way_on_without_a_traceback(tmp_path):
     assert "govern upgrade" in commands
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("own", "is_warned"), [("", True), ("sqlite:///own.db", False)])
-def test_a_hosting_platforms_database_is_not_ignored_in_silence(tmp_path, own, is_warned):
+def test_a_hosting_platforms_database_is_not_ignored_in_silence(machine, own, is_warned):
     offered = "postgres://govern:platform-password@localhost/govern"
-    done = start(tmp_path, ("-m", "govern", "serve"), DATABASE_URL=offered, GOVERN_DATABASE_URL=own)
-    assert ("DATABASE_URL is set" in done.stderr) == is_warned
-    assert "platform-password" not in done.stderr
+    said = run(machine, "serve", status=1, DATABASE_URL=offered, GOVERN_DATABASE_URL=own)
+    assert ("DATABASE_URL is set" in said) == is_warned
+    assert "platform-password" not in said

@@ -84,7 +84,7 @@ def test_a_few_answers_make_all_that_an_installation_runs_by(machine):
 
 def test_the_first_titles_are_in_the_language_of_the_cluster(folder):
     assert run(locale="pt_PT").exit_code == 0
-    with sqlite3.connect(folder / "govern.db") as connection:
+    with closing(sqlite3.connect(folder / "govern.db")) as connection:
         titles = connection.execute("SELECT title FROM appointment ORDER BY id").fetchall()
     assert titles == [("Administrador",), ("Secretariado",)]
 
@@ -156,7 +156,7 @@ def test_a_wrong_answer_founds_nothing(folder, changed, told):
     result = run(**changed)
     assert result.exit_code == 2
     assert told in result.output
-    with sqlite3.connect(folder / "govern.db") as connection:
+    with closing(sqlite3.connect(folder / "govern.db")) as connection:
         assert connection.execute("SELECT count(*) FROM cluster").fetchone() == (0,)
 
 

@@ -4,6 +4,7 @@ import json
 import shutil
 import sqlite3
 import zipfile
+from contextlib import closing
 
 import psycopg
 import pytest
@@ -241,4 +242,5 @@ def test_a_copy_is_consistent_while_others_write(installation):
     with databases.of_application().copied(target):
         writer.execute("ROLLBACK")
     writer.close()
-    assert sqlite3.connect(target).execute("SELECT count(*) FROM audit_entry").fetchone() == (7,)
+    with closing(sqlite3.connect(target)) as copy:
+        assert copy.execute("SELECT count(*) FROM audit_entry").fetchone() == (7,)
