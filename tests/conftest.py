@@ -23,10 +23,10 @@ from govern.kernel import clock
 
 pytest.register_assert_rewrite("tests.support")  # before any of it is imported
 
-from tests.support import mailbox, quick, selection, worlds  # noqa: E402
+from tests.support import mailbox, quick, selection, skipping, worlds  # noqa: E402
 from tests.support.client import CheckedClient  # noqa: E402
 from tests.support.long_story.seed import seed_long_story  # noqa: E402
-from tests.support.pgserver import temp_postgres  # noqa: E402
+from tests.support.pgserver import NOT_INSTALLED, find_binaries, temp_postgres  # noqa: E402
 from tests.support.small_cluster import found_small_cluster  # noqa: E402
 
 quick.install()
@@ -54,6 +54,7 @@ def pytest_addoption(parser):
 
 
 def pytest_configure(config):
+    config.pluginmanager.register(skipping)
     if config.getoption("--all"):
         selection.current = selection.Run.ALL
     elif config.getoption("--ci"):
@@ -72,7 +73,11 @@ def pytest_report_header(config):
 
 def pytest_ignore_collect(collection_path, config):
     """Do not even import the files that this run leaves out. None lets pytest decide."""
-    if _is_whole_suite(config) and collection_path.match("test_*.py") and not selection.is_file_wanted(collection_path):
+    if not _is_whole_suite(config):
+        return None
+    if collection_path.is_dir() and not selection.is_folder_wanted(collection_path):
+        return True
+    if collection_path.match("test_*.py") and not selection.is_file_wanted(collection_path):
         return True
     return None
 
@@ -104,25 +109,6 @@ def pytest_runtest_call(item):
     unread = claims - {f"mail:{kind}" for kind in mailbox.compared}
     assert not unread, f"claimed, but not read with says(), facts, items or outcomes: {sorted(unread)}"
     return result
-
-
-@pytest.hookimpl(wrapper=True)
-def pytest_runtest_makereport(item, call):
-    """Where everything is said to be there, a test that skips itself has failed."""
-    return _nothing_skipped((yield))
-
-
-@pytest.hookimpl(wrapper=True)
-def pytest_make_collect_report(collector):
-    """The same for a whole file."""
-    return _nothing_skipped((yield))
-
-
-def _nothing_skipped(report):
-    if report.skipped and os.environ.get("GOVERN_REQUIRE_ALL") and not hasattr(report, "wasxfail"):
-        report.outcome = "failed"
-        report.longrepr = f"skipped although GOVERN_REQUIRE_ALL is set: {report.longrepr[2]}"
-    return report
 
 
 def _settings(instance, url):
@@ -180,6 +166,8 @@ def sqlite_template(tmp_path_factory):
 
 @pytest.fixture(scope="session")
 def postgres_server():
+    if not os.environ.get("GOVERN_TEST_PG_URL") and find_binaries() is None:
+        pytest.skip(NOT_INSTALLED)
     with temp_postgres() as url:
         yield url
 

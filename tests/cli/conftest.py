@@ -18,7 +18,8 @@ def machine(tmp_path, monkeypatch):
     for name in [name for name in os.environ if name.startswith("GOVERN_")]:
         monkeypatch.delenv(name)
     monkeypatch.setenv("HOME", str(tmp_path))
-    monkeypatch.setenv("PATH", str(find_binaries()), prepend=":")
+    if binaries := find_binaries():
+        monkeypatch.setenv("PATH", str(binaries), prepend=":")
     return tmp_path
 
 

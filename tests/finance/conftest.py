@@ -4,11 +4,11 @@ from contextlib import ExitStack
 
 import pytest
 
-from tests.support.dues import cluster, needs_pdf, on_day
+from tests.support.dues import cluster, on_day
 from tests.support.march import four_clinics
 from tests.support.office import Office
 
-__all__ = ["cluster", "needs_pdf"]
+__all__ = ["cluster"]
 
 
 @pytest.fixture

@@ -18,7 +18,7 @@ def start_of(pdf, words):
         return text.get_charbox(position)[0]
 
 
-def test_an_arabic_address_stands_on_the_right_and_an_issued_invoice_stays_as_it_was(app, at_d, needs_pdf):
+def test_an_arabic_address_stands_on_the_right_and_an_issued_invoice_stays_as_it_was(app, at_d):
     made = dues.billed(1)
     staff = dues.browse(app, made["staff"])
     invoice = f"/dues/invoices/{made['invoice']}/pdf"

@@ -26,7 +26,7 @@ def test_a_year_adds_up_to_what_other_pages_say(demo_app, member):
     assert found.votes[1] > 0
 
 
-def test_the_member_has_it_on_paper_and_others_have_not(demo_app, member, needs_pdf):
+def test_the_member_has_it_on_paper_and_others_have_not(demo_app, member):
     def delegate(of):
         chosen = select(Appointment.user_id).where(Appointment.role == Role.DELEGATE, Appointment.member_id == of)
         return db.session.scalars(chosen.where(Appointment.kind == Capacity.MEMBER).limit(1)).one()

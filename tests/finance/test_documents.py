@@ -31,7 +31,7 @@ from govern.people.members.actions.register import change_member
 from govern.services.documents.handlers.rendering import pdf_document
 from govern.web import pdf
 from tests.support import factories
-from tests.support.dues import SENDER, billed, browse, missing, pdf_text
+from tests.support.dues import SENDER, billed, browse, pdf_text
 
 EXEMPT = {"tax_category": "E", "vat_id": "PT503504564", "exemption": "Exempt under article 132 of the Directive."}
 
@@ -53,7 +53,7 @@ def made(keys):
     return pdf.render(document(keys))
 
 
-def test_the_pdf_says_what_is_owed_and_its_code_can_be_scanned(keys, needs_pdf):
+def test_the_pdf_says_what_is_owed_and_its_code_can_be_scanned(keys):
     page = pypdfium2.PdfDocument(made(keys))[0]
     text = page.get_textpage().get_text_range().replace("\xa0", " ")
     for said in ("Invoice 2026-0002", "1,560.00", "6 licensed rooms or chairs", "RF", "PT50 0002 0123"):
@@ -66,7 +66,7 @@ def test_the_pdf_says_what_is_owed_and_its_code_can_be_scanned(keys, needs_pdf):
 
 
 @pytest.mark.slow
-def test_the_same_record_gives_the_same_bytes(keys, needs_pdf):
+def test_the_same_record_gives_the_same_bytes(keys):
     first = made(keys)
     assert made(keys) == first
     assert b"/StructTreeRoot" in first or b"/ObjStm" in first
@@ -81,7 +81,7 @@ def test_the_same_record_gives_the_same_bytes(keys, needs_pdf):
     assert made(keys) == first, "what happens later does not change an invoice"
 
 
-def test_the_pdf_is_tagged_archival_and_holds_the_e_invoice(keys, needs_pdf):
+def test_the_pdf_is_tagged_archival_and_holds_the_e_invoice(keys):
     plain = document(keys)
     picture = (Path(__file__).parents[2] / "docs" / "pictures" / "home.png").as_uri()
     content = pdf.render(replace(plain, html=plain.html.replace("</main>", f'<img alt="x" src="{picture}"></main>')))
@@ -275,7 +275,7 @@ def test_an_invoice_is_read_by_its_member_and_nobody_else(lite_app, keys):
     strange = browse(lite_app, other, f"member:{keys['good']}")
     for door in ("print", "pdf", "e-invoice"):
         path = f"/dues/invoices/{keys['invoice']}/{door}"
-        assert own.get(path).status_code == (303 if door == "pdf" and missing() else 200)
+        assert own.get(path).status_code == 200
         assert strange.get(path).status_code == 403
     xml = own.get(f"/dues/invoices/{keys['invoice']}/e-invoice")
     assert xml.headers["X-Content-Type-Options"] == "nosniff"
@@ -284,7 +284,7 @@ def test_an_invoice_is_read_by_its_member_and_nobody_else(lite_app, keys):
 
 
 @pytest.mark.slow
-def test_a_late_document_is_given_up_and_the_next_one_is_made(needs_pdf, monkeypatch):
+def test_a_late_document_is_given_up_and_the_next_one_is_made(monkeypatch):
     document = pdf.Document("<title>x</title>")
     monkeypatch.setattr(pdf, "LONGEST_SECONDS", 0)
     with pytest.raises(pdf.PdfFailedError, match="not ready after 0 seconds"):
@@ -293,7 +293,7 @@ def test_a_late_document_is_given_up_and_the_next_one_is_made(needs_pdf, monkeyp
     assert pdf.render(document) == pdf.render(document)
 
 
-def test_who_waits_too_long_for_a_pdf_is_told_to_try_again(lite_app, keys, needs_pdf, monkeypatch):
+def test_who_waits_too_long_for_a_pdf_is_told_to_try_again(lite_app, keys, monkeypatch):
     monkeypatch.setattr(pdf, "LONGEST_SECONDS", 0)
     answer = browse(lite_app, keys["staff"]).get(f"/dues/invoices/{keys['invoice']}/pdf")
     assert (answer.status_code, answer.headers["Retry-After"]) == (503, "60")
@@ -320,7 +320,7 @@ def test_billing_is_kept_from_a_day_on(lite_app, keys):
 
 
 @pytest.mark.slow
-def test_a_statement_adds_up_and_is_the_member_s_alone(lite_app, keys, needs_pdf):
+def test_a_statement_adds_up_and_is_the_member_s_alone(lite_app, keys):
     note = cancel_invoice(SYSTEM, db.session.get(Invoice, keys["invoice"]), reason="Wrong", on=date(2026, 11, 20))
     found = get_statement(db.session.get(factories.Member, keys["late"]), date(2026, 2, 1), date(2026, 11, 20))
     assert (found.opening_minor, found.closing_minor) == (1560_00, 0)
@@ -338,7 +338,7 @@ def test_a_statement_adds_up_and_is_the_member_s_alone(lite_app, keys, needs_pdf
     assert own.get("/dues/payments/1/receipt").status_code == 403
 
 
-def test_a_receipt_names_the_payment(lite_app, keys, needs_pdf):
+def test_a_receipt_names_the_payment(lite_app, keys):
     staff = browse(lite_app, keys["staff"])
     text = pdf_text(staff.get("/dues/payments/1/receipt").data)
     assert "EUR 1,560.00" in text

@@ -31,7 +31,7 @@ from govern.kernel.texts import as_file_name
 from govern.services.cluster.queries import get_cluster, today_here
 from tests.finance.conftest import go_to
 from tests.support.banking import IBAN, bring_in, camt, transaction
-from tests.support.dues import SENDER, missing
+from tests.support.dues import SENDER
 from tests.support.mailbox import Mailbox
 from tests.support.pages import leads_to, refusal, to_do
 from tests.support.payers import ISSUED, bill, secretariat, two_hotels, without_printing
@@ -67,8 +67,6 @@ def ticked(page):
     ],
 )
 def test_papers_and_emails_say_invoice_only_to_deny_it(hotels, go_to, language, title, disclaimer):
-    if missing():
-        pytest.skip(missing())
     aurora, _borealis = hotels
     get_cluster().locale = language
     choose("notices")

@@ -61,7 +61,7 @@ def attach(name, content):
 
 
 @pytest.mark.reads_back("export:full_export.download", "pdf:standards/edition_paper.html")
-def test_the_index_leads_to_every_file_and_each_says_what_the_record_says(app, at_d, needs_pdf):
+def test_the_index_leads_to_every_file_and_each_says_what_the_record_says(app, at_d):
     made = dues.billed(2)
     factories.body()
     care = factories.add(Standard(code="CARE", title="Care Standard"))

@@ -34,11 +34,10 @@ from tests.conftest import running_app
 from tests.support import factories as make
 from tests.support import pages
 from tests.support.approved import BUDGET, BUDGET_NUMBER, ELECTION_NUMBER, STATUTES_NUMBER, Approved
-from tests.support.dues import SENDER, needs_pdf  # noqa: F401 - a fixture
+from tests.support.dues import SENDER
 from tests.support.mailbox import Mailbox
 from tests.support.readback import pdf_as_seen
 
-pytestmark = pytest.mark.usefixtures("needs_pdf")
 POINTS = "17. The board meets four times a year. 19. Guests sign the list."
 EXTRACT = "~/minutes/extract?item=4&form=pdf"
 SAMPLE = Path(__file__).parents[1] / "samples" / "5bb051b" / "instance"

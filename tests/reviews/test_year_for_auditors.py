@@ -11,13 +11,10 @@ from govern.reviews.queries.reviews import pauses_of
 from govern.reviews.rules.clock import Answer, Ground
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.access import Barred
-from tests.support.dues import needs_pdf
 from tests.support.pages import leads_to
 from tests.support.readback import pdf_text
 from tests.support.reviews import _world, budget, decide, on_day, review
 from tests.support.sheets import columns, read_sheet
-
-__all__ = ["needs_pdf"]
 
 
 @pytest.fixture
@@ -81,7 +78,7 @@ def test_the_sheet_has_each_decision_line_amount_answer_and_date(year):
 
 @pytest.mark.reads_back("pdf:reviews/year.html")
 @pytest.mark.parametrize("engine_name", ["sqlite"])
-def test_the_pdf_says_the_same(year, needs_pdf):
+def test_the_pdf_says_the_same(year):
     client, address, _world = year
     text = pdf_text(client.get(f"{address}/pdf").data)
     for said in (

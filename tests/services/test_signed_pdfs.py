@@ -25,12 +25,11 @@ from govern.services.jobs.actions.queue import run_chains
 from govern.services.jobs.models import Job
 from tests.support import pages, signing
 from tests.support.approved import BUDGET, BUDGET_NUMBER, STATUTES_NUMBER, Approved
-from tests.support.dues import needs_pdf  # noqa: F401 - a fixture
 from tests.support.moving_in import faults_of_check
 from tests.support.readback import pdf_text
 from tests.support.signing import AUTHORITY, PASSWORD, card, pdfsig, place_in_area, sign
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("needs_pdf")]
+pytestmark = pytest.mark.slow
 CLUSTER = "Aurel Coast Health Cluster"
 VALID = "Signature is Valid"
 MINUTES = "~/minutes.pdf"

@@ -1,7 +1,6 @@
 """A cluster with a tariff, billed, and what its papers say."""
 
 from datetime import UTC, date, datetime, time
-from functools import cache
 
 import pypdfium2
 import pytest
@@ -24,7 +23,6 @@ from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
 from govern.people.members.actions.register import report_units
 from govern.people.members.models import UnitReport
 from govern.services.cluster.queries import today_here
-from govern.web import pdf
 from tests.support import factories
 from tests.support.worlds import copied
 
@@ -40,22 +38,6 @@ SENDER = Sender(
     creditor_id="PT45ZZZ100001",
     terms="Payable without deduction.",
 )
-
-
-@cache
-def missing():
-    """Why PDF files cannot be made here, or an empty text."""
-    try:
-        pdf.render(pdf.Document("<title>x</title>"))
-    except pdf.PdfMissingError as error:
-        return str(error)
-    return ""
-
-
-@pytest.fixture
-def needs_pdf():
-    if missing():
-        pytest.skip(missing())
 
 
 def pdf_text(content):

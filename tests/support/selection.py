@@ -61,6 +61,11 @@ def examples(most):
     return most // 5 if current is Run.PLAIN else most
 
 
+def is_folder_wanted(folder):
+    """Tell whether a run of the whole suite enters this folder. Its conftest.py may need a browser's packages."""
+    return current is not Run.PLAIN or any(is_file_wanted(file) for file in folder.rglob("test_*.py"))
+
+
 def is_file_wanted(file):
     """Tell whether a run of the whole suite reads this file of tests."""
     folder = file.relative_to(TESTS).parts[0]

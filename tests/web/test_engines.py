@@ -22,7 +22,7 @@ from govern.people.installation.rules.signs import OK, WARN
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.client import CheckedClient, check_html
-from tests.support.pgserver import find_binaries, running
+from tests.support.pgserver import NOT_INSTALLED, find_binaries, running
 
 
 @pytest.mark.slow
@@ -51,6 +51,8 @@ def test_a_postgresql_without_repairs_is_a_warning(major, day, level):
 @pytest.fixture
 def own_server():
     """(Address, what restarts it, what stops it) of a PostgreSQL for one test."""
+    if find_binaries() is None:
+        pytest.skip(NOT_INSTALLED)
     with (
         tempfile.TemporaryDirectory(prefix="govern-pg-", dir="/tmp", ignore_cleanup_errors=True) as name,
         ExitStack() as until_stopped,

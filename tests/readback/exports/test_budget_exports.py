@@ -5,12 +5,9 @@ import re
 import pytest
 
 from tests.support import spending
-from tests.support.dues import needs_pdf
 from tests.support.readback import pdf_text
 from tests.support.reviews import on_day
 from tests.support.sheets import columns, read_sheet
-
-__all__ = ["needs_pdf"]
 
 
 @pytest.fixture
@@ -32,7 +29,7 @@ def test_the_sheet_has_the_lines_as_they_were_decided(lite_app, house):
 
 
 @pytest.mark.reads_back("pdf:budgets/statement.html")
-def test_the_statement_has_each_cost_with_the_share_of_the_department(lite_app, house, needs_pdf):
+def test_the_statement_has_each_cost_with_the_share_of_the_department(lite_app, house):
     treasurer, liaison = (lite_app.test_client().as_user(*house[who]) for who in ("treasurer", "tourism"))
     send = f"/budgets/departments/{house['departments']['tourism']}/next"
     spending.booked(treasurer, "1000.01", "line:2026-L2")

@@ -29,11 +29,9 @@ from govern.people.members.queries.register import get_member
 from govern.services.jobs.actions.queue import run_chains
 from tests.support import factories
 from tests.support.banking import IBAN, WORDS, billed
-from tests.support.dues import SENDER, TODAY, browse, needs_pdf, write_off
+from tests.support.dues import SENDER, TODAY, browse, write_off
 from tests.support.readback import pdf_text
 from tests.support.sheets import columns, read_sheet
-
-__all__ = ["needs_pdf"]
 
 
 @pytest.fixture
@@ -139,7 +137,7 @@ def test_the_file_for_the_bank(staff):
 
 
 @pytest.mark.reads_back("export:invoices.e_invoice", "export:dues.zip_invoices")
-def test_the_invoices_of_the_year_as_files(staff, needs_pdf):
+def test_the_invoices_of_the_year_as_files(staff):
     get_member(3).country = "PT"  # an e-invoice needs it
     invoice = ET.fromstring(staff.get("/dues/invoices/3/e-invoice").data)  # noqa: S314 - our own
     terms = ("ExchangedDocument/ID", "IssueDateTime/DateTimeString", "BuyerTradeParty/Name", "GrandTotalAmount")
@@ -155,7 +153,7 @@ def test_the_invoices_of_the_year_as_files(staff, needs_pdf):
 
 
 @pytest.mark.reads_back("pdf:overview/accounts.html")
-def test_the_annual_accounts(staff, needs_pdf):
+def test_the_annual_accounts(staff):
     text = pdf_text(staff.get("/ledger/years/2026/pdf").data)
     for said in (
         "Annual accounts 2026",
@@ -172,7 +170,7 @@ def test_the_annual_accounts(staff, needs_pdf):
 
 
 @pytest.mark.reads_back("pdf:overview/contribution.html")
-def test_what_each_member_contributed(staff, needs_pdf):
+def test_what_each_member_contributed(staff):
     expected = {
         1: "250.00 Billed, less corrections 1,560.00 Paid 1,000.00 Owed EUR 810.00",
         2: "0.00 Billed, less corrections 1,560.00 Written off, less recoveries 960.00 Paid 600.00 Owed EUR 0.00",

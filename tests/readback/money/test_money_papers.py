@@ -26,7 +26,7 @@ from govern.services.cluster.queries import get_cluster
 from govern.services.documents.actions.fixing import fix_earlier_documents
 from govern.services.documents.models import IssuedDocument
 from govern.services.files.rules.exports import ExportProgress
-from tests.support.dues import SENDER, missing
+from tests.support.dues import SENDER
 from tests.support.mailbox import Mailbox
 from tests.support.pages import leads_to
 from tests.support.payers import ACCOUNT, ISSUED, again, bill, scanned, secretariat, two_hotels
@@ -35,8 +35,6 @@ from tests.support.readback import pdf_text
 
 @pytest.fixture(autouse=True)
 def _on_the_day_of_issue(lite_app, go_to):
-    if missing():
-        pytest.skip(missing())
     go_to(ISSUED)
 
 

@@ -1,3 +1,0 @@
-from tests.support.dues import needs_pdf
-
-__all__ = ["needs_pdf"]
