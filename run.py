@@ -51,7 +51,10 @@ PYTHON = VENV / "bin" / "python"
 STAMP = VENV / "govern-stamp"
 UNFINISHED = "unfinished"
 RUNTIME = "requirements.txt"
+PLAIN_TESTS = "requirements-test.txt"
 DEVELOPMENT = "requirements-dev.txt"
+LOCKS = (RUNTIME, PLAIN_TESTS, DEVELOPMENT)
+"""Installing one of them brings all that those before it name."""
 # The lock of each extra, by the file that says that it is wanted.
 EXTRAS = {".oidc": "requirements-oidc.txt", ".pades": "requirements-pades.txt"}
 LARGE_LIBRARIES = "flask_sqlalchemy, flask_babel, flask_wtf, markdown_it, structlog, icalendar"
@@ -78,9 +81,20 @@ CAUSES = (
         "A downloaded package is not the one the lock names, so it was not used: check the package index of your pip.",
     ),
     (
-        r"(?i)connection|resolution|unreachable|max retries|timed out|dns error|certificate|error sending request"
-        r"|could not find a version|no matching distribution|could not fetch",
+        r"Failed (?:building wheel for|to build) '?(?P<package>[\w.-]+)",
+        "{package} has no wheel (ready-made package) for Python {python} on this system, and could not be built: "
+        "start with another Python, for example python3.11 run.py",
+    ),
+    (
+        r"(?i)connection|name resolution|unreachable|max retries|timed out|dns error|certificate|error sending request"
+        r"|could not fetch",
         "The packages cannot be downloaded: check the network (proxy and package index of your pip) and start again.",
+    ),
+    (
+        # pip says this without a network too, but only after the signs above.
+        r"Could not find a version that satisfies the requirement (?P<package>[\w.=-]+)",
+        "The package index of your pip has no wheel (ready-made package) of {package} for Python {python} on this "
+        "system: check that index, or start with another Python, for example python3.11 run.py",
     ),
 )
 
@@ -145,10 +159,12 @@ def pades(_arguments: list[str]) -> int:
     return 0
 
 
-def with_extras(lock: str) -> list[str]:
-    """``lock``, and the locks of the extras that were asked for; the development lock contains them."""
-    if lock != RUNTIME:
+def list_lock_files(lock: str) -> list[str]:
+    """The files to install for ``lock``. Those of the tests contain the extras; a plain start adds the wanted ones."""
+    if lock == DEVELOPMENT:
         return [lock]
+    if lock == PLAIN_TESTS:
+        return [RUNTIME, lock]
     wanted = [extra for mark, extra in EXTRAS.items() if (HERE / mark).exists()]
     return [lock, *wanted]
 
@@ -171,7 +187,7 @@ def check(_arguments: list[str]) -> int:
 
 def test(arguments: list[str]) -> int:
     """Run the tests with the checks beside them. A check that fails stops everything."""
-    provide(DEVELOPMENT)
+    provide(DEVELOPMENT if arguments else PLAIN_TESTS)
     # Asked for a part, one process is quicker than starting several.
     is_whole_run = set(arguments) <= {"--ci", "--all"}
     if is_whole_run and cores() > 1:
@@ -280,11 +296,8 @@ def refuse_taken_port(arguments: list[str]) -> None:
 
 
 def provide(lock: str) -> None:
-    """Make sure .venv holds what ``lock`` names; nothing at all is started when it already does.
-
-    The development lock contains the runtime lock, so either satisfies a plain start.
-    """
-    enough = (RUNTIME, DEVELOPMENT) if lock == RUNTIME else (DEVELOPMENT,)
+    """Make sure .venv holds what ``lock`` names; nothing at all is started when it already does."""
+    enough = LOCKS[LOCKS.index(lock) :]
     if is_current(enough):
         return
     refuse_read_only()
@@ -294,14 +307,16 @@ def provide(lock: str) -> None:
         fcntl.flock(turn, fcntl.LOCK_EX)
         os.set_inheritable(turn.fileno(), True)
         if not is_current(enough):
+            # Tools that were there before are renewed as well.
+            installed, _space, _digest = read_stamp().partition(" ")
             with meanwhile([sys.executable, "-m", "compileall", "-q", "govern"]):
-                install(DEVELOPMENT if lock == RUNTIME and was_for_development() else lock)
+                install(installed if installed in enough else lock)
 
 
 def stamp_for(lock: str) -> str:
     """What the stamp holds when ``lock`` is installed: it changes with the locks, the place and the interpreter."""
     digest = hashlib.sha256()
-    for name in (*with_extras(lock), "pyproject.toml"):
+    for name in (*list_lock_files(lock), "pyproject.toml"):
         digest.update((HERE / name).read_bytes())
     digest.update(f"{HERE}\n{os.path.realpath(PYTHON)}".encode())
     return f"{lock} {digest.hexdigest()}"
@@ -321,11 +336,6 @@ def read_stamp() -> str:
         return ""
 
 
-def was_for_development() -> bool:
-    """Whether the tools were there before: a changed lock then renews them as well."""
-    return read_stamp().startswith(DEVELOPMENT)
-
-
 def refuse_read_only() -> None:
     """Say at once that nothing can be installed here."""
     for place in (HERE, VENV):
@@ -341,7 +351,7 @@ def install(lock: str) -> None:
         make_environment()
     STAMP.write_text(UNFINISHED)
     say("Step 2 of 3: installing the locked packages.")
-    packages = ["--require-hashes", *(part for name in with_extras(lock) for part in ("-r", str(HERE / name)))]
+    packages = ["--require-hashes", *(part for name in list_lock_files(lock) for part in ("-r", str(HERE / name)))]
     package = ["--no-deps", "--no-build-isolation", "-e", str(HERE)]
     said: str | None = None
     for installer in installers():
@@ -439,8 +449,9 @@ def attempt(command: list[str]) -> str | None:
 def cause_of(said: str) -> str | None:
     """The sentence for a known cause in what a program said, else None."""
     for signs, sentence in CAUSES:
-        if re.search(signs, said):
-            return sentence.format(here=HERE)
+        found = re.search(signs, said)
+        if found:
+            return sentence.format(here=HERE, python=sys.version.split()[0], **found.groupdict())
     return None
 
 

@@ -14,6 +14,7 @@ from packaging.requirements import Requirement
 ROOT = Path(__file__).resolve().parents[2]
 LOCKS = ("requirements.txt", "requirements-dev.txt")
 EXTRAS = ("requirements-oidc.txt", "requirements-pades.txt")
+PLAIN_TESTS = "requirements-test.txt"
 # Used where it is there: an SQLite newer than the system's.
 OPTIONAL = {"pysqlite3"}
 
@@ -24,7 +25,8 @@ def wanted(lock):
     extras = settings["project"]["optional-dependencies"]
     lists = {
         "requirements.txt": settings["project"]["dependencies"] + settings["dependency-groups"]["install"],
-        "requirements-dev.txt": extras["test"],
+        "requirements-test.txt": extras["test"],
+        "requirements-dev.txt": extras["dev"],
         "requirements-oidc.txt": extras["oidc"],
         "requirements-pades.txt": extras["pades"],
     }
@@ -37,7 +39,7 @@ def locked(name):
     return {entry.split("==")[0]: entry for entry in entries}
 
 
-@pytest.mark.parametrize("name", [*LOCKS, *EXTRAS])
+@pytest.mark.parametrize("name", [*LOCKS, *EXTRAS, PLAIN_TESTS])
 def test_every_package_is_pinned_with_hashes(name):
     for package, entry in locked(name).items():
         assert re.match(r"[a-z0-9-]+==[0-9][\w.]*( ; [^\\]+)? \\\n", entry), package
@@ -47,13 +49,13 @@ def test_every_package_is_pinned_with_hashes(name):
         assert rest == [], package
 
 
-@pytest.mark.parametrize("name", [*LOCKS, *EXTRAS])
+@pytest.mark.parametrize("name", [*LOCKS, *EXTRAS, PLAIN_TESTS])
 def test_no_lock_names_an_address(name):
     text = (ROOT / name).read_text()
     assert not re.search(r"://|--(extra-)?index-url|--find-links|--trusted-host| @ |^-[if] ", text, re.M)
 
 
-@pytest.mark.parametrize("lock", ["requirements.txt", *EXTRAS])
+@pytest.mark.parametrize("lock", ["requirements.txt", *EXTRAS, PLAIN_TESTS])
 def test_the_development_lock_contains_the_others(lock):
     runtime, development = locked(lock), locked("requirements-dev.txt")
     assert {name: entry.split("    #")[0] for name, entry in runtime.items()} == {
@@ -61,7 +63,7 @@ def test_the_development_lock_contains_the_others(lock):
     }
 
 
-@pytest.mark.parametrize("lock", [*LOCKS, *EXTRAS])
+@pytest.mark.parametrize("lock", [*LOCKS, *EXTRAS, PLAIN_TESTS])
 def test_every_dependency_is_locked_in_a_version_that_fits(lock):
     versions = dict(re.findall(r"^([a-z0-9-]+)==(\S+)", (ROOT / lock).read_text(), re.M))
     for requirement in wanted(lock):

@@ -13,6 +13,7 @@ import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
 SOURCE = ROOT / "run.py"
+NO_VERSION = "ERROR: Could not find a version that satisfies the requirement pyrage==1.4.0 (from versions: none)"
 
 
 class BecameError(Exception):
@@ -31,7 +32,7 @@ def run(tmp_path, monkeypatch):
     spec = importlib.util.spec_from_file_location("run_under_test", SOURCE)
     module = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)
-    for name in ("requirements.txt", "requirements-dev.txt", "pyproject.toml"):
+    for name in (*module.LOCKS, "pyproject.toml"):
         (tmp_path / name).write_bytes((ROOT / name).read_bytes())
     monkeypatch.setattr(module, "HERE", tmp_path)
     monkeypatch.setattr(module, "VENV", tmp_path / ".venv")
@@ -138,6 +139,20 @@ def test_the_tools_are_installed_only_when_wanted(run, steps):
     assert steps == []
 
 
+def test_the_plain_tests_install_only_their_own_packages(run, steps, monkeypatch):
+    monkeypatch.setattr(run, "CHECKS", {"good": ("-c", "")})
+    (run.HERE / "pytest.py").touch()
+
+    def installed_by(*arguments):
+        steps.clear()
+        assert run.main(list(arguments)) == 0
+        return re.findall(r"requirements[\w-]*\.txt", " ".join(steps))
+
+    assert installed_by("test") == ["requirements.txt", "requirements-test.txt"]
+    assert installed_by("test", "--ci") == ["requirements-dev.txt"]
+    assert installed_by("test") == []
+
+
 def test_a_renewal_that_was_cut_off_is_repaired_as_well(run, steps, capsys):
     started(run)
     with (run.HERE / "requirements.txt").open("a") as lock:
@@ -197,7 +212,9 @@ def test_pip_takes_over_where_uv_cannot_be_had_or_fails(run, steps):
         ("OSError: [Errno 28] No space left on device", "The disk is full"),
         ("ERROR: THESE PACKAGES DO NOT MATCH THE HASHES FROM THE REQUIREMENTS FILE.", "not the one the lock names"),
         ("Failed to establish a new connection: Temporary failure in name resolution", "check the network"),
-        ("ERROR: Could not find a version that satisfies the requirement flask==3.1.3", "check the network"),
+        (f"WARNING: Retrying after connection broken by 'NewConnectionError'\n{NO_VERSION}", "check the network"),
+        (NO_VERSION, f"no wheel (ready-made package) of pyrage==1.4.0 for Python {sys.version.split()[0]}"),
+        ("copying connection.py\n  ERROR: Failed building wheel for lxml", "lxml has no wheel"),
         ("[Errno 13] Permission denied: '/usr/lib'", "No write permission"),
     ],
 )
