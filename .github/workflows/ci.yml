@@ -4,12 +4,14 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 3 * * 0"
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
@@ -19,7 +21,7 @@ jobs:
     container:
       image: debian:bookworm
       options: --init
-    timeout-minutes: 120
+    timeout-minutes: 180
     steps:
       # Without git, the checkout would be a plain folder, and some tests read the history.
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
@@ -28,4 +30,28 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - if: github.event_name != 'schedule'
+        run: .ci/run
+      # Once a week, every test runs. The programs of others that some of them talk to need micromamba.
+      - if: github.event_name == 'schedule'
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - if: github.event_name == 'schedule'
+        run: tests/peers/install && .ci/run --all
+
+  # What the README promises: the newest Python and git, without root, Pango, a compiler, PostgreSQL or a browser.
+  plain:
+    runs-on: ubuntu-latest
+    container:
+      image: python:3-slim
+      options: --init
+    timeout-minutes: 30
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends git
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: useradd --create-home newcomer && chown -R newcomer .
+      - run: runuser -u newcomer -- python3 run.py test
