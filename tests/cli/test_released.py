@@ -5,8 +5,8 @@ minutes, papers, a secret election, an approved relief and a merger. That of 5bb
 12 December 2026: a complaint, a deferral, a write-off, two mandates, an assembly with an election, and an extract of
 its minutes. Its closed_case.zip is another cluster, with a reprimand upheld on appeal and published.
 That of 1de8ad2 is seven members in Auckland's time zone on 19 November 2026, and that of d4cdd02 four members in
-Mexico City's on the same day. The tests with ``kauri`` and ``sierra`` say what they hold.
-The keys of each were made for it alone.
+Mexico City's on the same day. That of e42e6a0 is three members in Auckland's, on that day too.
+The tests with ``kauri``, ``sierra`` and ``rimu`` say what they hold. The keys of each were made for it alone.
 """
 
 import csv
@@ -31,7 +31,7 @@ from govern.conduct.queries.verification import fingerprint
 from govern.extensions import db
 from govern.finance.banking.models import LineBooking
 from govern.finance.dues.actions.payments import account_into
-from govern.finance.dues.models import OpenItem, Payment
+from govern.finance.dues.models import OpenItem, Payment, Relief
 from govern.finance.dues.queries.accounts import list_open_items, list_outdated, list_standing, load_facts, standing_of
 from govern.finance.dues.queries.invoices import list_unsent
 from govern.finance.invoices.rules.claims import DOCUMENT
@@ -39,7 +39,7 @@ from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules.chart import BANK
 from govern.kernel import clock
 from govern.kernel.actor import Role
-from govern.meetings.models import Correction, Meeting, MinutesUpload, OldMinutes
+from govern.meetings.models import ActionItem, Correction, ItemDecision, Meeting, MinutesUpload, OldMinutes
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.queries.votes import list_votes
 from govern.meetings.rules.document import MINUTES_FILE
@@ -50,12 +50,15 @@ from govern.people.bodies.models import Seat
 from govern.people.bodies.queries import list_seat_doubts
 from govern.people.members.models import Member
 from govern.people.members.queries.mergers import list_heirs
+from govern.reviews.models import LateReaction, Review, ReviewPause
+from govern.reviews.queries.reviews import get_line
 from govern.services.attachments.queries import papers_of
 from govern.services.documents.queries.issued import get_issued, list_unfixed
 from govern.services.jobs.actions.queue import run_chains
 from govern.standards.models import Answer, Evidence
 from govern.standards.queries.commitments import find_party, list_parties, open_book
 from govern.standards.queries.editions import in_force
+from govern.tasks.models import Task
 from govern.voting.bylaws.queries.doubts import list_doubts
 from govern.voting.bylaws.queries.profiles import find_assembly_profile, terms_of
 from govern.voting.discussion.models import Amendment, Comment
@@ -94,7 +97,9 @@ def folder(tmp_path, monkeypatch):
     return tmp_path / "instance"
 
 
-@pytest.mark.parametrize(("version", "decisions"), [("376f59b", 6), ("5bb051b", 2), ("1de8ad2", 1), ("d4cdd02", 2)])
+@pytest.mark.parametrize(
+    ("version", "decisions"), [("376f59b", 6), ("5bb051b", 2), ("1de8ad2", 1), ("d4cdd02", 2), ("e42e6a0", 4)]
+)
 @pytest.mark.slow
 def test_its_database_is_upgraded_checked_and_exported(folder, tmp_path, version, decisions):
     shutil.copytree(SAMPLES / version / "instance", folder)
@@ -124,7 +129,7 @@ def test_its_ordinary_rule_stays_and_only_a_doubtful_one_is_asked_about(folder, 
 @pytest.mark.slow
 @pytest.mark.parametrize("version", sorted(sample.name for sample in SAMPLES.iterdir() if sample.is_dir()))
 def test_its_balances_open_bills_and_voting_rights_stay(folder, version):
-    """Each dues.txt was written by the last code in which all money went oldest first. Never write one anew."""
+    """Each dues.txt was written by its release, or by the last code that paid oldest first. Never write one anew."""
     shutil.copytree(SAMPLES / version / "instance", folder)
     for key in folder.glob("*.key"):
         key.chmod(0o600)
@@ -158,7 +163,7 @@ def test_its_answers_still_count_and_its_evidence_waits_to_be_accepted(folder):
 
 
 @pytest.mark.usefixtures("folder")
-@pytest.mark.parametrize("version", ["376f59b", "5bb051b", "1de8ad2", "d4cdd02"])
+@pytest.mark.parametrize("version", ["376f59b", "5bb051b", "1de8ad2", "d4cdd02", "e42e6a0"])
 @pytest.mark.slow
 def test_its_backup_is_restored(version):
     assert "every check holds" in run("restore", SAMPLES / version / "backup.zip")
@@ -166,7 +171,14 @@ def test_its_backup_is_restored(version):
 
 @pytest.mark.parametrize(
     "file",
-    ["376f59b/bundle.zip", "5bb051b/bundle.zip", "5bb051b/extract.zip", "1de8ad2/bundle.zip", "d4cdd02/bundle.zip"],
+    [
+        "376f59b/bundle.zip",
+        "5bb051b/bundle.zip",
+        "5bb051b/extract.zip",
+        "1de8ad2/bundle.zip",
+        "d4cdd02/bundle.zip",
+        "e42e6a0/bundle.zip",
+    ],
 )
 def test_its_bundle_is_verified(file):
     assert "The bundle holds." in run("verify", SAMPLES / file)
@@ -182,7 +194,7 @@ def shape(address):
     return re.sub(r"<(?:(\w+)[^>]*:)?\w+>", lambda part: f"<{part[1] or 'string'}>", address)
 
 
-@pytest.mark.parametrize("version", ["15ee3b4", "376f59b", "5bb051b", "1de8ad2", "d4cdd02"])
+@pytest.mark.parametrize("version", ["15ee3b4", "376f59b", "5bb051b", "1de8ad2", "d4cdd02", "e42e6a0"])
 def test_every_address_is_still_there(lite_app, version):
     today = {shape(f"{method} {rule}") for rule in lite_app.url_map.iter_rules() for method in rule.methods}
     then = (SAMPLES / version / "addresses.txt").read_text().splitlines()
@@ -514,3 +526,116 @@ def test_its_evidence_stays_accepted_or_waiting(member_id, state):
     lines = open_book(TODAY, member_id).lines_of(find_party(member_id))
     states = {line.clause.code: line.state for line in lines}
     assert states["C-01"] == state
+
+
+@pytest.fixture(scope="module")
+def upgraded_e42e6a0(tmp_path_factory):
+    return upgrade_copy("e42e6a0", tmp_path_factory)
+
+
+@pytest.fixture
+def rimu(upgraded_e42e6a0, tmp_path, at_d):
+    """An application on a copy of the cluster of e42e6a0, after the upgrade."""
+    folder = shutil.copytree(upgraded_e42e6a0, tmp_path / "instance")
+    with running_app(folder, f"sqlite:///{folder / 'govern.db'}") as app:
+        yield app
+
+
+def read(client, address):
+    page = client.get(address, follow_redirects=True)
+    assert page.status_code == 200, address
+    return text_in(page, "main")
+
+
+def test_its_reviews_keep_their_states_dates_and_words(rimu):
+    reviews = [(review.subject_title, get_line(review.id).state, review.ends_at.date()) for review in stored(Review)]
+    assert reviews == [
+        ("Trade fair", "no_objection", date(2026, 9, 6)),
+        # This department has no liaison, so nobody was told.
+        ("Trade fair", "deemed", date(2026, 9, 6)),
+        ("Website", "objected", date(2026, 9, 9)),
+        ("Training", "deemed", date(2026, 9, 6)),
+        ("Survey", "deemed", date(2026, 9, 6)),
+        ("Brochure", "withdrawn", date(2026, 9, 6)),
+        ("Congress", "running", date(2026, 11, 29)),
+        ("Interpreters", "paused", date(2026, 11, 29)),
+    ]
+    assert [(pause.review_id, bool(pause.reply)) for pause in stored(ReviewPause)] == [(3, True), (8, False)]
+    assert only(LateReaction).review_id == 5
+
+    liaison = rimu.test_client().as_user("helena.voss@example.org")
+    shown = {
+        "/reviews/1": "Provided that the stand names the region.",
+        "/reviews/3": "The cluster owns the website.",
+        "/reviews/4/certificate/print": "Training",
+        "/reviews/5": "We were not asked first.",
+        "/reviews/6": "Brochure",
+        "/reviews/7": "Congress",
+        "/reviews/8": "For which languages?",
+    }
+    for address, words in shown.items():
+        assert words in liaison.get(address, follow_redirects=True).text, address
+
+
+def test_its_standard_under_discussion_keeps_its_amendment_comments_and_attachment(rimu):
+    amendment = only(Amendment)
+    assert (amendment.author, amendment.state) == ("Dana Alder", "proposed")
+    assert [comment.disposition for comment in stored(Comment)] == ["noted", None]
+    [attachment] = papers_of("motion", amendment.motion_id)
+    address = f"/papers/{attachment.id}"
+
+    delegate = rimu.test_client().as_user("dana.birch@example.org")
+    assert delegate.get(address).data == b"Most problems show in the first two weeks.\n"
+    assert "Clinics must call each patient after 30 days." in read(delegate, "/votes/6")
+    assert "Who pays for the calls?" in read(delegate, "/votes/6/discussion")
+    assert "Thirty days is too late." in read(delegate, "/votes/6/amendments/1")
+
+
+def test_its_tasks_keep_their_states_people_and_notes(rimu):
+    expected = {
+        3: ("open", None, "It is being renewed."),
+        4: ("accepted", None, "Birch has the larger room."),
+        5: ("declined", 6, "My brother works there."),
+        6: ("done", None, "Fourteen."),
+        7: ("cancelled", None, "We have enough."),
+        8: ("open", 6, "Draft the plan"),  # overdue, and given by the chair
+        9: ("open", None, "Win two members"),  # a goal
+        10: ("open", None, "Check your address"),  # shared by all members
+        14: ("open", None, "File the report"),  # every quarter
+    }
+    secretary = rimu.test_client().as_user("petra.lund@example.org")
+    for task_id, (state, person_id, words) in expected.items():
+        task = db.session.get_one(Task, task_id)
+        assert (task.state, task.person_id) == (state, person_id)
+        assert words in read(secretary, f"/tasks/{task_id}")
+
+
+def test_its_word_and_pdf_minutes_keep_their_decisions_and_tasks(rimu):
+    assert [meeting.minutes_state for meeting in stored(Meeting)] == ["approved", "circulated", "draft"]
+    assert [correction.accepted for correction in stored(Correction)] == [True, None]
+    assert [item.task_id for item in stored(ActionItem)] == [15, 16]
+    decided = [decision.text for decision in stored(ItemDecision)]
+    assert decided == ["We insure the office for EUR 48,000.", "Vine keeps our books."]
+
+    secretary = rimu.test_client().as_user("petra.lund@example.org")
+    # The document was corrected after its decision had been confirmed, and was sealed like that.
+    assert "84,000" in read(secretary, "/meetings/1/minutes")
+    assert "48,000" in read(secretary, "/decisions/2026-004")
+    assert "Hana to sign the policy" in read(secretary, "/tasks/15")
+    assert "Vine keeps our books." in read(secretary, "/meetings/2/minutes")
+    assert secretary.get("/meetings/documents/3/file").data.startswith(b"%PDF")
+    assert "Owen to book the stand" in read(secretary, "/meetings/3/minutes/preview")
+
+
+def test_its_instalments_stay_and_its_waiting_write_off_can_be_approved(rimu):
+    # The fee scale bills in halves. Member 2 has agreed on three parts for its second half.
+    assert [item.open_minor for item in list_open_items(TODAY, 3)] == [600_00, 600_00]
+    assert [item.open_minor for item in list_open_items(TODAY, 2)] == [200_00, 200_00, 200_00]
+    reliefs = [(relief.kind, relief.approved_by) for relief in stored(Relief)]
+    assert reliefs == [("plan", "Tomas Gil"), ("write_off", "Tomas Gil"), ("write_off", "")]
+
+    treasurer = rimu.test_client().as_user("tomas.gil@example.org")
+    assert "30 Nov" in read(treasurer, "/dues/invoices/2")
+    assert "The annex has closed." in read(treasurer, "/dues/reliefs")
+    assert treasurer.post("/dues/reliefs/3/approve").status_code == 303
+    assert standing_of(2, TODAY).balance_minor == 400_00

@@ -58,7 +58,7 @@ def upgrade(folder):
     return printed
 
 
-@pytest.mark.parametrize("version", ["15ee3b4", "376f59b", "5bb051b", "1de8ad2", "d4cdd02"])
+@pytest.mark.parametrize("version", ["15ee3b4", "376f59b", "5bb051b", "1de8ad2", "d4cdd02", "e42e6a0"])
 def test_the_money_of_each_release_stays_as_it_was(folder, version):
     shutil.copytree(SAMPLES / version / "instance", folder)
     upgrade(folder)

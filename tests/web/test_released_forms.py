@@ -2,10 +2,12 @@
 
 A release's main_job.jsonl has what its own pages sent for the cluster below, hidden fields included, and the status
 that it answered. It never changes: a step that fails here fails for a script after an upgrade.
+An other_jobs.jsonl is the same for the work around the main job, in that cluster with a board.
 """
 
 import json
 from datetime import UTC, date, datetime
+from io import BytesIO
 from itertools import groupby
 from pathlib import Path
 
@@ -14,20 +16,28 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.dues.actions.tariffs import adopt_tariff
-from govern.finance.dues.models import Payment
+from govern.finance.dues.models import Payment, Relief
+from govern.finance.dues.queries.accounts import list_open_items
 from govern.finance.invoices.models import Invoice
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM
-from govern.meetings.models import AgendaItem, Attendance, Meeting
+from govern.kernel.actor import SYSTEM, Role
+from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting
 from govern.meetings.queries.meetings import get_item
 from govern.meetings.queries.votes import list_votes
 from govern.people.accounts.models import Appointment, User
+from govern.people.bodies.actions.bodies import add_body
 from govern.people.bodies.models import Body, Seat
+from govern.people.bodies.rules import BodyKind
 from govern.people.members.actions.register import report_units
-from govern.reviews.models import Review
+from govern.people.members.models import Category
+from govern.reviews.models import Review, ReviewPause
+from govern.services.attachments.queries import papers_of
 from govern.services.audit.models import AuditEntry
 from govern.services.jobs.actions.queue import run_chains
+from govern.standards.models import Answer
 from govern.tasks.models import Task
+from govern.voting.bylaws.rules.terms import Terms
+from govern.voting.discussion.models import Amendment, Comment
 from govern.voting.votes.actions.declaring import declare_due
 from govern.voting.votes.models import Decision, Subject, Vote
 from tests.support import factories, meetings, votes
@@ -38,15 +48,11 @@ SAMPLES = Path(__file__).parents[1] / "samples"
 
 @pytest.fixture
 def clients(lite_app, at_d):
-    """The people of a cluster with two clinics, a tariff and a rule. The recorded days and hours are in its zone."""
+    """The people of a cluster with two clinics and a rule. The recorded days and hours are in its zone."""
     factories.cluster(zone="Pacific/Auckland")
     clinics = factories.category("CLI", "Clinics", factories.college(), unit="room")
-    rules = [(clinics, "room", 1200_00, 60_00, 3000_00)]
-    adopt_tariff(
-        SYSTEM, name="Tariff", from_year=2026, currency="EUR", rules=rules, bands=[(None, 1)], adopted_by="2025-007"
-    )
     house = votes.House(staff_user=factories.staff(), assembly=factories.body())
-    votes.adopt(house, votes.simple())
+    votes.adopt(house, votes.simple(), terms=Terms(annulling="secretariat"))
     people = {"secretariat": house.staff_user.id, "liaison": factories.liaison(factories.department()).id}
     for number, name in enumerate(("Alder", "Birch"), 1):
         member = factories.member(clinics, f"M0{number}", name, country="PT")
@@ -55,8 +61,31 @@ def clients(lite_app, at_d):
     return {name: lite_app.test_client().as_user(user_id) for name, user_id in people.items()}
 
 
-def replay(release, clients):
-    lines = (SAMPLES / release / "main_job.jsonl").read_text().splitlines()
+@pytest.fixture
+def tariff(clients):
+    rules = [(db.session.get_one(Category, 1), "room", 1200_00, 60_00, 3000_00)]
+    adopt_tariff(
+        SYSTEM, name="Tariff", from_year=2026, currency="EUR", rules=rules, bands=[(None, 1)], adopted_by="2025-007"
+    )
+
+
+@pytest.fixture
+def officers(lite_app, clients):
+    """Add a board, a treasurer and a second department, and return their people."""
+    board = add_body(SYSTEM, code="BOARD", name="Board", kind=BodyKind.BOARD)
+    chair_seat = factories.seat(board, 1, "Chair", is_chair=True)
+    second_seat = factories.seat(board, 2, "Second seat")
+    people = {
+        "chair": factories.seat_holder(chair_seat, "Irene Moss", Role.CHAIR).id,
+        "director": factories.seat_holder(second_seat, "Hana Rios").id,
+        "treasurer": factories.officer(Role.TREASURER, "Tomas Gil").id,
+    }
+    factories.department("health", "Department of Health")
+    return {name: lite_app.test_client().as_user(user_id) for name, user_id in people.items()}
+
+
+def replay(release, clients, file="main_job.jsonl"):
+    lines = (SAMPLES / release / file).read_text().splitlines()
     for instant, steps in groupby(map(json.loads, lines), key=lambda step: step["at"]):
         with clock.frozen_at(datetime.fromisoformat(instant)):
             declare_due()
@@ -64,6 +93,8 @@ def replay(release, clients):
                 if release == "376f59b" and step["address"] in {"/standards/editions/1", "/budgets/2027/draft"}:
                     # Its marks against a second writer were made in another way, so today they ask to save again.
                     del step["fields"]["seen"]
+                for field, (name, text) in step.get("files", {}).items():
+                    step["fields"][field] = (BytesIO(text.encode()), name)
                 answer = clients[step["by"]].post(step["address"], data=step["fields"])
                 assert answer.status_code == step["status"], f"{step['address']}: {text_in(answer, 'main')}"
                 run_chains()
@@ -81,8 +112,10 @@ def stored(*columns):
         ("5bb051b", None),
         ("1de8ad2", "Petra Lund, Secretariat"),
         ("d4cdd02", "Petra Lund, Secretariat"),
+        ("e42e6a0", "Petra Lund, Secretariat"),
     ],
 )
+@pytest.mark.usefixtures("tariff")
 def test_the_main_job_is_done_with_the_forms_of_a_release(clients, release, confirmed_by):
     replay(release, clients)
 
@@ -118,6 +151,7 @@ def test_the_main_job_is_done_with_the_forms_of_a_release(clients, release, conf
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("tariff")
 def test_seats_are_made_and_people_come_and_go_with_the_forms_of_a_release(clients):
     replay("d4cdd02", clients)
 
@@ -147,6 +181,57 @@ def test_seats_are_made_and_people_come_and_go_with_the_forms_of_a_release(clien
     assert (corrected.valid_from, corrected.valid_to) == (date(2026, 12, 15), date(2028, 12, 14))
     closed = [name for name, active in stored(User.name, User.active) if not active]
     assert closed == ["Helena Voss", "Owen Pike"]
+
+
+@pytest.mark.slow
+def test_the_other_jobs_are_done_with_the_forms_of_a_release(clients, officers, monkeypatch):
+    # The fields of a marked paragraph are named after its random key. These are the keys of the recording.
+    keys = iter(["ec455af9", "b31b7dd8"])
+    monkeypatch.setattr("govern.meetings.routes.facts.token_hex", lambda _size: next(keys))
+    replay("e42e6a0", clients | officers, "other_jobs.jsonl")
+
+    assert stored(Payment.member_id, Payment.amount_minor) == [(1, 600_00), (2, 600_00), (1, 500_00)]
+    assert [item.open_minor for item in list_open_items(date(2027, 12, 31), 2)] == [200_00] * 3
+    assert stored(Relief.kind, Relief.amount_minor, Relief.approved_by) == [
+        ("plan", 1200_00, "Tomas Gil"),
+        ("write_off", 100_00, "Tomas Gil"),
+        ("write_off", 200_00, ""),
+    ]
+
+    answered = [row for row in stored(Review.subject_code, Review.answer, Review.remark) if row.answer]
+    assert answered == [
+        ("L1", "no_objection", "Provided that the stand names the region."),
+        ("L2", "objected", "The grant cannot pay for it."),
+    ]
+    assert stored(ReviewPause.reply) == [("The agency that builds it.",)]
+    assert db.session.get_one(Review, 6).withdrawn_at is not None
+
+    assert stored(Answer.member_id) == [(1,), (1,), (2,)]
+    assert stored(Comment.disposition) == [("noted",)]
+    [amendment] = stored(Amendment.state, Amendment.new_text, Amendment.motion_id)
+    assert amendment.state == "adopted"
+    assert "after 14 days" in amendment.new_text
+    assert len(papers_of("motion", amendment.motion_id)) == 1
+
+    _after_objection, *tasks = stored(Task.title, Task.state, Task.member_id, Task.person_id)
+    assert tasks == [
+        ("Send the licence", "open", 1, None),
+        ("Host the visit", "accepted", 2, None),
+        ("Call the insurer", "declined", None, 6),
+        ("Count the beds", "done", 2, None),
+        ("Print the flyers", "cancelled", None, None),
+        ("Draft the plan", "open", None, 6),
+        ("Win two members", "open", None, None),
+        ("Check your address", "open", None, None),
+        ("Check your address", "open", 1, None),
+        ("Check your address", "open", 2, None),
+        ("Hana to sign the policy", "open", None, 6),
+    ]
+    assert db.session.get_one(Task, 2).due_on == date(2027, 12, 20)
+
+    assert stored(Meeting.minutes_state) == [("approved",)]
+    assert stored(Correction.accepted) == [(True,)]
+    assert stored(Decision.title, Decision.outcome)[-1] == ("We insure the office for EUR 48,000", "adopted")
 
 
 def test_the_form_of_an_item_still_attaches_keeps_and_removes_its_vote(lite_app, at_d):
