@@ -55,7 +55,7 @@ class RuleWords:
     name: str
     parts: tuple[str, ...]
     limits: str
-    outline: tuple[PartWords, ...]
+    outline: tuple[PartWords, ...] = ()
 
 
 def rules_in_words(tariff: Tariff, names: Mapping[str, str]) -> list[RuleWords]:

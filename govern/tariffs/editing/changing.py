@@ -9,7 +9,7 @@ from govern.tariffs.aliases import Node
 from govern.tariffs.editing.shape import OPENED, open_row, usual_parts
 from govern.tariffs.places import slug
 
-NEW_PART: dict[str, Node] = {"bands": {"steps": [{}]}, "table": {"amounts": {"": "", " ": ""}}}
+NEW_PART: dict[str, Node] = {"bands": {"steps": [{}, {}]}, "table": {"amounts": {"": "", " ": ""}}}
 """What a new part of a fee shows at once, beside its own field."""
 LISTS = {"rules": "rule", "reliefs": "relief", "steps": "step", "bands": "band", "proration-steps": "share_from"}
 PLACE = re.compile(r"[\w. -]+(?:\[\d+\][\w.\[\]]*)?")
@@ -22,12 +22,12 @@ def field_of(place: str) -> str:
     return re.sub(r"\[(\d+)\]", r"-\1", place).replace(".", "-")
 
 
-def changed(node: Node, command: str, counts: Mapping[str, str]) -> str:
+def changed(node: Node, command: str, counts: Mapping[str, str] | None = None) -> str:
     """Change the form as a button says, and return the name of the row that was added or opened, or "".
 
     A command is ``add rules``, ``add rules-1-components per_unit``, ``remove rules-2``, ``up rules-2``, or
     ``more rules-2`` to show all its fields. One for a row that no longer exists does nothing. ``counts`` says what
-    each category counts, by its code and by its name.
+    each category counts, by its code and by its name. Without it nothing is proposed: a new row is blank.
     """
     verb, name, kind, *_rest = [*command.split(), "", ""]
     if verb == "add":
@@ -35,12 +35,8 @@ def changed(node: Node, command: str, counts: Mapping[str, str]) -> str:
         if not isinstance(rows, list):
             return ""
         row = _new(_list_name(name), kind)
-        if rows and "end" in row:
-            row["end"] = rows[-1].get("end", row["end"])
-        if kind in ("bands", "per_unit") and (place := PARTS_OF_RULE.fullmatch(name)):
-            rule = at(node, place[1])
-            row[kind] = _counted_by(rule, counts)
-            _clear_zeros(rule)
+        if counts is not None:
+            _propose(row, node, name, kind, counts)
         rows.append(row)
         return f"{name}-{len(rows)}"
     if verb == "more":
@@ -59,6 +55,20 @@ def changed(node: Node, command: str, counts: Mapping[str, str]) -> str:
         if verb == "up":
             rows.insert(max(0, index - 1), row)
     return ""
+
+
+def _propose(row: Node, node: Node, name: str, kind: str, counts: Mapping[str, str]) -> None:
+    """Fit a new row of the list called ``name`` to what the form already says."""
+    rows = at(node, name)
+    if rows and "end" in row:
+        row["end"] = rows[-1].get("end", row["end"])
+    if kind == "bands" and "steps" in row:
+        # Further bands are added one by one, so that each ends like the one before.
+        del row["steps"][1:]
+    if kind in ("bands", "per_unit") and (place := PARTS_OF_RULE.fullmatch(name)):
+        rule = at(node, place[1])
+        row[kind] = _counted_by(rule, counts)
+        _clear_zeros(rule)
 
 
 def _counted_by(rule: Node, counts: Mapping[str, str]) -> str:

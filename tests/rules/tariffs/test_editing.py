@@ -25,3 +25,20 @@ def test_a_tariff_through_the_form_is_the_same_tariff(document):
     again = editing.document_text(editing.opened(load(text)))
     assert read_tariff(again) == read_tariff(text)
     assert editing.document_text(editing.opened(load(again))) == again
+
+
+@pytest.mark.parametrize(
+    ("given", "fixed", "unit", "ends"),
+    [({}, "0", "", ["below", "to", "below"]), ({"counts": {"HOS": "bed"}}, "", "bed", ["to", "to"])],
+)
+def test_new_rows_are_blank_unless_the_caller_says_what_is_counted(given, fixed, unit, ends):
+    form = {"rules": []}
+    assert editing.changed(form, "add rules", **given) == "rules-1"
+    [rule] = form["rules"]
+    rule["fixed"] = "0"
+    editing.changed(form, "add rules-1-components bands", **given)
+    [part] = rule["components"]
+    part["steps"][-1]["end"] = "to"
+    editing.changed(form, "add rules-1-components-1-steps", **given)
+    assert (rule["fixed"], part["bands"]) == (fixed, unit)
+    assert [step["end"] for step in part["steps"]] == ends
