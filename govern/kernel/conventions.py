@@ -11,6 +11,8 @@ LETTER_PAPER = frozenset({"BZ", "CA", "CL", "CO", "CR", "DO", "GT", "MX", "NI", 
 """Where paper is US Letter and not A4. Babel has no paper sizes."""
 MONTH_FIRST = frozenset({"US", "CA", "PH", "JP", "KR", "CN", "TW", "HU"})
 """Where somebody who types 01/03 means January."""
+NEW_CURRENCIES = {"BG": (date(2026, 1, 1), "EUR")}
+"""The changes in ISO 4217 that Babel 2.18 lacks: by country, the first day and the new currency."""
 DAY = "EEE d MMM y"
 DAYS = {"pt": "d MMM y (EEEEEE)", "es": "d MMM y", "tr": "d MMM y"}
 """Where a weekday in front does not fit into a sentence: Portuguese says "em 24 dez.", but "na quinta"."""
@@ -43,5 +45,9 @@ def style_of(language: Locale, country: str) -> Style:
 
 def currency_of(country: str, day: date) -> str:
     """Return the currency to propose for a country; "" if it has none, or several."""
+    if country in NEW_CURRENCIES:
+        first_day, currency = NEW_CURRENCIES[country]
+        if day >= first_day:
+            return currency
     currencies = get_territory_currencies(country, day)
     return str(currencies[0]) if len(currencies) == 1 else ""
