@@ -48,7 +48,8 @@ services:
   # Only with COMPOSE_PROFILES=postgresql. Its version is that of the client in the Dockerfile, which makes the backups.
   postgresql:
     profiles: [postgresql]
-    image: postgres:15
+    # The tag names the system, because another one may sort text differently and so spoil the indexes.
+    image: postgres:15-trixie
     restart: unless-stopped
     # Otherwise its log repeats every row that it refuses, and that may be a ballot.
     command: postgres -c log_error_verbosity=terse

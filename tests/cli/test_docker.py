@@ -1,5 +1,7 @@
 """Settings reach the container, and advice fits the way in which Govern was installed."""
 
+import re
+
 import pytest
 
 from govern import config
@@ -14,6 +16,18 @@ def test_compose_passes_every_setting_on():
     for name in (*config.IN_FILE, *VARIABLES.values(), "GOVERN_BACKUPS"):
         assert f"      {name}: " in compose
     assert "host.docker.internal:host-gateway" in compose
+
+
+def test_the_upgrade_renews_every_image_before_it_starts_them():
+    manual = (config.ROOT.parent / "docs/how-to/upgrade.md").read_text()
+    commands = re.findall(r"^docker compose (.+)", manual, re.MULTILINE)
+    assert commands[:3] == ["pull", "build --pull --no-cache", "up -d"]
+
+
+def test_a_pull_cannot_change_the_system_that_sorts_for_postgresql():
+    compose = (config.ROOT.parent / "compose.yaml").read_text()
+    [system] = re.findall(r"image: postgres:\d+-([a-z]+)\n", compose)
+    assert f"`{system}`" in (config.ROOT.parent / "docs/how-to/upgrade.md").read_text()
 
 
 @pytest.mark.parametrize(
