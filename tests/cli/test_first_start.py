@@ -233,3 +233,9 @@ def test_the_country_follows_the_zone_and_proposes_the_currency(start, sent, sto
     browser.submit(link, **LAKE | {"country": sent, "currency": ""})
     [form] = lxml.html.fromstring(browser.get("/settings/profile").text).xpath("//main//form")
     assert (form.fields["country"], form.fields["currency"]) == stored
+
+
+def test_the_first_pages_do_not_miss_the_worker(start):
+    browser, link = start()
+    browser.submit(link, **LAKE)
+    assert "worker" not in browser.get("/health").text
