@@ -7,12 +7,13 @@ from io import BytesIO
 from govern.circulars.models import Circular
 from govern.circulars.queries import Recipients, name_audience
 from govern.circulars.rules import PLACE, fit_an_email
+from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import as_file_name
 from govern.people.accounts.actions.login import accepting_button
 from govern.people.accounts.actions.mails import link_accepts
 from govern.services.attachments.models import Attachment
-from govern.services.attachments.queries import papers_of
+from govern.services.attachments.queries import papers_of, papers_on
 from govern.services.cluster.queries import translated_for
 from govern.services.files.queries import content_of, get_file
 from govern.services.notifications.actions.formats import link
@@ -81,8 +82,13 @@ def _from_whom(circular: Circular) -> str:
 def enclose_files(circular_id: int, _to: str) -> Enclosure:
     """Return the file of a circular, or several as one ZIP: an email has one enclosure."""
     files = [get_file(paper.file_id) for paper in papers_of(PLACE, circular_id) if paper.file_id is not None]
+    # The secretariat can remove a file while the email that names it waits.
+    if not files:
+        raise NotFoundError
+    named = papers_on(PLACE, circular_id)
+    is_partial = len(files) < len(named)
     if len(files) == 1:
-        return Enclosure(files[0].name, files[0].media_type, content_of(files[0]))
+        return Enclosure(files[0].name, files[0].media_type, content_of(files[0]), is_partial)
     out = BytesIO()
     with zipfile.ZipFile(out, "w") as packed:
         # Numbered, because two files can have the same name.
@@ -90,4 +96,4 @@ def enclose_files(circular_id: int, _to: str) -> Enclosure:
             packed.writestr(f"{number} {file.name}", content_of(file))
     with translated_for():
         name = as_file_name(str(_("Documents")))
-    return Enclosure(f"{name}.zip", "application/zip", out.getvalue())
+    return Enclosure(f"{name}.zip", "application/zip", out.getvalue(), is_partial)

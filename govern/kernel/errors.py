@@ -34,6 +34,10 @@ class StepMissingError(RuleBrokenError):
         self.label = label
 
 
+class TemporaryError(GovernError):
+    """Something failed that may work at the next try."""
+
+
 class TooManyError(GovernError):
     """Too many attempts; the message says when to try again, ``seconds`` the same for programs."""
 

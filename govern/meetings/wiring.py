@@ -26,7 +26,7 @@ from govern.meetings.routes.ballots import describe_sensitive_words
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.routes.document import ORIGINALS
 from govern.meetings.routes.documents import KINDS
-from govern.meetings.routes.enclosure import enclose_minutes
+from govern.meetings.routes.enclosure import enclose_minutes, goes_as_pdf
 from govern.meetings.routes.item_papers import PAPERS
 from govern.meetings.routes.old_minutes import OLD_PAPERS
 from govern.meetings.rules.document import ENCLOSED_MINUTES, MINUTES_FILE
@@ -101,6 +101,7 @@ def register(app: Flask) -> None:
     app.add_template_global(list_waiting_votes)
     app.add_template_global(list_decisions_on_dues)
     app.add_template_global(find_named_purpose)
+    app.add_template_global(goes_as_pdf)
     checks.connect(app, check_minutes)
     pending_items.connect(app, list_pending_items)
     rare_items.fill(

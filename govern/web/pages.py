@@ -11,6 +11,7 @@ from jinja2_fragments.flask import render_block
 
 from govern.config import address
 from govern.web import acting, years
+from govern.web.pdf import can_make_pdf
 from govern.web.shell import build_shell, take_flashes, wants_fragment, with_mail_warning
 
 
@@ -72,6 +73,7 @@ def init_app(app: Flask) -> None:
         full_address=address,
         is_swapped=wants_fragment,
         take_flashes=take_flashes,
+        can_make_pdf=can_make_pdf,
     )
     macros = SimpleNamespace()
     for name in app.jinja_env.list_templates(filter_func=lambda n: n.startswith("ui/") and n.endswith(".html")):

@@ -2,6 +2,7 @@
 
 ``render`` makes one document, ``render_all`` many at once. The same HTML gives the same bytes. Where
 WeasyPrint's libraries are missing PdfMissingError says so; every document also has a page that the browser can print.
+``can_make_pdf`` tells beforehand.
 
 Templates extend ``documents/paper.html`` and are rendered in the cluster's language, whoever reads them, so that the
 same record gives the same document.
@@ -13,13 +14,13 @@ import sys
 import time
 from collections.abc import Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
+from contextlib import closing, suppress
 from dataclasses import asdict, dataclass
 from functools import lru_cache
 from multiprocessing import Pipe
 from multiprocessing.connection import Connection
 from queue import Empty, LifoQueue
-from threading import Timer
+from threading import Lock, Timer
 from typing import Any
 
 from flask import current_app
@@ -28,7 +29,7 @@ from flask_babel import force_locale
 from govern.config import ROOT
 from govern.kernel import pango
 from govern.kernel.conventions import LETTER_PAPER
-from govern.kernel.errors import GovernError
+from govern.kernel.errors import GovernError, TemporaryError
 from govern.kernel.local_country import chosen_country
 from govern.web import pdf_child
 from govern.web.assets import asset
@@ -36,13 +37,14 @@ from govern.web.assets import asset
 STYLESHEET = ROOT / "static" / "css" / "document.css"
 LONGEST_SECONDS = 60
 IDLE_SECONDS = 20
+TEST_PAGE_SECONDS = 30
 
 
 class PdfMissingError(GovernError):
     """The libraries that make a PDF are not installed; the message says what to do."""
 
 
-class PdfFailedError(GovernError):
+class PdfFailedError(TemporaryError):
     """A document could not be made; the message says why."""
 
 
@@ -98,6 +100,10 @@ class Printer:
         if kind == b"M":
             raise PdfMissingError(pango.installation_advice())
         raise PdfFailedError(body.decode(errors="replace"))
+
+    def prints_test_page(self) -> bool:
+        test_page = Document("<title>Test</title>Test", seconds=TEST_PAGE_SECONDS)
+        return self._ask(test_page).startswith(b"P")
 
     def _ask(self, document: Document) -> bytes:
         try:
@@ -176,8 +182,33 @@ render_all = printers.render_all
 
 
 KEPT_SECONDS = 60
-"""So soon a font that was installed meanwhile counts."""
+"""So soon a font or a library that was installed meanwhile counts."""
 FONT_SECONDS = 10
+
+
+class PrinterCheck:
+    """A test page takes a second, so a success is kept for good, and a failure for ``KEPT_SECONDS``."""
+
+    def __init__(self) -> None:
+        self._lock = Lock()
+        self._has_passed = False
+        self._next_try_at = time.monotonic()
+
+    def passes(self) -> bool:
+        with self._lock:
+            if not self._has_passed and time.monotonic() >= self._next_try_at:
+                with closing(Printer()) as printer:
+                    self._has_passed = printer.prints_test_page()
+                self._next_try_at = time.monotonic() + KEPT_SECONDS
+            return self._has_passed
+
+
+printer_check = PrinterCheck()
+
+
+def can_make_pdf() -> bool:
+    """Tell whether this machine makes PDF files, by making one: only WeasyPrint knows which libraries it needs."""
+    return printer_check.passes()
 
 
 def list_unprintable(texts: Iterable[str]) -> list[str]:

@@ -148,3 +148,14 @@ def test_a_file_that_was_sent_by_mistake_can_be_removed_but_not_replaced(house):
     assert b"Room 12" not in house.clients["Hotels"].get("/papers/1", follow_redirects=True).data
     assert len(Mailbox().take()) == 2
     assert faults_of_check() == []
+
+
+@pytest.mark.parametrize(("removed", "left"), [([1], ["guests.txt"]), ([1, 2], [])])
+def test_an_email_says_that_it_lacks_a_file_which_was_removed_while_it_waited(house, removed, left):
+    send(house, "Hotels")
+    for paper_id in removed:
+        answer = house.clients["staff"].post(f"/papers/{paper_id}/take-away", data={"reason": "The wrong file"})
+        assert answer.status_code == 303
+    [mail] = Mailbox().take(to="desk@lake.example.org")
+    assert list(mail.files) == left
+    mail.says("We could not attach a document")

@@ -117,7 +117,7 @@ def debit_not_paid(debit: Debit, on: date, *, charges: Invoice | None = None) ->
     if charges is not None:
         enclosure = f"{ENCLOSURE}:{charges.id}"
         text = _(
-            "%(text)s\n\nWe are billing you %(amount)s for the bank's charges. Bill %(number)s is attached.",
+            "%(text)s\n\nWe are billing you %(amount)s for the bank's charges. This is bill %(number)s.",
             text=text,
             amount=Money(charges.amount_minor, EURO),
             number=charges.number,

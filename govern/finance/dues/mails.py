@@ -57,7 +57,7 @@ def invoice_words(
         others = _money(asked.others_minor)
         text.append(_("You owe %(amount)s on other bills.", amount=others))
         if asked.payment and not asked.payment.offer and _has_running_offer(invoice):
-            text.append(_("The discount on the attached bill applies only if earlier bills are also paid in time."))
+            text.append(_("The discount on this bill applies only if earlier bills are also paid in time."))
     role = capacity_key(Capacity.MEMBER, asked.member_id)
     to_pay_minor = asked.to_pay_minor
     if asked.payment and _is_discounted_until_due(asked):
@@ -66,7 +66,7 @@ def invoice_words(
         "subject": _invoice_subject(invoice, to_pay_minor),
         "text": text,
         "button": (_("See the bill"), link(f"/dues/invoices/{invoice.id}", role)),
-        "small": _("The attached bill is as originally issued. This email shows what is outstanding today."),
+        "small": _("The bill itself stays as it was issued. This email shows what is outstanding today."),
     }
 
 
@@ -83,7 +83,7 @@ def _is_discounted_until_due(asked: PaymentRequest) -> bool:
 
 def _replacement_parts(replaced: Replaced) -> list[Part]:
     sentence = _(
-        "This replaces bill %(number)s for %(amount)s, whose cancellation is also attached. "
+        "This replaces bill %(number)s for %(amount)s, which has been cancelled. "
         "Anything you have paid counts towards the new bill.",
         number=replaced.invoice.number,
         amount=_money(-replaced.note.amount_minor),

@@ -292,7 +292,9 @@ class AccountNotice(Model):
 
     @property
     def text(self) -> str:
-        text: str = unpacked(json.loads(self.words)["text"])
+        # Releases up to 0.5.0 stored this promise, which an email without its file would break.
+        words = self.words.replace("Bill %(number)s is attached.", "This is bill %(number)s.")
+        text: str = unpacked(json.loads(words)["text"])
         return text
 
 

@@ -3,7 +3,7 @@
 from functools import lru_cache
 
 from govern.kernel.writing import MEGABYTE
-from govern.meetings.models import Meeting
+from govern.meetings.models import Meeting, MinutesDocument
 from govern.meetings.queries.document import latest_by_item, list_minuted_documents
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.routes.documents import find_copy_for_all
@@ -22,13 +22,18 @@ def enclose_minutes(meeting_id: int, _to: str) -> Enclosure | None:
     document = latest_by_item(list_minuted_documents(meeting)).get(None)
     if meeting.has_document and (document is None or document.in_doubt):
         return None
-    if document is None or document.layout.has_unseen or document.file.media_type == TEXT:
+    if document is None or goes_as_pdf(document):
         enclosure = _as_pdf(meeting)
     else:
         enclosure = Enclosure(document.file.name, document.file.media_type, content_of(document.file))
     if enclosure is None or len(enclosure.content) > LARGEST_ENCLOSURE:
         return None
     return enclosure
+
+
+def goes_as_pdf(document: MinutesDocument) -> bool:
+    """Tell whether emails carry Govern's PDF instead of this main file."""
+    return document.layout.has_unseen or document.file.media_type == TEXT
 
 
 def _as_pdf(meeting: Meeting) -> Enclosure | None:

@@ -16,7 +16,8 @@ enclosures: KeyedSlot[str, Callable[[int, str], Enclosure | None]] = KeyedSlot()
 """``make(key, to)`` writes the file of a mail whose enclosure is "kind:key", by that kind.
 
 It is made when the mail goes out, so nothing is kept twice. None: the mail is meant to have no file.
-After a GovernError it goes without the file too, and the log has a warning.
+After a TemporaryError or an unexpected error the mail waits. After any other GovernError it goes without the file, and
+says so. Its own words must be true either way.
 """
 rewriters: KeyedSlot[str, Callable[[Sequence[str]], Words | None]] = KeyedSlot()
 """``rewrite(pieces)`` words a mail anew as it leaves, or returns None for one that must no longer go out.

@@ -70,7 +70,7 @@ def test_transfers_are_asked_for_from_a_failed_debit_until_the_next_one():
     bill()
     batch = collect()
     refuse_debit(SYSTEM, list_debits(batch)[0], on=ISSUED, reason="AC04 account closed")
-    sent(1).says("The attached bill says that we will collect the amount. That no longer applies")
+    sent(1).says("The bill says that we will collect the amount. That no longer applies")
     aurora.pays(1000_00)
     assert (promises_a_debit(aurora), promises_a_debit(borealis)) == (False, True)
     withdraw_batch(SYSTEM, get_batch(1), on=ISSUED)
@@ -111,7 +111,7 @@ def test_a_refused_debit_is_not_said_to_be_booked_and_charges_are_enclosed(go_to
     debit = list_debits(get_batch(1))[1]
     return_debit(SYSTEM, debit, on=DUE, reason="AM04", charges_minor=3_50, pass_on=True)
     (mail,) = Mailbox().take()
-    mail.says("We are billing you EUR 3.50 for the bank's charges. Bill 2026-0003 is attached.")
+    mail.says("We are billing you EUR 3.50 for the bank's charges. This is bill 2026-0003.")
     assert f"Pay into account {ACCOUNT}" in plain(mail.files["invoice-2026-0003.pdf"].decode())
 
 

@@ -117,16 +117,13 @@ def _correction(invoice: Invoice, payment: NextPayment | None) -> str:
         return ""
     paper = get_paper(invoice)
     if paper.debit is not None:
-        return _(
-            "The attached bill says that we will collect the amount. That no longer applies: "
-            "please pay by bank transfer."
-        )
+        return _("The bill says that we will collect the amount. That no longer applies: please pay by bank transfer.")
     # The invoice asked for no payment, so it names no account that could mislead.
     if not paper.payable_minor:
         return ""
     return _(
         "Our bank account has changed since the bill was issued. Pay into the account below. "
-        "Do not use the account or the codes on the attached bill."
+        "Do not use the account or the codes on the bill."
     )
 
 

@@ -213,6 +213,18 @@ def postpone(mail: DueMail, why: str, *, is_held: bool) -> None:
     _change(mail, leased_until=None, not_before=not_before, last_error=why, paused_by=Cause.HELD if is_held else None)
 
 
+def wait_for_file(mail: DueMail, kind: str) -> None:
+    """Let a mail whose file of this ``kind`` failed be tried again. It stores no error, which would blame its address.
+
+    Other mails with such a file go to the end of the queue, because each may take a minute to fail.
+    """
+    now = clock.now()
+    _change(mail, leased_until=None, not_before=now + wait_before_next(mail.tries), last_error="")
+    with database.short_write() as connection:
+        alike = update(Mail).where(*_waiting(now), Mail.enclosure.startswith(f"{kind}:", autoescape=True))
+        connection.execute(alike.values(not_before=now))
+
+
 def hold_with_others(mail: DueMail, why: str) -> bool:
     """Hold the mail if many recipients got this refusal, and tell whether they did. Those given up for it come back."""
     now = clock.now()

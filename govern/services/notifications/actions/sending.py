@@ -19,12 +19,8 @@ import structlog
 from flask_babel import force_locale
 from flask_babel import gettext as _
 
-from govern import database
 from govern.config import Settings, SettingsError
-from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.errors import GovernError
-from govern.services.notifications import signals
 from govern.services.notifications.actions.claiming import (
     bring_up_to_date,
     claim,
@@ -37,6 +33,7 @@ from govern.services.notifications.actions.claiming import (
     postpone,
 )
 from govern.services.notifications.actions.composing import SenderError, compose, read_letterhead, read_sender
+from govern.services.notifications.actions.enclosing import add_files
 from govern.services.notifications.actions.server_url import DOCKER_HOST, PLAIN, STARTTLS, TLS, read_server
 from govern.services.notifications.actions.smtp_login import sign_in
 from govern.services.notifications.rules.delivery import (
@@ -49,7 +46,7 @@ from govern.services.notifications.rules.delivery import (
     cause_in,
     names_recipient,
 )
-from govern.services.notifications.rules.mail import DueMail, Enclosure, one_line
+from govern.services.notifications.rules.mail import DueMail, one_line
 from govern.services.notifications.rules.server import TokenRefusedError
 from govern.services.notifications.rules.shape import Layout, blocks_of
 
@@ -70,28 +67,6 @@ ABOUT_ONE_MAIL = (
     MessageError,
     ValueError,
 )
-
-
-def _enclosed(mail: DueMail) -> list[Enclosure]:
-    """Make the files that go with a mail. It goes without one that can no longer be made."""
-    files = [_make_file(mail, enclosure) for enclosure in mail.enclosure.split()]
-    return [file for file in files if file is not None]
-
-
-def _make_file(mail: DueMail, enclosure: str) -> Enclosure | None:
-    kind, _, key = enclosure.partition(":")
-    make = signals.enclosures.find(kind)
-    if make is None:
-        return None
-    database.set_mode(database.READ)  # a file takes its time, and must not hold up those who write
-    try:
-        return make(int(key), mail.to)
-    except GovernError as error:
-        log.warning("mail goes without its file", error=describe_failure(error), enclosure=enclosure)
-        return None
-    finally:
-        db.session.rollback()
-        database.set_mode(database.WRITE)
 
 
 def send_due(
@@ -135,7 +110,10 @@ def _send(mail: DueMail, settings: Settings, deliver: Deliver) -> bool:
         current = bring_up_to_date(mail)
         if current is None:
             return False
-        deliver(compose(current, settings.mail_from, read_letterhead(), _enclosed(current)))
+        ready = add_files(current)
+        if ready is None:
+            return False
+        deliver(compose(ready.mail, settings.mail_from, read_letterhead(), ready.files))
     except ABOUT_ONE_MAIL as error:
         if HANGS_UP in _codes(error) and _cause_of(error) is None:
             postpone(mail, describe_failure(error), is_held=mail.tries >= BROKEN_TRIES)

@@ -14,6 +14,8 @@ LEASE = 6 * LONGEST_ANSWER
 text and the last answer can take together, so that no second worker sends it too."""
 BATCH = 10  # mails over one connection; many servers hang up after some
 MOST_TRIES = 20  # almost three days
+FILE_TRIES = 5
+"""A mail waits for a file that fails until this try, which is 15 minutes. Its words matter more, so then it goes."""
 MANY = 5
 """So many recipients with the same unclear refusal are hardly all mistyped."""
 MANY_WITHIN = timedelta(hours=1)

@@ -52,6 +52,8 @@ class Enclosure:
     name: str
     media_type: str
     content: bytes
+    is_partial: bool = False
+    """It stands for several documents that the mail names, and one of them is gone."""
 
 
 @dataclass(frozen=True, slots=True)
