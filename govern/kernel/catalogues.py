@@ -3,7 +3,9 @@
 from collections.abc import Iterator
 from functools import cache
 from io import BytesIO
+from itertools import islice
 from pathlib import Path
+from threading import Lock
 from typing import BinaryIO
 
 from babel import Locale
@@ -17,21 +19,32 @@ SOURCE = "en"
 """The language that the texts are written in."""
 REGIONS = {"es_MX": "es"}
 """Locales that use the texts of another, but write numbers in their own way: 1,250.00 in Mexico, 1.250,00 in Spain."""
+ENTRIES_AT_ONCE = 200
+"""Babel needs 15 MB to parse a whole catalogue, and the process would keep them."""
+_reading = Lock()
+
+
+@cache
+def language_codes(folder: Path = FOLDER) -> tuple[str, ...]:
+    """Return the languages that people can choose. Their names would load a megabyte of Babel's data for each."""
+    translated = [path.parent.parent.name for path in folder.glob(f"*/{FILE}")]
+    regional = [code for code, language in REGIONS.items() if language in translated]
+    return (SOURCE, *sorted(translated + regional))
 
 
 @cache
 def languages(folder: Path = FOLDER) -> dict[str, str]:
     """Return the name of each language that people can choose, by its code. No catalogue is read for that."""
-    translated = [path.parent.parent.name for path in folder.glob(f"*/{FILE}")]
-    regional = [code for code, language in REGIONS.items() if language in translated]
-    found = sorted(translated + regional)
-    names = {code: str(Locale.parse(code).get_display_name(code)) for code in (SOURCE, *found)}
+    names = {code: str(Locale.parse(code).get_display_name(code)) for code in language_codes(folder)}
     return {code: name[0].upper() + name[1:] for code, name in names.items()}
 
 
+@cache
 def catalogue(language: str, folder: Path = FOLDER) -> NullTranslations:
     """The texts of ``language``, such as "pt_PT", read when they are first needed; those it lacks stay English."""
-    return read_catalogue(REGIONS.get(language, language), folder)
+    # A cache alone lets in every thread that asks before the first has its answer, and reading takes a second.
+    with _reading:
+        return read_catalogue(REGIONS.get(language, language), folder)
 
 
 @cache
@@ -39,9 +52,29 @@ def read_catalogue(language: str, folder: Path) -> NullTranslations:
     path = folder / language / FILE
     if not path.is_file():
         return NullTranslations()
-    compiled = BytesIO()
     with path.open("rb") as file:
-        write_mo(compiled, read_po(file, locale=language))
+        entries = _split_entries(file)
+        header = next(entries)
+        translations = _compile(header, language)
+        while some_entries := b"".join(islice(entries, ENTRIES_AT_ONCE)):
+            translations.merge(_compile(header + some_entries, language))
+    return translations
+
+
+def _split_entries(file: BinaryIO) -> Iterator[bytes]:
+    """Yield the header, and then each entry that begins by naming its source file."""
+    lines: list[bytes] = []
+    for line in file:
+        if line.startswith(b"#: ") and lines and lines[-1].isspace():
+            yield b"".join(lines)
+            lines = []
+        lines.append(line)
+    yield b"".join(lines)
+
+
+def _compile(source: bytes, language: str) -> Translations:
+    compiled = BytesIO()
+    write_mo(compiled, read_po(BytesIO(source), locale=language))
     return Translations(BytesIO(compiled.getvalue()))
 
 

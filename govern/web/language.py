@@ -5,21 +5,21 @@ from babel.numbers import get_decimal_symbol
 from werkzeug.datastructures import LanguageAccept
 from werkzeug.wrappers import Request
 
-from govern.kernel.catalogues import REGIONS, SOURCE, languages
+from govern.kernel.catalogues import REGIONS, SOURCE, language_codes
 
 
 def language_asked_for(request: Request, default: str = SOURCE) -> str:
     """Return the language that the address names, or else the best of those that the browser asks for."""
-    if request.args.get("lang") in languages():
+    if request.args.get("lang") in language_codes():
         return request.args["lang"]
     # Each wish is tried by itself: a Brazilian prefers the Portuguese of Portugal to an exact match for English.
     for wish, quality in request.accept_languages:
         exact = wish.replace("-", "_")
-        if quality and exact in languages():
+        if quality and exact in language_codes():
             return exact
         main_language = wish.partition("-")[0]
         accepted = LanguageAccept([(wish, quality), (main_language, quality)])
-        if found := accepted.best_match(languages()):
+        if found := accepted.best_match(language_codes()):
             return _with_same_numbers(found, exact)
     return default
 

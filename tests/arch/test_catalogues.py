@@ -59,6 +59,7 @@ def test_english_pages_read_no_catalogue(demo_app, monkeypatch):
     asked_for = set()
     monkeypatch.setattr(catalogues, "read_po", lambda _file, locale: asked_for.add(locale))
     monkeypatch.setattr(catalogues, "read_catalogue", catalogues.read_catalogue.__wrapped__)
+    catalogues.catalogue.cache_clear()
     assert demo_app.test_client().get("/sign-in").status_code == 200
     assert action_named("Tanıtım") is not None
     assert {"es", "es_MX", "pt_PT", "tr"} < set(catalogues.languages())

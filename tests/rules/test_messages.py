@@ -2,6 +2,7 @@
 
 import json
 import pickle
+from concurrent.futures import ThreadPoolExecutor
 from datetime import date
 
 import pytest
@@ -67,3 +68,14 @@ def test_a_sentence_takes_others_as_values(portuguese):
     members = [ngettext("%(num)s member", "%(num)s members", 2), "<b>"]
     assert render_template_string("{{ told }}", told=_("%(who)s", who=members)) == "2 membros e &lt;b&gt;"
     assert _("%(who)s", who=members) == "2 members and <b>"
+
+
+def test_visitors_who_come_together_share_one_reading_of_a_catalogue(tmp_path):
+    file = tmp_path / "es" / catalogues.FILE
+    file.parent.mkdir(parents=True)
+    # So long that the others arrive while the first one reads.
+    file.write_text("".join(f'#: page.html\nmsgid "Day {day}"\nmsgstr "Fecha {day}"\n\n' for day in range(2000)))
+    with ThreadPoolExecutor(8) as visitors:
+        read = set(visitors.map(catalogues.catalogue, ["es", "es_MX"] * 4, [tmp_path] * 8))
+    [spanish] = read
+    assert all(spanish.gettext(f"Day {day}") == f"Fecha {day}" for day in range(2000))

@@ -37,6 +37,7 @@ class MadeUp(NullTranslations):
 def install(monkeypatch):
     read = catalogues.read_catalogue
     monkeypatch.setitem(catalogues.languages(), LANGUAGE, GREEK)
+    monkeypatch.setattr("govern.web.language.language_codes", lambda: tuple(catalogues.languages()))
     monkeypatch.setattr(
         catalogues, "read_catalogue", lambda code, folder: MadeUp() if code == LANGUAGE else read(code, folder)
     )
