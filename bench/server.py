@@ -25,6 +25,7 @@ def make_app() -> Wsgi:
     sys.modules["rich"] = None  # type: ignore[assignment]
     from govern import config  # noqa: PLC0415
     from govern.app import create_app  # noqa: PLC0415
+    from govern.cli.forking import prepare_to_fork  # noqa: PLC0415
     from govern.kernel import memory  # noqa: PLC0415
 
     memory.one_arena()  # as govern.wsgi does
@@ -32,6 +33,7 @@ def make_app() -> Wsgi:
     settings = config.load()
     govern = create_app(settings)
     bare = make_floor(settings.database_url)
+    prepare_to_fork(None)  # the unit is measured without a cluster
 
     def choose(environ: dict[str, Any], start_response: Any) -> Iterable[bytes]:
         chosen: Wsgi = bare if environ["PATH_INFO"].startswith(PREFIX) else govern

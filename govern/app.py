@@ -72,6 +72,16 @@ def create_app(settings: Settings | None = None, *, features: Sequence[Package] 
     return app
 
 
+def create_bare_app(settings: Settings) -> Flask:
+    """Build an application that can only look into the database. It spares the time and memory of all the routes."""
+    app = Flask(__name__, static_folder=None, instance_path=str(settings.instance))
+    app.config.update(_flask_config(settings))
+    db.init_app(app)
+    with app.app_context():
+        database.prepare(db.engine)
+    return app
+
+
 def _flask_config(settings: Settings) -> dict[str, object]:
     # An error's text goes to the log, and the values of a refused statement may be a ballot or a token.
     engine_options: dict[str, object] = {"hide_parameters": True}

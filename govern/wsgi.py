@@ -30,9 +30,10 @@ with _refusing_plainly():
 
 # Loading takes seconds: wrong settings are told before it, and it goes quicker with rare collections.
 from govern.app import create_app  # noqa: E402
+from govern.cli.forking import prepare_to_fork  # noqa: E402
 from govern.cli.locks import mark_running  # noqa: E402
 
 with _refusing_plainly():
     app = create_app(settings)
     lock = mark_running(app)
-memory.give_back()
+prepare_to_fork(app)

@@ -13,6 +13,7 @@ from govern import config
 from govern.cli.application import describe_unused_database
 from govern.cli.first_start.gate import Gate
 from govern.cli.first_start.installation import Installation
+from govern.cli.forking import prepare_to_fork
 from govern.cli.locks import running
 from govern.cli.nightly import NightlyBackup
 from govern.cli.ports import check_port
@@ -49,6 +50,7 @@ def run(host: str, port: int, keep: int, workers: int | None) -> None:
         installation.start_if_founded()
         click.echo(f"Govern keeps its data in {installation.settings.instance} and its backups in {backups}")
         gate = Gate(installation)
+        prepare_to_fork(installation.app)
 
         with suppress(SystemExit), serving_beside(gate, listen(host, port), workers) as server:
             click.echo(f"It listens at http://{host}:{port}, for those who open {installation.settings.origin}")

@@ -5,6 +5,7 @@ from flask import Flask
 
 from govern import config
 from govern.cli.application import describe_unused_database, make_app
+from govern.cli.forking import prepare_to_fork
 from govern.cli.locks import running
 from govern.cli.ports import check_port
 from govern.cli.web_server import listen, serve_until_stopped, workers_option
@@ -22,6 +23,7 @@ def serve_production(app: Flask, host: str, port: int, workers: int | None = Non
         check_port(host, port)
         listener = listen(host, port)
         click.echo(f"Govern listens at http://{host}:{port}, for those who open {app.config['GOVERN'].origin}")
+        prepare_to_fork(app)
         serve_until_stopped(app, listener, workers)
 
 

@@ -1,7 +1,7 @@
 """The web server of ``govern serve`` and ``govern run``: gunicorn keeps an ``HttpServer`` running on each core.
 
 The application is loaded once and then forked, so the processes share its memory. Start the server before any thread,
-and with no connection to SQLite open: neither survives a fork.
+and with no connection to SQLite open: neither survives a fork. Call ``prepare_to_fork`` first.
 """
 
 import multiprocessing
@@ -17,10 +17,8 @@ from wsgiref.types import WSGIApplication
 import click
 from gunicorn.app.base import BaseApplication
 from gunicorn.workers.base import Worker
-from sqlalchemy.orm import configure_mappers
 
 from govern.cli.http_server import STOP_SECONDS, HttpServer
-from govern.kernel import memory
 from govern.kernel.writing import MEGABYTE
 
 MOST_WORKERS = 8
@@ -122,8 +120,6 @@ def serve_until_stopped(app: WSGIApplication, listener: int, workers: int | None
     }
     if os.access(FOLDER_IN_MEMORY, os.W_OK):
         options["worker_tmp_dir"] = FOLDER_IN_MEMORY  # so that a worker can start on a full disk
-    configure_mappers()  # once for all workers, and not in the first request of each
-    memory.give_back()
     Gunicorn(app, options).run()
 
 

@@ -7,6 +7,8 @@ from contextlib import contextmanager
 
 _ARENA_MAX = -8
 """glibc's M_ARENA_MAX."""
+_GAPS = 100_000
+"""So many of the smallest blocks are 3 MB."""
 
 
 def one_arena() -> None:
@@ -34,9 +36,31 @@ def without_collecting() -> Iterator[None]:
 
 def give_back() -> None:
     """Return what starting left over, and never search the rest again; after everything is loaded."""
-    gc.collect()
+    trim()
     gc.freeze()
+
+
+def trim() -> None:
+    """Return what a large piece of work left over."""
+    gc.collect()
     _library("malloc_trim", 0)
+
+
+def settle() -> None:
+    """Leave what is loaded so that forked processes go on sharing as much of it as they can."""
+    give_back()
+    gc.set_threshold(10_000, 10, 10)  # a look is now cheap, and less garbage waits for it
+    _fill_gaps()
+
+
+def _fill_gaps() -> None:
+    """Use up the small gaps between what is loaded, for good.
+
+    Otherwise each process fills them, above all with SQLite's schema, and gets its own copy of a page for every gap.
+    """
+    malloc = ctypes.CDLL(None).malloc
+    for _gap in range(_GAPS):
+        malloc(ctypes.c_size_t(1))
 
 
 def _library(function: str, *numbers: int) -> None:

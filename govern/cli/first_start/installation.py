@@ -13,7 +13,7 @@ from flask import Flask
 from sqlalchemy import inspect, text
 
 from govern import config, database
-from govern.app import create_app
+from govern.app import create_bare_app
 from govern.cli import databases
 from govern.cli.application import make_app, mode_of, opened
 from govern.cli.copies import DATABASE_VARIABLE, SECRET_VARIABLE
@@ -61,7 +61,7 @@ class Installation:
 
     def _has_cluster(self) -> bool:
         """Look into a database of any version. RuleBrokenError where it seems to be the wrong one."""
-        with opened(create_app(self.settings)):
+        with opened(create_bare_app(self.settings)):
             if revisions()[0] is None:
                 self._check_unused()
                 return False
