@@ -14,6 +14,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import GovernError
 
 COMMAND_LINE = Actor(user_id=0, name="Govern", label="the command line")
+_KEPT_OPEN = "govern_kept_open"
 
 
 def make_app(mode: str | None = None, instance: str | None = None, origin: str = "") -> Flask:
@@ -54,7 +55,13 @@ def opened(app: Flask) -> Iterator[Flask]:
             raise GovernError("The file of the database is damaged. Bring a backup back: govern restore") from error
         finally:
             db.session.remove()
-            db.engine.dispose()
+            if _KEPT_OPEN not in app.extensions:
+                db.engine.dispose()
+
+
+def keep_open(app: Flask) -> None:
+    """Stop ``opened`` from closing the connections of an application that other threads are using."""
+    app.extensions[_KEPT_OPEN] = True
 
 
 def describe_assumed_origin() -> str:

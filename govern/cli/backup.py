@@ -8,6 +8,7 @@ from functools import partial
 from pathlib import Path
 
 import click
+from flask import Flask
 from sqlalchemy import event
 from sqlalchemy.exc import DatabaseError
 
@@ -45,11 +46,15 @@ def backup(file: Path, keep: int | None) -> None:
     In a folder it gets a name with the time. A copy with flaws is written too, and the command ends with 1. The last
     copy that passed the check is never deleted.
     """
-    app = make_app()
+    make_backup(make_app(), file, keep)
+
+
+def make_backup(app: Flask, file: Path, keep: int | None, progress: Progress = lambda _step, _share: None) -> None:
+    """Do all that the command does: it raises or ends the alarms, prints, and leaves by SystemExit after flaws."""
     try:
         check_place(file, app.config["GOVERN"].instance, counted=bool(keep))
         with opened(app):
-            written, verdict = write_copy(lambda found: name_copy(file, found))
+            written, verdict = write_copy(lambda found: name_copy(file, found), progress=progress)
             # Before older copies are deleted: they may be the last that this server can restore.
             check_restorable(written)
         if keep:

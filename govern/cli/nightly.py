@@ -12,10 +12,16 @@ import structlog
 from flask import Flask
 
 from govern import database
-from govern.kernel import clock
+from govern.cli.application import keep_open
+from govern.cli.backup import make_backup
+from govern.cli.copies import WORK_PREFIX
+from govern.cli.work import STOP_SECONDS
+from govern.database.statements import forget_statements
+from govern.kernel import clock, memory
 from govern.people.installation.queries import awaits_confirmation
 from govern.services.audit.queries.entries import find_last_entry
 from govern.services.cluster.queries import get_cluster
+from govern.system.rules.tasks import Step
 
 AT_NIGHT = time(3, 30)
 RETRY_AFTER = timedelta(hours=1)
@@ -37,14 +43,16 @@ def is_due(last: datetime | None, now: datetime, zone: str) -> bool:
 
 
 class NightlyBackup:
-    """Context: a thread that starts ``govern backup`` when it is due.
+    """Context: a thread that does what ``govern backup`` does, when that is due.
 
-    That is a process of its own: checking the copy would slow the pages down, and keep its memory afterwards.
+    Pages are served by other processes, so it delays none. A process of its own would load all of Govern once more.
     """
 
     def __init__(self, app: Flask, folder: Path, keep: int) -> None:
+        keep_open(app)
         self.app = app
         self.folder = folder
+        self.keep = keep
         self.command = [sys.executable, "-P", "-m", "govern", "backup", "--keep", str(keep), str(folder)]
         self.tried_at: datetime | None = None
         self.stopping = threading.Event()
@@ -56,7 +64,7 @@ class NightlyBackup:
 
     def __exit__(self, *_error: object) -> None:
         self.stopping.set()
-        self.thread.join()
+        self.thread.join(STOP_SECONDS)
 
     def _watch(self) -> None:
         while not self.stopping.wait(LOOK_SECONDS):
@@ -82,7 +90,28 @@ class NightlyBackup:
         self._back_up()
 
     def _back_up(self) -> None:
-        """Run the command to its end, or until Govern stops. It tells the administrator of its own failures."""
+        """Back up to the end, or until Govern stops. A backup tells the administrator of its own failures."""
+        instance: Path = self.app.config["GOVERN"].instance
+        if any(instance.glob(f"{WORK_PREFIX}*")):
+            # One did not finish, perhaps for want of memory. It must not take Govern down after every start.
+            self._back_up_in_own_process()
+            return
+        with self.app.app_context():
+            forget_statements()
+        try:
+            make_backup(self.app, self.folder, self.keep, self._between_steps)
+        except SystemExit as ending:
+            if ending.code:
+                log.warning("nightly backup failed", status=ending.code)
+        finally:
+            memory.trim()
+
+    def _between_steps(self, _step: Step, _share: float) -> None:
+        if self.stopping.is_set():
+            raise SystemExit  # no Exception, so it raises no alarm
+        forget_statements()  # each check has its own
+
+    def _back_up_in_own_process(self) -> None:
         env = os.environ | {"GOVERN_INSTANCE": str(self.app.config["GOVERN"].instance)}
         with subprocess.Popen(self.command, env=env, stdin=subprocess.DEVNULL) as process:  # noqa: S603 - our own words
             while process.poll() is None:

@@ -7,6 +7,7 @@ from typing import Any, TypeVar, cast
 from sqlalchemy import Executable, Row, Select
 
 from govern.extensions import db
+from govern.kernel import memory
 
 Builder = TypeVar("Builder", bound=Callable[..., Executable])
 STATEMENTS_PER_BUILDER = 32
@@ -23,6 +24,12 @@ def build_once(build: Builder) -> Builder:
     that holds two CTEs of one name.
     """
     return cast(Builder, lru_cache(maxsize=STATEMENTS_PER_BUILDER)(build))
+
+
+def forget_statements() -> None:
+    """Free the memory of the compiled statements, after work that does not come again soon."""
+    db.engine.clear_compiled_cache()
+    memory.trim()
 
 
 def fetch_rows(statement: Executable, **parameters: object) -> Sequence[Row[*tuple[Any, ...]]]:
