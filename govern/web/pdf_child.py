@@ -38,7 +38,7 @@ class Printer:
         # A document loads nothing, not from the network and not from this machine's files: what it shows is in it.
         self.fetcher = URLFetcher(allowed_protocols=["data"])
         self.css = weasyprint.CSS(filename=stylesheet, font_config=self.fonts)
-        # Modules live as long as the process, and a document leaves few cycles: look for garbage rarely.
+        # Modules live as long as the process, and little becomes garbage before a document is done: look rarely.
         gc.freeze()
         gc.set_threshold(100_000, 20, 20)
 
@@ -111,6 +111,7 @@ def main() -> None:
                 line.send_bytes(b"M")
             else:
                 line.send_bytes(answer(printer, wanted))
+                gc.collect(1)  # now all of the document is garbage, and the next one can have its memory
 
 
 if __name__ == "__main__":

@@ -29,6 +29,8 @@ from govern.services.notifications.rules.mail import Enclosure
 from govern.web import formats, pdf
 
 MOST_CODES = 4
+MANY_PAPERS = 50
+"""Fewer are printed by one process: each further one would take 50 MB to save a second or two."""
 PAPERS_A_STEP = 100
 INVOICES_ZIP = "dues.invoices_zip"
 HOW_TO_PAY = re.compile(r'<section class="pay">.*?</section>', re.DOTALL)
@@ -203,7 +205,11 @@ def _order_text(named: NamedOrder) -> str:
 def invoices_zip(step: ExportProgress) -> list[ExportFile]:
     """Render the next invoices of a year as PDF, for an export of kind ``INVOICES_ZIP``."""
     copies = list_copies(list_issued(step.arguments["year"], after=step.done, limit=PAPERS_A_STEP))
-    made = pdf.render_all(pdf_document(copy) for copy in copies)
+    documents = (pdf_document(copy) for copy in copies)
+    if step.done + len(copies) < MANY_PAPERS:
+        made = [pdf.render(document) for document in documents]
+    else:
+        made = pdf.render_all(documents)
     names = [f"{copy.issued.wording.file_name}.pdf" for copy in copies]
     return [ExportFile(name, content) for name, content in zip(names, made, strict=True)]
 
