@@ -14,6 +14,7 @@ from bench.documents import document_rows
 from bench.facts import machine_facts
 from bench.figures import Row
 from bench.hall import hall_rows
+from bench.memory import memory_rows
 from bench.moving import moving_rows
 from bench.pages import ledger_rows, page_rows
 from bench.recounts import recount_rows, verify_rows
@@ -21,19 +22,20 @@ from bench.revisions import revision_rows
 from bench.sheets import sheet_rows
 from bench.standards import standard_rows
 from bench.starting import start_rows
-from bench.unit import unit_milliseconds
+from bench.unit import unit_milliseconds, with_its_unit
 
 PARTS: dict[str, tuple[Callable[[int], Iterator[Row]], int, int]] = {
     "ballot": (ballot_rows, 1000, 100),
     "hall": (hall_rows, 1000, 50),
     "pages": (page_rows, 1000, 30),
+    "memory": (memory_rows, 30, 5),
     "ledger": (ledger_rows, 10_000, 100),
     "standards": (standard_rows, 240, 40),
     "revisions": (revision_rows, 600, 200),
     "sheets": (sheet_rows, 500, 200),
     "recount": (recount_rows, 1_000_000, 20_000),
     "verify": (verify_rows, 200_000, 10_000),
-    "documents": (document_rows, 100, 10),
+    "documents": (document_rows, 100, 50),
     "bank": (bank_rows, 10_000, 1000),
     "moving": (moving_rows, 10, 2),
     "start": (start_rows, 2, 1),
@@ -45,8 +47,6 @@ def main(arguments: list[str]) -> int:
     """Measure; 0 when every target is met, 1 otherwise."""
     options = parser().parse_args(arguments)
     facts = machine_facts()
-    facts["One unit"] = f"{unit_milliseconds():.2f} ms"
-    print(f"one unit: {facts['One unit']}", file=sys.stderr, flush=True)
     rows: list[Row] = []
     print(report.HEAD, end="", flush=True)
     for name in options.only or PARTS:
@@ -63,8 +63,10 @@ def main(arguments: list[str]) -> int:
 def measure(name: str, *, quick: bool) -> Iterator[Row]:
     """Yield the rows of one part. If it fails, a last row says so, and the other parts still run."""
     part, whole, small = PARTS[name]
+    unit_milliseconds.cache_clear()  # a part that failed may have left one
     try:
-        yield from part(small if quick else whole)
+        for row in part(small if quick else whole):
+            yield with_its_unit(row)
     except Exception as error:
         traceback.print_exc()
         # The error's words may name folders of this machine, so they stay on the terminal.

@@ -48,13 +48,17 @@ def installed(engine: str) -> Iterator[Installation]:
                 yield from _installed(engine, url, folder)
 
 
-def _installed(engine: str, url: str, folder: Path) -> Iterator[Installation]:
-    environment = {
+def environment_for(url: str, folder: Path) -> dict[str, str]:
+    return {
         "GOVERN_MODE": config.PRODUCTION,
         "GOVERN_INSTANCE": str(folder),
         "GOVERN_DATABASE_URL": url,
         "GOVERN_SECRET_KEY": token_hex(32),
     }
+
+
+def _installed(engine: str, url: str, folder: Path) -> Iterator[Installation]:
+    environment = environment_for(url, folder)
     app = create_app(config.load(environment))
     database.set_mode(database.WRITE)
     with app.app_context():

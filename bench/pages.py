@@ -1,4 +1,4 @@
-"""Every page: the statements it sends at 10, 100 and 1,000 rows; time; memory; the weight of the first."""
+"""Every page: the statements it sends at 10, 100 and 1,000 rows; time; the weight of the first."""
 
 import gzip
 import re
@@ -16,7 +16,7 @@ from bench import filling
 from bench.browser import Browsers, CookieJar
 from bench.figures import Figure, Row
 from bench.installation import SQLITE, Installation, installed
-from bench.serving import Server, private_of, serving
+from bench.serving import Server, serving
 from bench.statements import asked
 from bench.unit import both, in_units
 from govern.extensions import db
@@ -27,7 +27,6 @@ from govern.web.paging import PAGE_SIZE
 
 MOST_STATEMENTS = 25
 MOST_UNITS = 75
-MOST_MEGABYTES = 200
 FIRST_VIEW, FIRST_REQUESTS = 60, 6
 LEDGER_GROWTH = 1.25
 KILO = 1000
@@ -196,19 +195,12 @@ def _served_rows(inst: Installation, cookies: Mapping[str, str], pages: Sequence
             home = reader.read(("secretariat", "/"))
             files = set(re.findall(r'(?:href|src)="(/static/[^"#]+)', home.decode()))
             view = [home, *(reader.read(("secretariat", path)) for path in files)]
-        memory = max(server.resident())
-        private = max(private_of(pid) for pid in server.workers)
     slowest = sorted(times, key=lambda page: -times[page])[:3]
     slowest_times = [f"{path} as {name} {both(times[name, path])}" for name, path in slowest]
     yield Row(
         f"processor time of the slowest page, with {members} members",
         [in_units("", max(times.values()), MOST_UNITS)],
         "; ".join([*slowest_times, f"everyday pages of the secretariat: {', '.join(everyday)}"]),
-    )
-    yield Row(
-        "memory of a worker after all pages",
-        [Figure("", memory, MOST_MEGABYTES, "MB")],
-        f"resident; {private:.0f} MB of it is its own, and the rest is shared with the other workers",
     )
     weight = sum(len(gzip.compress(body, 6)) for body in view) / KILO
     yield Row("first view", [Figure("gzip", weight, FIRST_VIEW, "KB"), Figure("requests", len(view), FIRST_REQUESTS)])

@@ -14,7 +14,8 @@ Written by `python3 run.py bench`; do not edit. Absolute figures do not travel f
 stands beside its floor, taken in the same run and processes: a bare Flask route that stores one row durably through
 the raw driver, as fast as that can honestly be done (`bench/floor.py` says how writers queue). Ratios are medians of
 three repetitions in which floor and application take turns. A **unit** is the processor time of one such insert on
-SQLite through gunicorn's own threads (gthread), with a connection for each request.
+SQLite through gunicorn's own threads (gthread), with a connection for each request. It is measured again for each row,
+just after the times that it is compared with.
 
 16 connections ask as fast as they are answered; every ballot is cast by an elector of its own with a session cookie and
 a form token of its own, and later changed by the same elector. Whatever else the machine did then is in the figures.

@@ -147,12 +147,6 @@ def cpu_of(pid: int) -> float:
     return (int(fields[11]) + int(fields[12])) / TICKS
 
 
-def private_of(pid: int) -> float:
-    """Megabytes that a process shares with no other: what one more worker costs."""
-    lines = Path(f"/proc/{pid}/smaps_rollup").read_text().splitlines()
-    return sum(int(line.split()[1]) for line in lines if line.startswith("Private_")) / 1024
-
-
 def resident_of(pid: int) -> float:
     """Resident megabytes (2^20 bytes) of a process."""
     lines = Path(f"/proc/{pid}/status").read_text().splitlines()

@@ -1,12 +1,17 @@
 """The unit in which times can be compared between machines: one bare durable insert through gunicorn's threads."""
 
+import sqlite3
+from contextlib import closing
+from dataclasses import replace
 from functools import cache
 from http import HTTPStatus
+from pathlib import Path
 from statistics import median
+from tempfile import TemporaryDirectory
 
-from bench import load
-from bench.figures import Figure
-from bench.installation import SQLITE, installed
+from bench import floor, load
+from bench.figures import Figure, Row
+from bench.installation import SQLITE, environment_for
 from bench.serving import Server, serving_by_gthread
 
 INSERTS = 1000
@@ -15,9 +20,28 @@ REPETITIONS = 5
 
 @cache
 def unit_milliseconds() -> float:
+    """Return the unit of the row that is being written. A shared machine changes its speed during a run."""
+    return measure_unit()
+
+
+def with_its_unit(row: Row) -> Row:
+    """Name the unit in a row that has used one, and let the next row measure its own."""
+    if not unit_milliseconds.cache_info().currsize:
+        return row
+    unit = f"one unit {unit_milliseconds():.2f} ms"
+    unit_milliseconds.cache_clear()
+    return replace(row, detail=f"{row.detail}; {unit}" if row.detail else unit)
+
+
+def measure_unit() -> float:
     """Return the server's processor time for one insert on SQLite, with a connection for each request."""
-    with installed(SQLITE) as inst, serving_by_gthread(inst.environment, inst.folder) as server:
-        return median(_time_inserts(server) for _repetition in range(REPETITIONS))
+    with TemporaryDirectory(prefix="govern-bench-") as name:
+        folder = Path(name)
+        file = folder / "floor.db"
+        with closing(sqlite3.connect(file)) as connection:
+            connection.execute(floor.table_for(SQLITE))
+        with serving_by_gthread(environment_for(f"sqlite:///{file}", folder), folder) as server:
+            return median(_time_inserts(server) for _repetition in range(REPETITIONS))
 
 
 def _time_inserts(server: Server) -> float:

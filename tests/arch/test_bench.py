@@ -2,13 +2,14 @@
 
 import importlib
 import os
+import sys
 import time
 from pathlib import Path
 
 import pytest
 
 from bench import __main__ as command
-from bench import load, pages, processes, report
+from bench import load, memory, pages, processes, report, unit
 from bench.figures import Figure, Row, paired, percentile
 
 MODULES = sorted(path.stem for path in (Path(__file__).parents[2] / "bench").glob("[a-z]*.py"))
@@ -90,13 +91,41 @@ def test_a_failed_part_is_a_row_and_loses_no_other(tmp_path, monkeypatch, capsys
 
     monkeypatch.setattr(command, "PARTS", {"start": (failing, 2, 1), "bank": (sound, 3, 1)})
     monkeypatch.setattr(command, "machine_facts", dict)
-    monkeypatch.setattr(command, "unit_milliseconds", lambda: 1.0)
     monkeypatch.setattr(report, "RESULTS", tmp_path / "results")
     assert command.main([]) == 1
     assert "| first | met |" in printed_before_the_error[0]
     assert "Directory not empty" in capsys.readouterr().err
     rows = [line.split(" | ")[:2] for line in report.RESULTS.read_text().splitlines() if line.startswith("|")]
     assert rows[2:] == [["| start", "FAILED"], ["| first", "met"], ["| last", "met"]]
+
+
+def test_each_row_in_units_measures_its_own(monkeypatch):
+    def part(_size):
+        yield Row("quiet", [unit.in_units("", 100, 75)], unit.both(10))
+        yield Row("no time", [Figure("", 1, 5)])
+        yield Row("busy", [unit.in_units("", 200, 75)])
+
+    monkeypatch.setattr(command, "PARTS", {"pages": (part, 2, 1)})
+    monkeypatch.setattr(unit, "measure_unit", [4.0, 2.0].pop)
+    rows = [(row.figures[0].value, row.detail) for row in command.measure("pages", quick=True)]
+    assert rows == [(50, "10 ms = 5 units; one unit 2.00 ms"), (1, ""), (50, "one unit 4.00 ms")]
+
+
+@pytest.mark.skipif(not Path("/proc").exists(), reason="the bench needs Linux")
+def test_the_memory_of_a_program_includes_its_children_and_counts_what_they_share_once(tmp_path):
+    program = """
+import os, time
+shared = b"s" * 40 * 2**20
+if not os.fork():
+    own = b"o" * 40 * 2**20
+    print("ready", flush=True)
+time.sleep(600)
+"""
+    log = tmp_path / "log"
+    with processes.running([sys.executable, "-c", program], tmp_path, os.environ, log) as parent:
+        while not log.read_text():
+            time.sleep(0.01)
+        assert 80 < memory.megabytes_of(parent.pid) < 120
 
 
 @pytest.mark.skipif(not Path("/proc").exists(), reason="the bench needs Linux")
