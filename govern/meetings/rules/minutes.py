@@ -3,7 +3,6 @@
 import re
 from collections.abc import Sequence
 from datetime import datetime
-from os.path import commonprefix
 from textwrap import shorten
 
 from govern.kernel.canonical import sha256_hex
@@ -58,10 +57,17 @@ def check_circulating(meeting: MeetingTimes, now: datetime, unmarked: Sequence[s
 
 def join_texts(theirs: str, own: str) -> str:
     """Join two versions of a text, without repeating the whole sentences with which both begin."""
-    shared = commonprefix([theirs, own])  # noqa: RUF071 - texts, not paths
+    shared = _shared_beginning(theirs, own)
     sentence_ends = [end.end() for end in SENTENCE_END.finditer(shared)]
     own_rest = own[max(sentence_ends, default=0) :]
     return f"{theirs}\n\n{own_rest}".strip()
+
+
+def _shared_beginning(first: str, second: str) -> str:
+    for position, letter in enumerate(first):
+        if not second.startswith(letter, position):
+            return first[:position]
+    return first
 
 
 def text_mark(text: str) -> str:
