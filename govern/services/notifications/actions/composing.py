@@ -67,7 +67,7 @@ def read_sender(sender: str) -> Address:
     """Return the sender in a form that every server accepts; SenderError where there is none."""
     name, address = parseaddr(sender)
     try:
-        return Address(name, addr_spec=_with_ascii_domain(address))
+        return _read_address(address, name)
     except (MessageError, ValueError, IndexError):  # the last is Python's answer to an address that ends too soon
         raise SenderError(
             f"GOVERN_MAIL_FROM: {sender!r} is no address that mail servers take. Use one without accents before the @."
@@ -82,9 +82,9 @@ def compose(mail: DueMail, sender: str, head: Letterhead, files: Sequence[Enclos
     from_address = read_sender(sender)
     message = EmailMessage(policy=SAFE)
     message["From"] = Address(from_address.display_name or head.name, from_address.username, from_address.domain)
-    message["To"] = Address(addr_spec=_with_ascii_domain(mail.to))
-    if head.answers_to:
-        user, _at, host = _with_ascii_domain(head.answers_to).rpartition("@")
+    message["To"] = _read_address(mail.to)
+    user, _at, host = _with_ascii_domain(head.answers_to).rpartition("@")
+    if head.answers_to and user.isascii():  # no header can carry an accent before the @
         message["Reply-To"] = Address(head.name, user, host)
     message["Subject"] = mail.subject
     message["Date"] = format_datetime(clock.now())  # it may have waited for days, and is read as proof of notice
@@ -124,6 +124,14 @@ def _attach(message: EmailMessage, file: Enclosure) -> None:
         maintype = "application"
         subtype = "ics"
     message.add_attachment(file.content, maintype=maintype, subtype=subtype, filename=file.name)
+
+
+def _read_address(address: str, name: str = "") -> Address:
+    """Parse an address; ValueError for an accent before the @, which Python itself refuses only up to 3.14."""
+    plain = _with_ascii_domain(address)
+    if not plain.isascii():
+        raise ValueError("the address has non-ASCII characters before the @")
+    return Address(name, addr_spec=plain)
 
 
 def _with_ascii_domain(address: str) -> str:
