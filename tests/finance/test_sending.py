@@ -24,7 +24,7 @@ from govern.services.jobs.actions.queue import run_chains
 from govern.services.notifications.actions.sending import send_due
 from govern.services.notifications.models import Mail
 from tests.support import factories
-from tests.support.dues import billed
+from tests.support.dues import billed, browse
 from tests.support.pages import figures_in, has
 
 TODAY = date(2026, 11, 20)
@@ -60,6 +60,23 @@ def test_the_address_of_the_organisation_serves_where_nobody_is_appointed(keys):
     assert send_invoice(SYSTEM, invoice, on=TODAY).sent_to == "pay@spa.example, info@spa.example"
     assert [mail.to for mail in mails()] == ["pay@spa.example", "info@spa.example"]
     assert get_year(2026).unreached == []
+
+
+def test_the_bill_names_an_address_that_refused_it_until_it_is_sent_again(app, keys, at_d):
+    def send():
+        send_invoice(SYSTEM, db.session.get(Invoice, keys["invoice"]), on=TODAY)
+
+    def count_address():
+        page = browse(app, keys["staff"]).get(f"/dues/invoices/{keys['invoice']}")
+        return page.text.count("refused@spa.example")
+
+    send()
+    db.session.execute(update(Mail).values(to="refused@spa.example"))
+    assert count_address() == 0
+    db.session.execute(update(Mail).values(given_up_at=at_d, last_error="550 No such user"))
+    assert count_address() == 1
+    send()
+    assert count_address() == 0
 
 
 def test_what_is_paid_is_not_sent(keys):

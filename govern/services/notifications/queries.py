@@ -146,6 +146,12 @@ def list_undelivered() -> Sequence[Undelivered]:
     return addresses
 
 
+def list_undelivered_addresses(key_start: str) -> Sequence[str]:
+    """Return the addresses at which a mail with such a key does not arrive."""
+    statement = select(Mail.to).where(is_undelivered(), Mail.key.startswith(key_start)).order_by(Mail.to)
+    return db.session.scalars(statement).all()
+
+
 def list_unsent_addresses(key_start: str, premise: str, *only: ColumnElement[bool]) -> set[str]:
     """Return the addresses for which a mail with such a key and this premise has not left."""
     is_meant = and_(Mail.key.startswith(key_start), Mail.premise == premise, *only)

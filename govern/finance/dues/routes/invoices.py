@@ -39,6 +39,7 @@ from govern.finance.ledger.rules.access import may_read_books
 from govern.kernel.currency import major_text
 from govern.people.members.queries.register import get_card
 from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.notifications.queries import list_undelivered_addresses
 from govern.web.access import actor, allow
 from govern.web.amounts import read_amount
 from govern.web.forms import PlainForm, attempt, date_value, flash_message, prefilled, submitted, text_value
@@ -68,6 +69,7 @@ def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
     card = get_card(invoice.member_id)
     party = parties_of([invoice])[invoice.id]
     row = next(row for row in rows if row.id == invoice.id)
+    sending = find_sending(invoice)
     return page(
         "dues/invoice.html",
         form=form,
@@ -76,7 +78,8 @@ def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
         e_invoice=has_e_invoice(invoice.currency) and invoice.kind != OPENING and not invoice.is_notice,
         accountant_number=find_accountant_number(invoice),
         names_order=may_name_order(actor(), invoice),
-        sending=find_sending(invoice),
+        sending=sending,
+        undelivered=list_undelivered_addresses(f"invoice-sending:{sending.id}:") if sending else [],
         invoice=invoice,
         tax_name=tax_name_of(invoice),
         row=row,
