@@ -5,7 +5,6 @@ quorum, votes between options by every method, secret ones, one by proxy, one ce
 some whose result a later count corrects. Its keys were made for it alone.
 """
 
-import shutil
 from datetime import UTC, date, datetime
 from functools import partial
 from html import unescape
@@ -16,7 +15,6 @@ from sqlalchemy import select, update
 
 from govern import database
 from govern.cli.checking import check, run_checks
-from govern.cli.migrating import migrate_database
 from govern.cli.restore import restore
 from govern.extensions import db
 from govern.kernel.actor import Role
@@ -30,6 +28,7 @@ from govern.voting.votes.queries.decisions import get_decision_by_number, list_d
 from tests.conftest import running_app
 from tests.support.commands import invoke
 from tests.support.pages import has, leads_to, notices, to_do
+from tests.support.samples import copy_upgraded
 
 SAMPLE = Path(__file__).parents[1] / "samples" / "15ee3b4"
 DECISIONS = 42
@@ -43,20 +42,9 @@ def writable_again():
     database.set_mode(database.WRITE)
 
 
-@pytest.fixture(scope="module")
-def upgraded(tmp_path_factory):
-    """The installation of then, brought to this version."""
-    folder = shutil.copytree(SAMPLE / "instance", tmp_path_factory.mktemp("old") / "instance")
-    for key in folder.glob("*.key"):
-        key.chmod(0o600)
-    with running_app(folder, f"sqlite:///{folder / 'govern.db'}") as app:
-        migrate_database(app)
-    return folder
-
-
 @pytest.fixture
-def old_app(upgraded, tmp_path):
-    folder = shutil.copytree(upgraded, tmp_path / "old")
+def old_app(tmp_path, tmp_path_factory):
+    folder = copy_upgraded("15ee3b4", tmp_path / "old", tmp_path_factory)
     with running_app(folder, f"sqlite:///{folder / 'govern.db'}") as app:
         yield app
 

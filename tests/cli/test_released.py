@@ -14,7 +14,6 @@ import re
 import shutil
 from collections import Counter
 from datetime import UTC, date, datetime, timedelta
-from pathlib import Path
 
 import pytest
 from sqlalchemy import func, select
@@ -69,10 +68,9 @@ from tests.support.dues import billed
 from tests.support.moving_in import stored
 from tests.support.ownership import same_owner
 from tests.support.pages import text_in, to_do
+from tests.support.samples import RELEASES, SAMPLES, copy_upgraded
 from tests.support.seats import can_chair, correct_seat, holders_shown, leave
 
-SAMPLES = Path(__file__).parents[1] / "samples"
-SAMPLE = SAMPLES / "376f59b"
 TODAY = date(2026, 11, 20)
 
 
@@ -101,11 +99,8 @@ def folder(tmp_path, monkeypatch):
     ("version", "decisions"), [("376f59b", 6), ("5bb051b", 2), ("1de8ad2", 1), ("d4cdd02", 2), ("e42e6a0", 4)]
 )
 @pytest.mark.slow
-def test_its_database_is_upgraded_checked_and_exported(folder, tmp_path, version, decisions):
-    shutil.copytree(SAMPLES / version / "instance", folder)
-    for key in folder.glob("*.key"):
-        key.chmod(0o600)
-    run("upgrade")
+def test_its_database_is_upgraded_checked_and_exported(folder, tmp_path_factory, tmp_path, version, decisions):
+    copy_upgraded(version, folder, tmp_path_factory)
     assert re.search(rf"holds +{decisions}  decisions: stored result", run("check"))
     run("export", "--decision", "2026-001", tmp_path / "bundle.zip")
     assert "The bundle holds." in run("verify", tmp_path / "bundle.zip")
@@ -115,11 +110,10 @@ def test_its_database_is_upgraded_checked_and_exported(folder, tmp_path, version
 @pytest.mark.parametrize(
     ("version", "ordinary", "doubted"), [("376f59b", "ordinary-ga", []), ("5bb051b", "ordinary", ["ordinary"])]
 )
-def test_its_ordinary_rule_stays_and_only_a_doubtful_one_is_asked_about(folder, version, ordinary, doubted):
-    shutil.copytree(SAMPLES / version / "instance", folder)
-    for key in folder.glob("*.key"):
-        key.chmod(0o600)
-    run("upgrade")
+def test_its_ordinary_rule_stays_and_only_a_doubtful_one_is_asked_about(
+    folder, tmp_path_factory, version, ordinary, doubted
+):
+    copy_upgraded(version, folder, tmp_path_factory)
     with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
         rule = find_assembly_profile("ordinary", date.max)
         assert (rule.code, rule.is_default) == (ordinary, ordinary == "ordinary-ga")
@@ -127,13 +121,10 @@ def test_its_ordinary_rule_stays_and_only_a_doubtful_one_is_asked_about(folder, 
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("version", sorted(sample.name for sample in SAMPLES.iterdir() if sample.is_dir()))
-def test_its_balances_open_bills_and_voting_rights_stay(folder, version):
+@pytest.mark.parametrize("version", RELEASES)
+def test_its_balances_open_bills_and_voting_rights_stay(folder, tmp_path_factory, version):
     """Each dues.txt was written by its release, or by the last code that paid oldest first. Never write one anew."""
-    shutil.copytree(SAMPLES / version / "instance", folder)
-    for key in folder.glob("*.key"):
-        key.chmod(0o600)
-    run("upgrade")
+    copy_upgraded(version, folder, tmp_path_factory)
     lines = []
     with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
         assert not list_outdated(load_facts(None))
@@ -147,11 +138,8 @@ def test_its_balances_open_bills_and_voting_rights_stay(folder, version):
 
 
 @pytest.mark.slow
-def test_its_answers_still_count_and_its_evidence_waits_to_be_accepted(folder):
-    shutil.copytree(SAMPLE / "instance", folder)
-    for key in folder.glob("*.key"):
-        key.chmod(0o600)
-    run("upgrade")
+def test_its_answers_still_count_and_its_evidence_waits_to_be_accepted(folder, tmp_path_factory):
+    copy_upgraded("376f59b", folder, tmp_path_factory)
     with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
         day = db.session.scalar(select(func.max(Answer.given_at))).date() + timedelta(days=1)
         members = list_parties(day)
@@ -194,7 +182,7 @@ def shape(address):
     return re.sub(r"<(?:(\w+)[^>]*:)?\w+>", lambda part: f"<{part[1] or 'string'}>", address)
 
 
-@pytest.mark.parametrize("version", ["15ee3b4", "376f59b", "5bb051b", "1de8ad2", "d4cdd02", "e42e6a0"])
+@pytest.mark.parametrize("version", RELEASES)
 def test_every_address_is_still_there(lite_app, version):
     today = {shape(f"{method} {rule}") for rule in lite_app.url_map.iter_rules() for method in rule.methods}
     then = (SAMPLES / version / "addresses.txt").read_text().splitlines()
@@ -215,11 +203,8 @@ def test_the_first_addresses_for_sending_a_year_and_for_a_merger_do_what_they_di
 
 
 @pytest.mark.slow
-def test_its_invoices_are_fixed_without_the_mandate_that_was_recorded_after_them(folder):
-    shutil.copytree(SAMPLES / "5bb051b" / "instance", folder)
-    for key in folder.glob("*.key"):
-        key.chmod(0o600)
-    run("upgrade")
+def test_its_invoices_are_fixed_without_the_mandate_that_was_recorded_after_them(folder, tmp_path_factory):
+    copy_upgraded("5bb051b", folder, tmp_path_factory)
     with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
         assert list_unfixed(DOCUMENT) == []
         before, after = (get_issued(DOCUMENT, invoice_id).wording for invoice_id in (5, 6))
@@ -245,25 +230,10 @@ def test_its_closed_case_is_unchanged_and_provable(folder):
             assert fingerprint(case) == before
 
 
-def upgrade_copy(version, tmp_path_factory):
-    folder = shutil.copytree(SAMPLES / version / "instance", tmp_path_factory.mktemp(version) / "instance")
-    for key in folder.glob("*.key"):
-        key.chmod(0o600)
-    with pytest.MonkeyPatch.context() as patch:
-        point_commands_at(folder, patch)
-        run("upgrade")
-    return folder
-
-
-@pytest.fixture(scope="module")
-def upgraded_1de8ad2(tmp_path_factory):
-    return upgrade_copy("1de8ad2", tmp_path_factory)
-
-
 @pytest.fixture
-def kauri(upgraded_1de8ad2, tmp_path, at_d):
+def kauri(tmp_path, tmp_path_factory, at_d):
     """An application on a copy of the cluster of 1de8ad2, after the upgrade."""
-    folder = shutil.copytree(upgraded_1de8ad2, tmp_path / "instance")
+    folder = copy_upgraded("1de8ad2", tmp_path / "instance", tmp_path_factory)
     with running_app(folder, f"sqlite:///{folder / 'govern.db'}") as app:
         yield app
 
@@ -362,15 +332,10 @@ def test_its_ruling_is_still_published():
     assert fingerprint(case) == before
 
 
-@pytest.fixture(scope="module")
-def upgraded_d4cdd02(tmp_path_factory):
-    return upgrade_copy("d4cdd02", tmp_path_factory)
-
-
 @pytest.fixture
-def sierra(upgraded_d4cdd02, tmp_path, at_d):
+def sierra(tmp_path, tmp_path_factory, at_d):
     """An application on a copy of the cluster of d4cdd02, after the upgrade."""
-    folder = shutil.copytree(upgraded_d4cdd02, tmp_path / "instance")
+    folder = copy_upgraded("d4cdd02", tmp_path / "instance", tmp_path_factory)
     with running_app(folder, f"sqlite:///{folder / 'govern.db'}") as app:
         yield app
 
@@ -528,15 +493,10 @@ def test_its_evidence_stays_accepted_or_waiting(member_id, state):
     assert states["C-01"] == state
 
 
-@pytest.fixture(scope="module")
-def upgraded_e42e6a0(tmp_path_factory):
-    return upgrade_copy("e42e6a0", tmp_path_factory)
-
-
 @pytest.fixture
-def rimu(upgraded_e42e6a0, tmp_path, at_d):
+def rimu(tmp_path, tmp_path_factory, at_d):
     """An application on a copy of the cluster of e42e6a0, after the upgrade."""
-    folder = shutil.copytree(upgraded_e42e6a0, tmp_path / "instance")
+    folder = copy_upgraded("e42e6a0", tmp_path / "instance", tmp_path_factory)
     with running_app(folder, f"sqlite:///{folder / 'govern.db'}") as app:
         yield app
 

@@ -9,7 +9,6 @@ import shutil
 import sqlite3
 from contextlib import closing
 from datetime import date
-from pathlib import Path
 
 import pytest
 from sqlalchemy import select
@@ -24,9 +23,9 @@ from govern.finance.ledger.models import Entry
 from govern.kernel.actor import SYSTEM
 from tests.conftest import running_app
 from tests.support.commands import run
+from tests.support.samples import RELEASES, SAMPLES, copy_upgraded
 
 pytestmark = pytest.mark.slow
-SAMPLES = Path(__file__).parents[1] / "samples"
 MONEY = (
     "SELECT id, entry_id, account_code, minor FROM leg WHERE account_code LIKE '10%'",
     "SELECT id, amount_minor, received_on, reversed_on FROM payment",
@@ -58,10 +57,11 @@ def upgrade(folder):
     return printed
 
 
-@pytest.mark.parametrize("version", ["15ee3b4", "376f59b", "5bb051b", "1de8ad2", "d4cdd02", "e42e6a0"])
-def test_the_money_of_each_release_stays_as_it_was(folder, version):
-    shutil.copytree(SAMPLES / version / "instance", folder)
-    upgrade(folder)
+@pytest.mark.parametrize("version", RELEASES)
+def test_the_money_of_each_release_stays_as_it_was(folder, tmp_path, tmp_path_factory, version):
+    before = shutil.copytree(SAMPLES / version / "instance", tmp_path / "before")
+    copy_upgraded(version, folder, tmp_path_factory)
+    assert read_money(folder) == read_money(before)
     with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
         assert not any(one.unconfirmed or one.brought_minor for one in list_comparisons())
 
