@@ -291,9 +291,12 @@ def test_recusals_and_closed_items_hold_on_the_wall_and_in_the_extract(hall):
     hall.call()
     hall.mark(*NAMES[:7])
     hands = hall.press(hall.block(3), "Put to the vote", "Show of hands", recusals="m02: owns the house")
-    assert "EUR 700" not in hall.get("~/projector").text
+    before = hall.get("~/projector").text
+    assert "EUR 700" not in before
+    [poll] = lxml.html.fromstring(before).xpath("//*[@id='screen']/@hx-get")
+    assert hall.get(poll, headers=SWAP).status_code == 204
     hall.mark("owen", made=Mark.OUT)
-    assert "EUR 700" in hall.get("~/projector", headers=SWAP).text
+    assert "EUR 700" in hall.get(poll, headers=SWAP).text
     hall.press(hands, "Everybody else: For", "Close and count")
     closed = hall.press(
         hall.block(1), "Put to the vote", "Show of hands", text="She earns EUR 71,000.", confidential="y"

@@ -2,7 +2,7 @@
 
 from govern.people.members.models import Category, Member
 from tests.support import factories
-from tests.support.moving_in import bring_in, mails_after_work, stored
+from tests.support.moving_in import bring_in, mails_after_work, stored, upload
 from tests.support.pages import has, leads_to, text_in
 
 
@@ -21,6 +21,12 @@ def test_the_checklist_stays_on_home_until_the_association_has_moved_in(secretar
     assert cards(secretary) == []
     assert leads_to(secretary.get("/move-in/"), "/votes/on-paper/1")
     assert secretary.get("/help/manual/how-to/move-in.md").status_code == 200
+
+
+def test_home_follows_a_step_that_was_begun_there(secretary):
+    secretary.post("/set-up/past/moving_in", follow_redirects=True)
+    preview = upload(secretary, "tasks", "title,owner,due\nRenew the lease,Secretariat,2026-12-14\n")
+    assert secretary.post(preview).location == "/"
 
 
 def test_a_member_without_a_delegate_does_not_bring_setting_up_back(secretary):

@@ -344,6 +344,19 @@ def test_a_secret_ballot_is_sealed_for_the_member_and_says_nothing_of_its_proxy(
     assert sorted(votes, key=str) == [None, "no", "yes"]
 
 
+@pytest.mark.usefixtures("app")
+def test_marks_under_a_proxy_are_sealed_in_a_secret_election(monkeypatch):
+    secret.quick(monkeypatch)
+    house = story.found(members=["M13", "M16", "M17"], weights=False, board=True)
+    prepared = contests.prepare(house, contests.board_election(house), terms=Terms(secrecy="secret", proxies=1))
+    vote = story.open_now(house, secret.locked_up(house, prepared))
+    marks = read_fields(get_contest(vote.id).paper, {"mark": ["1"]})
+    mark_by_proxy(house.delegate("M17"), vote.id, accepted(house, vote, "M13", "M17"), marks)
+    with story.after_closing(vote):
+        secret.give(vote, house.staff)
+        assert [loads(ballot) for ballot in list_opened(vote)] == [marks]
+
+
 def test_roll_result_dossier_certificate_and_export_say_who_carried_the_vote(app):
     house = story.found(members=["M01", "M02", "M03"], weights=False)
     vote = opened(house, recusals={"M03": "supplier of the hall"})
