@@ -5,7 +5,7 @@
     python3 run.py demo --port 8001
     python3 run.py test [ARGS]      the checks, all rules and each area's main path, on SQLite; ARGS go to pytest
     python3 run.py test --ci        also the areas' other tests, PostgreSQL's locks, and the main job in a browser
-    python3 run.py test --all       also every journey and fault, and the exhaustive sweeps
+    python3 run.py test --all       also every journey and fault, and the repetitions
     python3 run.py check            ruff, mypy, import-linter, djlint and missing translations alone
     python3 run.py bench [ARGS]     the benchmarks
     python3 run.py pictures [ARGS]  pictures of every page, as every role; --manual renews those of the manual

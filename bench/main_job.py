@@ -9,7 +9,6 @@ from datetime import date, timedelta
 from http import HTTPStatus
 from http.client import HTTPConnection
 from http.cookies import SimpleCookie
-from importlib import import_module
 from typing import Any
 from urllib.parse import urldefrag, urlencode
 
@@ -32,11 +31,7 @@ from govern.people.accounts.keys import hash_password
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.votes.models import Decision
-
-# By name, because these helpers have no annotations and mypy would follow an import.
-dues = import_module("tests.support.dues")
-factories = import_module("tests.support.factories")
-votes = import_module("tests.support.votes")
+from tests.support import dues, factories, votes
 
 PASSWORD = "four boats in the harbour"  # noqa: S105 - of people who do not exist
 LONGEST_SECONDS = 300

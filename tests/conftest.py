@@ -7,7 +7,9 @@ import time
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from dataclasses import replace
 from datetime import UTC, datetime
+from unittest.mock import patch
 
 import psycopg
 import pytest
@@ -20,6 +22,7 @@ from govern.app import create_app
 from govern.cli.baseline import load_baseline
 from govern.extensions import db
 from govern.kernel import clock
+from govern.web import pdf
 
 pytest.register_assert_rewrite("tests.support")  # before any of it is imported
 
@@ -86,6 +89,7 @@ def pytest_collection_modifyitems(config, items):
     """Leave out what was not asked for. What takes longest begins first, so that no process works on alone."""
     named = config.args_source is pytest.Config.ArgsSource.ARGS
     kept = [item for item in items if selection.is_wanted(item, named=named)]
+    kept = selection.drop_repetitions(kept)
     config.hook.pytest_deselected(items=list(set(items) - set(kept)))
     items[:] = sorted(kept, key=lambda item: item.path.parent.name not in selection.WITH_SERVERS)
 
@@ -125,6 +129,7 @@ def _make_app(settings):
     app = create_app(settings)
     app.config["WTF_CSRF_ENABLED"] = False  # tests/web/test_csrf.py switches it on
     app.config["MAIL_WARNING_ENABLED"] = False  # no server and no worker run; test_mail_outages.py switches it on
+    app.extensions["govern_frame"] = replace(app.extensions["govern_frame"], counter=quick.count_if_wanted)
     app.test_client_class = CheckedClient
     return app
 
@@ -147,8 +152,8 @@ def running_app(instance, url, *, new=False):
 @pytest.fixture(scope="session", autouse=True)
 def _whole_rounds():
     """Let a round of jobs end when none is due. The worker's limit of seconds would cut it short on a busy machine."""
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("govern.services.jobs.actions.queue.SECONDS_A_ROUND", float("inf"))
+    with pytest.MonkeyPatch.context() as monkeypatch:
+        monkeypatch.setattr("govern.services.jobs.actions.queue.SECONDS_A_ROUND", float("inf"))
         yield
 
 
@@ -265,6 +270,20 @@ def lite_app(sqlite_template, tmp_path, request):
     with running_app(tmp_path, f"sqlite:///{path}") as app:
         worlds.note_empty(db.engine, request)
         yield app
+
+
+@pytest.fixture
+def menu_counts():
+    """Have every page count what waits behind the entries of its menu, as it does outside the tests."""
+    with patch.object(quick, "wants_menu_counts", new=True):
+        yield
+
+
+@pytest.fixture
+def printed_once():
+    """Print a document once, however often it is asked for. Not for tests of the printer itself."""
+    with patch.object(pdf.Printer, "render", quick.keep_printed(pdf.Printer.render)):
+        yield
 
 
 @pytest.fixture

@@ -43,6 +43,7 @@ def test_the_table_is_complete(house):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("endpoint", sorted(TABLE))
+@pytest.mark.usefixtures("printed_once")
 def test_doors(house, personas, objects, endpoint):
     allowed = TABLE[endpoint][1]
     for rule in house.url_map.iter_rules(endpoint):

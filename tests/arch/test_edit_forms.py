@@ -39,6 +39,7 @@ def staff(personas):
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("printed_once")
 def test_a_form_that_comes_filled_in_is_guarded(house, personas, objects):
     adapter, unguarded, stopped = house.url_map.bind("localhost"), set(), set()
     for rule in house.url_map.iter_rules():

@@ -105,6 +105,7 @@ def test_the_treasurers_year_holds_money_and_nothing_closed(planted, personas):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("role", ["seat", "dues_contact"])
+@pytest.mark.repeats("role")
 def test_the_rules_of_the_pages_would_hold_for_those_who_have_no_button(planted, role, tmp_path):
     """The seat is recused from an item, and the contact is outside the board."""
     appointment = appointment_of(role)

@@ -65,7 +65,8 @@ def test_the_development_lock_contains_the_others(lock):
 
 @pytest.mark.parametrize("lock", [*LOCKS, *EXTRAS, PLAIN_TESTS])
 def test_every_dependency_is_locked_in_a_version_that_fits(lock):
-    versions = dict(re.findall(r"^([a-z0-9-]+)==(\S+)", (ROOT / lock).read_text(), re.M))
+    installed = (ROOT / "requirements.txt").read_text() + (ROOT / lock).read_text()
+    versions = dict(re.findall(r"^([a-z0-9-]+)==(\S+)", installed, re.M))
     for requirement in wanted(lock):
         assert requirement.name in versions, "Renew the locks: .ci/lock"
         assert versions[requirement.name] in requirement.specifier, "Renew the locks: .ci/lock"

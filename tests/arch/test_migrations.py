@@ -1,4 +1,7 @@
-"""One history of migrations, up and down on both engines; afterwards the tables are the models and triggers stand."""
+"""One history of migrations, up and down on both engines; afterwards the tables are the models and triggers stand.
+
+A test of one released migration is a sweep: its hash holds it as it was proved, and tests/samples run through it.
+"""
 
 import re
 import uuid
@@ -128,6 +131,19 @@ def differences():
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("app")
+def test_the_tables_are_the_models_also_after_a_return_to_a_recent_release():
+    made = (tables(), triggers(), functions())
+    assert tables() == set(Model.metadata.tables)
+    assert differences() == []
+    assert not check_triggers().faults
+    db.session.remove()
+    migrate(downgrade, revision="0130")
+    migrate(upgrade)
+    assert (tables(), triggers(), functions()) == made
+
+
+@pytest.mark.sweep
 @pytest.mark.usefixtures("empty")
 def test_up_down_and_up_again():
     migrate(upgrade)
@@ -158,7 +174,7 @@ def test_migrating_twice_changes_nothing():
 
 
 @pytest.mark.usefixtures("empty")
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_what_an_older_version_cannot_read_goes_on_the_way_back():
     migrate(upgrade)
     factories.cluster()
@@ -185,7 +201,7 @@ def test_every_amount_has_room_for_64_bits():
 
 
 @pytest.mark.usefixtures("empty")
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_only_a_body_without_any_rule_is_given_one():
     migrate(upgrade, revision="0042")
     for code, name in (("GA", "Assembly"), ("BOARD", "Board: the nine")):
@@ -207,7 +223,7 @@ def test_only_a_body_without_any_rule_is_given_one():
 
 
 @pytest.mark.usefixtures("empty")
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_stored_budgets_get_the_year_of_their_title_or_of_what_they_follow():
     migrate(upgrade, revision="0054")
     for key, title, follows in (
@@ -238,7 +254,7 @@ def test_stored_budgets_get_the_year_of_their_title_or_of_what_they_follow():
 
 
 @pytest.mark.usefixtures("empty")
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_whoever_wanted_no_reminders_gets_none_of_any_kind():
     migrate(upgrade, revision="0059")
     for key, wanted in ((1, True), (2, False)):
@@ -262,7 +278,7 @@ def test_whoever_wanted_no_reminders_gets_none_of_any_kind():
 
 
 @pytest.mark.usefixtures("at_d")
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_ballots_under_a_proxy_and_raised_hands_lose_their_negative_person_and_get_it_back(empty):
     migrate(upgrade)
     house = votes.found(members=("M01", "M02", "M13"), weights=False)

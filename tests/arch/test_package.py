@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.support import selection
 from tests.support.ports import free_port, wait_until_up
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -51,8 +52,9 @@ def test_an_installed_package_needs_no_repository(scripts, tmp_path):
         folder, scripts / "govern", "init", *cluster, "--admin-email", "a@example.org", "--admin-name", "Ada"
     )
     assert f"Its files are in {folder / 'instance'}" in founded
-    assert "up to date" in call(folder, scripts / "govern", "upgrade")
-    assert "FAILS" not in call(folder, scripts / "govern", "check")
+    if selection.current is selection.Run.ALL:  # each is another start of the same package
+        assert "up to date" in call(folder, scripts / "govern", "upgrade")
+        assert "FAILS" not in call(folder, scripts / "govern", "check")
     port = free_port()
     env = {"GOVERN_SECRET_KEY": "t" * 40}
     with subprocess.Popen([scripts / "govern", "serve", "--port", str(port)], cwd=folder, env=env) as server:

@@ -1,4 +1,8 @@
-"""The plain run has every area, and what it leaves out stays in CI."""
+"""The plain run has every area, CI every file, and ``--all`` every repetition."""
+
+from types import SimpleNamespace
+
+import pytest
 
 from tests.support import selection
 from tests.support.selection import MAIN_PATHS, TESTS, WITH_SERVERS, Run, is_file_wanted
@@ -22,3 +26,23 @@ def test_the_plain_run_reads_all_rules_and_every_named_file(monkeypatch):
 def test_ci_reads_every_file(monkeypatch):
     monkeypatch.setattr(selection, "current", Run.CI)
     assert all(is_file_wanted(file) for file in FILES)
+
+
+def case_of(function, *marks, **params):
+    return SimpleNamespace(function=function, iter_markers=lambda _name: marks, callspec=SimpleNamespace(params=params))
+
+
+def test_ci_drops_only_the_further_values_of_a_parameter_that_repeats(monkeypatch):
+    repeats = pytest.mark.repeats("seed")
+    once = [
+        case_of("marked", repeats, seed=1, answer="yes"),
+        case_of("marked", repeats, seed=1, answer="no"),
+        case_of("another", repeats, seed=2),
+        case_of("unmarked", seed=1),
+        case_of("unmarked", seed=2),
+    ]
+    cases = [*once, case_of("marked", repeats, seed=2, answer="yes")]
+    monkeypatch.setattr(selection, "current", Run.CI)
+    assert selection.drop_repetitions(cases) == once
+    monkeypatch.setattr(selection, "current", Run.ALL)
+    assert selection.drop_repetitions(cases) == cases

@@ -222,7 +222,7 @@ def test_links_lead_from_home_to_every_page(walks, role):
 
 SEVERAL_ROLES = [
     pytest.param(["seat"], marks=pytest.mark.slow, id="seat"),
-    pytest.param(["chair", "treasurer"], marks=pytest.mark.slow, id="chair-treasurer"),
+    pytest.param(["chair", "treasurer"], marks=pytest.mark.sweep, id="chair-treasurer"),
     pytest.param(["auditor"], marks=pytest.mark.sweep, id="auditor"),
     pytest.param(["liaison", "observer"], marks=pytest.mark.sweep, id="liaison-observer"),
     pytest.param(["seat", "secretariat"], marks=pytest.mark.sweep, id="seat-secretariat"),

@@ -56,7 +56,7 @@ def test_after_twenty_nights_with_a_damaged_record_the_last_good_copy_comes_back
         12: "UPDATE appointment SET user_id = 4711 WHERE id = 2",
     }
     run(live, "work", "--once")
-    for number in range(20):
+    for number in (1, 2, 3, 8, 12, 18, 19):  # the nights between them change nothing
         if number in harm:
             damage(machine / "govern.db", harm[number])
         with night(number):

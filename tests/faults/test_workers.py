@@ -54,7 +54,7 @@ def test_what_one_worker_founds_counts_or_uses_up_holds_in_the_other(tmp_path):
     with Running(tmp_path) as govern:
         link = govern.wait_for(r"/start/\S+")
         wait_until_up(f"{govern.address}/health", govern.process)
-        [web_server] = filter(children_of, children_of(govern.process.pid))  # the other waits for the backup
+        [web_server] = children_of(govern.process.pid)
         workers = room.workers_of(SimpleNamespace(pid=web_server))
         ada = Visitor(govern.address, workers)
         lake = {"cluster": "Lake Health", "zone": "Europe/Zurich", "currency": "CHF", "locale": "en"}

@@ -17,6 +17,7 @@ from govern.finance.ledger.queries.invariants import check_books
 from govern.finance.ledger.rules.chart import PREPAYMENTS, RECEIVABLES
 from govern.kernel.actor import SYSTEM
 from tests.support.banking import billed
+from tests.support.selection import examples
 
 FIRST = date(2026, 2, 1)
 LAST = date(2026, 11, 20)
@@ -24,7 +25,7 @@ paid = st.tuples(st.integers(0, 1), st.integers(1, 2000_00), st.integers(0, 200)
 """Which member, minor units, days after the first, whether the bank takes it back."""
 
 
-@settings(max_examples=8, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
+@settings(max_examples=examples(15), suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 @given(st.lists(paid, max_size=6), st.randoms(use_true_random=False), st.booleans())
 @pytest.mark.slow
 def test_any_order_of_payments_and_returns_gives_the_same_allocation(lite_app, at_d, drawn, chance, cancelled):

@@ -38,6 +38,7 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from tests.support.banking import IBAN, SENDER, billed, bring_in, camt, transaction
 from tests.support.bookings import book_account, book_members, book_return, reopen
 from tests.support.dues import SENDER as COLLECTOR
+from tests.support.selection import examples
 
 TODAY = date(2026, 11, 20)
 
@@ -362,7 +363,7 @@ def test_any_order_of_imports_gives_the_same_allocation(lite_app, at_d, order):
     assert not check_books().faults
 
 
-@settings(max_examples=12, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
+@settings(max_examples=examples(20), suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 @given(st.permutations(range(8)), st.integers(1, 7))
 @pytest.mark.slow
 def test_any_cut_of_one_statement_adds_the_same_movements(lite_app, at_d, order, cut):

@@ -25,6 +25,7 @@ from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from tests.support import factories
 from tests.support.client import refused_by_database
+from tests.support.selection import examples
 
 DAY, END, TODAY = date(2025, 5, 2), date(2025, 12, 31), date(2026, 11, 20)
 GRANT = [LegDraft(BANK, 90_00, fund="g1"), LegDraft("4200", -90_00, fund="g1")]
@@ -321,7 +322,7 @@ sides = st.lists(
 
 
 @pytest.mark.parametrize("engine_name", ["sqlite"])
-@settings(max_examples=25, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
+@settings(max_examples=examples(40), suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 @given(entries=st.lists(sides, min_size=1, max_size=4))
 @pytest.mark.slow
 def test_debits_are_credits_in_every_fund_and_balances_are_sums_of_legs(books, entries):

@@ -65,6 +65,7 @@ def test_a_payment_sent_twice_is_one(petra):
 
 
 @pytest.mark.slow
+@pytest.mark.repeats("engine_name")
 def test_what_was_changed_in_the_same_form_is_another_payment(petra):
     fields = payment_fields(petra)
     petra.post("/dues/payments/new", data=fields)
@@ -76,6 +77,7 @@ def test_what_was_changed_in_the_same_form_is_another_payment(petra):
 
 
 @pytest.mark.slow
+@pytest.mark.repeats("engine_name")
 def test_a_form_that_was_refused_keeps_its_key(petra):
     fields = payment_fields(petra, amount="nothing")
     refused = petra.post("/dues/payments/new", data=fields)
@@ -84,6 +86,7 @@ def test_a_form_that_was_refused_keeps_its_key(petra):
 
 
 @pytest.mark.slow
+@pytest.mark.repeats("engine_name")
 def test_a_credit_note_and_the_invoice_after_it_are_made_once(petra):
     invoice = db.session.scalars(select(Invoice.id).order_by(Invoice.id)).first()
     url = f"/dues/invoices/{invoice}/cancel"
@@ -100,6 +103,7 @@ def test_a_credit_note_and_the_invoice_after_it_are_made_once(petra):
     assert count(Invoice) == before + 2
 
 
+@pytest.mark.repeats("engine_name")
 def test_a_payment_is_taken_back_once(petra):
     petra.post("/dues/payments/new", data=payment_fields(petra))
     payment = db.session.scalars(select(Payment.id)).one()
@@ -111,6 +115,7 @@ def test_a_payment_is_taken_back_once(petra):
 
 
 @pytest.mark.slow
+@pytest.mark.repeats("engine_name")
 def test_a_joiner_is_charged_once(petra):
     category = db.session.scalars(select(Member)).first().category_id
     factories.add(
@@ -156,6 +161,7 @@ def test_two_at_once_book_one_payment(petra, app):
 
 
 @pytest.mark.slow
+@pytest.mark.repeats("engine_name")
 def test_keys_are_forgotten_after_a_month(petra):
     petra.post("/dues/payments/new", data=payment_fields(petra))
     forget_done({})

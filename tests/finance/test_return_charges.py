@@ -61,6 +61,7 @@ def collected_batch():
 @pytest.mark.slow
 @pytest.mark.parametrize("order", list(permutations(range(3))))
 @pytest.mark.parametrize("recorded", [(3_00, 3_00), (None, 3_00), (3_00, None), (5_00, 0)])
+@pytest.mark.repeats("order")
 def test_one_return_includes_its_charges_and_the_other_has_them_on_a_separate_line(debits, order, recorded):
     for debit, charges in zip(debits, recorded, strict=True):
         if charges is not None:

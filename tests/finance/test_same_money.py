@@ -21,6 +21,7 @@ from govern.finance.ledger.rules.chart import BANK
 from govern.kernel.actor import SYSTEM
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, compare_with, transaction
+from tests.support.selection import some_of
 
 DAY = "2026-03-03"
 TYPED = ("entry", "for_member")
@@ -75,7 +76,8 @@ class Treasurer:
 
 
 PAIRS = [*product(TYPED, TYPED + FROM_BANK), *product(FROM_BANK, TYPED)]
-CASES = [(sign, *pair) for sign, pair in product((1, -1), PAIRS) if sign < 0 or "line_as_charge" not in pair]
+CASES = [(-1, *pair) for pair in PAIRS]
+CASES += some_of([(1, *pair) for pair in PAIRS if "line_as_charge" not in pair])
 CASES += [(-1, "returned", other) for other in ("entry", "line_to_account", "line_as_charge")]
 
 

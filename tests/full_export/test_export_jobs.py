@@ -51,6 +51,7 @@ def on_disk():
     return [path for path in get_folder().iterdir() if path.name != "lock"]
 
 
+@pytest.mark.repeats("engine_name")
 def test_the_file_is_for_who_asked_is_logged_once_and_goes_after_a_week(app, secretary):
     colleague = app.test_client().as_user(factories.staff("Other"), "staff")
     secretary.post(EVERYTHING)
@@ -67,6 +68,7 @@ def test_the_file_is_for_who_asked_is_logged_once_and_goes_after_a_week(app, sec
     assert on_disk() == []
 
 
+@pytest.mark.repeats("engine_name")
 def test_a_treasurer_who_became_an_observer_gets_nothing(app, secretary):
     treasurer = app.test_client().as_user(factories.officer(Role.TREASURER), "office")
     export(treasurer, YEAR)
@@ -79,6 +81,7 @@ def test_a_treasurer_who_became_an_observer_gets_nothing(app, secretary):
     assert treasurer.get(link).status_code == 403
 
 
+@pytest.mark.repeats("engine_name")
 def test_a_worker_that_ends_leaves_the_export_to_the_next(app, secretary):
     secretary.post(EVERYTHING)
     answers = iter([True, True, False])
@@ -93,6 +96,7 @@ def test_a_worker_that_ends_leaves_the_export_to_the_next(app, secretary):
     assert on_disk() == []
 
 
+@pytest.mark.repeats("engine_name")
 def test_a_full_disk_is_told(secretary, monkeypatch):
     def fail(*_arguments):
         raise OSError(errno.ENOSPC, "No space left on device")

@@ -62,6 +62,7 @@ def test_minutes_and_documents_are_filed_by_body_and_year_and_the_index_leads_to
 
 
 @pytest.mark.parametrize("language", ["en", "es", "pt_PT", "tr"])
+@pytest.mark.repeats("language")
 def test_the_import_reads_the_people_of_exported_members_in_each_language(secretary, language):
     category = factories.category()
     full, bare = factories.member(category, "M1"), factories.member(category, "M2")

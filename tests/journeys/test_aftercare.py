@@ -54,7 +54,6 @@ def adopt_standard(house, ada):
     ada.sign_in("Ada Reis")
 
 
-@pytest.mark.ci
 def test_an_agreement_closes_a_gap_until_it_ends(founded, windows):
     house, invitation = founded
     ada, hospital, hotel, liaison = windows

@@ -126,7 +126,6 @@ def begin_to_govern(ada):
     confirm_and(ada, "Open the vote now")
 
 
-@pytest.mark.ci
 def test_from_a_spreadsheet_to_the_first_year_on_paper(founded, ada):
     house, invitation = founded
     at(house, date(2026, 12, 1))

@@ -118,6 +118,7 @@ def on_a_phone(visitor, role):
 
 @pytest.mark.ci
 @pytest.mark.parametrize("role", ON_A_PHONE)
+@pytest.mark.repeats("role")
 def test_a_phone_shows_three_rows_of_every_main_list(visitor, role):
     who = on_a_phone(visitor, role)
     too_few = {}

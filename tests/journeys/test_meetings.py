@@ -4,8 +4,6 @@ import re
 from datetime import time, timedelta
 from pathlib import Path
 
-import pytest
-
 from govern.kernel import clock
 from govern.overview.rules.verification.bundle import verify
 from tests.journeys import assembly
@@ -104,7 +102,6 @@ def write(petra, due):
     page.get_by_role("link", name=TASK, exact=True).wait_for()
 
 
-@pytest.mark.ci
 def test_the_annual_assembly_from_the_notice_to_the_extract(house, visitor, monkeypatch):
     quick(monkeypatch)
     day = clock.today(ZONE) + timedelta(days=22)

@@ -329,7 +329,6 @@ def begin_to_govern(ada):
     ada.press("Save", exact=True)
 
 
-@pytest.mark.ci
 def test_an_existing_association_takes_fifty_clicks_for_its_first_hour(founded, movers):
     house, invitation = founded
     ada = movers[0]

@@ -4,8 +4,6 @@ import re
 from datetime import timedelta
 from pathlib import Path
 
-import pytest
-
 from tests.support.browsing import IN_GOOD_STANDING, said
 
 WORD = Path(__file__).parents[1] / "standards" / "files" / "acolhimento.docx"
@@ -23,7 +21,6 @@ def in_portuguese(who):
     return who
 
 
-@pytest.mark.ci
 def test_from_a_word_file_of_forty_clauses_to_an_open_vote_in_ten_clicks(house, visitor):
     petra = in_portuguese(visitor().sign_in("Petra Lund"))
     petra.context.add_init_script(COUNT)

@@ -51,6 +51,7 @@ def test_a_tick_in_the_register_is_read_out_with_the_quorum(hall):
     assert said.text == "Dora: Present. 1 of 9 present, quorum 5"
 
 
+@pytest.mark.usefixtures("menu_counts")
 def test_a_phone_that_arrives_reads_its_own_line_and_gets_the_list_on_demand(hall):
     hana = hall.client("hana")
     names_read = []

@@ -39,6 +39,7 @@ def describe():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "es", "pt_PT", "tr"])
+@pytest.mark.repeats("language")
 def test_the_demo_moves_into_a_new_cluster(demo_app, at_d, sqlite_template, tmp_path, language):
     first = stored(Member)[0]
     book_open_items(SYSTEM, [OpenItem(1, first.id, today_here(), -900_000_00, "")], on=today_here())

@@ -44,6 +44,7 @@ def test_who_uses_everything_has_nine_entries_at_most_and_a_delegate_six(demo_ap
     assert {"/people", "/bodies/"} < set(links(staff, "/members/", "beside"))
 
 
+@pytest.mark.usefixtures("menu_counts")
 def test_a_thing_has_one_count_on_every_page(demo_app):
     for role in (Role.SECRETARIAT, Role.DELEGATE):
         client = holder(demo_app, role)

@@ -94,6 +94,7 @@ def test_a_ballot_link_makes_no_known_device(app, house):
 
 
 @pytest.mark.slow
+@pytest.mark.repeats("engine_name")
 def test_what_a_stranger_may_guess_in_a_day_does_not_grow_with_the_owners_sign_ins(app, house):
     start, wrong = clock.now(), 0
     for quarter in range(7):
@@ -125,6 +126,7 @@ def test_guesses_sent_at_once_cannot_pass_together(app, house):
     assert len(passed) == PASSWORD_BY_ACCOUNT.hits
 
 
+@pytest.mark.repeats("engine_name")
 def test_a_link_asked_for_again_sends_a_few_and_answers_the_same(app, house):
     start = clock.now()
     with clock.frozen_at(start):
@@ -147,6 +149,7 @@ def test_a_link_asked_for_again_sends_a_few_and_answers_the_same(app, house):
 
 
 @pytest.mark.slow
+@pytest.mark.repeats("engine_name")
 def test_a_whole_assembly_signs_in_behind_one_address(app, house):
     app.config["WTF_CSRF_ENABLED"] = False
     for nth in range(HALL):

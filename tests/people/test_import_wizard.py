@@ -92,7 +92,7 @@ def test_what_is_left_out_stays_out_and_days_and_figures_are_read_as_chosen(app,
     assert db.session.scalars(select(UnitReport.units)).all() == [1000]
 
 
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_ten_thousand_rows_are_written_and_undone(house):
     rows = "".join(f"H{n:05},Hospital {n},General,{n % 700 if n % 7 else -999}\n" for n in range(10_000))
     content = ("code,name,category,beds\n" + rows).encode()

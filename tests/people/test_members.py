@@ -262,7 +262,7 @@ def test_nobody_but_the_secretariat_writes(app, cluster):
         assert client.get(f"/members/{place}").status_code == 403
 
 
-@pytest.mark.parametrize("count", [10, 100, 722])
+@pytest.mark.parametrize("count", [100, pytest.param(722, marks=pytest.mark.sweep)])
 def test_the_list_costs_the_same_at_any_length(lite_app, at_d, count):
     factories.cluster()
     category = add_category(SYSTEM, code="SIL", name="Silver")

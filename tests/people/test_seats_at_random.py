@@ -23,6 +23,7 @@ from tests.support import factories
 from tests.support.elected_board import DAY, Board
 from tests.support.moving_in import mails_after_work
 from tests.support.seats import agree_to_seat, correct_seat, count_voters, holders_shown, leave, listed, press, write_up
+from tests.support.selection import some_of
 
 START = date(2026, 11, 21)
 END = date(2029, 11, 21)
@@ -238,7 +239,7 @@ def test_pages_lists_and_quorums_agree_with_a_list_of_terms(lite_app, at_d, seed
         years.today += years.random.randint(12, 36) * DAY
     assert made >= {"appoint", "elect", "replace", "end", "correct_dates", "correct_vote"}
 
-    days = years.days_of_change()
+    days = some_of(years.days_of_change())
     if every_day:
         days = [START + number * DAY for number in range((END - START).days)]
     with morning_of(years.today):

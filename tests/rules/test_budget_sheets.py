@@ -17,6 +17,7 @@ from govern.budgets.rules.sheet_files import MOST_ROWS, Setting, as_text, find_r
 from govern.budgets.rules.sheets import read_budget
 from govern.kernel.errors import InputError
 from tests.support.books import ods, ods_row, xls
+from tests.support.selection import examples
 
 SETTING = Setting(2027, "EUR", {"tourism": {"Department of Tourism", "tourism"}, "health": {"Department of Health"}})
 
@@ -315,7 +316,7 @@ def written(rng, rows):
 @pytest.mark.slow
 def test_the_total_is_the_sheets_own_or_something_is_asked():
     taken = 0
-    for seed in range(300):
+    for seed in range(examples(300)):
         rng = random.Random(seed)  # noqa: S311 - seeded
         rows, lines = drawn(rng)
         if is_spoiled := seed % 2:
@@ -329,7 +330,7 @@ def test_the_total_is_the_sheets_own_or_something_is_asked():
             assert len(found.table.kinds) == len(rows) + 1, seed
             assert read(as_text(find_rows(content, SETTING)).encode()) == found, seed
             taken += not is_spoiled
-    assert taken >= 140
+    assert taken >= examples(140)
 
 
 def in_unknown_words(rng, sheet, share):
@@ -376,7 +377,7 @@ def test_unknown_words_give_the_same_result_or_are_pointed_out():
         return [(line.row, line.shares) for line in reading.lines], reading.income
 
     outcomes = Counter()
-    for seed in range(300):
+    for seed in range(examples(300)):
         rng = random.Random(seed)  # noqa: S311 - seeded
         sheet, spent = (GROUPS, 100_000) if seed < 20 else drawn_with_words(rng)
         known = read(sheet)
@@ -387,7 +388,7 @@ def test_unknown_words_give_the_same_result_or_are_pointed_out():
             assert is_flagged(unknown) or unknown.total == spent * 100, renamed
             assert is_flagged(unknown) or is_flagged(known) or result(unknown) == result(known), renamed
             outcomes[is_flagged(known), is_flagged(unknown)] += 1
-    assert min(outcomes[False, False], outcomes[False, True]) > 50, "both must happen"
+    assert min(outcomes[False, False], outcomes[False, True]) > examples(50), "both must happen"
 
 
 def test_a_damaged_file_is_read_or_refused_at_once():
@@ -404,7 +405,7 @@ def test_a_damaged_file_is_read_or_refused_at_once():
         )
 
     begun, refused = time.process_time(), 0
-    for seed in range(150):
+    for seed in range(examples(150)):
         rng, out = random.Random(seed), io.BytesIO()  # noqa: S311 - seeded
         spoiled = rng.choice(["xl/worksheets/sheet1.xml", "xl/styles.xml", "xl/workbook.xml"])
         with zipfile.ZipFile(out, "w") as archive:
@@ -417,7 +418,7 @@ def test_a_damaged_file_is_read_or_refused_at_once():
             refused += 1
         else:
             assert found.is_stopped or found.stated in {None, found.total}, seed
-    assert refused > 30
+    assert refused > examples(30)
     assert time.process_time() - begun < 20
 
 
@@ -444,7 +445,7 @@ def test_income_in_unknown_words_does_not_pass_as_costs_and_one_heading_corrects
 @pytest.mark.slow
 def test_after_any_corrections_every_amount_is_in_the_draft_or_a_total_or_listed_as_left_out():
     taken = 0
-    for seed in range(400):
+    for seed in range(examples(400)):
         rng = random.Random(seed)  # noqa: S311 - seeded
         beside = "Item|Income|Costs / Dues|50 / Fair|12|15 / Aid|-8|-3 / Office||30 / Total|54|42"
         sheet = rng.choice([LESS, beside, *[drawn_with_words(rng)[0]] * 4])
@@ -478,13 +479,13 @@ def test_after_any_corrections_every_amount_is_in_the_draft_or_a_total_or_listed
         assert (found.total, found.income or 0) == (expected["cost"], expected["income"]), seed
         assert found.totals.ours == {side: expected[side] for side in ("income", "cost")}, seed
         taken += 1
-    assert taken > 280
+    assert taken > examples(280)
 
 
 @pytest.mark.slow
 def test_unticking_any_line_lowers_the_total_by_just_that_line_or_says_so():
     outcomes = Counter()
-    for seed in range(120):
+    for seed in range(examples(120)):
         rng = random.Random(seed)  # noqa: S311 - seeded
         sheet = in_unknown_words(rng, drawn_with_words(rng)[0], rng.choice([0, 0.4, 1]))
         before = read(sheet)
@@ -492,7 +493,7 @@ def test_unticking_any_line_lowers_the_total_by_just_that_line_or_says_so():
             after = read(sheet, **untick(before.marks, [f"row-{line.row}"]))
             assert is_flagged(after) or after.total == before.total - sum(line.shares.values()), (sheet, line.row)
             outcomes[after.total != before.total - sum(line.shares.values())] += 1
-    assert outcomes[False] > max(400, 10 * outcomes[True])
+    assert outcomes[False] > max(examples(400), 10 * outcomes[True])
 
 
 def test_a_row_that_spoils_a_sum_can_be_unticked():

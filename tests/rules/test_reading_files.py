@@ -111,7 +111,7 @@ def test_a_time_out_is_called_one(monkeypatch):
         read_file(_pdf([(800, 12, SENTENCE)]))
 
 
-@pytest.mark.slow
+@pytest.mark.sweep
 def test_statutes_of_a_hundred_pages_go_in():
     pages = [[(800 - 14 * line, 9, f"{page}.{line} {SENTENCE * 2}") for line in range(1, 31)] for page in range(1, 101)]
     read = read_standard(read_file(_pdf(*pages), LONGEST))

@@ -22,6 +22,7 @@ from govern.standards.rules.reading import read_standard
 from govern.texts import plain
 from govern.texts.asides import Why
 from govern.texts.files import read_file
+from tests.support.selection import examples
 from tests.support.standards import confirmed
 
 FILES = Path(__file__).parents[1] / "standards" / "files"
@@ -90,7 +91,7 @@ def _standard(chance):
 
 @pytest.mark.slow
 def test_every_word_stands_in_the_draft_in_its_order_and_each_clause_says_its_own_level():
-    for seed in range(250):
+    for seed in range(examples(250)):
         chance = random.Random(seed)  # noqa: S311 - the same cases in every run
         text, meant = _standard(chance)
         read = read_standard(text)

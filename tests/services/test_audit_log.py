@@ -89,6 +89,7 @@ def test_a_name_cannot_pass_for_its_own_escaped_form():
 
 @pytest.mark.usefixtures("log")
 @pytest.mark.parametrize("entry", [1, 5, 10, 11, 12])
+@pytest.mark.repeats("engine_name")
 def test_an_altered_payload_is_named(entry):
     payload = db.session.get_one(AuditEntry, entry).payload.replace(b"done", b"open")
     with raw() as connection:
@@ -101,6 +102,7 @@ def test_an_altered_payload_is_named(entry):
 
 @pytest.mark.usefixtures("log")
 @pytest.mark.parametrize("entry", [1, 5, 10])
+@pytest.mark.repeats("engine_name")
 def test_a_payload_altered_together_with_its_seal_is_named(entry):
     payload = db.session.get_one(AuditEntry, entry).payload.replace(b"done", b"open")
     with raw() as connection:

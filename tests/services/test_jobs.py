@@ -35,7 +35,7 @@ from govern.services.notifications.models import Mail
 from tests.support import factories
 
 ROOT = Path(__file__).resolve().parents[2]
-JOBS, PROCESSES = 100, 4
+JOBS = 100
 # Marks each run in the database, with a key of its own: a job that ran twice leaves two rows.
 WORKER = """
 import json, os, sys, uuid
@@ -88,14 +88,16 @@ def environment(app, **more):
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("true_clock")
-def test_four_processes_run_each_of_a_hundred_jobs_exactly_once(app):
+@pytest.mark.parametrize("processes", [2, 4])
+@pytest.mark.repeats("processes")
+def test_several_processes_run_each_of_a_hundred_jobs_exactly_once(app, processes):
     for number in range(JOBS):
         enqueue(f"mark:{number}", "test.mark", {"number": number})
     db.session.commit()
     db.session.remove()
     command = [sys.executable, "-c", WORKER]
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True}
-    workers = [subprocess.Popen(command, env=environment(app), **pipes) for _number in range(PROCESSES)]
+    workers = [subprocess.Popen(command, env=environment(app), **pipes) for _number in range(processes)]
     try:
         for worker in workers:  # all of them start at the same moment
             assert worker.stdout.readline() == "ready\n"
@@ -274,6 +276,7 @@ def test_the_worker_thread_works_and_stops(app, seen, monkeypatch):
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("true_clock")
+@pytest.mark.repeats("engine_name")
 def test_the_command_does_one_round_or_works_until_stopped(app):
     queue_mail(key="1", to="a@example.org", subject="s", text="t")
     db.session.commit()

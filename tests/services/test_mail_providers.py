@@ -292,8 +292,8 @@ def work_until_sent(provider, count, *, minutes):
     return sorted(message["To"] for message in provider.got)
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("at_d")
+@pytest.mark.sweep
 def test_a_call_to_240_members_is_out_in_12_minutes_at_30_a_minute(lite_app, provider):
     house = story.found(members=["M01"], weights=False)
     category = db.session.get(Category, house.members["M01"].category_id)

@@ -29,7 +29,7 @@ from tests.support.moving_in import faults_of_check
 from tests.support.readback import pdf_text
 from tests.support.signing import AUTHORITY, PASSWORD, card, pdfsig, place_in_area, sign
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("printed_once")]
 CLUSTER = "Aurel Coast Health Cluster"
 VALID = "Signature is Valid"
 MINUTES = "~/minutes.pdf"
@@ -252,6 +252,7 @@ def test_an_upload_with_anything_but_signatures_is_refused_with_the_reason(hall)
 
 @pytest.mark.parametrize("engine_name", ["sqlite"])
 @pytest.mark.parametrize("state", ["down", "confused"])
+@pytest.mark.repeats("state")
 def test_a_time_stamp_service_that_fails_delays_the_seal_and_nothing_else(hall, stamps, tmp_path, state):
     admin = hall.administrator()
     set_seal(hall, admin, address=stamps.address)

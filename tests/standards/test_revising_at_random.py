@@ -201,8 +201,9 @@ class Machine:
             assert (amendment.state, amendment.clause_key) == ("proposed", self.code_of(subject))
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize("seed", range(2))
+@pytest.mark.slow
+@pytest.mark.repeats("seed")
 def test_nothing_is_lost_on_the_way(lite_app, at_d, seed):
     with ExitStack() as stack:
         machine = Machine(stack, seed)

@@ -2,7 +2,6 @@
 
 import re
 import sys
-import traceback
 from collections import Counter
 from contextlib import contextmanager
 from datetime import timedelta
@@ -34,7 +33,10 @@ COUNTED = re.compile(r"\s*(SELECT|INSERT|UPDATE|DELETE|WITH)", re.IGNORECASE)
 
 
 def _asks_for_todo():
-    return any(frame.f_code is list_pending.__code__ for frame, _line in traceback.walk_stack(sys._getframe()))
+    frame = sys._getframe()
+    while frame is not None and frame.f_code is not list_pending.__code__:
+        frame = frame.f_back
+    return frame is not None
 
 
 @contextmanager

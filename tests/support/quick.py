@@ -19,10 +19,14 @@ from govern.app import _flask_config
 from govern.database import engines, sqlite
 from govern.extensions import db
 from govern.kernel import memory
+from govern.overview.queries.todo import count_pending
 from govern.web import pdf
+from tests.support import selection
 
 _dialects = {}
 _statements = LRUCache(20_000)
+_printed = {}
+wants_menu_counts = False
 
 
 def install():
@@ -43,6 +47,25 @@ def _prepare_and_share_statements(engine):
     engine.dialect = _dialects.get(engine.name, engine.dialect)
     event.listen(engine, "engine_connect", lambda used: _dialects.setdefault(used.dialect.name, used.dialect))
     engine.update_execution_options(compiled_cache=_statements)
+
+
+def count_if_wanted(roles):
+    """Count for the menu only where a test asks for it. It is Home's to-do list again, and costs more than the page."""
+    if wants_menu_counts or selection.current is selection.Run.ALL:
+        return count_pending(roles)
+    return {}
+
+
+def keep_printed(render):
+    """Wrap a printer's ``render``. The same document gives the same bytes, as test_documents.py proves."""
+
+    def render_once(printer, document):
+        key = repr(document)
+        if key not in _printed:
+            _printed[key] = render(printer, document)
+        return _printed[key]
+
+    return render_once
 
 
 class Lender:

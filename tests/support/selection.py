@@ -57,8 +57,27 @@ current = Run.PLAIN
 
 
 def examples(most):
-    """Return how many cases a property test draws: a fifth of them in the plain run."""
-    return most // 5 if current is Run.PLAIN else most
+    """Return how many cases a property test draws: all of them with ``--all``, and otherwise a fifth."""
+    return most if current is Run.ALL else most // 5
+
+
+def some_of(cases):
+    """Return the cases on which a test repeats its proof: all of them with ``--all``, and otherwise every fifth."""
+    return cases if current is Run.ALL else cases[::5]
+
+
+def drop_repetitions(items):
+    """Without ``--all``, keep only the first value of each parameter that a test names in its mark ``repeats``."""
+    if current is Run.ALL:
+        return items
+    first_values = {}
+    kept = []
+    for item in items:
+        names = [name for mark in item.iter_markers("repeats") for name in mark.args]
+        values = [item.callspec.params[name] for name in names]
+        if first_values.setdefault(item.function, values) == values:
+            kept.append(item)
+    return kept
 
 
 def is_folder_wanted(folder):

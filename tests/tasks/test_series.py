@@ -140,6 +140,7 @@ def months_later(day, months):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, 2, 3])
+@pytest.mark.repeats("seed")
 def test_members_come_and_go_while_the_worker_is_often_down(world, seed):
     lot = random.Random(seed)  # noqa: S311 - the same story at each run
     category = make.category("HOT", "Hotels")

@@ -27,6 +27,7 @@ from govern.voting.votes.rules.casting import PROXY
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.selection import examples
 
 CODES = ("M01", "M02", "M03")
 SHARED = ("M02", "M03")
@@ -169,7 +170,7 @@ def actors_of(house):
     }
 
 
-@settings(max_examples=30, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
+@settings(max_examples=examples(40), suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 @given(
     recused=st.frozensets(members, max_size=2),
     cap=st.integers(0, 2),

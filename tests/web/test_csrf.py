@@ -38,16 +38,17 @@ def unsafe_doors(app):
 
 
 @pytest.mark.slow
-def test_every_unsafe_door_refuses_a_form_without_the_token(guarded):
+@pytest.mark.parametrize("data", [{}, {"csrf_token": "made up"}])
+@pytest.mark.repeats("data")
+def test_every_unsafe_door_refuses_a_form_without_the_token(guarded, data):
     app, person = guarded
     client = app.test_client().as_user(person, "staff")
     doors = list(unsafe_doors(app))
     assert len(doors) > 40
     for method, url in doors:
-        for data in ({}, {"csrf_token": "made up"}):
-            answer = client.open(url, method=method, data=data)
-            assert answer.status_code == 400, (method, url, answer.status_code)
-            assert "This page has expired" in answer.text
+        answer = client.open(url, method=method, data=data)
+        assert answer.status_code == 400, (method, url, answer.status_code)
+        assert "This page has expired" in answer.text
 
 
 def test_the_token_of_another_session_is_refused(guarded):
