@@ -39,7 +39,7 @@ from tests.support.factories import ZONE
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 TEXT = "The harbour gets a new lamp."
-PAPERS = (TEXT, "Which colour?", "Green, as the others.", "Lamp of the quay", "Order the post")
+PAPERS = (TEXT, "Which colour?", "Not red, please.", "Green, as the others.", "Lamp of the quay", "Order the post")
 
 
 @pytest.fixture
@@ -57,6 +57,7 @@ def number(house):
     announce_vote(house.staff, vote)
     comment = write_comment(house.delegate("M01"), get_forum(vote.id), text="Which colour?")
     forum = get_forum(vote.id)
+    write_comment(house.delegate("M01"), forum, text="Not red, please.", parent=comment)
     dispose_comment(house.staff, forum, comment, disposition=Disposition.ACCEPTED, reason="Green, as the others.")
     story.open_now(house, vote, recusals={"M02": "supplier"})
     cast_by_key(house.delegate("M01"), vote.id, story.YES, reason="It is dark there.")

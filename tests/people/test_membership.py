@@ -243,6 +243,13 @@ def test_a_resignation_below_the_minimum_alerts_the_board_and_shows_the_liaison(
         assert re.search("minimum .* Fri 20 Nov 2026", text_in(liaison.get(page), "main")), page
 
 
+def test_a_suspended_member_still_counts_towards_a_minimum(places):
+    villa = db.session.get(Member, places["villa"])
+    move_member(SYSTEM, villa, MemberStatus.SUSPENDED, on=TODAY, reason="Case 1")
+    apply_due_changes()
+    assert db.session.scalars(select(AgendaItem)).all() == []
+
+
 def test_is_told_once_and_ends_when_it_is_met_again(app, places):
     villa = db.session.get(Member, places["villa"])
     move_member(SYSTEM, villa, MemberStatus.RESIGNED, on=TODAY, reason="Letter")

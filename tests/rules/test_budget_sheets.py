@@ -597,3 +597,9 @@ def test_a_row_that_looks_like_a_note_is_not_dropped_once_it_is_marked_as_a_line
     marked = read(sheet, **{"row-3": "cost"})
     assert marked.is_stopped
     assert named_rows(marked) == [3]
+
+
+def test_an_empty_column_is_not_asked_about():
+    found = read("Title|Spare|Own share / Fairs||12,000 / Office||38,000")
+    assert [column.heading for column in found.columns] == ["Title", "Own share"]
+    assert euros(found) == [12_000, 38_000]
