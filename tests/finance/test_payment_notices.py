@@ -66,7 +66,6 @@ def ticked(page):
         ("tr", "Ödeme bildirimi", "fatura veya başka bir mali belge yerine geçmez"),
     ],
 )
-@pytest.mark.repeats("language")
 def test_papers_and_emails_say_invoice_only_to_deny_it(hotels, go_to, language, title, disclaimer):
     aurora, _borealis = hotels
     get_cluster().locale = language

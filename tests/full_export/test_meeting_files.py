@@ -61,7 +61,7 @@ def test_minutes_and_documents_are_filed_by_body_and_year_and_the_index_leads_to
     assert links == files.keys() - {"index.html", "document.css"}
 
 
-@pytest.mark.parametrize("language", ["en", "es", "pt_PT", "tr"])
+@pytest.mark.parametrize("language", ["tr", "en", "es", "pt_PT"])
 @pytest.mark.repeats("language")
 def test_the_import_reads_the_people_of_exported_members_in_each_language(secretary, language):
     category = factories.category()

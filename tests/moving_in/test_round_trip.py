@@ -38,7 +38,7 @@ def describe():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("language", ["en", "es", "pt_PT", "tr"])
+@pytest.mark.parametrize("language", ["tr", "en", "es", "pt_PT"])
 @pytest.mark.repeats("language")
 def test_the_demo_moves_into_a_new_cluster(demo_app, at_d, sqlite_template, tmp_path, language):
     first = stored(Member)[0]
