@@ -7,7 +7,7 @@ from datetime import date
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.money import parse_major
-from govern.tables.days import day_of
+from govern.tables.days import day_of, full_year  # noqa: F401 - programs import full_year from here
 from govern.tables.decoding import one_byte, two_bytes
 
 LARGEST = 32 * 1024 * 1024

@@ -257,3 +257,15 @@ def _tie(rule: Rule, roll: Roll, version: int) -> tuple[Outcome, list[str]]:
     if version == FIRST:
         return "tied", [unused, REJECTED]
     return "rejected", [unused, REJECTED]
+
+
+# Govern no longer calls what follows. It was released, so programs may.
+
+
+def find_over_cap(rule: Rule, groups: Iterable[Group]) -> list[str]:
+    """Return one sentence for each category above the rule's cap."""
+    try:
+        _check_cap(rule, Roll(groups))
+    except CountingError as error:
+        return [fault.wrong for fault in error.faults]
+    return []

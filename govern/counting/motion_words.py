@@ -3,12 +3,14 @@
 from collections.abc import Iterable, Sequence
 from fractions import Fraction
 
-from govern.counting.choices import Count
+from govern.counting import phrases
+from govern.counting.choices import Base, Count
 from govern.counting.electors import HERE, VOTES, Group
 from govern.counting.motion_results import CollegeResult, CriterionResult, QuorumResult
 from govern.counting.motion_sums import Roll
 from govern.counting.numbers import readable, share_words
-from govern.counting.phrases import amount, many, needed_share, noun_for, taking, unit
+from govern.counting.parameters import COLLEGE
+from govern.counting.phrases import amount, needed_share, noun_for, taking, unit
 from govern.counting.rule import Criterion, Quorum, Rule
 from govern.kernel.messages import Message
 from govern.kernel.messages import gettext as _
@@ -35,11 +37,13 @@ def not_yes(roll: Roll) -> Fraction:
 def roll(roll: Roll) -> list[str]:
     """Say who was entitled, who was recused and how they voted."""
     noun = noun_for(roll.kinds)
-    entitled = many(roll.all.base("heads", "entitled"), noun)
-    recused = many(roll.recused_heads, noun)
+    entitled = phrases.many(roll.all.base("heads", "entitled"), noun)
+    recused = phrases.many(roll.recused_heads, noun)
     if roll.weighted:
-        entitled = _("%(who)s with %(votes)s", who=entitled, votes=many(roll.all.base("weight", "entitled"), "votes"))
-        recused = _("%(who)s with %(votes)s", who=recused, votes=many(roll.recused_weight, "votes"))
+        entitled = _(
+            "%(who)s with %(votes)s", who=entitled, votes=phrases.many(roll.all.base("weight", "entitled"), "votes")
+        )
+        recused = _("%(who)s with %(votes)s", who=recused, votes=phrases.many(roll.recused_weight, "votes"))
     sentences: list[str] = [_("Entitled to vote: %(who)s.", who=entitled)]
     if roll.recused_heads:
         sentences.append(_("May not vote because of a conflict of interest: %(who)s.", who=recused))
@@ -54,14 +58,14 @@ def _turnout(roll: Roll, count: Count, noun: str) -> str:
     figures = {vote: roll.all.of(count, vote) for vote in (*VOTES, HERE)}
     # For and against are always given, the other answers only if somebody chose them.
     answers = [_answered(vote, figure) for vote, figure in figures.items() if figure or vote in {"yes", "no"}]
-    took_part = many(roll.all.took_part(count), noun)
+    took_part = phrases.many(roll.all.took_part(count), noun)
     absent = readable(roll.all.of(count, None))
     return _("%(who)s took part: %(answers)s. %(absent)s did not.", who=took_part, answers=answers, absent=absent)
 
 
 def silence(rule: Rule, silent: int, roll: Roll) -> list[str]:
     """Say how those who did not vote were counted, where the rule counts them at all."""
-    who = many(silent, noun_for(roll.kinds))
+    who = phrases.many(silent, noun_for(roll.kinds))
     if rule.silence == "consent":
         return [_("By the rule, not voting counts as a vote for: %(who)s.", who=who)]
     if rule.silence == "none":
@@ -80,7 +84,7 @@ def _quorum(rule: Quorum, result: QuorumResult, noun: str) -> str:
     """Say what one quorum needed, how many took part and whether that is enough. `noun` is "members" or the like."""
     figures = {
         "needed": amount(result.needed, rule.comparison, whole=result.count == "heads"),
-        "who": many(result.entitled, unit(result.count, noun), result.within),
+        "who": phrases.many(result.entitled, unit(result.count, noun), result.within),
         "took": readable(result.took_part),
         "verdict": _verdict(holds=result.holds),
     }
@@ -98,9 +102,9 @@ def trimming(rule: Rule, most: Fraction | None, groups: Iterable[Group], roll: R
     above = sum(group.number for group in groups if group.weight > most and group.took_part and not group.recused)
     limit = {
         "share": share_words(rule.weight_cap),
-        "votes": many(roll.all.took_part("weight"), "votes"),
+        "votes": phrases.many(roll.all.took_part("weight"), "votes"),
         "most": readable(most),
-        "who": many(above, noun_for(roll.kinds)),
+        "who": phrases.many(above, noun_for(roll.kinds)),
     }
     return [
         _(
@@ -126,7 +130,7 @@ def _criterion(criterion: Criterion, result: CriterionResult, roll: Roll) -> str
     """Say what one majority of the rule needed, what the motion got, and whether that is enough."""
     # If somebody is in the room without voting, the base is worded as those "present".
     has_silent_present = roll.within(criterion.within).of("heads", HERE) > 0
-    whole = many(result.base, unit(criterion.count, noun_for(roll.kinds)), criterion.within)
+    whole = phrases.many(result.base, unit(criterion.count, noun_for(roll.kinds)), criterion.within)
     figures = {
         "name": criterion.title,
         "base": taking(whole, criterion.count, criterion.base, room=has_silent_present),
@@ -146,7 +150,7 @@ def _blocking(heads: int, against: Fraction, noun: str) -> str:
 
     With fewer, a majority by weight counts as met even if it was missed. `noun` is "members" or the like.
     """
-    figures = {"who": many(heads, noun), "number": readable(against)}
+    figures = {"who": phrases.many(heads, noun), "number": readable(against)}
     if against < heads:
         return _(
             "To block it, %(who)s must not vote for it. %(number)s did not, so the condition counts as met.", **figures
@@ -185,3 +189,23 @@ def colleges(rule: Rule, results: Sequence[CollegeResult]) -> list[str]:
         "verdict": _verdict(holds=agree >= need.needed),
     }
     return [*sentences, _("Colleges: %(needed)s of %(all)s must agree. %(agree)s do. %(verdict)s", **sums)]
+
+
+# Govern no longer calls what follows. It was released, so programs may.
+
+
+def many(number: Fraction | int, plural: str) -> str:
+    """Return a number with any English noun, such as "1 member"."""
+    noun = plural.removesuffix("s") if number == 1 else plural
+    return f"{readable(number)} {noun}"
+
+
+def base_words(count: Count, base: Base, noun: str) -> str:
+    """Return what a base holds, such as "members entitled to vote"."""
+    who = Message(unit(count, noun), "", {})
+    return taking(who, count, base)
+
+
+def place(within: str | None) -> str:
+    """Return " in college I" or the like, and nothing for the whole roll."""
+    return "" if within is None else f" in college {within.removeprefix(COLLEGE)}"

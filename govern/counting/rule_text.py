@@ -5,7 +5,7 @@ from fractions import Fraction
 from math import floor
 
 from govern.counting.choices import ANSWERS
-from govern.counting.electors import Elector, groups_of
+from govern.counting.electors import Elector, Group, groups_of
 from govern.counting.motion import trimmed
 from govern.counting.motion_sums import Roll
 from govern.counting.parameters import COLLEGE, EACH_COLLEGE
@@ -19,7 +19,12 @@ def needed_today(rule: Rule, electors: Iterable[Elector]) -> list[str]:
 
     How they voted does not matter; recused electors are left out.
     """
-    groups = list(groups_of(electors))
+    return needed_of_groups(rule, groups_of(electors))
+
+
+def needed_of_groups(rule: Rule, groups: Iterable[Group]) -> list[str]:
+    """Return what the rule asks of a roll whose like electors are added up."""
+    groups = list(groups)
     roll = Roll(groups)
     noun = noun_for(roll.kinds)
     sentences: list[str] = []
@@ -68,3 +73,18 @@ def _criterion_today(criterion: Criterion, roll: Roll, noun: str) -> str:
 
 def _whole(criterion: Criterion, entitled: Fraction) -> bool:
     return criterion.count == "heads" or entitled == floor(entitled)
+
+
+# Govern no longer calls what follows. It was released, so programs may.
+
+
+def describe_rule(rule: Rule, noun: str = "electors") -> list[str]:
+    return rule.sentences(_noun_today(noun))
+
+
+def describe_quorum(quorum: Quorum, noun: str) -> str:
+    return quorum.sentence(_noun_today(noun))
+
+
+def _noun_today(noun: str) -> str:
+    return "voters" if noun == "electors" else noun

@@ -13,31 +13,13 @@ from tests.engine_signatures import ROOT, STORED, describe, describe_module, lis
 POSITIONAL = {Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD}
 NAMED = {Parameter.POSITIONAL_OR_KEYWORD, Parameter.KEYWORD_ONLY}
 OPEN_ENDED = {Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD}
-CHANGED_WITHIN_0_1_0 = """\
-govern.bankfiles.cells:Day(parts, order)
-govern.bankfiles.cells:Day.order
-govern.bankfiles.cells:Day.parts
-govern.bankfiles.cells:day_parts(text)
-govern.bankfiles.cells:order_of(days, given)
-govern.bankfiles.cells:resolve(day, order, where)
+CONTRADICTED = """\
 govern.bankfiles.model:Entry(date, amount_minor, details, value_date=..., reversal=..., bank_reference=..., \
 charges_minor=..., place=...)
-govern.bankfiles.table:find_table(text, given)
-govern.bankfiles.text:full_year(two_digits)
-govern.counting.motion:find_over_cap(rule, groups)
-govern.counting.motion_words:base_words(count, base, noun)
-govern.counting.motion_words:many(number, plural)
-govern.counting.motion_words:place(within)
 govern.counting.rule:Rule(criteria, quorum=..., colleges=..., blocking_heads=..., tie=..., category_cap=..., \
 silence=...)
-govern.counting.rule:read_quorum(node)
-govern.counting.rule:read_rule(node)
-govern.counting.rule_text:describe_quorum(quorum, noun)
-govern.counting.rule_text:describe_rule(rule, noun=...)
-govern.counting.rule_text:needed_of_groups(rule, groups)
-govern.counting.ties:listing(names)
 """.splitlines()
-"""What the early 0.1.0 (15ee3b4) had and the final one did not. Nothing was promised until 0.2.0. Never add to it."""
+"""Lines of 15ee3b4 whose seventh argument means something else in every later release. Never add to it."""
 
 
 def name_of(line):
@@ -101,7 +83,7 @@ def is_kept(released, today):
 
 
 def test_every_call_that_a_release_allowed_still_fits():
-    today = {line: find_today(line) for line in read_stored() if line not in CHANGED_WITHIN_0_1_0}
+    today = {line: find_today(line) for line in read_stored() if line not in CONTRADICTED}
     broken = [f"{line} is now {now}" for line, now in today.items() if not is_kept(line, now)]
     assert not broken, "\n".join(broken)
 
