@@ -36,6 +36,7 @@ from govern.public import wiring as public
 from govern.reviews import wiring as reviews
 from govern.reviews.actions.clocks import record_deemings
 from govern.reviews.actions.reminders import remind_departments
+from govern.reviews.actions.telling import follow_notices
 from govern.services.attachments import wiring as attachments
 from govern.services.audit import wiring as audit
 from govern.services.audit.actions import seal
@@ -157,6 +158,7 @@ PERIODIC: tuple[Callable[[], object], ...] = (
     end_complete_votes,
     declare_due,
     open_due_calls,
+    follow_notices,
     record_deemings,
     remind_departments,
     remind_due,

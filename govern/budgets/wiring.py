@@ -14,6 +14,7 @@ from govern.budgets.queries.departments import list_budget_years, list_decided_y
 from govern.budgets.queries.income import find_income_faults
 from govern.budgets.queries.invariants import check_spending
 from govern.budgets.queries.limits import check_opening, check_subjects
+from govern.budgets.queries.objections import list_replacements
 from govern.budgets.queries.plans import list_planned
 from govern.budgets.routes.blueprint import bp
 from govern.budgets.routes.spending import PROOF_HOLDER, list_warnings
@@ -24,7 +25,7 @@ from govern.kernel.actor import Capacity
 from govern.overview.signals import budget_lines, budget_spending
 from govern.paper_decisions.signals import draft_kinds
 from govern.pending import pending_items, rare_items
-from govern.reviews.signals import budget_years, share_limits, years_with_shares
+from govern.reviews.signals import budget_years, replacements, share_limits, years_with_shares
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
 from govern.services.cluster.queries import has_data
@@ -78,6 +79,7 @@ def register(app: Flask) -> None:
     notations.fill(app, {"budgets": NOTATION})
     objection_editor.fill(app, find_objection_editor)
     share_limits.connect(app, describe_limits)
+    replacements.connect(app, list_replacements)
     budget_years.fill(app, list_budget_years)
     years_with_shares.fill(app, list_decided_years)
     budget_lines.fill(app, list_planned)

@@ -1,15 +1,19 @@
 """Two votes that are decided, the ministries' answers to them, and two that are open."""
 
+from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
 
 from govern.demo import budget
 from govern.demo.bylaws import BYLAWS
-from govern.demo.people import HEALTH_LIAISON, ORGANISATIONS, RECORDS, TOURISM_DEPUTY, TOURISM_LIAISON
+from govern.demo.people import HEALTH_LIAISON, ORGANISATIONS, RECORDS, TOURISM_LIAISON
 from govern.demo.record import Record
 from govern.overview.rules.setup import SetupStep
-from govern.reviews.actions.answers import answer_review
-from govern.reviews.rules.clock import Answer, Ground
+from govern.reviews.actions.letters import add_letter
+from govern.reviews.actions.telling import note_letter_sent
+from govern.reviews.queries.reviews import group_lines, lines_of
+from govern.reviews.rules.clock import Ground
+from govern.reviews.rules.letters import LetterDraft, LetterKind
 from govern.services.cluster.actions import note_setup
 from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
 from govern.voting.votes.actions.casting import cast_by_key
@@ -20,6 +24,12 @@ from govern.voting.votes.models import Motion
 from govern.voting.votes.rules.lifecycle import Choice
 
 REVIEW_DAYS = 15
+OBJECTION_TO_FAIRS = LetterDraft(
+    LetterKind.OBJECTS,
+    text="Award the visits and stands by an open call.",
+    remark="Two members supply what this line buys.",
+    ground=Ground.EQUAL_ACCESS,
+)
 CLOSING_HOUR = 17
 RESOLUTIONS = {"M20": "City council 2026/118"}
 EVERYBODY = tuple(o.code for o in ORGANISATIONS if o.code != "M19")
@@ -56,11 +66,8 @@ def plan(record: Record) -> None:
 
     line.add_on(adopted - 14, 9, lambda: _prepare(record, "budget", budget.draft_budget(record, year, budget.LINES)))
     _plan_vote(record, "budget", opens=adopted - 14, closes=adopted)
-    for code in ("L2", "L4", "L6"):
-        line.add_on(adopted + 6, 11, partial(agree, record, TOURISM_DEPUTY, ("budget", "tourism", code)))
-    for code in ("L5", "L6", "L7"):
-        line.add_on(adopted + 7, 14, partial(agree, record, HEALTH_LIAISON, ("budget", "health", code)))
-    line.add_on(adopted + 9, 15, lambda: object_to_fairs(record))
+    line.add_on(adopted + 7, 14, lambda: _agree_for_health(record))
+    line.add_on(adopted + 9, 15, lambda: _object_to_fairs(record))
 
     title = "Trade fairs: choose the suppliers by open call"
     line.add_on(-18, 9, lambda: _prepare(record, "fairs", budget.replace_line_3(record, title)))
@@ -102,6 +109,7 @@ def _cast(record: Record, name: str, code: str) -> None:
 
 def _declare(record: Record, name: str) -> None:
     record.decisions[name] = declare(record.world.staff(RECORDS), record.votes[name])
+    write_to_departments(record, name)
 
 
 def adopt_bylaws(record: Record) -> None:
@@ -125,16 +133,18 @@ def adopt_bylaws(record: Record) -> None:
         )
 
 
-def agree(record: Record, name: str, place: tuple[str, str, str]) -> None:
-    answer_review(record.world.liaison(place[1], name), record.review(*place), answer=Answer.NO_OBJECTION)
+def write_to_departments(record: Record, name: str) -> None:
+    """Start the days of a decision's reviews by letter, because no mail server takes part in the story."""
+    for review in group_lines(lines_of(record.decisions[name].id)):
+        note_letter_sent(record.world.staff(RECORDS), review.id, "To the director's office, by hand")
 
 
-def object_to_fairs(record: Record) -> None:
-    answer_review(
-        record.world.liaison("tourism", TOURISM_LIAISON),
-        record.review("budget", "tourism", "L3"),
-        answer=Answer.OBJECTED,
-        ground=Ground.EQUAL_ACCESS,
-        remark="Two members supply what this line buys.",
-        remedy="Award the visits and stands by an open call.",
-    )
+def _agree_for_health(record: Record) -> None:
+    liaison = record.world.liaison("health", HEALTH_LIAISON)
+    add_letter(liaison, record.review("budget", "health", "L5").id, LetterDraft(LetterKind.AGREES))
+
+
+def _object_to_fairs(record: Record) -> None:
+    fairs = record.review("budget", "tourism", "L3")
+    liaison = record.world.liaison("tourism", TOURISM_LIAISON)
+    add_letter(liaison, fairs.id, replace(OBJECTION_TO_FAIRS, line_ids=[fairs.id]))

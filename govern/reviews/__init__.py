@@ -1,13 +1,15 @@
-"""Reviews: the time in which a department may object to what a decision does with its money or its licences.
+"""Reviews: a department's say in what a decision does with its money or its licences.
 
-A *review* belongs to one department and one subject of an adopted decision. Its *clock* runs for a number of calendar
-days and ends at 24:00 in the cluster's time zone. A written question *pauses* it until the reply. Silence until the end
-is *deemed* to be no objection. An *objection* names a ground from a closed list, and blocks only its own subject. A
-reaction after the end is kept as *late*, without effect.
+People see one review for each decision and department, which the code calls a *correspondence*. It has a ``Review``
+row, or *line*, for each subject, and one list of dated *letters*. The id of its first line stands for the whole.
 
-The state is never stored but follows from the acts and the clock: running or paused, and then no objection, deemed or
-objected. A review is withdrawn if its decision is annulled first.
+A line's days start when the department is *told*, and end at 24:00 in the cluster's time zone. A question *pauses* them
+until the department is told of the reply. Silence until the end is *deemed* to be no objection, unless the cluster
+waits for this department's answer. An *objection* blocks only the lines that it names, until a later letter lifts it.
+If their subject has taken effect already, it is *suspended*. An objection dated after the days blocks nothing.
 
-A liaison answers for its own department and may read the rest. If it has a conflict of interest in the subject, another
-liaison of the department answers. The secretariat replies to questions; members, seats and officers only read.
+The state is never stored but follows from the row and the clock. A line is withdrawn if its decision is annulled first.
+
+A liaison writes for their own department, except on lines in which they have a conflict of interest. The secretariat
+replies, and *enters* letters that reached it in another way; what such a letter frees waits for a second person.
 """

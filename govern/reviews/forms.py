@@ -1,72 +1,105 @@
 """Shape of what is sent about reviews."""
 
+from dataclasses import replace
+
+from flask_babel import LazyString
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
+from flask_wtf.file import FileField
 from werkzeug.datastructures import MultiDict
-from wtforms import RadioField, SelectField, StringField, TextAreaField
+from wtforms import IntegerField, RadioField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, Optional
 
 from govern.kernel.actor import Actor
-from govern.kernel.messages import pgettext
 from govern.people.accounts.forms import LONGEST_NAME, WhoseForm, an_email
 from govern.reviews.queries.register import ReviewFilter, Show
+from govern.reviews.queries.wording import GROUNDS, KINDS
 from govern.reviews.rules.access import acts_as_liaison
-from govern.reviews.rules.clock import Answer, Ground, ReviewState
+from govern.reviews.rules.clock import Answer, Ground
+from govern.reviews.rules.letters import LetterDraft, LetterKind
 from govern.services.cluster.forms import DayToCome
-from govern.web.forms import EditForm, Required
+from govern.web.dates import DateField
+from govern.web.forms import CheckboxList, Required, text_value
 from govern.web.years import asked_year
 
 LONGEST = 4000
-ASK = "ask"
-GROUNDS = {
-    Ground.PUBLIC_MONEY: _l("Eligibility for public funding"),
-    Ground.LICENCE_LAW: _l("Licensing law"),
-    Ground.COMPETITION_LAW: _l("Competition law"),
-    Ground.EQUAL_ACCESS: _l("Equal access"),
-    Ground.PROCEDURE: _l("Procedure"),
-}
-
-ANSWERS = [
-    SelectChoice(Answer.NO_OBJECTION.value, _l("No objection")),
-    SelectChoice(ASK, _l("Ask a question")),
-    SelectChoice(Answer.OBJECTED.value, _l("Object")),
+LONGEST_REFERENCE = 200
+GROUND_CHOICES = [
+    SelectChoice("", _l("Choose a legal ground")),
+    *(SelectChoice(ground.value, LazyString(str, label)) for ground, label in GROUNDS.items()),
 ]
+ASK = "ask"
 
 
-class AnswerForm(EditForm):
-    """What a department says; nothing is chosen beforehand. An objection also needs ground and remedy (a by-law)."""
+class LetterForm(FlaskForm):
+    """A letter of either side. Nothing is chosen beforehand, and the rules say which fields its kind needs."""
+
+    kind = RadioField(
+        _l("What does the letter say?"),
+        choices=[SelectChoice(kind.value, label) for kind, label in KINDS.items()],
+        validators=[InputRequired(_l("Choose what the letter says."))],
+    )
+    dated_on = DateField(_l("Date on the letter"), [Optional()])
+    lines = CheckboxList(_l("Which lines is it about?"))
+    text = TextAreaField(_l("Text"), [Length(max=LONGEST)])
+    ground = SelectField(_l("Legal ground"), default="", choices=GROUND_CHOICES)
+    reference = StringField(_l("Reference"), [Length(max=LONGEST_REFERENCE)])
+    file = FileField(_l("File"))
+    letters_seen = IntegerField(validators=[Optional()])
+
+    def offer_kinds_of_department(self) -> None:
+        """Leave out the secretariat's reply, which has a button of its own."""
+        kinds = [kind for kind in LetterKind if kind is not LetterKind.REPLIES]
+        self.kind.choices = [SelectChoice(kind.value, str(KINDS[kind])) for kind in kinds]
+
+    def draft(self) -> LetterDraft:
+        return LetterDraft(
+            LetterKind(self.kind.data),
+            text=text_value(self.text),
+            line_ids=[int(key) for key in self.lines.data or ()],
+            reference=text_value(self.reference),
+            ground=Ground(self.ground.data) if self.ground.data else None,
+            dated_on=self.dated_on.data,
+        )
+
+
+class LetterSentForm(FlaskForm):
+    how = StringField(_l("Who did you send it to, and how?"), [Length(max=LONGEST_REFERENCE)])
+
+
+class ExtensionForm(FlaskForm):
+    last_day = DateField(_l("New last day"), [Required()])
+
+
+class ReleasedAnswerForm(FlaskForm):
+    """The answer on one line, as releases before 0.6.0 post it."""
 
     answer = RadioField(
-        _l("Your answer"),
-        choices=ANSWERS,
-        validators=[InputRequired(_l("Choose “No objection”, “Ask a question” or “Object”."))],
+        choices=[SelectChoice(str(value), str(value)) for value in (*Answer, ASK)],
+        validators=[InputRequired(_l("Choose what the letter says."))],
     )
-    remark = TextAreaField(_l("Remark or question"), validators=[Length(max=LONGEST)])
-    ground = SelectField(
-        _l("Legal ground"),
-        default="",
-        choices=[
-            SelectChoice("", _l("Choose a legal ground")),
-            *(SelectChoice(ground.value, label) for ground, label in GROUNDS.items()),
-        ],
-    )
-    remedy = TextAreaField(_l("What would remove the objection"), validators=[Length(max=LONGEST)])
+    remark = TextAreaField(validators=[Length(max=LONGEST)])
+    ground = SelectField(default="", choices=GROUND_CHOICES)
+    remedy = TextAreaField(validators=[Length(max=LONGEST)])
 
-    def offer(self, state: ReviewState) -> "AnswerForm":
-        """Leave out the choice of asking a question unless the clock is running."""
-        if state is not ReviewState.RUNNING:
-            self.remark.label.text = _l("Remark")
-            self.answer.choices = [choice for choice in ANSWERS if choice.value != ASK]
-        return self
-
-    @property
-    def chosen_ground(self) -> Ground | None:
-        return Ground(self.ground.data) if self.ground.data else None
+    def draft(self, line_id: int) -> LetterDraft:
+        remark = text_value(self.remark)
+        draft = LetterDraft(LetterKind.ASKS, text=remark, line_ids=[line_id], leaves_others=True)
+        if self.answer.data == ASK:
+            return draft
+        if self.answer.data == Answer.NO_OBJECTION:
+            # A remark was the only place for a condition.
+            return replace(draft, kind=LetterKind.CONDITIONS if remark else LetterKind.AGREES)
+        ground = Ground(self.ground.data) if self.ground.data in GROUNDS else None
+        return replace(draft, kind=LetterKind.OBJECTS, text=text_value(self.remedy), remark=remark, ground=ground)
 
 
-class ReplyForm(FlaskForm):
-    reply = TextAreaField(pgettext("noun", "Reply"), validators=[Length(max=LONGEST)])
+class ReleasedReplyForm(FlaskForm):
+    reply = TextAreaField(validators=[Length(max=LONGEST)])
+
+    def draft(self, line_id: int) -> LetterDraft:
+        return LetterDraft(LetterKind.REPLIES, text=text_value(self.reply), line_ids=[line_id], leaves_others=True)
 
 
 def review_filter(args: "MultiDict[str, str]", actor: Actor) -> ReviewFilter:

@@ -2,25 +2,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import TYPE_CHECKING
 
 from govern.hooks import Signal, Slot
 from govern.kernel.actor import Actor
-from govern.reviews.models import Review
+from govern.people.accounts.models import Appointment, User
 from govern.voting.votes.models import Decision
 
 if TYPE_CHECKING:
-    from govern.reviews.queries.reviews import ReviewLine
+    from govern.reviews.queries.reviews import Correspondence
 
-ended: Signal[[Review], None] = Signal()
+changed: Signal[[Correspondence], None] = Signal()
 """A department has answered, or its silence is recorded as consent."""
-objected: Signal[[Actor, ReviewLine], object] = Signal()
-"""A department has objected, or corrected its objection: the line says which."""
-share_limits: Signal[[ReviewLine], Sequence[tuple[str, str]]] = Signal()
-"""Asks for the rules that a department's share has to keep, as (tone, sentence)."""
+objections_changed: Signal[[Actor, Correspondence], None] = Signal()
+"""A department has blocked a line, reworded its objection or lifted it."""
+share_limits: Signal[[Correspondence], Sequence[tuple[str, str]]] = Signal()
+"""Asks for the rules that a department's shares have to keep, as (tone, sentence)."""
+replacements: Signal[[Correspondence], Mapping[str, str]] = Signal()
+"""Asks which of its subjects were decided again later: by their code, the number of that decision."""
+told_in_force: Signal[[Correspondence], Mapping[User, Appointment | None]] = Signal()
+"""Asks who hears that its subject is in force. For somebody who is only invited, the value is that invitation."""
 
 
 @dataclass(frozen=True, slots=True)

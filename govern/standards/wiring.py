@@ -10,7 +10,8 @@ from govern.overview.signals import consequences, searches
 from govern.paper_decisions.signals import draft_kinds
 from govern.pending import pending_items, rare_items
 from govern.people.members.signals import roll_changed, standing_changed
-from govern.reviews.signals import ended
+from govern.reviews.signals import changed as review_changed
+from govern.reviews.signals import replacements, told_in_force
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
 from govern.services.cluster.queries import has_data
@@ -32,10 +33,10 @@ from govern.standards.actions.reminders import (
 )
 from govern.standards.actions.review_dates import SOURCE, assign_due_reviews
 from govern.standards.holdings import list_holdings
-from govern.standards.mails import say_in_force
+from govern.standards.mails import list_told_in_force, say_in_force
 from govern.standards.models import Standard
 from govern.standards.pending import GAPS, list_pending_items
-from govern.standards.queries.editions import list_replaced
+from govern.standards.queries.editions import list_replaced, list_replacements
 from govern.standards.queries.faults import check_editions, find_faults_of_motion
 from govern.standards.queries.laws import CHANGED
 from govern.standards.routes.blueprint import bp
@@ -103,7 +104,9 @@ def register(app: Flask) -> None:
     standing_changed.connect(app, follow_agreements, store_gaps)
     roll_changed.connect(app, store_gaps, recount_soon)
     annulled.connect(app, follow_annulment)
-    ended.connect(app, follow_review)
+    review_changed.connect(app, follow_review)
+    replacements.connect(app, list_replacements)
+    told_in_force.connect(app, list_told_in_force)
     before_notice.connect(app, find_faults_of_motion)
     draft_kinds.fill(app, {"standard": EDITION_DRAFT})
     draft_links.connect(app, _link_to_draft)

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from datetime import timedelta
 from json import loads
+from textwrap import shorten
 
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.messages import gettext as _
@@ -10,10 +11,10 @@ from govern.kernel.messages import ngettext
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.reviews.actions.clocks import ADOPTED
-from govern.reviews.queries.objections import list_taken_up
-from govern.reviews.queries.reviews import ReviewLine
-from govern.reviews.rules.answers import PROPOSAL_DAYS
-from govern.reviews.rules.clock import Answer
+from govern.reviews.queries.objections import list_replaced, list_taken_up
+from govern.reviews.queries.reviews import Correspondence, ReviewLine, get_correspondence, group_lines
+from govern.reviews.rules.clock import ReviewState
+from govern.reviews.rules.letters import PROPOSAL_DAYS
 from govern.services.cluster.queries import today_here
 from govern.tasks.actions.tasks import assign_task, drop_task
 from govern.tasks.mails.letters import mail_missed
@@ -27,40 +28,51 @@ from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.voting.votes.rules.subjects import SubjectDraft
 
 BY_ELECTION_DAYS = 30
+LONGEST_CODES = 60
 
 
-def task_of_objection(actor: Actor, line: ReviewLine) -> None:
-    """Give the secretariat the task of proposing how to meet an objection. A corrected answer ends the old task."""
-    review = line.review
-    for task, _owner in tasks_of("review", review.id):
-        drop_task(actor, task, reason=_("The department has corrected its answer."))
-    if review.answer is not Answer.OBJECTED:
+def follow_objections(actor: Actor, review: Correspondence) -> None:
+    """Keep one task for the secretariat while lines of a review are blocked. The letter's own email announces it."""
+    for task, _owner in tasks_of("review", *(line.id for line in review.lines)):
+        drop_task(actor, task, reason=_("The department has changed its answer."), tells_owner=False)
+    blocked = _list_unmet(review)
+    if not blocked:
         return
+    first = blocked[0]
+    codes = ", ".join(line.review.subject_code for line in blocked)
     assign_task(
         SYSTEM,
-        title=_("Propose a response to the objection to %(code)s for the board to consider", code=review.subject_code),
-        detail=review.remedy,
+        title=_(
+            "Propose a response to the objection to %(code)s for the board to consider",
+            code=shorten(codes, LONGEST_CODES, placeholder=" …"),
+        ),
+        detail="\n\n".join(dict.fromkeys(line.review.remedy for line in blocked)),
         due_on=today_here() + timedelta(days=PROPOSAL_DAYS),
         source_kind="review",
-        source_id=review.id,
+        source_id=first.id,
         source_label=_(
-            "%(department)s: objection to decision %(number)s", department=line.department, number=line.number
+            "%(department)s: objection to decision %(number)s", department=first.department, number=first.number
         ),
+        tells_owner=False,
     )
 
 
+def _list_unmet(review: Correspondence) -> list[ReviewLine]:
+    replaced = list_replaced(review)
+    return [line for line in review.lines_in(ReviewState.OBJECTED) if line.review.subject_code not in replaced]
+
+
 def meet_objections(decision: Decision, vote: Vote, _profile: RuleProfile, subjects: Sequence[SubjectDraft]) -> None:
-    """Complete the tasks of objections once a new vote has adopted other words for what was objected to."""
+    """Complete the task of a review once new votes have adopted other words for all that was objected to."""
     if decision.outcome != ADOPTED:
         return
-    for line in list_taken_up(vote.motion_id, subjects):
-        for task, _owner in tasks_of("review", line.id):
-            drop_task(
-                SYSTEM,
-                task,
-                reason=_("Decision %(number)s was adopted instead.", number=decision.number),
-                action=TaskAction.COMPLETE,
-            )
+    reason = _("Decision %(number)s was adopted instead.", number=decision.number)
+    for taken_up in group_lines(list_taken_up(vote.motion_id, subjects)):
+        review = get_correspondence(taken_up.id)
+        if _list_unmet(review):
+            continue
+        for task, _owner in tasks_of("review", *(line.id for line in review.lines)):
+            drop_task(SYSTEM, task, reason=reason, action=TaskAction.COMPLETE)
 
 
 def task_of_vacancy(decision: Decision, vote: Vote, _profile: RuleProfile, _subjects: Sequence[SubjectDraft]) -> None:

@@ -7,12 +7,12 @@ from govern.pending import pending_items
 from govern.people.accounts.signals import became_reachable, belongings, merged, renamed
 from govern.people.bodies.signals import body_renamed
 from govern.people.members.signals import category_renamed
-from govern.reviews.signals import objected
+from govern.reviews.signals import objections_changed
 from govern.services.jobs.signals import daily_jobs
 from govern.tasks.actions.following import follow_circle_name, follow_merged_person, follow_person_name
 from govern.tasks.actions.handing_over import list_named_tasks
 from govern.tasks.actions.reminders import remind_of_tasks, repeat_tasks
-from govern.tasks.handlers import meet_objections, send_missed_tasks, task_of_objection, task_of_vacancy
+from govern.tasks.handlers import follow_objections, meet_objections, send_missed_tasks, task_of_vacancy
 from govern.tasks.holdings import list_holdings
 from govern.tasks.pending import list_pending_items
 from govern.tasks.routes.blueprint import bp
@@ -30,7 +30,7 @@ def register(app: Flask) -> None:
     renamed.connect(app, follow_person_name)
     body_renamed.connect(app, follow_circle_name)
     category_renamed.connect(app, follow_circle_name)
-    objected.connect(app, task_of_objection)
+    objections_changed.connect(app, follow_objections)
     pending_items.connect(app, list_pending_items)
     member_holdings.connect(app, list_holdings)
     belongings.connect(app, list_named_tasks)

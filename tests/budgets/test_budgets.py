@@ -10,7 +10,6 @@ from govern.budgets.queries.plans import list_lines
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
-from govern.reviews.actions.answers import answer_review
 from govern.reviews.queries.reviews import reviews_of
 from govern.reviews.rules.clock import Answer, Ground
 from govern.reviews.rules.effects import EffectState
@@ -27,6 +26,7 @@ from tests.support import factories
 from tests.support import votes as story
 from tests.support.budgets import adopt, line
 from tests.support.pages import is_empty
+from tests.support.reviews import answer_review
 
 house = shared.house
 

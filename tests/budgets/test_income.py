@@ -27,7 +27,7 @@ from tests.support import budgets, factories
 from tests.support import votes as story
 from tests.support.budgets import adopt, form_of, line, lowering, sent_back
 from tests.support.pages import figures, figures_in, has, leads_to, refusal, text_in
-from tests.support.reviews import on_day
+from tests.support.reviews import on_day, send_letters
 from tests.support.sheets import columns, read_sheet
 
 house = budgets.house
@@ -135,6 +135,7 @@ def test_the_liaisons_total_is_the_budget_in_force(app, house, client, seed):
                 expected.append((decision.number, str(year), code, f"{euros}.00", f"{before}.00"))
         standing[year] |= shares
     liaison = factories.liaison(house.tourism).id
+    send_letters()
     db.session.commit()
     reader = app.test_client().as_user(liaison, f"liaison:{tourism}")
     address = f"/reviews/years/2026/departments/{tourism}"

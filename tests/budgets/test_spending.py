@@ -249,7 +249,7 @@ def test_entry_cost_home_and_review_warn_of_what_is_amiss(app, house):
     reviews = db.session.execute(
         db.select(Review.subject_code, Review.id).filter_by(department_id=tourism).order_by(Review.id)
     ).all()
-    said = {code: "already been spent or ordered" in liaison.get(f"/reviews/{key}").text for code, key in reviews}
+    said = {code: f"Line {code}: This is less than" in liaison.get(f"/reviews/{key}").text for code, key in reviews}
     assert said == {"L2": True, "L6": False}
     client.post("/budgets/orders/1/end")
     assert warnings() == (1, False)

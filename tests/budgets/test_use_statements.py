@@ -15,10 +15,11 @@ from govern.finance.ledger.actions.chart import add_fund
 from govern.finance.ledger.actions.promises import record_promise
 from govern.finance.ledger.rules.chart import FundKind
 from govern.kernel.actor import SYSTEM
+from govern.people.accounts.models import User
 from govern.services.notifications.models import Mail
 from tests.support import spending as story
 from tests.support.budgets import line
-from tests.support.pages import figures, figures_in, leads_to, notices
+from tests.support.pages import figures, figures_in, flashed, leads_to, notices, text_in
 from tests.support.reviews import on_day
 from tests.support.sheets import read_sheet
 from tests.support.spending import FREE, booked
@@ -113,13 +114,37 @@ def test_what_is_owed_is_what_was_used_less_what_was_paid(app, house):
     text = browse(app, house, "tourism").get(f"/budgets/departments/{tourism}").text
     assert figures(notices(text, "warn")) == ["7.00"]
     text = text.partition("<main")[2]
-    assert re.findall(r"(Agreed|Promised|Used|Paid|Still owed)\W.*?([\d,]+\.\d\d)", text, re.S)[:5] == [
+    assert re.findall(r"(Agreed|Promised|Used|Paid|Still owed)\W.*?([\d,]+\.\d\d)", text, re.S)[:4] == [
         ("Agreed", "26,000.00"),
         ("Used", "50.00"),
         ("Paid", "30.00"),
         ("Still owed", "20.00"),
-        ("Promised", "100.00"),
     ]
+    assert re.search(r"Promised: <a[^>]*>EUR\s100.00", text)
+
+
+def test_a_grant_shows_paid_used_and_unspent_for_each_year(app, house):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    add_fund(SYSTEM, code="grant", name="Grant", kind=FundKind.GRANT, department_id=tourism)
+    db.session.commit()
+    booked(client, "600.00", "line:2026-L2")
+    income = {"lines-0-fund": "grant", "lines-1-fund": "grant", "lines-0-account": "1000", "lines-1-account": "4200"}
+    assert booked(client, "80.00", booked_on="2025-12-31", **income).status_code == 303
+    client.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"})
+    page = client.get(f"/budgets/departments/{tourism}")
+    assert text_in(page, "grant-2025") == "2025 80.00 0.00 80.00 \N{EN DASH}"
+    assert text_in(page, "grant-2026") == "2026 0.00 300.00 \N{EN DASH} 300.00"
+    assert "2026 0.00 300.00 0.00 300.00" in text_in(
+        client.get("/budgets/statements/1").text.replace("<td", " <td"), "grant-years"
+    )
+
+
+def test_a_statement_is_not_called_sent_where_nobody_can_be_emailed(app, house):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    db.session.get_one(User, house["tourism"][0]).active = False
+    booked(client, "100.00", "line:2026-L2")
+    page = client.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"}, follow_redirects=True)
+    assert "send the PDF yourself" in flashed(page)
 
 
 def test_a_reversal_of_what_was_told_lowers_the_next_statement(app, house):

@@ -20,7 +20,7 @@ from govern.extensions import db
 from govern.kernel.actor import Role
 from govern.overview.rules.verification.bundle import verify
 from govern.people.accounts.models import Appointment, User
-from govern.reviews.queries.reviews import list_open_questions
+from govern.reviews.models import ReviewPause
 from govern.standards.queries.editions import in_force
 from govern.voting.votes.actions.recounts import compare_counts
 from govern.voting.votes.models import Vote
@@ -78,7 +78,7 @@ CORRECTED = {
 
 @pytest.mark.usefixtures("old_app")
 def test_a_question_asked_then_gets_a_day_for_its_reply():
-    (asked,) = list_open_questions()
+    (asked,) = db.session.query(ReviewPause).filter_by(answered_at=None)
     assert (asked.asked_at.date(), asked.due_on) == (date(2026, 11, 4), date(2026, 11, 25))
 
 

@@ -50,6 +50,7 @@ from govern.people.bodies.queries import list_seat_doubts
 from govern.people.members.models import Member
 from govern.people.members.queries.mergers import list_heirs
 from govern.reviews.models import LateReaction, Review, ReviewPause
+from govern.reviews.queries.checks import check_record
 from govern.reviews.queries.reviews import get_line
 from govern.services.attachments.queries import papers_of
 from govern.services.documents.queries.issued import get_issued, list_unfixed
@@ -505,6 +506,17 @@ def read(client, address):
     page = client.get(address, follow_redirects=True)
     assert page.status_code == 200, address
     return text_in(page, "main")
+
+
+def test_its_objection_can_be_lifted_and_its_certificates_stay(rimu):
+    liaison = rimu.test_client().as_user("helena.voss@example.org")
+    issued = read(liaison, "/reviews/1/certificate")
+    assert "Certificate of no objection" in issued
+    assert liaison.post("/reviews/1/letters/new", data={"kind": "agrees", "lines": 3}).status_code == 303
+    assert get_line(3).state == "no_objection"
+    assert read(liaison, "/reviews/1/certificate") == issued
+    assert "How the department was told was not recorded" in read(liaison, "/reviews/3/certificate")
+    assert check_record().faults == []
 
 
 def test_its_reviews_keep_their_states_dates_and_words(rimu):

@@ -25,6 +25,7 @@ from tests.support.pages import flashed
 from tests.support.second_person import (
     REASON,
     ask_case,
+    ask_entered_letter,
     ask_erasure,
     ask_findings,
     ask_paper_undo,
@@ -79,6 +80,7 @@ KINDS = {
     "findings": ask_findings,
     "term_dates": ask_term_dates,
     "seat_facts": ask_seat_facts,
+    "entered_letter": ask_entered_letter,
     "case": ask_case,
 }
 

@@ -30,7 +30,7 @@ from tests.support.seats import correct_seat
 from tests.support.second_person import REASON, find_form, is_on_home
 
 pytestmark = pytest.mark.slow
-OF_SECRETARIAT = ["erasure", "rescue", "reopening", "relief", "small_amount", "tariff_correction"]
+OF_SECRETARIAT = ["erasure", "rescue", "reopening", "relief", "small_amount", "tariff_correction", "entered_letter"]
 OF_CHAIRS_TOO = ["paper_vote", "paper_undo", "term_dates", "seat_facts"]
 
 

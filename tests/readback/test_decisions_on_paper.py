@@ -20,7 +20,6 @@ from govern.kernel.texts import in_fours
 from govern.kernel.zips import unpack
 from govern.people.accounts.models import User
 from govern.people.bodies.models import Body
-from govern.reviews.actions.answers import answer_review
 from govern.reviews.actions.clocks import record_deemings
 from govern.reviews.models import Review
 from govern.reviews.rules.clock import Answer
@@ -37,6 +36,7 @@ from tests.support.approved import BUDGET, BUDGET_NUMBER, ELECTION_NUMBER, STATU
 from tests.support.dues import SENDER
 from tests.support.mailbox import Mailbox
 from tests.support.readback import pdf_as_seen
+from tests.support.reviews import answer_review
 
 pytestmark = pytest.mark.usefixtures("printed_once")
 POINTS = "17. The board meets four times a year. 19. Guests sign the list."

@@ -1,91 +1,104 @@
 """The mails to departments and about their money, read as they leave, say what the record says."""
 
+from datetime import date
+
 import pytest
 
 from govern.extensions import db
-from govern.kernel.actor import Capacity, Role
 from govern.people.accounts.queries.people import get_user
-from govern.people.bodies.rules import BodyKind
 from govern.reviews.actions.annulments import withdraw_reviews
-from govern.reviews.actions.answers import answer_review, ask_question, reply_to_question
-from govern.reviews.actions.clocks import record_deemings
+from govern.reviews.actions.clocks import extend_review, record_deemings
+from govern.reviews.actions.letters import add_letter
 from govern.reviews.actions.reminders import remind_departments
-from govern.reviews.models import ReviewPause
-from govern.reviews.rules.clock import Answer, Ground
+from govern.reviews.actions.telling import follow_notices
+from govern.reviews.queries.reviews import get_line
+from govern.reviews.rules.letters import LetterDraft, LetterKind
+from govern.services.attachments.actions import Upload
 from govern.voting.votes.models import Decision
-from tests.support import factories, spending
+from tests.support import spending
 from tests.support.budgets import line
 from tests.support.mailbox import Mailbox
-from tests.support.reviews import _world, on_day, review
+from tests.support.reviews import _world, deliver, on_day, review
 
 pytestmark = pytest.mark.usefixtures("lite_app")
-LAST_DAY = "Sat 7 Nov 2026"
-"""Fifteen days after the decision."""
 
 
 @pytest.fixture
 def world(lite_app):
     with on_day(0):
-        world = _world()
+        world = _world(told=False)
     world["to"] = {name: get_user(world[name]).email for name in ("helena", "tomas", "petra")}
     return world
 
 
-@pytest.mark.reads_back("mail:review-started", "mail:review-reminded", "mail:review-deemed")
+@pytest.mark.reads_back("mail:review-started", "mail:review-reminded", "mail:review-extended", "mail:review-deemed")
 def test_a_department_that_stays_silent(world):
     box = Mailbox()
-    for day, kind in ((0, "review-started"), (8, "review-reminded")):
+    tomas = world["to"]["tomas"]
+    # The notice waits for two days, and names the last day that follows from its leaving.
+    for day, kind in ((2, "review-started"), (10, "review-reminded")):
         with on_day(day):
+            follow_notices()
             remind_departments()
-            mail = box.one(kind, to=world["to"]["tomas"])
-        assert mail.facts == {"Department": "Department of Health", "Answer due by": LAST_DAY}
-        assert mail.items == ["- L5 Line L5", "- L6 Line L6", "- L7 Line L7"]
-        mail.says("Budget 2027 (decision 2026-001)")
-    with on_day(16):
+            mail = box.one(kind, to=tomas)
+        assert mail.items[:3] == ["- L5 Line L5", "- L6 Line L6", "- L7 Line L7"]
+        mail.says("Budget 2027 (decision 2026-001)", "Department of Health", "EUR 14,000.00", "Mon 9 Nov 2026")
+    with on_day(17):
+        extend_review(world["staff"], review(world, "health", "L5").id, date(2026, 11, 12))
+        box.one("review-extended", to=tomas).says("Thu 12 Nov 2026")
+    with on_day(21):
         record_deemings()
-        deemed = box.take("review-deemed", to=world["to"]["tomas"])
-    for mail, code in zip(deemed, ("L5", "L6", "L7"), strict=True):
-        assert mail.subject.endswith(f"{code} in decision 2026-001")
-        mail.says("Department of Health", f"Line {code}")
+        assert box.one("review-deemed", to=tomas).items == ["- L5 Line L5", "- L6 Line L6", "- L7 Line L7"]
 
 
-@pytest.mark.reads_back(
-    "mail:review-asked",
-    "mail:review-replied",
-    "mail:review-objected",
-    "mail:review-taken-back",
-    "mail:review-withdrawn",
-)
+@pytest.mark.reads_back("mail:review-letter", "mail:review-asked", "mail:review-reply", "mail:review-annulled")
 def test_a_department_that_asks_and_objects(world):
     box = Mailbox()
     helena, petra = world["to"]["helena"], world["to"]["petra"]
+    key = review(world, "tourism", "L3").id
+    with on_day(0):
+        deliver()
     with on_day(2):
-        ask_question(world["tourism"], review(world, "tourism", "L2"), "Why EUR 18,000?")
-        pause = db.session.scalars(db.select(ReviewPause)).one()
-        mail = box.one("review-asked", to=petra)
-        assert mail.facts == {
-            "Decision": "2026-001",
-            "Reply by": f"{pause.due_on:%a} {pause.due_on.day} {pause.due_on:%b %Y}",
-        }
-        mail.says("Helena Voss", "Line L2", "Why EUR 18,000?")
-    with on_day(5):
-        reply_to_question(world["staff"], pause, "Three fairs at 6,000.")
-        mail = box.one("review-replied", to=helena)
-        assert mail.facts == {"Decision": "2026-001", "Answer due by": "Tue 10 Nov 2026"}, (
-            "the clock stood for three days"
-        )
-        mail.says("Line L2", "Why EUR 18,000?", "Three fairs at 6,000.")
+        add_letter(world["tourism"], key, LetterDraft(LetterKind.ASKS, "Why EUR 18,000?", reference="T/4"))
+        mail = box.one("review-letter", to=petra)
+        assert (mail.facts["Reference"], mail.facts["Date on the letter"]) == ("T/4", "Sun 25 Oct 2026")
+        mail.says("Helena Voss", "Why EUR 18,000?")
+    with on_day(21):
+        remind_departments()
+        assert box.one("review-asked", to=petra).facts["Reply by"] == "Sun 15 Nov 2026"
+        reply = LetterDraft(LetterKind.REPLIES, "Three fairs at 6,000.")
+        add_letter(world["staff"], key, reply, [Upload("fairs.txt", b"Berlin, Madrid, Dubai")])
+    with on_day(22):
+        mail = box.one("review-reply", to=helena)
+        mail.says("Three fairs at 6,000.", "Fri 27 Nov 2026")
+        assert mail.files == {"fairs.txt": b"Berlin, Madrid, Dubai"}
+        follow_notices()
+        assert get_line(key).last_day == date(2026, 11, 27)
 
-        objection = {"ground": next(iter(Ground)), "remark": "Too much.", "remedy": "Lower it to 9,500."}
-        answer_review(world["tourism"], review(world, "tourism", "L3"), answer=Answer.OBJECTED, **objection)
-        box.one("review-objected", to=petra).says("Helena Voss", "Line L3", "2026-001", "Lower it to 9,500.")
-        answer_review(world["tourism"], review(world, "tourism", "L3"), answer=Answer.NO_OBJECTION)
-        box.one("review-taken-back", to=petra).says("Department of Tourism", "Line L3", "2026-001")
+        add_letter(world["tourism"], key, LetterDraft(LetterKind.OBJECTS, "Lower it to 9,500.", [key]))
+        mail = box.one("review-letter", to=petra)
+        mail.says("Lower it to 9,500.")
+        assert mail.items == [
+            "- Blocked by the objection: L3 Line L3",
+            "- No objection: L2 Line L2; L4 Line L4; L6 Line L6",
+        ]
+        add_letter(world["tourism"], key, LetterDraft(LetterKind.AGREES, line_ids=[key]))
+        assert box.one("review-letter", to=petra).items == ["- Objection lifted: L3 Line L3"]
 
         withdraw_reviews(world["staff"], db.session.get(Decision, world["decision"]), "No notice was given")
-        withdrawn = box.take("review-withdrawn", to=world["to"]["tomas"])
-    for mail, code in zip(withdrawn, ("L5", "L6", "L7"), strict=True):
-        mail.says("Budget 2027 (decision 2026-001)", f"Line {code}", "No notice was given")
+        box.one("review-annulled", to=helena).says("Budget 2027 (decision 2026-001)", "No notice was given")
+
+
+@pytest.mark.reads_back("mail:review-silence")
+def test_liaison_and_chair_hear_what_silence_means_from_now_on(small_cluster):
+    box = Mailbox()
+    secretary = small_cluster.secretary.client()
+    address = f"/settings/departments/{small_cluster.ministry_id}/edit"
+    assert secretary.post(address, data={"name": "Salud", "silence": "wait"}).status_code == 303
+    for person in (small_cluster.liaison, small_cluster.chair):
+        box.one("review-silence", to=person.email).says("solo entra en vigor", "Lucía Hernández")
+    assert secretary.post(address, data={"name": "Sanidad"}).status_code == 303
+    assert box.take("review-silence") == [], "a released form leaves the choice alone"
 
 
 @pytest.mark.reads_back("mail:held-cost", "mail:overspent-cost", "mail:overspent", "mail:use")
@@ -114,18 +127,3 @@ def test_what_is_spent_of_a_departments_money(lite_app):
         spending.change(line("L6", 100, {tourism: 200}))
         facts = box.one("overspent", to=helena).facts
     assert (facts["Planned"], facts["Over budget"]) == ("EUR 300.00", "EUR 400.25")
-
-
-def test_the_chair_hears_of_an_objection_and_of_its_withdrawal(world):
-    box = Mailbox()
-    with on_day(2):
-        seat = factories.seat(
-            factories.body(code="COUNCIL", name="Council", kind=BodyKind.BOARD), 1, "Chair", is_chair=True
-        )
-        chair = factories.user("Clara Lind")
-        factories.appointment(chair, Capacity.SEAT, Role.CHAIR, seat_id=seat.id)
-        objection = {"ground": next(iter(Ground)), "remark": "Too much.", "remedy": "Lower it to 9,500."}
-        answer_review(world["tourism"], review(world, "tourism", "L3"), answer=Answer.OBJECTED, **objection)
-        box.one("review-objected", to=chair.email).says("Line L3", "2026-001")
-        answer_review(world["tourism"], review(world, "tourism", "L3"), answer=Answer.NO_OBJECTION)
-        box.one("review-taken-back", to=chair.email).says("Line L3")

@@ -30,7 +30,7 @@ def name_deputy(world, **given):
 
 
 def answering(world):
-    return [each.user.name for each in list_liaisons(review(world, "tourism", "L2"))]
+    return [each.user.name for each in list_liaisons(review(world, "tourism", "L2")) if not each.invitation]
 
 
 @pytest.mark.slow

@@ -10,15 +10,16 @@ from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.people.interests.actions import declare
 from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
-from govern.reviews.actions.answers import answer_review, ask_question
 from govern.reviews.actions.clocks import record_deemings, start_reviews
+from govern.reviews.actions.letters import add_letter
 from govern.reviews.actions.reminders import remind_departments
 from govern.reviews.queries.register import list_waiting
 from govern.reviews.rules.clock import Answer
+from govern.reviews.rules.letters import LetterDraft, LetterKind
 from govern.services.notifications.models import Mail
 from tests.support import factories as make
 from tests.support.pages import has, text_in
-from tests.support.reviews import DAY_0, _world, budget, decide, on_day, review
+from tests.support.reviews import DAY_0, _world, answer_review, ask_question, budget, decide, on_day, review, state
 from tests.support.todo import waiting_for
 
 SINCE = DAY_0 - timedelta(days=300)
@@ -41,11 +42,6 @@ def name_deputy(world):
     return make.actor_of(person, Capacity.LIAISON, Role.LIAISON, department_id=department.id)
 
 
-def needs(actor):
-    items = waiting_for(actor, "review", "question", "deputy")
-    return {(item.kind.name, item.headline.partition(": ")[2]) for item in items}
-
-
 def test_the_deputy_answers_where_the_liaison_has_an_interest(world, app):
     marc, line = name_deputy(world), review(world, "tourism", "L4")
     tie(world["tourism"], code="l4")
@@ -55,14 +51,15 @@ def test_the_deputy_answers_where_the_liaison_has_an_interest(world, app):
     ):
         with pytest.raises(RuleBrokenError, match="These people can answer: Marc Olin"):
             act()
-    assert ("review", "Line L4") not in needs(world["tourism"])
-    assert "L4" not in {each.review.subject_code for each in list_waiting(world["tourism"])}
-    assert {("review", "Line L4"), ("review", "Line L2")} <= needs(marc)
+    [waiting] = list_waiting(world["tourism"])
+    assert [each.review.subject_code for each in waiting.lines] == ["L2", "L3", "L6"]
     db.session.commit()
     key = line.id
     page = app.test_client().as_user(world["helena"]).get(f"/reviews/{key}").text
     assert "Marc Olin" in text_in(page, "answer")
-    assert 'name="answer"' not in page
+    add_letter(world["tourism"], key, LetterDraft(LetterKind.OBJECTS, "No", [review(world, "tourism", "L2").id]))
+    assert (state(world, "tourism", "L3"), state(world, "tourism", "L4")) == ("no_objection", "running")
+    assert (len(waiting_for(world["tourism"], "review")), len(waiting_for(marc, "review"))) == (0, 1)
     answer_review(marc, review(world, "tourism", "L4"), answer=Answer.NO_OBJECTION)
 
 
@@ -77,26 +74,20 @@ def test_an_interest_in_whoever_supplies_the_line_counts_as_well(world):
         answer_review(world["tourism"], review(world, "tourism", "L4"), answer=Answer.NO_OBJECTION)
 
 
-def test_the_deputy_is_told_why_it_is_asked(world):
+def test_the_deputy_alone_is_asked_about_such_a_line(world):
     marc = name_deputy(world)
     tie(world["tourism"], code="l4")
     decision, vote, profile = decide("2026-002")
     start_reviews(decision, vote, profile, budget(marc.department_id, world["health"].department_id))
     told = {mail.user_id: mail.text for mail in db.session.scalars(select(Mail).order_by(Mail.id))}
     assert "Line L4" not in told[world["helena"]]
-    assert "Helena Voss cannot answer: conflict of interest" in told[marc.user_id]
+    assert "Line L4" in told[marc.user_id]
 
 
 def test_the_secretariat_hears_where_nobody_can_answer(world, app):
     tie(world["tourism"], code="l4")
-    assert needs(world["staff"]) == {("deputy", "Line L4")}
-    db.session.commit()
-    with on_day(8):
-        remind_departments()
-        mail = db.session.scalars(select(Mail).where(Mail.user_id == world["petra"])).one()
-        assert "Line L4" in mail.text
-        assert "Line L2" not in mail.text
-        assert "/people" in mail.text
+    [item] = waiting_for(world["staff"], "write_to_department")
+    assert item.headline.startswith("Nobody can respond")
     key = review(world, "tourism", "L4").id
     assert has(app.test_client().as_user(world["petra"]).get(f"/reviews/{key}"), "no-liaison")
 
@@ -104,7 +95,7 @@ def test_the_secretariat_hears_where_nobody_can_answer(world, app):
 def test_a_question_has_a_day_and_nobody_consents_while_it_waits(world):
     line = review(world, "health", "L6")
     ask_question(world["health"], line, "Which nurses?")
-    ((kind, day),) = {(item.kind.name, item.due_on) for item in waiting_for(world["staff"], "question", "deputy")}
+    ((kind, day),) = {(item.kind.name, item.due_on) for item in waiting_for(world["staff"], "question")}
     assert (kind, day) == ("question", DAY_0 + timedelta(days=21))
     told = []
     for number in range(1, 37):

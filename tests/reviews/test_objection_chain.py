@@ -8,12 +8,13 @@ from govern.budgets.queries.motions import find_draft, lines_of
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
-from govern.reviews.actions.answers import answer_review
+from govern.kernel.errors import RuleBrokenError
 from govern.reviews.queries.reviews import reviews_of
 from govern.reviews.rules.changes import changed_since
 from govern.reviews.rules.clock import Answer, Ground
 from govern.tasks.queries.tasks import tasks_of
 from govern.tasks.rules import TaskState
+from govern.voting.votes.actions.annulling import annul
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import prepare_vote
@@ -24,6 +25,7 @@ from tests.support import votes as story
 from tests.support.budgets import form_of, sent_back
 from tests.support.motions import decide
 from tests.support.pages import leads_to, text_in
+from tests.support.reviews import answer_review
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 
@@ -96,6 +98,18 @@ def test_the_task_to_meet_it_is_done_once_other_words_are_adopted(house, tourism
         assert task.state is state
 
 
+def test_an_objection_is_lifted_only_while_no_later_decision_has_replaced_its_line(house, tourism, budget):
+    decision, fairs = budget
+    with clock.frozen_at(decision.declared_at):
+        again = vote_again(house, tourism, decision, story.YES)
+    with clock.frozen_at(again.declared_at):
+        with pytest.raises(RuleBrokenError, match=f"decision {again.number} has replaced"), db.session.begin_nested():
+            answer_review(tourism, fairs, answer=Answer.NO_OBJECTION)
+        annul(house.staff, again, reason="No notice")
+        answer_review(tourism, fairs, answer=Answer.NO_OBJECTION)
+    assert fairs.answer is Answer.NO_OBJECTION
+
+
 def test_both_decisions_lead_to_each_other(house, tourism, budget, read):
     decision, _fairs = budget
     with clock.frozen_at(decision.declared_at):
@@ -111,12 +125,12 @@ def test_the_ministry_reads_its_objection_and_the_new_words_before_it_answers(ap
     decision, _fairs = budget
     with clock.frozen_at(decision.declared_at):
         again = vote_again(house, tourism, decision, story.YES)
-    ((key, day),) = [(each.id, each.notified_at) for each in reviews_of(again.id)]
+    ((key, day),) = [(each.id, again.declared_at) for each in reviews_of(again.id)]
     who = tourism.user_id
     db.session.commit()
     with clock.frozen_at(day):
         page = app.test_client().as_user(who).get(f"/reviews/{key}").get_data(as_text=True)
-    told = ["You objected on", "An open call", "By open call.", "Your share:", "No objection", "Object", "Ask"]
+    told = ["Earlier objection to L3", "An open call", "By open call.", "Your share:", "No objection", "Object", "Ask"]
     places = [page.index(words) for words in told]
     assert places == sorted(places)
 

@@ -27,13 +27,13 @@ def declared(house, tourism, choice):
         return declare(house.staff, vote)
 
 
-def test_declaring_an_adopted_motion_starts_the_clocks():
+def test_declaring_an_adopted_motion_creates_the_reviews():
     house, tourism = story.found(members=["M01", "M02"], weights=False), factories.department()
     decision = declared(house, tourism, story.YES)
     (review,) = reviews_of(decision.id)
     assert (review.subject_code, review.department_id, review.minor) == ("L2", tourism.id, 100)
-    assert review.notified_at == decision.declared_at
-    with clock.frozen_at(review.notified_at):
+    assert review.notified_at is None
+    with clock.frozen_at(decision.declared_at):
         effect = states_of([decision.id])[decision.id]
         assert effect.of("L1").state is EffectState.EFFECTIVE
         assert effect.of("L2").state is EffectState.UNDER_REVIEW

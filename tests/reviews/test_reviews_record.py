@@ -8,8 +8,7 @@ from govern.extensions import db
 from govern.kernel.canonical import canonical_bytes
 from govern.kernel.zips import pack, unpack
 from govern.overview.queries.bundle import build_bundle
-from govern.reviews.actions.answers import answer_review, ask_question, reply_to_question
-from govern.reviews.models import LateReaction, Review, ReviewPause
+from govern.reviews.models import LateReaction, Letter, LetterPart, Review, ReviewPause
 from govern.reviews.queries.checks import check_record
 from govern.reviews.rules.clock import Answer, Ground
 from govern.voting.discussion.models import Comment
@@ -17,7 +16,7 @@ from govern.voting.discussion.queries.checks import check_comments
 from govern.voting.discussion.rules.comments import Disposition
 from govern.voting.votes.queries.decisions import list_decisions
 from tests.support.audit import refusal, seal_all
-from tests.support.reviews import _world, on_day, review
+from tests.support.reviews import _world, answer_review, ask_question, on_day, reply_to_question, review
 
 
 @pytest.fixture
@@ -57,6 +56,8 @@ ALTERED = {
     "a smaller share": (Review, Review.subject_code == "L2", {"minor": 1}),
     "another reply": (ReviewPause, ReviewPause.reply != "", {"reply": "Nobody's."}),
     "another question": (ReviewPause, ReviewPause.answered_at.is_(None), {"question": "None."}),
+    "a letter changed": (Letter, Letter.text == "Fine.", {"text": "Never."}),
+    "told somebody else": (Review, Review.subject_code == "L2", {"told_to": "The minister"}),
     "a late word changed": (LateReaction, LateReaction.id > 0, {"remark": "Never."}),
 }
 
@@ -72,7 +73,7 @@ def test_every_alteration_names_its_review(world, what):
 
 
 def test_a_review_taken_away_is_missed(world):
-    gone = review(world, "tourism", "L2").id
+    gone = review(world, "tourism", "L6").id
     db.session.execute(db.delete(Review).where(Review.id == gone))
     assert [fault for fault in check_record().faults if f"Review {gone} " in fault]
 
@@ -96,9 +97,14 @@ def test_an_export_with_another_answer_is_refused(demo_app):
     objected |= {"state": "no_objection", "ground": None, "remedy": ""}
     forged = pack({**files, "review.json": canonical_bytes(told)})
     assert any("not as the audit log recorded it: ground, remedy, state" in fault for fault in refusal(forged))
+    for each in told["reviews"]:
+        del each["letters"]
+    assert any("it: letters" in fault for fault in refusal(pack({**files, "review.json": canonical_bytes(told)})))
     # What was taken out of the database is missed in a bundle made of it.
-    db.session.execute(db.delete(Review).where(Review.subject_code == "L7"))
-    (fault,) = refusal(build_bundle(chosen, in_folders=False))
+    db.session.execute(
+        db.delete(Review).where(Review.subject_code == "L6", Review.id.not_in(db.select(LetterPart.review_id)))
+    )
+    fault, *_shifted = refusal(build_bundle(chosen, in_folders=False))
     assert fault.startswith("review.json: it holds 6 reviews, and the audit log 7.")
 
 

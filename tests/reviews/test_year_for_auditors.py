@@ -4,7 +4,6 @@ import pytest
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.reviews.actions.answers import answer_review, ask_question, reply_to_question
 from govern.reviews.actions.clocks import start_reviews
 from govern.reviews.queries import years
 from govern.reviews.queries.reviews import pauses_of
@@ -13,7 +12,17 @@ from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.access import Barred
 from tests.support.pages import leads_to
 from tests.support.readback import pdf_text
-from tests.support.reviews import _world, budget, decide, on_day, review
+from tests.support.reviews import (
+    _world,
+    answer_review,
+    ask_question,
+    budget,
+    decide,
+    on_day,
+    reply_to_question,
+    review,
+    send_letters,
+)
 from tests.support.sheets import columns, read_sheet
 
 
@@ -32,6 +41,7 @@ def year(app):
         reply_to_question(world["staff"], pauses_of(review(world, "tourism", "L4").id)[0], "Three agencies.")
         decision, vote, profile = decide("2026-002")
         start_reviews(decision, vote, profile, budget(tourism.department_id, world["health"].department_id)[1:2])
+        send_letters()
         world["second"] = vote.id
     with on_day(40):
         answer_review(tourism, review(world, "tourism", "L6"), answer=Answer.OBJECTED, **objection)
@@ -72,7 +82,7 @@ def test_the_sheet_has_each_decision_line_amount_answer_and_date(year):
     assert objection["Legal ground"] == "Eligibility for public funding"
     assert objection["What would remove the objection"] == "Put it out to tender"
     assert "Three agencies." in rows[2]["Questions and late answers"]
-    assert "with no effect: Objection" in rows[3]["Questions and late answers"]
+    assert "which blocks nothing" in rows[3]["Questions and late answers"]
     assert read_sheet(client, address.replace("2026", "2025") + "/export") == []
 
 
@@ -85,9 +95,11 @@ def test_the_pdf_says_the_same(year):
         "Department of Tourism",
         "Decision 2026-001: Budget 2027 Decided on Fri 23 Oct 2026",
         "Last day: Sat 7 Nov 2026 18,000.00 No objection, Sun 25 Oct 2026",
-        "12,000.00 Objected, Sun 25 Oct 2026 Helena Voss",
-        "Legal ground: Eligibility for public funding What would resolve it: Put it out to tender",
-        "5,000.00 No answer in time, Tue 10 Nov 2026 Question asked on Sun 25 Oct 2026: Who bids?",
+        "12,000.00 Objected, Sun 25 Oct 2026",
+        "Legal ground: Eligibility for public funding “Put it out to tender” Written by Helena Voss",
+        "5,000.00 No answer in time, Tue 10 Nov 2026",
+        "Question from the department, dated Sun 25 Oct 2026 “Who bids?”",
+        "Emailed to Helena Voss on Fri 23 Oct 2026.",
         "Decided on Wed 28 Oct 2026 · Annulled",
     ):
         assert said in text

@@ -12,8 +12,9 @@ from govern.people.accounts.models import Appointment, User
 from govern.people.bodies.models import Body, Seat
 from govern.people.members.models import Member
 from govern.reviews.actions.clocks import record_deemings
-from govern.reviews.models import Review
-from govern.reviews.rules.clock import Answer, Ground
+from govern.reviews.actions.letters import add_letter
+from govern.reviews.queries.reviews import reviews_of
+from govern.reviews.rules.letters import LetterDraft, LetterKind
 from govern.services.cluster.queries import today_here
 from govern.services.jobs.actions.queue import run_due
 from govern.services.jobs.models import Job
@@ -246,10 +247,10 @@ def test_what_takes_an_edition_away_brings_the_one_before_back(demo_app, how):
     elif how == "annulled":
         db.session.get_one(Vote, decision.vote_id).annulled_at = clock.now()
     else:
-        objected = {"answer": Answer.OBJECTED, "ground": Ground.EQUAL_ACCESS, "remark": "No", "remedy": "Ask all"}
-        db.session.execute(db.update(Review).where(Review.decision_id == key).values(**objected))
+        objection = LetterDraft(LetterKind.OBJECTS, "Ask all", dated_on=today - timedelta(12))
+        add_letter(staff, reviews_of(key)[0].id, objection)
     assert _labels(today)["CARE"] == "0.9"
-    assert _labels(today - timedelta(10))["CARE"] == ("0.9" if how == "objected" else "1.0")
+    assert _labels(today - timedelta(10))["CARE"] == "1.0"
     assert _labels(today + timedelta(6))["CARE"] == ("1.0" if how == "stayed" else "0.9")
 
 

@@ -10,6 +10,7 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.reviews import send_letters
 
 
 @pytest.fixture
@@ -38,7 +39,9 @@ def adopt(house, title, *subjects, follows=None):
     story.open_now(house, vote)
     story.cast_all(house, vote, story.YES)
     with story.after_closing(vote):
-        return declare(house.staff, vote)
+        decision = declare(house.staff, vote)
+        send_letters()
+        return decision
 
 
 def form_of(page):

@@ -16,6 +16,7 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.preparing import announce_vote
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.reviews import send_letters
 
 CHAIR = Terms(annulling="chair")
 
@@ -26,7 +27,9 @@ def decide(house, *subjects, code="budget", **given):
     vote = story.open_now(house, story.prepare(house, profile, subjects=list(subjects), **given))
     story.cast_all(house, vote, story.YES)
     with story.after_closing(vote):
-        return declare(house.staff, vote)
+        decision = declare(house.staff, vote)
+        send_letters()
+        return decision
 
 
 def attached(house):

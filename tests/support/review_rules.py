@@ -15,6 +15,8 @@ END = datetime(2026, 11, 5, 0, 0, tzinfo=UTC)
 @dataclass
 class Stored:
     days: int = 15
+    extra_days: int = 0
+    silence_agrees: bool = True
     notified_at: datetime = NOTIFIED
     ends_at: datetime = END
     answer: Answer | None = None

@@ -3,16 +3,21 @@
 from contextlib import contextmanager
 from datetime import date, time, timedelta
 
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Capacity, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.clock import at_local
 from govern.reviews.actions.clocks import start_reviews
+from govern.reviews.actions.letters import add_letter
+from govern.reviews.actions.telling import lock_up_to_date, note_letter_sent
 from govern.reviews.queries.register import reviews_statement
-from govern.reviews.queries.reviews import get_line, read_lines, reviews_of
+from govern.reviews.queries.reviews import get_line, group_lines, list_open_lines, pauses_of, read_lines, reviews_of
+from govern.reviews.rules.clock import Answer
+from govern.reviews.rules.letters import LetterDraft, LetterKind
+from govern.services.notifications.models import Mail
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Decision, Motion, Vote
 from govern.voting.votes.rules.subjects import SubjectDraft
@@ -85,13 +90,15 @@ def budget(tourism, health):
     return [SubjectDraft("budget_line", code, f"Line {code}", 100, part) for code, part in shares.items()]
 
 
-def _world():
+def _world(*, told=True):
     make.cluster()
     tourism, health = make.department(), make.department("health", "Department of Health")
     helena, tomas = make.liaison(tourism, "Helena Voss"), make.liaison(health, "Tomas Arden")
     petra = make.staff()
     decision, vote, profile = decide()
     start_reviews(decision, vote, profile, budget(tourism.id, health.id))
+    if told:
+        deliver()
     return {
         "decision": decision.id,
         "tourism": make.actor_of(
@@ -118,3 +125,38 @@ def list_reviews(actor, chosen):
 def state(world, department, code):
     line = get_line(review(world, department, code).id)
     return line.state
+
+
+def deliver():
+    """Let the mail server take the waiting notices and replies now, without the second that each PDF costs."""
+    starts_days = Mail.key.startswith("review-started:") | Mail.key.startswith("review-reply:")
+    waiting = update(Mail).where(starts_days, Mail.sent_at.is_(None), Mail.given_up_at.is_(None))
+    db.session.execute(waiting.values(sent_at=clock.now()))
+    for each in group_lines(list_open_lines()):
+        lock_up_to_date(each.id)
+
+
+def send_letters():
+    """Start the days of all departments that are not told yet, whether or not they have a liaison."""
+    for each in group_lines(line for line in list_open_lines() if line.is_untold):
+        note_letter_sent(SYSTEM, each.id, "By post")
+
+
+def write_on_line(actor, row, kind, text="", **more):
+    return add_letter(actor, row.id, LetterDraft(kind, text, line_ids=[row.id], leaves_others=True, **more))
+
+
+def answer_review(actor, row, *, answer, remark="", remedy="", **more):
+    if answer is Answer.OBJECTED:
+        return write_on_line(actor, row, LetterKind.OBJECTS, remedy, remark=remark, **more)
+    return write_on_line(actor, row, LetterKind.CONDITIONS if remark else LetterKind.AGREES, remark)
+
+
+def ask_question(actor, row, question):
+    write_on_line(actor, row, LetterKind.ASKS, question)
+    return pauses_of(row.id)[-1]
+
+
+def reply_to_question(actor, pause, reply):
+    write_on_line(actor, get_line(pause.review_id), LetterKind.REPLIES, reply)
+    deliver()

@@ -26,14 +26,18 @@ from govern.people.accounts.models import Appointment, Erasure, Rescue
 from govern.people.accounts.signals import any_elected
 from govern.people.bodies.models import Seat
 from govern.people.bodies.rules import BodyKind
+from govern.reviews.actions.clocks import start_reviews
+from govern.reviews.models import Review
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.system.actions.findings import store_check
 from govern.system.models import LastCheck
 from govern.system.queries.findings import list_proposals
 from govern.voting.bylaws.models import PaperVote
+from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories, paper
 from tests.support.dues import STAFF
 from tests.support.pages import to_do
+from tests.support.reviews import decide
 from tests.support.seats import correct_seat
 
 REASON = {"reason": "As the letter says."}
@@ -66,6 +70,14 @@ def ask_reopening(office):
     closing = close_period(SYSTEM, name="2025", last_on=date(2025, 12, 31), today=today_here())
     office.send(f"/ledger/closings/{closing.id}/ask")
     return MadeRequest("/ledger/closings", "Reopen the period", lambda: closed_through() is None)
+
+
+def ask_entered_letter(office):
+    ministry = factories.department("works", "Department of Works")
+    [line] = start_reviews(*decide("2026-900"), [SubjectDraft("budget_line", "L1", "Fairs", 100, {ministry.id: 100})])
+    page = f"/reviews/{line.id}"
+    office.send(f"{page}/letters/new", kind="agrees", dated_on=today_here().isoformat())
+    return MadeRequest(page, "Confirm the entry", lambda: db.session.scalar(select(Review.answer)))
 
 
 def ask_relief(office):

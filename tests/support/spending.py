@@ -10,7 +10,7 @@ from govern.voting.votes.actions.motions import store_subjects
 from govern.voting.votes.models import Motion
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories as make
-from tests.support.reviews import decide, on_day
+from tests.support.reviews import decide, deliver, on_day
 from tests.support.worlds import copied
 
 LINES = {
@@ -54,6 +54,7 @@ def change(*lines):
     make.add(Budget(motion_id=vote.motion_id, year=2026))
     store_subjects(make.db.session.get_one(Motion, vote.motion_id), lines)
     start_reviews(decision, vote, profile, lines)
+    deliver()
     enter_lines(decision, vote, profile, lines)
     make.db.session.commit()
 

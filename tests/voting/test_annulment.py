@@ -15,7 +15,6 @@ from govern.overview.queries.register import states_on
 from govern.overview.rules.decision_state import DecisionState
 from govern.overview.rules.verification.bundle import verify
 from govern.people.accounts.queries.people import list_seat_holders
-from govern.reviews.actions.answers import answer_review, ask_question, reply_to_question
 from govern.reviews.actions.clocks import record_deemings
 from govern.reviews.queries.effects import states_of
 from govern.reviews.queries.register import ReviewFilter, Show, list_waiting
@@ -40,7 +39,7 @@ from tests.support import factories
 from tests.support import votes as story
 from tests.support.factories import ZONE
 from tests.support.motions import CHAIR, decide
-from tests.support.reviews import list_reviews
+from tests.support.reviews import answer_review, ask_question, list_reviews, reply_to_question
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 REASON = "The roll left out a member."
@@ -83,11 +82,11 @@ def test_clocks_end_and_answers_stay(house):
     assert not list_waiting(house.staff)
     assert [line.id for line in list_reviews(house.staff, ReviewFilter(Show.RUNNING))] == []
     assert states_of([decision.id])[decision.id].overall.state is EffectState.VOID
-    mails = {mail.to for mail in db.session.query(Mail).filter(Mail.subject.contains("No answer needed"))}
-    assert mails == {liaisons[0].email, liaisons[1].email}
+    mails = {mail.to for mail in db.session.query(Mail).filter(Mail.key.startswith("review-annulled"))}
+    assert mails == {liaison.email for liaison in liaisons}
     with pytest.raises(RuleBrokenError, match="annulled"):
         answer_review(acting[0], running, answer=Answer.NO_OBJECTION)
-    with pytest.raises(RuleBrokenError, match="No question"):
+    with pytest.raises(RuleBrokenError, match="annulled"):
         reply_to_question(house.staff, question, "These.")
     with clock.frozen_at(running.ends_at):
         assert record_deemings() == 0

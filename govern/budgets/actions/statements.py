@@ -1,6 +1,6 @@
 """Sending a department the statement of what became of its money. A statement never changes."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from datetime import date
 from functools import partial
 from typing import Any
@@ -9,14 +9,14 @@ from sqlalchemy import select
 
 from govern.budgets.mails import write_statement_mail
 from govern.budgets.models import Budget, Statement, StatementBooking
-from govern.budgets.queries.statements import Claim, get_account, list_claims
+from govern.budgets.queries.statements import Account, Claim, get_account, list_claims
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, digest
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.reviews.mails import liaisons_of, send
+from govern.reviews.mails.readers import liaisons_of, send
 from govern.services.audit.actions import record
 
 
@@ -43,6 +43,7 @@ def send_statement(actor: Actor, department_id: int, *, until: date, chosen: Col
         "agreed": sum(account.agreed.values()),
         "promised": account.promised,
         "paid": account.paid,
+        "years": _list_years(account, claims),
         "before": account.charged,
         "corrections": [correction._asdict() for correction in account.corrections],
         "costs": [_statement_values(claim) for claim in claims],
@@ -66,6 +67,16 @@ def send_statement(actor: Actor, department_id: int, *, until: date, chosen: Col
     letter = partial(write_statement_mail, statement, account.department.name)
     send(f"use:{statement.id}", liaisons_of(statement.department_id), letter)
     return statement
+
+
+def _list_years(account: Account, claims: Sequence[Claim]) -> list[dict[str, int]]:
+    """Return what was paid and used in each year, with the costs of the new statement."""
+    years = {each.year: each._asdict() for each in account.years}
+    for claim in claims:
+        year = claim.cost.Booking.year
+        of_year = years.setdefault(year, {"year": year, "paid": 0, "used": 0})
+        of_year["used"] += claim.minor
+    return [years[year] for year in sorted(years)]
 
 
 def _statement_values(claim: Claim) -> dict[str, Any]:

@@ -16,7 +16,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import fold
 from govern.overview.rules.costs import cost_key
-from govern.reviews.queries.reviews import ReviewLine
+from govern.reviews.queries.reviews import Correspondence
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, list_payers, today_here
 from govern.voting.votes.models import Motion, Vote
@@ -64,14 +64,19 @@ def list_limits(year: int, payers: Sequence[Department] | None = None) -> list[A
     )
 
 
-def measure_reviewed(line: ReviewLine, year: int, decided: Sequence[SubjectDraft]) -> list[Use]:
-    """Return what a reviewing department is shown: one limit of its line, a broken one first, and those on totals."""
+def measure_reviewed(review: Correspondence, year: int, decided: Sequence[SubjectDraft]) -> list[Use]:
+    """Return the limits that a department is shown: those on totals, and the broken ones on its lines.
+
+    For a single line that breaks none, it is one that the line keeps.
+    """
     lines = overlaid(list_planned(year, today_here()), decided)
     # A department sees its own agreement and the limits on all public money, but no other department's.
-    visible = [use for use in measure(lines, list_limits(year)) if use.limit.payer in {None, line.review.department_id}]
-    on_line = [use for use in visible if use.code == line.review.subject_code]
-    on_line.sort(key=lambda use: not use.is_broken)
-    uses = on_line[:1]
+    visible = [use for use in measure(lines, list_limits(year)) if use.limit.payer in {None, review.department_id}]
+    codes = {line.review.subject_code for line in review.lines}
+    on_lines = [use for use in visible if use.code in codes]
+    uses = [use for use in on_lines if use.is_broken]
+    if len(codes) == 1 and not uses:
+        uses = on_lines[:1]
     if len(lines) > 1:
         uses += [use for use in visible if not use.code]
     return uses

@@ -1,9 +1,14 @@
-"""The lines of a budget that an objection still blocks."""
+"""What departments hold against the lines of a budget."""
 
-from govern.budgets.queries.plans import list_planned
+from collections.abc import Iterable
+
+from govern.budgets.queries.motions import find_budget
+from govern.budgets.queries.plans import BudgetLine, list_planned
 from govern.reviews.models import Review
+from govern.reviews.queries.letters import Reservation, list_reservations
 from govern.reviews.queries.register import Show, is_in_view
-from govern.reviews.queries.reviews import ReviewLine, lines_statement, read_lines
+from govern.reviews.queries.reviews import Correspondence, ReviewLine, lines_statement, read_lines
+from govern.reviews.rules.letters import LetterKind
 from govern.services.cluster.queries import today_here
 from govern.voting.votes.models import Decision
 from govern.voting.votes.rules.figures import BUDGET_LINE
@@ -19,3 +24,30 @@ def list_objections(year: int) -> list[ReviewLine]:
     )
     objections = read_lines(statement.order_by(Review.id))
     return [objection for objection in objections if set_by.get(objection.review.subject_code) == objection.number]
+
+
+def list_replacements(review: Correspondence) -> dict[str, str]:
+    """Return, by the code of each line of a reviewed decision that was set again later, the later number."""
+    budget = find_budget(review.first.vote_id)
+    if budget is None:
+        return {}
+    lines = list_planned(budget.year, today_here())
+    return {line.code: line.number for line in lines if review.first.number in line.earlier_numbers}
+
+
+def reservations_on(lines: Iterable[BudgetLine]) -> list[Reservation]:
+    """Return the conditions and objections that stand on any of these lines."""
+    shared = [line for line in lines if line.payers]
+    numbers = set()
+    for line in shared:
+        numbers |= {line.number, *line.earlier_numbers}
+    return [each for each in list_reservations(numbers) if any(stands_on(each, line) for line in shared)]
+
+
+def stands_on(reservation: Reservation, line: BudgetLine) -> bool:
+    """Return whether it is about this line. A new amount ends an objection to the old one, but not a condition."""
+    reviewed = reservation.line
+    if reviewed.review.subject_code != line.code:
+        return False
+    is_condition = reservation.letter.kind is LetterKind.CONDITIONS
+    return reviewed.number == line.number or (is_condition and reviewed.number in line.earlier_numbers)

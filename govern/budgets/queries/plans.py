@@ -50,6 +50,8 @@ class BudgetLine:
     agreed: "BudgetLine | None" = None
     recorded: bool = False
     """Whether that decision was taken outside Govern."""
+    earlier_numbers: tuple[str, ...] = ()
+    """The decisions that set it before."""
 
     @property
     def minor(self) -> int:
@@ -87,7 +89,9 @@ class BudgetLine:
 
     def part_of(self, spent: int, payer: int) -> int:
         """Return what a payer bears of ``spent``; until a change is agreed, no more than before it."""
-        return min(part_of(spent, version.minor, version.shares.get(payer, 0)) for version in self.binding)
+        # A suspension takes nothing back from the statements that were sent while the change applied.
+        versions = (self,) if self.effect.is_suspended else self.binding
+        return min(part_of(spent, version.minor, version.shares.get(payer, 0)) for version in versions)
 
     def agreed_share(self, payer: int) -> int:
         """Return the most that a payer bears as things are agreed today."""
@@ -179,6 +183,8 @@ def read_versions(
             effect=effects[decision.id].of(subject.code),
         )
         earlier = lines[year].get(subject.code)
+        if earlier is not None:
+            line = replace(line, earlier_numbers=(*earlier.earlier_numbers, earlier.number))
         if earlier is not None and not line.is_free:
             # While a change is under review or objected to, the last version that was free can still be used.
             last_free = earlier if earlier.is_free else earlier.agreed
@@ -249,23 +255,19 @@ def explain_hold(line: BudgetLine) -> Hold:
             _("The change to %(code)s has not been agreed yet.", code=line.code),
             _("Until the change is agreed, %(amount)s can be used.", amount=usable),
         )
-    at = line.held_until or line.effect.at
-    day = local_day(at, get_cluster().zone) if at else None
     if line.effect.state is EffectState.OBJECTED:
         return Hold(
-            _("A department objected to %(code)s on %(day)s.", code=line.code, day=day),
-            _("You can place an order once a new decision on this budget line has been made and reviewed."),
+            _("A department has objected to %(code)s.", code=line.code),
+            _("You can place an order once it lifts the objection, or a new decision has been made and reviewed."),
         )
-    if day:
+    if line.held_until:
+        day = local_day(line.held_until, get_cluster().zone)
         return Hold(
             _("%(code)s is under review.", code=line.code),
             _("The review ends on %(day)s. Place the order after that date.", day=day),
         )
-    # The clock of a review stops while a department's question is unanswered, so its end is not known.
-    return Hold(
-        _("%(code)s is under review. A department is waiting for a reply.", code=line.code),
-        _("The review will continue after the reply."),
-    )
+    # Its end is not known: the department has not been told, has asked a question, or has to answer.
+    return Hold(_("%(code)s is under review.", code=line.code), _("Place the order once the review has ended."))
 
 
 def paid_of(lines: Sequence[Costed], payers: Sequence[Department]) -> list[tuple[Department, int]]:

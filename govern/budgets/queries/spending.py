@@ -3,11 +3,13 @@
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date
+from itertools import chain
 from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, Row, ScalarSelect, Select, and_, func, select
 
 from govern.budgets.models import Booking, Order
+from govern.budgets.queries.objections import reservations_on, stands_on
 from govern.budgets.queries.plans import BudgetLine, list_lines, read_years
 from govern.budgets.rules.spending import Bill, Usage
 from govern.database import fetch
@@ -17,6 +19,7 @@ from govern.finance.ledger.rules.entries import Use
 from govern.finance.ledger.signals import NamedUse
 from govern.kernel.errors import NotFoundError
 from govern.overview.rules.costs import SpentOnLine
+from govern.reviews.queries.wording import flag_reservation
 from govern.services.cluster.queries import today_here
 
 LINE = "line"
@@ -182,10 +185,14 @@ def offer_lines() -> list[tuple[str, str]]:
         years.add(order.year)
         orders.setdefault((order.year, order.line), []).append(order)
     choices = []
-    for year, lines in read_years(sorted(years, reverse=True), today).items():
+    by_year = read_years(sorted(years, reverse=True), today)
+    reservations = reservations_on(chain.from_iterable(by_year.values()))
+    for year, lines in by_year.items():
         for line in lines:
             name = f"{year} {line.code}"
-            choices.append((f"{LINE}:{year}-{line.code}", f"{name} {line.title}"))
+            flags = {flag_reservation(each) for each in reservations if stands_on(each, line)}
+            label = " · ".join([f"{name} {line.title}", *sorted(flags)])
+            choices.append((f"{LINE}:{year}-{line.code}", label))
             for order in orders.get((year, line.code), ()):
                 choices.append((f"{ORDER}:{order.id}", f"{name} - {order.supplier}: {order.what}"))
     return choices

@@ -18,7 +18,7 @@ from govern.database import fetch
 from govern.extensions import db
 from govern.finance.ledger.models import Fund, Promise
 from govern.finance.ledger.queries.costs import COSTS
-from govern.finance.ledger.queries.promises import list_payments, paid_by
+from govern.finance.ledger.queries.promises import Payment, list_payments, paid_by
 from govern.kernel.errors import NotFoundError
 from govern.overview.rules.costs import cost_key
 from govern.services.attachments.models import Attachment
@@ -34,6 +34,14 @@ class Correction(NamedTuple):
     code: str
     title: str
     minor: int
+
+
+class GrantYear(NamedTuple):
+    """What a department paid in a year, and what statements have charged it for that year's budget."""
+
+    year: int
+    paid: int
+    used: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,6 +62,7 @@ class Account:
     stray: int
     corrections: Sequence[Correction]
     statements: Sequence[tuple[Statement, int]]
+    years: Sequence[GrantYear]
 
     @property
     def charged(self) -> int:
@@ -94,7 +103,8 @@ def get_account(department_id: int) -> Account:
     """Return what a department has agreed to, promised, paid and used. Raise NotFoundError for an unknown one."""
     department = get_department_by_id(department_id)
     promises = db.session.scalars(select(Promise).where(Promise.department_id == department_id)).all()
-    paid = paid_by(department_id, list_payments())
+    payments = list_payments()
+    paid = paid_by(department_id, payments)
     statements = _list_statements(department_id)
     drawn_from_funds = db.session.execute(
         select(Booking.year, Booking.line, func.sum(COSTS.c.minor))
@@ -123,7 +133,24 @@ def get_account(department_id: int) -> Account:
         stray=sum(int(minor) for year, code, minor in drawn_from_funds if (year, code) not in shared),
         corrections=_find_corrections(department_id, lines, [statement for statement, _minor in statements]),
         statements=statements,
+        years=_list_grant_years(department_id, lines, payments),
     )
+
+
+def _list_grant_years(
+    department: int, lines: Mapping[tuple[int, str], BudgetLine], payments: Sequence[Payment]
+) -> list[GrantYear]:
+    paid = Counter[int]()
+    for payment in payments:
+        if payment.department_id == department:
+            paid[payment.on.year] += payment.minor
+    used = Counter[int]()
+    costs, _charged = _sum_reported(department)
+    for (year, code), spent in costs.items():
+        # This is what the statements come to once the corrections that are due are made.
+        if line := lines.get((year, code)):
+            used[year] += line.part_of(spent, department)
+    return [GrantYear(year, paid[year], used[year]) for year in sorted({*paid, *used})]
 
 
 def _list_statements(department: int) -> list[tuple[Statement, int]]:

@@ -13,6 +13,7 @@ from werkzeug.wrappers import Response
 from govern.budgets.actions.drafts import confirm_income
 from govern.budgets.queries.income import cover_lines, find_adopted_income, list_unchecked_years
 from govern.budgets.queries.motions import find_last_advice, list_undecided
+from govern.budgets.queries.objections import reservations_on
 from govern.budgets.queries.plans import list_planned, list_years, paid_of, read_years
 from govern.budgets.queries.spending import list_costs_without_line, list_usage
 from govern.budgets.routes.blueprint import YEAR, bp
@@ -24,6 +25,7 @@ from govern.budgets.rules.spending import add_up_usage
 from govern.finance.ledger.rules.access import may_read_books
 from govern.kernel.actor import Role
 from govern.kernel.currency import major_text
+from govern.reviews.routes.reservations import show_reservations
 from govern.services.cluster.queries import list_payers, today_here
 from govern.services.files.routes import send_table
 from govern.voting.votes.rules.access import may_manage_votes
@@ -86,6 +88,7 @@ def _plan_page(year: int, years: Sequence[int]) -> Response:
         years=years,
         drafts=_years_to_draft(year, today, is_adopted=bool(lines)),
         lines=lines,
+        reservations=show_reservations(reservations_on(lines)),
         groups=group_lines(lines),
         before=match_lines(lines, lines_by_year[year - 1]),
         last_total=sum(line.minor for line in lines_by_year[year - 1]),

@@ -15,6 +15,7 @@ from govern.budgets.forms.spending import PROOF_NAMES, CostForm, OrderForm
 from govern.budgets.models import Booking, Order
 from govern.budgets.queries import spending
 from govern.budgets.queries.notices import HeldPayment, find_notice, get_held
+from govern.budgets.queries.objections import reservations_on
 from govern.budgets.queries.plans import explain_hold, read_years
 from govern.budgets.queries.spending import Place
 from govern.budgets.queries.statements import Proof, get_proof, is_in_statement
@@ -24,6 +25,7 @@ from govern.budgets.rules.spending import PROOFS, proof_key
 from govern.finance.ledger.forms import offer_use
 from govern.finance.ledger.rules.access import may_read_books
 from govern.finance.ledger.rules.entries import Use
+from govern.reviews.routes.reservations import show_reservations
 from govern.services.attachments.queries import list_papers, papers_of
 from govern.services.attachments.rules.places import Holder
 from govern.services.cluster.queries import get_cluster, today_here
@@ -50,6 +52,7 @@ def _line_page(place: Place, form: OrderForm) -> Response:
         orders=spending.list_orders(place.year, place.line.code),
         costs=spending.list_costs(place),
         twice=spending.find_twice(),
+        reservations=show_reservations(reservations_on([place.line])),
         held=explain_hold(place.line),
         is_over=place.year < today_here().year,
         currency=get_cluster().currency,
@@ -119,7 +122,7 @@ def list_warnings(entry_id: int) -> list[tuple[str, str]]:
 
 
 def _warnings(costs: Sequence[Row[Any]]) -> list[tuple[str, str]]:
-    """Return (sentence, path of the line) for each bill that is booked twice and each line that is over budget."""
+    """Return (sentence, path of the line) for bills booked twice, conditions, objections and lines over budget."""
     # A refund or a reversal only mends things.
     costs = [cost for cost in costs if cost.minor > 0]
     if not costs:
@@ -140,6 +143,10 @@ def _warnings(costs: Sequence[Row[Any]]) -> list[tuple[str, str]]:
                 number=booking.invoice,
             )
             warnings.append((sentence, path))
+        own_line = [line for line in years[booking.year] if line.code == booking.line]
+        for shown in show_reservations(reservations_on(own_line)):
+            quoted = f" “{shown.words}”" if shown.words else ""
+            warnings.append((f"{shown.headline}.{quoted}", path))
         if usage.over:
             over = formats.current().money(usage.over, cost.currency)
             warnings.append((_("Line %(code)s is %(amount)s over budget.", code=booking.line, amount=over), path))

@@ -11,11 +11,14 @@ from werkzeug.wrappers import Response
 from govern.budgets.actions.statements import send_statement
 from govern.budgets.forms.spending import PROOF_NAMES
 from govern.budgets.models import Statement
+from govern.budgets.queries.objections import reservations_on
 from govern.budgets.queries.statements import Account, get_account, get_statement, list_claims, list_corrections
 from govern.budgets.routes.blueprint import bp
 from govern.budgets.rules.access import may_manage_budgets, may_read_account
 from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.ledger.queries.promises import has_grants_without_payer
+from govern.reviews.mails.readers import liaisons_of
+from govern.reviews.routes.reservations import show_reservations
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, get_department_by_id, today_here
 from govern.services.files.queries import content_of, get_file
@@ -50,11 +53,14 @@ def next_statement(department_id: int) -> Response:
 
 
 def _next_statement_page(department_id: int, form: PlainForm) -> Response:
+    claims = list_claims(department_id, today_here())
+    lines = {(claim.line.number, claim.line.code): claim.line for claim in claims}
     return page(
         "budgets/next_statement.html",
+        reservations=show_reservations(reservations_on(lines.values())),
         form=form,
         grants_without_payer=has_grants_without_payer(),
-        claims=list_claims(department_id, today_here()),
+        claims=claims,
         corrections=list_corrections(department_id),
         department_id=department_id,
         names=PROOF_NAMES,
@@ -69,7 +75,10 @@ def send(department: Department) -> Response:
     form = PlainForm()
     key = department.id
     chosen = {int(cost) for cost in request.form.getlist("cost") if cost.isdecimal()}
-    done = _("The statement has been sent. Costs you left out will be suggested again next time.")
+    if names := ", ".join(liaison.user.name for liaison in liaisons_of(key)):
+        done = _("The statement has been issued. A link to it will be emailed to %(names)s.", names=names)
+    else:
+        done = _("The statement has been issued. There is no liaison to email, so send the PDF yourself.")
     if submitted(form, lambda: send_statement(actor(), key, until=today_here(), chosen=chosen), done):
         return redirect(url_for(".account", department_id=key), code=303)
     return _next_statement_page(key, form)

@@ -25,7 +25,7 @@ from govern.budgets.rules.limits import AgreedLimit, Costed, list_kinds, measure
 from govern.budgets.rules.revisions import match_lines
 from govern.kernel.errors import InputError
 from govern.overview.rules.costs import percent
-from govern.reviews.queries.reviews import ReviewLine
+from govern.reviews.queries.reviews import Correspondence
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, list_payers, today_here
 from govern.services.notifications.rules.shape import Part, Quote
@@ -428,19 +428,22 @@ NOTATION = Notation(
 )
 
 
-def describe_limits(line: ReviewLine) -> list[tuple[str, str]]:
-    """Return (tone, sentence) for a reviewing department: whether its line is cut below its use, and its limits."""
-    budget = find_budget(line.vote_id)
+def describe_limits(review: Correspondence) -> list[tuple[str, str]]:
+    """Return (tone, sentence) for a reviewing department: whether a line is cut below its use, and its limits."""
+    budget = find_budget(review.first.vote_id)
     if budget is None:
         return []
     decided = lines_of(budget.motion_id)
     earlier_lines = read_years({budget.year}, today_here(), reviewed=False, before=budget.motion_id)[budget.year]
     plan = {earlier.code: earlier for earlier in earlier_lines}
     remarks = []
-    if line.review.subject_code in _find_cut_below_use(budget.year, decided, plan):
-        remarks.append(("warn", _("This is less than has already been spent or ordered.")))
+    cut_codes = _find_cut_below_use(budget.year, decided, plan)
+    is_too_low = _("This is less than has already been spent or ordered.")
+    for line in review.lines:
+        if line.review.subject_code in cut_codes:
+            remarks.append(("warn", f"{line.name}: {is_too_low}"))
     currency = get_cluster().currency
-    for use in measure_reviewed(line, budget.year, decided):
+    for use in measure_reviewed(review, budget.year, decided):
         tone = "bad" if use.is_broken else "ok"
         remarks.append((tone, use.say(currency)))
     return remarks

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from functools import partial
 
-from sqlalchemy import exists, select
+from sqlalchemy import case, exists, func, select
 from sqlalchemy.orm import aliased
 
 from govern.conduct.models import Case, CaseEntry, CaseFile
@@ -41,8 +41,10 @@ def list_decisions() -> Iterator[Download]:
         yield Download(folder, title, "overview.certificate_pdf", {"decision_id": row.number}, is_optional=True)
         if not row.recorded:
             yield Download(folder, title, "votes.count_file", {"vote_id": row.vote_id}, f"count-{row.number}")
-        reviews = select(Review.id).where(Review.decision_id == row.id).order_by(Review.id)
-        for review_id in db.session.scalars(reviews):
+        # All lines of a department lead to its one certificate, except those that have an older one of their own.
+        own = case((Review.has_own_certificate, Review.id))
+        reviews = select(func.min(Review.id)).where(Review.decision_id == row.id).group_by(Review.department_id, own)
+        for review_id in sorted(db.session.scalars(reviews)):
             yield Download(folder, title, "reviews.certificate_pdf", {"review_id": review_id}, is_optional=True)
 
 

@@ -48,7 +48,8 @@ AREAS = (
         """motion text_version subject subject_share vote vote_call vote_extension elector in_room conflict told_recusal
         recusal_contest proxy ballot option_ballot ballot_reason ballot_mandate hand_count contest contest_option
         contest_office contest_reserve seating decision recount annulment register_act rule_profile rule_draft
-        paper_vote paper_decision discussion amendment comment review review_pause late_reaction""",
+        paper_vote paper_decision discussion amendment comment review review_pause late_reaction review_letter
+        review_letter_part review_suspension""",
     ),
     Area(
         "meetings",

@@ -15,12 +15,9 @@ from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.item_lines import list_item_lines
 from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.open_tasks import list_open_for_all
-from govern.services.attachments.models import Attachment
-from govern.services.attachments.queries import get_papers, papers_of
-from govern.services.attachments.rules.renderer import Joined, Renderer
+from govern.services.attachments.queries import PackPaper, get_papers, papers_of, prepare_paper
+from govern.services.attachments.rules.renderer import Renderer
 from govern.services.cluster.queries import get_cluster, translated_for
-from govern.services.files.queries import content_of, get_file
-from govern.services.files.rules.uploads import JPEG, PDF, PNG
 from govern.tasks.rules import may_read_tasks_of_others
 from govern.voting.votes.queries.embedded import Embedded, list_embedded
 from govern.voting.votes.rules.access import may_see_vote
@@ -29,13 +26,6 @@ MOST_BYTES = 150 * MEGABYTE
 """The most that the papers of one pack may take. Further papers are only named, with their address."""
 DRAWING = 4
 """Raise this when papers are drawn in another way, so that no pack of the earlier way is handed out."""
-
-
-class PackPaper(NamedTuple):
-    """A paper in a pack. ``joined`` holds its pages, or is None where the pack can only name it."""
-
-    paper: Attachment
-    joined: Joined | None
 
 
 class Chapter(NamedTuple):
@@ -108,27 +98,10 @@ def read_pack(arguments: Mapping[str, Any]) -> tuple[Meeting, list[Chapter]]:
             for paper_id in paper_ids:
                 if paper_id not in papers:
                     continue
-                joined = _prepare(papers[paper_id], renderer, bytes_left)
+                joined = prepare_paper(papers[paper_id], renderer, bytes_left)
                 if joined is not None:
-                    bytes_left -= _size_of(joined)
+                    bytes_left -= joined.size
                 pack_papers.append(PackPaper(papers[paper_id], joined))
             item_votes = [votes[vote_id] for vote_id in vote_ids_by_item.get(str(item_id), ())]
             chapters.append(Chapter(items[item_id], shown, pack_papers, item_votes))
     return get_meeting(arguments["meeting"]), chapters
-
-
-def _prepare(paper: Attachment, renderer: Renderer, bytes_left: int) -> Joined | None:
-    """Return the pages of a paper, or None if it is no PDF or picture, or does not fit into the pack any more."""
-    if paper.file_id is None or paper.media_type not in {PDF, PNG, JPEG}:
-        return None
-    if paper.size > bytes_left:
-        return None
-    joined = renderer.prepare(content_of(get_file(paper.file_id)))
-    # Pages that have to be drawn as pictures can take far more room than the file did.
-    if joined is None or _size_of(joined) > bytes_left:
-        return None
-    return joined
-
-
-def _size_of(joined: Joined) -> int:
-    return len(joined.content) + sum(len(picture) for picture in joined.pictures.values())

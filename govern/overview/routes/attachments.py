@@ -7,9 +7,11 @@ from flask import url_for
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
-from govern.reviews.queries.reviews import ReviewLine, get_line, lock_review
-from govern.reviews.rules.access import may_answer_review, may_read_reviews, may_reply_to_question
-from govern.reviews.rules.clock import ReviewState
+from govern.reviews.queries.letters import get_letter
+from govern.reviews.queries.reviews import ReviewLine, get_line, lock_correspondence
+from govern.reviews.rules.access import may_add_letter, may_manage_reviews, may_read_reviews
+from govern.reviews.rules.clock import OPEN
+from govern.reviews.rules.letters import LETTER_PLACE
 from govern.services.attachments.rules.places import Holder
 from govern.tasks import rules as tasks
 from govern.tasks.models import Task
@@ -79,7 +81,7 @@ def _task_readers(task: Task) -> str:
 
 
 def _lock_review(review_id: int) -> ReviewLine:
-    lock_review(review_id)
+    lock_correspondence(review_id)
     return get_line(review_id)
 
 
@@ -87,13 +89,12 @@ def _reads_review(actor: Actor, line: ReviewLine) -> bool:
     return may_read_reviews(actor) and not barred_for(actor).hides(line.vote_id)
 
 
-def _adds_to_review(actor: Actor, line: ReviewLine) -> bool:
-    """Let both sides add papers: the department that answers, and the secretariat that replies."""
-    return may_answer_review(actor, line.review) or may_reply_to_question(actor)
+def _find_line_of_letter(letter_id: int) -> ReviewLine:
+    return get_line(get_letter(letter_id).review_id)
 
 
 def _why_review_fixed(line: ReviewLine) -> str:
-    if line.state in {ReviewState.RUNNING, ReviewState.PAUSED}:
+    if line.state in OPEN:
         return ""
     return _("The review has ended.")
 
@@ -121,11 +122,23 @@ HOLDERS = {
         href=lambda task: url_for("tasks.show", task_id=task.id),
         readers=_task_readers,
     ),
+    LETTER_PLACE: Holder(
+        find=_find_line_of_letter,
+        lock=_find_line_of_letter,
+        may_read=_reads_review,
+        may_add=may_manage_reviews,
+        why_fixed=lambda _line: _("A letter cannot be changed. Add another one to the review."),
+        name=lambda line: f"{line.number} {line.department}",
+        href=lambda line: url_for("reviews.show", review_id=line.id),
+        readers=lambda _line: "review",
+        always_removable=True,  # a wrong scan must not stay open to every member
+    ),
+    # Releases before 0.6.0 attached documents to a line.
     "review": Holder(
         find=get_line,
         lock=_lock_review,
         may_read=_reads_review,
-        may_add=_adds_to_review,
+        may_add=lambda actor, line: may_add_letter(actor, line.review),
         why_fixed=_why_review_fixed,
         name=lambda line: f"{line.review.subject_code} {line.review.subject_title}",
         href=lambda line: url_for("reviews.show", review_id=line.id),

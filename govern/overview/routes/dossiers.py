@@ -20,6 +20,10 @@ from govern.overview.routes.decision_rows import EFFECTS, OUTCOMES, effect_tag
 from govern.overview.routes.register_entries import ACTS
 from govern.overview.rules.access import may_export_decision, may_read_dossier, may_read_register
 from govern.overview.rules.decision_state import BY_ACT, BY_REVIEW, DecisionState
+from govern.reviews.queries.letters import list_reservations
+from govern.reviews.queries.reviews import group_lines
+from govern.reviews.queries.wording import name_reservation
+from govern.reviews.routes.reservations import show_reservations
 from govern.reviews.rules.access import may_read_reviews
 from govern.reviews.rules.clock import ReviewState
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
@@ -52,6 +56,7 @@ PAPER = "overview/dossier.html"
 ON_PAPER = 1000
 """Electors that are printed; an export lists every one of them in roll.json."""
 REVIEW_WORDS = {
+    ReviewState.UNTOLD: ("warn", lazy("Not told yet")),
     ReviewState.RUNNING: ("info", lazy("Running")),
     ReviewState.PAUSED: ("warn", lazy("Paused")),
     ReviewState.NO_OBJECTION: ("ok", lazy("No objection")),
@@ -125,7 +130,7 @@ def decision(decision: DeclaredVote) -> Response:
         later_edition=later_edition,
         may_manage_register=keeps_register,
         may_export=may_export_decision(reader),
-        opens_reviews=may_read_reviews(reader),
+        reservations=show_reservations(values["standing"]),
         is_overdue=is_overdue,
         today=today,
         notes=decision.notes.told_to(reader),
@@ -216,7 +221,10 @@ def _page_values(dossier: Dossier, acts: Sequence[ActLine], reader: Actor) -> di
         "effect": effect_tag(dossier.state, dossier.effect),
         "say": contest_words,
         "lines": _subject_rows(dossier),
-        "reviews": [(line, *REVIEW_WORDS[line.state]) for line in dossier.reviews],
+        "reviews": [(review, *REVIEW_WORDS[review.lead.state]) for review in group_lines(dossier.reviews)],
+        "opens_reviews": may_read_reviews(reader),
+        "standing": list_reservations([dossier.decision.number]) if dossier.effect.subjects else [],
+        "name_reservation": name_reservation,
         "acts": _register_entries(() if dossier.hidden else acts, dossier.decision.number),
         "sealed": sorted(entry.commitment for entry in papers.roll if entry.commitment),
         "currency": get_cluster().currency,

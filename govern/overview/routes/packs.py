@@ -1,7 +1,6 @@
 """All papers of a meeting as one PDF. The worker makes it once for all who may read the same papers."""
 
 from dataclasses import replace
-from io import BytesIO
 
 from flask import redirect, url_for
 from werkzeug.wrappers import Response
@@ -17,7 +16,6 @@ from govern.meetings.rules.access import may_read_meeting
 from govern.overview.queries.packs import describe_pack, read_pack
 from govern.overview.routes.blueprint import bp
 from govern.services.attachments.rules.places import PACK
-from govern.services.attachments.rules.renderer import Joined
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.services.files.actions.exports import start_export
 from govern.services.files.queries import find_export, get_file
@@ -67,9 +65,7 @@ def make_pack_pdf(step: ExportProgress) -> list[ExportFile]:
     First a frame is printed: the agenda, and one empty page with a heading for each page of each paper. Then the
     papers are laid onto those pages.
     """
-    from pypdf import PdfReader  # noqa: PLC0415 - only the worker needs it
-
-    from govern.services.attachments.rules.merging import join  # noqa: PLC0415 - as above
+    from govern.services.attachments.rules.merging import join_at_end  # noqa: PLC0415 - only the worker needs it
 
     meeting, chapters = read_pack(step.arguments)
     cluster = get_cluster()
@@ -89,20 +85,8 @@ def make_pack_pdf(step: ExportProgress) -> list[ExportFile]:
     papers = []
     for chapter in chapters:
         papers += [paper.joined for paper in chapter.papers]
-    # The pages for the papers are the last of the frame, however long the agenda came out.
-    page_number = len(PdfReader(BytesIO(frame)).pages) - sum(_length(joined) for joined in papers)
-    by_first_page = {}
-    for joined in papers:
-        if joined is not None:
-            by_first_page[page_number] = joined
-        page_number += _length(joined)
     name = in_cluster_language(_("Documents for %(title)s", title=meeting.title))
-    return [ExportFile(f"{name}.pdf", join(frame, by_first_page))]
-
-
-def _length(joined: Joined | None) -> int:
-    """Return how many pages a paper takes in the pack. One that is only named takes one."""
-    return len(joined.wide) if joined else 1
+    return [ExportFile(f"{name}.pdf", join_at_end(frame, papers))]
 
 
 PACK_MAKERS = {PACK: Maker(make=make_pack_pdf, alone=True)}

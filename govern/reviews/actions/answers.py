@@ -1,189 +1,151 @@
-"""A department's answers and questions, and the secretariat's replies."""
+"""What a letter does to the lines of its review. The caller has locked them and checked the letter."""
 
-from collections.abc import Mapping
-from datetime import timedelta
-from typing import Any
+from collections.abc import Sequence
+from datetime import time, timedelta
+
+from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
-from govern.kernel.errors import NotAllowedError
+from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.interests.queries import check_confirmed
-from govern.reviews import mails, signals
-from govern.reviews.models import LateReaction, Review, ReviewPause
-from govern.reviews.queries.liaisons import list_liaisons
-from govern.reviews.queries.reviews import get_line, lock_review, pauses_of
-from govern.reviews.rules.access import may_answer_review, may_reply_to_question
-from govern.reviews.rules.answers import REPLY_DAYS, check_answer, check_interest, check_question, check_reply
-from govern.reviews.rules.clock import (
-    CERTIFICATE_DOCUMENT,
-    CERTIFIED,
-    CORRECTION_PERIOD,
-    Answer,
-    Ground,
-    ReviewState,
-    end_of,
-    paused_days,
-    state_for_answering,
+from govern.reviews.models import LateReaction, Letter, LetterPart, Review, ReviewPause, Suspension
+from govern.reviews.queries.letters import day_of, find_answer, list_letters, order_of
+from govern.reviews.queries.objections import list_replaced
+from govern.reviews.queries.reviews import Correspondence, ReviewLine, pauses_of
+from govern.reviews.rules.clock import Answer, is_in_time
+from govern.reviews.rules.letters import (
+    ANSWERS,
+    COUNTED,
+    DECIDING,
+    REPLY_DAYS,
+    LetterEffect,
+    LetterKind,
+    effect_of_agreement,
+    effect_of_objection,
 )
-from govern.reviews.rules.record import ANSWERED, PAUSED, REACTED_LATE, RESUMED
+from govern.reviews.rules.record import ANSWERED, PAUSED, REACTED_LATE
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import get_cluster, today_here
-from govern.services.documents.actions.fixing import fix_documents
-from govern.services.jobs.actions.queue import enqueue
-
-CERTIFICATE_JOB = "reviews.fix_certificate"
+from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 
 
-def answer_review(  # noqa: PLR0913 - the parts of an answer
-    actor: Actor,
-    review: Review,
-    *,
-    answer: Answer,
-    ground: Ground | None = None,
-    remark: str = "",
-    remedy: str = "",
-) -> LateReaction | None:
-    """Record a department's answer, or its correction within a quarter of an hour.
+def weigh_parts(review: Correspondence, letter: Letter, parts: Sequence[LetterPart]) -> None:
+    """Set what these parts of an answer would do now. Refuse to lift an objection whose subject was replaced."""
+    lines = {line.id: line for line in review.lines}
+    letters = list_letters(review.id)
+    overtaken = _list_answered_later(letter, letters)
+    for part in parts:
+        line = lines[part.review_id]
+        in_time = comes_in_time(line, letter, letters)
+        if line.id in overtaken or (not part.named and line.review.answer is not None):
+            part.effect = LetterEffect.OVERTAKEN
+        elif objects(letter, part):
+            part.effect = effect_of_objection(is_in_time=in_time, has_taken_effect=line.review.effective_at is not None)
+        else:
+            part.effect = effect_of_agreement(line.state, is_in_time=in_time)
+    lifted = [lines[part.review_id].review.subject_code for part in parts if part.effect is LetterEffect.LIFTED]
+    replaced = list_replaced(review) if lifted else {}
+    for code in lifted:
+        if code in replaced:
+            raise RuleBrokenError(
+                _(
+                    "The objection to %(code)s cannot be lifted, because decision %(number)s has replaced that part.",
+                    code=code,
+                    number=replaced[code],
+                )
+            )
 
-    Once the review has ended without an objection, the answer has no effect: it is stored and returned as a late
-    reaction. Otherwise None is returned.
-    """
-    _check_may_answer(actor, review)
-    check_confirmed(actor)
-    review = lock_review(review.id)
-    state = _state_for_answering(review)
-    check_answer(state, answer, ground, remedy)
-    objects = answer is Answer.OBJECTED
-    had_objected = review.answer is Answer.OBJECTED
-    remark = remark.strip()
-    remedy = remedy.strip()
-    if not objects:
-        ground = None
-    if state in CERTIFIED:
-        text = "\n\n".join(part for part in (remedy, remark) if part)
-        return _store_late_reaction(actor, review, answer, ground, text)
-    review.answer = answer
-    review.answered_at = clock.now()
-    review.answered_by = actor.signature
-    review.ground = ground
-    review.remedy = remedy if objects else ""
-    review.remark = remark
+
+def comes_in_time(line: ReviewLine, letter: Letter, letters: Sequence[Letter]) -> bool:
+    """Go by the dates on the letters, because one may be entered or confirmed weeks later."""
+    answer = find_answer(letters, line.id)
+    agreed_on = day_of(answer) if answer else None
+    return is_in_time(line.review, line.state, day_of(letter), agreed_on, get_cluster().zone)
+
+
+def objects(letter: Letter, part: LetterPart) -> bool:
+    return letter.kind is LetterKind.OBJECTS and part.named
+
+
+def _list_answered_later(letter: Letter, letters: Sequence[Letter]) -> set[int]:
+    """Return the ids of the lines on which a later letter has had the last word."""
+    line_ids = set()
+    for other in letters:
+        if other.kind not in ANSWERS or order_of(other) <= order_of(letter):
+            continue
+        for part in other.parts:
+            # Repeating an objection too late takes nothing from the one that was in time.
+            is_late_objection = objects(other, part) and part.effect is LetterEffect.NOTED
+            if part.named and part.effect in COUNTED and not is_late_objection:
+                line_ids.add(part.review_id)
+    return line_ids
+
+
+def apply_part(actor: Actor, line: ReviewLine, letter: Letter, part: LetterPart, remark: str = "") -> None:
+    """Write a weighed part onto its line. ``remark`` is the end of an objection's text, which exports keep apart."""
+    if part.effect in DECIDING:
+        _store_answer(actor, line, letter, part, remark)
+        _follow_suspension(line.review, part.effect)
+    elif part.effect is LetterEffect.NOTED and part.named:
+        answer = Answer.OBJECTED if objects(letter, part) else Answer.NO_OBJECTION
+        after = {"answer": answer, "ground": letter.ground, "remark": letter.text, "at": clock.now(), "by": _by(letter)}
+        db.session.add(LateReaction(review_id=line.id, **after))
+        record(actor, REACTED_LATE, "review", line.id, after=after)
     db.session.flush()
-    after = {
-        "answer": review.answer,
-        "ground": review.ground,
-        "remark": review.remark,
-        "remedy": review.remedy,
-        "answered_at": review.answered_at,
-    }
-    record(actor, ANSWERED, "review", review.id, before={"state": state}, after=after)
-    if objects or had_objected:
-        _announce_objection(actor, review)
-    if not objects:
-        # The certificate is issued only once the answer can no longer be corrected.
-        final_at = clock.now() + CORRECTION_PERIOD
-        key = f"review-certificate:{review.id}:{final_at.isoformat()}"
-        enqueue(key, CERTIFICATE_JOB, {"review": review.id}, run_at=final_at)
-    signals.ended.send(review)
-    return None
 
 
-def fix_certificate(arguments: Mapping[str, Any]) -> None:
-    """Issue the certificate of an answer that can no longer be corrected, unless it was. This is a job."""
-    review = lock_review(arguments["review"])
-    if _state_for_answering(review) in CERTIFIED:
-        fix_documents(CERTIFICATE_DOCUMENT, [review.id])
-
-
-def ask_question(actor: Actor, review: Review, question: str) -> ReviewPause:
-    """Ask the cluster for information, which pauses the clock until the reply."""
-    _check_may_answer(actor, review)
-    review = lock_review(review.id)
-    now = clock.now()
-    had_objected = review.answer is Answer.OBJECTED
-    check_question(_state_for_answering(review), question)
-    # If there is an answer, it can still be corrected, and the question takes its place.
-    review.answer = None
-    review.answered_at = None
-    review.answered_by = ""
-    review.ground = None
-    review.remark = ""
-    review.remedy = ""
-    pause = ReviewPause(
-        review_id=review.id,
-        asked_at=now,
-        asked_by=actor.signature,
-        question=question.strip(),
-        due_on=today_here() + timedelta(days=REPLY_DAYS),
-    )
-    review.reminded_at = now
-    db.session.add(pause)
-    db.session.flush()
-    record(actor, PAUSED, "review", review.id, after={"question": pause.question, "asked_at": now})
-    mails.mail_question(get_line(review.id), pause)
-    if had_objected:
-        _announce_objection(actor, review)
-    return pause
-
-
-def reply_to_question(actor: Actor, pause: ReviewPause, reply: str) -> None:
-    """Reply to a department's question. The clock goes on, and its end moves by the days it stood still."""
-    if not may_reply_to_question(actor):
-        raise NotAllowedError(_("Only the secretariat can answer questions from departments."))
-    review = lock_review(pause.review_id)
-    pauses = pauses_of(review.id)
-    waiting = pause.answered_at is None and review.answer is None and review.withdrawn_at is None
-    check_reply(waiting=waiting, reply=reply)
-    before = review.ends_at
-    pause.answered_at = clock.now()
-    pause.answered_by = actor.signature
-    pause.reply = reply.strip()
-    zone = get_cluster().zone
-    moved = paused_days(pauses, pause.answered_at, zone)
-    review.ends_at = end_of(review.notified_at, review.days, moved, zone)
-    # The email with the reply names the new end, so it counts as a reminder.
-    review.reminded_at = pause.answered_at
-    db.session.flush()
-    after = {"reply": pause.reply, "answered_at": pause.answered_at, "ends_at": review.ends_at}
-    record(actor, RESUMED, "review", review.id, before={"ends_at": before}, after=after)
-    mails.mail_reply(get_line(review.id), pause)
-
-
-def _state_for_answering(review: Review) -> ReviewState:
-    paused = any(pause.answered_at is None for pause in pauses_of(review.id))
-    return state_for_answering(review, paused=paused, now=clock.now())
-
-
-def _check_may_answer(actor: Actor, review: Review) -> None:
-    """Refuse anybody but a liaison of the review's department who has no conflict of interest in its subject."""
-    if not may_answer_review(actor, review):
-        raise NotAllowedError(_("This review belongs to another department. You can read it, but not respond to it."))
-    liaisons = list_liaisons(review)
-    has_conflict = any(liaison.has_conflict for liaison in liaisons if liaison.user.id == actor.user_id)
-    others = [liaison.user.name for liaison in liaisons if not liaison.has_conflict]
-    check_interest(review.subject_code, has_conflict=has_conflict, others=others)
-
-
-def _store_late_reaction(
-    actor: Actor, review: Review, answer: Answer, ground: Ground | None, remark: str
-) -> LateReaction:
-    late = LateReaction(
-        review_id=review.id, at=clock.now(), by=actor.signature, answer=answer, ground=ground, remark=remark
-    )
-    db.session.add(late)
-    db.session.flush()
-    after = {"answer": answer, "ground": ground, "remark": remark, "at": late.at}
-    record(actor, REACTED_LATE, "review", review.id, after=after)
-    return late
-
-
-def _announce_objection(actor: Actor, review: Review) -> None:
-    """Tell the secretariat and other packages that a department has objected, reworded that, or taken it back."""
-    line = get_line(review.id)
-    if review.answer is Answer.OBJECTED:
-        mails.mail_objection(line)
+def _store_answer(actor: Actor, line: ReviewLine, letter: Letter, part: LetterPart, remark: str) -> None:
+    row = line.review
+    before = {"state": line.state}
+    row.answered_by = _by(letter)
+    row.answered_at = clock.now()
+    if objects(letter, part):
+        row.answer = Answer.OBJECTED
+        row.ground = letter.ground
+        row.remedy = letter.text.removesuffix(remark).strip()
+        row.remark = remark
     else:
-        mails.mail_objection_withdrawn(line)
-    signals.objected.send(actor, line)
+        row.answer = Answer.NO_OBJECTION
+        row.ground = None
+        row.remedy = ""
+        row.remark = letter.text if part.named else ""
+    after = {
+        name: getattr(row, name) for name in ("answer", "ground", "remark", "remedy", "answered_at", "answered_by")
+    }
+    record(actor, ANSWERED, "review", row.id, before=before, after=after)
+
+
+def _by(letter: Letter) -> str:
+    if letter.is_entered:
+        return in_cluster_language(_("Letter entered by %(name)s", name=letter.by))
+    return letter.by
+
+
+def _follow_suspension(row: Review, effect: LetterEffect) -> None:
+    if effect not in {LetterEffect.SUSPENDED, LetterEffect.LIFTED}:
+        return
+    running = db.session.scalar(select(Suspension).filter_by(review_id=row.id, lifted_at=None))
+    if effect is LetterEffect.SUSPENDED and running is None:
+        db.session.add(Suspension(review_id=row.id, from_at=clock.now()))
+    elif effect is LetterEffect.LIFTED and running is not None:
+        running.lifted_at = clock.now()
+
+
+def pause_days(actor: Actor, line: ReviewLine, letter: Letter) -> None:
+    """Stop the clock of a waiting line until the department has a reply to this question."""
+    pauses = pauses_of(line.id)
+    if line.paused:
+        # A reply that is on its way does not answer this question.
+        pauses[-1].reply_id = None
+        return
+    asked_at = letter.at
+    if letter.dated_on is not None:
+        # The days in the post are not the department's, but no day is paused twice.
+        written_at = clock.at_local(letter.dated_on, time.min, get_cluster().zone)
+        asked_at = max([written_at, *(pause.answered_at for pause in pauses if pause.answered_at)])
+    after = {"question": letter.text, "asked_at": asked_at, "asked_by": _by(letter)}
+    db.session.add(ReviewPause(review_id=line.id, due_on=today_here() + timedelta(days=REPLY_DAYS), **after))
+    line.review.reminded_at = letter.at
+    db.session.flush()
+    record(actor, PAUSED, "review", line.id, after=after)

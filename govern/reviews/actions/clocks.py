@@ -1,39 +1,53 @@
-"""Reviews start when a decision is declared, and end by themselves if the department stays silent."""
+"""Reviews are created when a decision is declared, can be extended, and may end by the department's silence."""
 
 from collections.abc import Sequence
+from datetime import date, timedelta
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM
-from govern.reviews import mails, signals
+from govern.kernel.actor import SYSTEM, Actor
+from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.people.accounts.models import User
+from govern.reviews.actions.outcomes import conclude
+from govern.reviews.actions.telling import give_notice, lock_up_to_date
+from govern.reviews.mails.news import mail_deemed
+from govern.reviews.mails.notices import send_extension
 from govern.reviews.models import Review
-from govern.reviews.queries.reviews import get_line, lines_of, list_unrecorded_deemings, lock_review, pauses_of
-from govern.reviews.rules.clock import CERTIFICATE_DOCUMENT, ReviewState, end_of, state_of
-from govern.reviews.rules.record import STARTED
+from govern.reviews.queries.letters import list_letters
+from govern.reviews.queries.reviews import (
+    ReviewLine,
+    group_lines,
+    lines_of,
+    list_open_lines,
+    list_unrecorded_deemings,
+    lock_correspondence,
+    pauses_of,
+)
+from govern.reviews.rules.clock import ReviewState, end_of
+from govern.reviews.rules.record import EXTENDED, STARTED
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import get_cluster, list_departments
-from govern.services.documents.actions.fixing import fix_documents
+from govern.services.cluster.queries import get_cluster, list_departments, today_here
 from govern.services.jobs.actions.periodic import do_each
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Decision
 from govern.voting.votes.rules.subjects import SubjectDraft
 
 ADOPTED = "adopted"
+LONGEST_EXTENSION = timedelta(days=366)
 
 
 def start_reviews(
     decision: Decision, _vote: object, profile: RuleProfile, subjects: Sequence[SubjectDraft]
 ) -> list[Review]:
-    """Start a clock for each department's share in each subject of an adopted decision, and email the liaisons.
+    """Create a line for each department's share in each subject of an adopted decision, and email the liaisons.
 
     A standard is reviewed too, with a share of 0. A subject without shares, and any decision whose rule has no review
     days, is effective at once.
     """
     if decision.outcome != ADOPTED or profile.review_days <= 0:
         return []
-    now = clock.now()
-    ends_at = end_of(now, profile.review_days, 0, get_cluster().zone)
-    reviewing = {department.id for department in list_departments(ended=True)}
+    reviewing = {department.id: department for department in list_departments(ended=True)}
     reviews = []
     for subject in subjects:
         for department_id, minor in sorted(subject.shares.items()):
@@ -48,17 +62,15 @@ def start_reviews(
                 subject_title=subject.title,
                 minor=minor,
                 days=profile.review_days,
-                notified_at=now,
-                ends_at=ends_at,
+                silence_agrees=reviewing[department_id].silence_agrees,
             )
             reviews.append(review)
     db.session.add_all(reviews)
     db.session.flush()
     for review in reviews:
         record(SYSTEM, STARTED, "review", review.id, after=_audit_values(decision, review))
-    lines = lines_of(decision.id)
-    for department_id in sorted({review.department_id for review in reviews}):
-        mails.call_to_answer([line for line in lines if line.review.department_id == department_id])
+    for correspondence in group_lines(lines_of(decision.id)):
+        give_notice(correspondence)
     return reviews
 
 
@@ -71,13 +83,52 @@ def _audit_values(decision: Decision, review: Review) -> dict[str, object]:
         "title": review.subject_title,
         "minor": review.minor,
         "days": review.days,
+        "silence_agrees": review.silence_agrees,
         "notified_at": review.notified_at,
         "ends_at": review.ends_at,
     }
 
 
+def extend_review(actor: Actor, review_id: int, last_day: date) -> None:
+    """Give the department until ``last_day`` for the lines whose days are running."""
+    review = lock_up_to_date(review_id)
+    running = review.lines_in(ReviewState.RUNNING)
+    if not running:
+        raise RuleBrokenError(_("Only a running review can be extended."))
+    present = min(line.last_day for line in running if line.last_day)
+    earliest = max(present + timedelta(days=1), today_here())
+    latest = earliest + LONGEST_EXTENSION
+    if not earliest <= last_day <= latest:
+        raise InputError(_("Choose a day from %(first)s to %(last)s.", first=earliest, last=latest))
+    for line in running:
+        _move_last_day(actor, line, last_day)
+    send_extension(review, last_day)
+
+
+def restore_days(actor: Actor, user: User, _wrong_address: str) -> None:
+    """Give a department its full days again if its notice went to an address that has now been corrected."""
+    for unlocked in group_lines(list_open_lines()):
+        for line in lock_up_to_date(unlocked.id).lines_in(ReviewState.RUNNING):
+            if line.review.told_to == user.name and not line.review.told_by:
+                _move_last_day(actor, line, today_here() + timedelta(days=line.review.days))
+
+
+def _move_last_day(actor: Actor, line: ReviewLine, last_day: date) -> None:
+    if line.last_day is None or last_day <= line.last_day:
+        return
+    row = line.review
+    before = {"ends_at": row.ends_at}
+    row.extra_days += (last_day - line.last_day).days
+    row.ends_at = end_of(row, pauses_of(row.id), get_cluster().zone)
+    # An email names the new day, and counts as a reminder.
+    row.reminded_at = clock.now()
+    db.session.flush()
+    after = {"ends_at": row.ends_at, "extra_days": row.extra_days}
+    record(actor, EXTENDED, "review", row.id, before=before, after=after)
+
+
 def record_deemings() -> int:
-    """Record and announce the clocks that have run out since the worker last looked, and return their number.
+    """Record and announce the lines that have run out since the worker last looked, and return their number.
 
     The state does not depend on this: silence is deemed consent whatever any job does. Each review has a transaction of
     its own, so that one failure does not stop the others.
@@ -88,18 +139,16 @@ def record_deemings() -> int:
 
 
 def _deem(review_id: int, deemed: list[int]) -> None:
-    """Record that a review ran out, issue its certificate and add its id to ``deemed``, if that is still so."""
+    """Record the lines of a review that ran out and add their ids to ``deemed``, if that is still so."""
     # Read again behind the lock: a question asked in time changes the state and not the review's own row.
-    review = lock_review(review_id)
-    now = clock.now()
-    if review.deeming_recorded_at is not None:
+    review = lock_correspondence(review_id)
+    lines = [line for line in review.lines_in(ReviewState.DEEMED) if line.review.deeming_recorded_at is None]
+    # While its letter waits for a second person, nobody is told that the department was silent.
+    if not lines or any(letter.waits for letter in list_letters(review.id)):
         return
-    if state_of(review, pauses_of(review.id), now) is not ReviewState.DEEMED:
-        return
-    review.deeming_recorded_at = now
-    db.session.flush()
-    record(SYSTEM, "review.deemed", "review", review.id, after={"ended_at": review.ends_at})
-    fix_documents(CERTIFICATE_DOCUMENT, [review.id])
-    mails.mail_deemed(get_line(review.id))
-    signals.ended.send(review)
-    deemed.append(review.id)
+    for line in lines:
+        line.review.deeming_recorded_at = clock.now()
+        record(SYSTEM, "review.deemed", "review", line.id, after={"ended_at": line.review.ends_at})
+    conclude(review)
+    mail_deemed(review, lines)
+    deemed.extend(line.id for line in lines)

@@ -3,13 +3,12 @@
 from collections import defaultdict
 from json import loads
 
-from govern.kernel import clock
 from govern.kernel.canonical import canonical_text
 from govern.kernel.findings import Finding, of_certified_rows
 from govern.reviews.models import Review
 from govern.reviews.queries.exports import export_reviews, load_with_acts
 from govern.reviews.queries.reviews import lines_statement, read_lines
-from govern.reviews.rules.clock import end_of, paused_days
+from govern.reviews.rules.clock import end_of
 from govern.reviews.rules.record import ACTIONS, Entry, differences
 from govern.services.audit.queries.payloads import read_payloads
 from govern.services.cluster.queries import get_cluster
@@ -21,12 +20,10 @@ def check_ends() -> Finding:
     reviews = load_with_acts()
     faults = []
     for review in reviews:
-        # A question moves the end only once it has its reply.
-        answered = [pause for pause in review.pauses if pause.answered_at]
-        moved = paused_days(answered, clock.now(), zone)
-        if review.ends_at != end_of(review.notified_at, review.days, moved, zone):
-            ends_at = review.ends_at.isoformat()
-            faults.append(f"Review {review.id} ends at {ends_at}, which is not what its days and questions give.")
+        if review.ends_at != end_of(review, review.pauses, zone):
+            faults.append(
+                f"Review {review.id} ends at {review.ends_at}, which is not what its days and questions give."
+            )
     return Finding("review clocks", len(reviews), of_certified_rows(faults))
 
 

@@ -1,12 +1,13 @@
 """What decisions may be used for now, given their reviews."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 
 from sqlalchemy import ColumnElement, SQLColumnExpression, and_, exists, select
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.reviews.models import Review
+from govern.reviews.models import Review, Suspension
 from govern.reviews.queries.register import Show, is_in_view
 from govern.reviews.queries.reviews import IS_PAUSED
 from govern.reviews.rules.clock import state_when
@@ -23,19 +24,29 @@ def states_of(decision_ids: Collection[int]) -> Mapping[int, Effect]:
     effects: dict[int, dict[str, list[SubjectEffect]]] = {decision_id: {} for decision_id in decision_ids}
     subject_counts: dict[int, int] = {}
     statement = (
-        select(Review, IS_PAUSED, count_subjects(Review.decision_id))
+        select(Review, Suspension, IS_PAUSED, count_subjects(Review.decision_id))
+        .outerjoin(Suspension, Suspension.review_id == Review.id)
         .where(Review.decision_id.in_(effects))
-        .order_by(Review.id)
+        .order_by(Review.id, Suspension.id)
     )
-    for review, paused, subject_count in db.session.execute(statement):
+    for review, suspension, paused, subject_count in db.session.execute(statement):
         subject_counts[review.decision_id] = subject_count
         state = state_when(review, paused=paused, now=now)
-        effects[review.decision_id].setdefault(review.subject_code, []).append(effect_of(review, state))
+        effect = replace(effect_of(review, state), first_at=review.effective_at)
+        if suspension is not None:
+            effect = replace(effect, suspensions=((suspension.from_at, suspension.lifted_at),))
+        effects[review.decision_id].setdefault(review.subject_code, []).append(effect)
     states = {}
     for decision_id, by_code in effects.items():
-        subjects = {code: worst(of_subject) for code, of_subject in by_code.items()}
+        subjects = {code: _combine(of_subject) for code, of_subject in by_code.items()}
         states[decision_id] = Effect(subjects, subject_counts.get(decision_id, 0))
     return states
+
+
+def _combine(effects: Sequence[SubjectEffect]) -> SubjectEffect:
+    """Return what all departments together make of one subject. Each of its lines stores the same first instant."""
+    suspensions = tuple(period for effect in effects for period in effect.suspensions)
+    return replace(worst(effects), first_at=effects[0].first_at, suspensions=suspensions)
 
 
 def effect_is(state: EffectState, decision_id: SQLColumnExpression[int]) -> ColumnElement[bool]:

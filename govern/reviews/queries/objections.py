@@ -3,14 +3,19 @@
 from collections.abc import Sequence
 from typing import Any
 
-from sqlalchemy import Select, and_, or_
+from sqlalchemy import Select, and_, or_, select
 
 from govern.extensions import db
+from govern.reviews import signals
 from govern.reviews.models import Review
-from govern.reviews.queries.reviews import ReviewLine, lines_statement, read_lines
-from govern.reviews.rules.clock import Answer
-from govern.voting.votes.models import Decision
+from govern.reviews.queries.reviews import Correspondence, ReviewLine, lines_statement, read_lines
+from govern.reviews.rules.clock import Answer, ReviewState
+from govern.services.cluster.queries import today_here
+from govern.voting.votes.models import Decision, Motion, Vote
 from govern.voting.votes.queries.motions import text_of, votes_taken_up
+from govern.voting.votes.queries.register import statuses_of, took_effect
+from govern.voting.votes.queries.subjects import subjects_of
+from govern.voting.votes.rules.decisions import ActKind
 from govern.voting.votes.rules.subjects import SubjectDraft
 
 BUDGET_LINE = "budget_line"
@@ -23,16 +28,47 @@ def list_taken_up(motion_id: int, subjects: Sequence[SubjectDraft]) -> list[Revi
     return read_lines(_only_taken_up(lines_statement(), motion_id, subjects))
 
 
-def find_earlier(motion_id: int, line: ReviewLine) -> tuple[ReviewLine, str] | None:
-    """Return the same department's last objection to this subject that the motion takes up, with the text of then."""
-    subject = SubjectDraft(line.review.subject_kind, line.review.subject_code, "")
+def list_earlier(motion_id: int, review: Correspondence) -> list[tuple[ReviewLine, ReviewLine, str]]:
+    """Return (line, its department's last objection that the motion takes up, the text of then) where there is one."""
+    subjects = [SubjectDraft(line.review.subject_kind, line.review.subject_code, "") for line in review.lines]
     with_text = lines_statement().add_columns(text_of(Decision.vote_id))
-    statement = _only_taken_up(with_text, motion_id, [subject]).where(Review.department_id == line.review.department_id)
-    row = db.session.execute(statement.limit(1)).one_or_none()
-    if row is None:
-        return None
-    *columns, text = row
-    return ReviewLine(*columns), text
+    statement = _only_taken_up(with_text, motion_id, subjects).where(Review.department_id == review.department_id)
+    objections = [(ReviewLine(*columns), text) for *columns, text in db.session.execute(statement)]
+    found = []
+    for line in review.lines:
+        for earlier, text in objections:
+            if _subject_of(earlier.review) == _subject_of(line.review):
+                found.append((line, earlier, text))
+                break
+    return found
+
+
+def _subject_of(review: Review) -> tuple[str, str]:
+    return review.subject_kind, review.subject_code if review.subject_kind == BUDGET_LINE else ""
+
+
+def list_replaced(review: Correspondence) -> dict[str, str]:
+    """Return, by the code of each blocked subject that was decided again, the number of the later decision."""
+    blocked = {line.review.subject_code for line in review.lines_in(ReviewState.OBJECTED)}
+    if not blocked:
+        return {}
+    replaced: dict[str, str] = {}
+    for of_feature in signals.replacements.send(review):
+        replaced |= of_feature
+    follow_ups = (
+        select(Motion.id, Decision.number)
+        .join_from(Decision, Vote, Vote.id == Decision.vote_id)
+        .join(Motion, Motion.id == Vote.motion_id)
+        .where(Decision.id > review.decision_id, Motion.follows_id.is_not(None), took_effect())
+    )
+    for motion_id, number in db.session.execute(follow_ups).all():
+        for line in list_taken_up(motion_id, subjects_of(motion_id)):
+            if line.review.decision_id == review.decision_id:
+                replaced[line.review.subject_code] = number
+    entry = statuses_of([review.decision_id], today_here())[review.decision_id].act
+    if entry is not None and entry.kind is ActKind.SUPERSEDED and entry.by_id is not None:
+        replaced |= dict.fromkeys(blocked, db.session.get_one(Decision, entry.by_id).number)
+    return {code: number for code, number in replaced.items() if code in blocked}
 
 
 def _only_taken_up(

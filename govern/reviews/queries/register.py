@@ -4,14 +4,21 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, and_, false, func, literal, or_
+from sqlalchemy import ColumnElement, Select, and_, false, func, literal, or_, select
 
 from govern.database import holds_text
-from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.reviews.models import Review
 from govern.reviews.queries.liaisons import has_conflict_of_interest
-from govern.reviews.queries.reviews import IS_OPEN, IS_PAUSED, ReviewLine, lines_statement, read_lines
+from govern.reviews.queries.reviews import (
+    FIRST_ID,
+    IS_PAUSED,
+    IS_WAITING,
+    Correspondence,
+    group_lines,
+    lines_statement,
+    read_lines,
+)
 from govern.reviews.rules.access import acts_as_liaison, may_read_reviews
 from govern.reviews.rules.clock import Answer
 from govern.voting.votes.models import Decision
@@ -40,18 +47,27 @@ class ReviewFilter:
 EVERY_REVIEW = ReviewFilter()
 
 
-def list_waiting(actor: Actor) -> list[ReviewLine]:
-    """Return the reviews that wait for the actor, by their end: a liaison's open ones, or for staff the paused ones."""
+def list_waiting(actor: Actor) -> list[Correspondence]:
+    """Return, by their end, the reviews that wait for the actor, each with only the lines that do."""
     if acts_as_liaison(actor):
         department_ids = [role.department_id for role in actor.each_role if acts_as_liaison(role)]
-        wanted = and_(
-            Review.department_id.in_(department_ids), is_in_view(Show.RUNNING), ~has_conflict_of_interest(actor)
-        )
+        wanted = and_(Review.department_id.in_(department_ids), ~has_conflict_of_interest(actor))
     elif actor.is_staff:
-        wanted = and_(IS_OPEN, IS_PAUSED)
+        wanted = or_(IS_PAUSED, Review.notified_at.is_(None))
     else:
         return []
-    return read_lines(lines_statement().where(wanted).order_by(Review.ends_at, Review.id).limit(MOST_WAITING))
+    statement = lines_statement().where(IS_WAITING, wanted).order_by(Review.ends_at.nulls_first(), Review.id)
+    return group_lines(read_lines(statement))[:MOST_WAITING]
+
+
+def select_register(actor: Actor, chosen: ReviewFilter) -> Select[int]:
+    """Select the ids of the correspondences of which a line is in the chosen view. To have ended, all must have."""
+    matching = reviews_statement(actor, chosen).with_only_columns(FIRST_ID).order_by(None)
+    statement = select(Review.id).where(Review.id.in_(matching.correlate(None)))
+    if chosen.show is Show.ENDED:
+        not_free = select(FIRST_ID).where(~is_in_view(Show.ENDED))
+        statement = statement.where(Review.id.not_in(not_free.correlate(None)))
+    return statement
 
 
 def reviews_statement(
@@ -80,12 +96,11 @@ def readable_reviews(actor: Actor, barred: Barred) -> Select[int]:
 
 def is_in_view(show: Show) -> ColumnElement[bool]:
     """Return the SQL condition for a view of the register. It must agree with ``state_when``."""
-    running = and_(IS_OPEN, or_(IS_PAUSED, Review.ends_at > clock.now()))
     if show is Show.RUNNING:
-        return running
+        return IS_WAITING
     if show is Show.OBJECTED:
         return Review.answer == Answer.OBJECTED
     if show is Show.ENDED:
         without = func.coalesce(Review.answer, "") != Answer.OBJECTED.value
-        return and_(~running, without, Review.withdrawn_at.is_(None))
+        return and_(~IS_WAITING, without, Review.withdrawn_at.is_(None))
     return literal(value=True)

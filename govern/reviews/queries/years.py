@@ -6,13 +6,13 @@ from datetime import date, datetime
 from typing import NamedTuple
 
 from sqlalchemy import func, select
-from sqlalchemy.orm import selectinload
 
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.texts import fold
-from govern.reviews.models import Review
+from govern.reviews.models import Letter, Review
+from govern.reviews.queries.letters import day_of, find_answer, list_letters, order_of
 from govern.reviews.queries.register import ReviewFilter, reviews_statement
 from govern.reviews.queries.reviews import ReviewLine
 from govern.reviews.rules.clock import ReviewState
@@ -28,18 +28,20 @@ from govern.voting.votes.queries.register import RegisterStatus, statuses_of
 class YearRow:
     """A review with its days in the cluster's zone, and with what has become of its decision since.
 
-    ``last_day``: None while a question holds the clock. ``ended_on``: of the answer, the last day of silence, or the
+    ``last_day``: None while the days do not run. ``ended_on``: of the answer, the last day of silence, or the
     annulment; None while it runs.
     """
 
     line: ReviewLine
     state: ReviewState
     decided_on: date
-    informed_on: date
+    informed_on: date | None
     last_day: date | None
     ended_on: date | None
     status: RegisterStatus
     annulled_on: date | None
+    letters: Sequence[Letter]
+    """All those of its correspondence."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,7 +78,7 @@ def list_years(actor: Actor) -> list[ListedYear]:
     """Return the years in which a department had shares of a budget, or reviews that the actor may read."""
     keys = (Decision.year, Review.department_id, Department.name)
     statement = reviews_statement(actor)
-    statement = statement.with_only_columns(*keys, func.count().label("reviews")).group_by(*keys)
+    statement = statement.with_only_columns(*keys, func.count(Decision.id.distinct()).label("reviews")).group_by(*keys)
     years = {(row.year, row.department_id): ListedYear(*row) for row in db.session.execute(statement.order_by(None))}
     if list_with_shares := years_with_shares.find():
         names = {department.id: department.name for department in list_departments(ended=True)}
@@ -87,19 +89,23 @@ def list_years(actor: Actor) -> list[ListedYear]:
 
 
 def get_year(actor: Actor, department: Department, year: int) -> DepartmentYear:
-    """Return the reviews of the decisions of ``year`` in their order, each with its questions and late reactions."""
+    """Return the reviews of the decisions of ``year`` in their order, each with its letters."""
     barred = barred_in_all(barred_by_role(actor))
     statement = reviews_statement(actor, ReviewFilter(department_id=department.id, year=year), barred)
     statement = statement.add_columns(Decision.decided_at).order_by(None).order_by(Decision.sequence, Review.id)
-    statement = statement.options(selectinload(Review.pauses), selectinload(Review.late))
     found = db.session.execute(statement.execution_options(populate_existing=True)).all()
     statuses = statuses_of({row.Review.decision_id for row in found}, today_here())
     annulled = select(Vote.id, Vote.annulled_at).where(Vote.annulled_at.is_not(None))
     annulled_at = dict(db.session.execute(annulled).all())
+    decision_ids = {row.Review.id: row.Review.decision_id for row in found}
+    letters: dict[int, list[Letter]] = {decision_id: [] for decision_id in decision_ids.values()}
+    for letter in sorted(list_letters(*decision_ids), key=order_of):
+        letters[decision_ids[letter.review_id]].append(letter)
     rows = []
     for *columns, decided_at in found:
         line = ReviewLine(*columns)
-        rows.append(_row(line, decided_at, statuses[line.review.decision_id], annulled_at.get(line.vote_id)))
+        key = line.review.decision_id
+        rows.append(_row(line, decided_at, statuses[key], annulled_at.get(line.vote_id), letters[key]))
     every = select(func.count()).join_from(Review, Decision, Decision.id == Review.decision_id)
     total = db.session.scalar(every.where(Review.department_id == department.id, Decision.year == year))
     budgets = []
@@ -114,22 +120,31 @@ def get_year(actor: Actor, department: Department, year: int) -> DepartmentYear:
     return DepartmentYear(department, year, rows, complete=total == len(rows), budgets=budgets, hidden=barred.votes)
 
 
-def _row(line: ReviewLine, decided_at: datetime, status: RegisterStatus, annulled_at: datetime | None) -> YearRow:
+def _row(
+    line: ReviewLine,
+    decided_at: datetime,
+    status: RegisterStatus,
+    annulled_at: datetime | None,
+    letters: Sequence[Letter],
+) -> YearRow:
     """Return a review as a row of the year, with its instants turned into days in the cluster's time zone."""
     zone = get_cluster().zone
     state = line.state
-    last_day = clock.local_day(line.last_moment, zone)
+    notified_at = line.review.notified_at
     ended_on = None
-    if ended_at := line.review.answered_at or line.review.withdrawn_at:
-        ended_on = clock.local_day(ended_at, zone)
+    if answer := find_answer(letters, line.id):
+        ended_on = day_of(answer)
+    elif line.review.withdrawn_at:
+        ended_on = clock.local_day(line.review.withdrawn_at, zone)
     elif state is ReviewState.DEEMED:
-        ended_on = last_day
+        ended_on = line.last_day
     return YearRow(
         line=line,
         state=state,
         decided_on=clock.local_day(decided_at, zone),
-        informed_on=clock.local_day(line.review.notified_at, zone),
-        last_day=None if line.paused else last_day,
+        informed_on=clock.local_day(notified_at, zone) if notified_at else None,
+        last_day=line.last_day,
+        letters=letters,
         ended_on=ended_on,
         status=status,
         annulled_on=clock.local_day(annulled_at, zone) if annulled_at else None,

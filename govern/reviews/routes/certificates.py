@@ -1,118 +1,107 @@
-"""The certificate that a department did not object: its page, and the issued document."""
+"""The certificate of a review: how the department was told, what it wrote, and where each line stood."""
 
 from collections.abc import Sequence
-from datetime import datetime, timedelta
-from typing import Any
 
 from flask import url_for
-from flask_babel import gettext as _
-from sqlalchemy import BindParameter, and_, bindparam, or_, select
+from sqlalchemy import select
 from werkzeug.wrappers import Response
 
-from govern.database import Instant
 from govern.finance.invoices.queries.papers import letterhead_on
-from govern.kernel import clock
-from govern.reviews.models import Review
-from govern.reviews.queries.certificates import Certificate, get_certificate
-from govern.reviews.queries.reviews import ReviewLine, get_line, get_review
+from govern.kernel.errors import NotFoundError
+from govern.reviews.actions.outcomes import CERTIFICATE, LINE_CERTIFICATE
+from govern.reviews.models import Letter, Review
+from govern.reviews.queries.letters import list_letters, list_reservations
+from govern.reviews.queries.reviews import Correspondence, ReviewLine, get_correspondence, get_line
+from govern.reviews.queries.wording import write_out
 from govern.reviews.routes.blueprint import bp
-from govern.reviews.routes.reviews import check_papers
+from govern.reviews.routes.reviews import check_papers, describe_letters
 from govern.reviews.rules.access import may_read_reviews
-from govern.reviews.rules.clock import CERTIFICATE_DOCUMENT, CORRECTION_PERIOD, Answer, ReviewState
-from govern.services.cluster.queries import day_here, get_cluster
+from govern.reviews.rules.letters import ANSWERS
+from govern.services.cluster.queries import day_at_the_time, get_cluster, today_here
 from govern.services.documents.handlers.rendering import as_issued, draft_wording
 from govern.services.documents.queries.issued import get_issued
 from govern.services.documents.routes.copies import send_copy, send_print
-from govern.services.documents.rules.wording import Copy, Wording
+from govern.services.documents.rules.wording import Addition, Copy, Issued, Wording
 from govern.services.documents.signals import DocumentKind
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.routes.certificates import tell_annulment
-from govern.web import formats
 from govern.web.access import allow
-from govern.web.pages import page
-
-
-def _describe(line: ReviewLine) -> dict[str, Any]:
-    """Return the template values for a certificate, or raise NotFoundError if the review has none."""
-    cluster = get_cluster()
-    certificate = get_certificate(line, cluster.zone)
-    return {"certificate": certificate, "line": line, "deadline": _deadline(certificate), "currency": cluster.currency}
-
-
-def _deadline(certificate: Certificate) -> list[tuple[str, str]]:
-    """Return how the deadline was worked out, as (label, value)."""
-    review = certificate.line.review
-    written = formats.current()
-    rows = [
-        (_("Department informed (day 0)"), written.moment_text(review.notified_at)),
-        (_("Calendar days to respond"), written.number(review.days)),
-    ]
-    for pause in certificate.line.pauses:
-        answered = _("none")
-        if pause.answered_at:
-            answered = written.moment_text(pause.answered_at)
-        rows.append((_("Question asked, deadline paused"), written.moment_text(pause.asked_at)))
-        rows.append((_("Question answered, clock resumed"), answered))
-    rows.append((_("Days paused"), written.number(certificate.reading.moved)))
-    rows.append((_("Days used"), written.number(certificate.reading.used)))
-    rows.append((_("Last day to respond (by midnight)"), written.day(certificate.reading.last_day)))
-    if certificate.line.state is ReviewState.DEEMED or review.answered_at is None:
-        rows.append((_("Answers received by then"), _("none")))
-    else:
-        rows.append((_("No objection declared"), written.moment_text(review.answered_at)))
-    return rows
 
 
 def draft_certificates(review_ids: Sequence[int]) -> dict[int, Wording]:
+    return {key: _draft(get_correspondence(key), list_letters(key), "review") for key in review_ids}
+
+
+def draft_line_certificates(line_ids: Sequence[int]) -> dict[int, Wording]:
+    """Word those that a release before 0.6.0 owed for one line, and had not stored by the upgrade."""
+    return {key: _draft(Correspondence([get_line(key)]), _letters_on(key), "no-objection") for key in line_ids}
+
+
+def _letters_on(line_id: int) -> list[Letter]:
+    letters = list_letters(get_correspondence(line_id).id)
+    return [letter for letter in letters if any(part.review_id == line_id for part in letter.parts)]
+
+
+def _draft(review: Correspondence, letters: Sequence[Letter], name: str) -> Wording:
     with as_issued():
-        return {review_id: _draft(get_line(review_id)) for review_id in review_ids}
-
-
-def _draft(line: ReviewLine) -> Wording:
-    ended_on = day_here(line.review.answered_at or line.review.ends_at)
-    return draft_wording(
-        "reviews/certificate_paper.html",
-        file_name=f"no-objection-{line.number}-{line.id}",
-        sender=letterhead_on(ended_on),
-        **_describe(line),
-    )
+        return draft_wording(
+            "reviews/certificate_paper.html",
+            file_name=f"{name}-{review.first.number}-{review.id}",
+            sender=letterhead_on(today_here()),
+            today=today_here(),
+            currency=get_cluster().currency,
+            reservations=list_reservations([review.first.number]),
+            **describe_letters(review, letters),
+        )
 
 
 def get_copy(review_id: int) -> Copy:
-    issued = get_issued(CERTIFICATE_DOCUMENT, review_id)
-    decision_id = get_review(review_id).decision_id
-    return Copy(issued, tell_annulment(decision_id, with_reason=True))
+    """Return the certificate of a review with what has happened since, or raise NotFoundError until it is issued."""
+    review = get_correspondence(review_id)
+    last_printed = review.first.review.certified_up_to
+    if last_printed is None:
+        raise NotFoundError
+    later = [letter for letter in list_letters(review.id) if letter.id > last_printed]
+    return _with_additions(get_issued(CERTIFICATE, review.id), later, review.lines)
 
 
-def _ago(span: timedelta) -> BindParameter[datetime]:
-    """Return the instant so long before the moment at which the statement runs."""
-    return bindparam(None, callable_=lambda: clock.now() - span, type_=Instant)
+def get_line_copy(line_id: int) -> Copy:
+    later = [letter for letter in _letters_on(line_id) if letter.by_id is not None]
+    return _with_additions(get_issued(LINE_CERTIFICATE, line_id), later, [get_line(line_id)])
 
 
-_ANSWER_IS_FINAL = and_(Review.answer == Answer.NO_OBJECTION, Review.answered_at <= _ago(CORRECTION_PERIOD))
-_IS_DEEMED = and_(Review.deeming_recorded_at.is_not(None), Review.ends_at <= _ago(timedelta()))
-CERTIFIED = select(Review.id).where(or_(_ANSWER_IS_FINAL, _IS_DEEMED))
-KIND = DocumentKind(draft_certificates, CERTIFIED, to_seal=get_copy)
+def _with_additions(issued: Issued, later: Sequence[Letter], lines: Sequence[ReviewLine]) -> Copy:
+    additions = []
+    with as_issued(issued.wording):
+        for letter in later:
+            day = day_at_the_time(letter.checked_at or letter.at)
+            additions.append(Addition(day, "\n".join(write_out(letter, lines)), corrects=letter.kind in ANSWERS))
+    return Copy(issued, [*additions, *tell_annulment(lines[0].review.decision_id, with_reason=True)])
+
+
+KINDS = {
+    CERTIFICATE: DocumentKind(
+        draft_certificates, select(Review.id).where(Review.certified_up_to.is_not(None)), to_seal=get_copy
+    ),
+    LINE_CERTIFICATE: DocumentKind(
+        draft_line_certificates, select(Review.id).where(Review.has_own_certificate), to_seal=get_line_copy
+    ),
+}
+
+
+def _copy_for_reader(line: ReviewLine) -> Copy:
+    check_papers(get_vote(line.vote_id))
+    return get_line_copy(line.id) if line.review.has_own_certificate else get_copy(line.id)
 
 
 @bp.get("/<int:review_id>/certificate")
-@allow(may_read_reviews, review=get_line)
-def certificate(review: ReviewLine) -> Response:
-    """Show that the department did not object, and how its deadline was worked out."""
-    check_papers(get_vote(review.vote_id))
-    annulment = tell_annulment(review.review.decision_id, with_reason=True)
-    return page("reviews/certificate.html", annulment=annulment, **_describe(review))
-
-
 @bp.get("/<int:review_id>/certificate/print")
 @allow(may_read_reviews, review=get_line)
 def print_certificate(review: ReviewLine) -> Response:
-    check_papers(get_vote(review.vote_id))
-    return send_print(get_copy(review.id))
+    return send_print(_copy_for_reader(review))
 
 
 @bp.get("/<int:review_id>/certificate.pdf")
 @allow(may_read_reviews, review=get_line)
 def certificate_pdf(review: ReviewLine) -> Response:
-    check_papers(get_vote(review.vote_id))
-    return send_copy(get_copy(review.id), url_for("reviews.print_certificate", review_id=review.id))
+    return send_copy(_copy_for_reader(review), url_for("reviews.print_certificate", review_id=review.id))

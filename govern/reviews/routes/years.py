@@ -12,11 +12,11 @@ from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.ledger.routes.exports import amount_cell
 from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
-from govern.reviews.forms import GROUNDS
+from govern.reviews.queries.letters import find_answer
+from govern.reviews.queries.wording import GROUNDS, STATES, list_tellings, write_out
 from govern.reviews.queries.years import DepartmentYear, YearRow, get_year, list_years
 from govern.reviews.routes.blueprint import bp
 from govern.reviews.rules.access import may_read_reviews
-from govern.reviews.rules.clock import Answer, ReviewState
 from govern.reviews.signals import BudgetYear, DecidedShare
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import day_here, get_cluster, get_department_by_id, today_here
@@ -30,14 +30,6 @@ from govern.web.sheets import Cell
 
 TEMPLATE = "reviews/year.html"
 YEAR = "/years/<int:year_id>/departments/<int:department_id>"
-STATES = {
-    ReviewState.NO_OBJECTION: lazy("No objection"),
-    ReviewState.DEEMED: lazy("No answer in time"),
-    ReviewState.OBJECTED: lazy("Objected"),
-    ReviewState.RUNNING: lazy("Running"),
-    ReviewState.PAUSED: lazy("Paused"),
-    ReviewState.WITHDRAWN: lazy("Withdrawn"),
-}
 ACTS = {ActKind.SUPERSEDED: lazy("Replaced"), ActKind.RESCINDED: lazy("Revoked"), ActKind.STAYED: lazy("Suspended")}
 BUDGET_HEAD = (lazy("Budget year"), lazy("Share decided"), lazy("Share replaced"), lazy("Stands today"), lazy("Spent"))
 
@@ -132,7 +124,7 @@ def _cells(row: YearRow) -> list[Cell]:
         review.subject_title,
         amount,
         currency,
-        row.informed_on,
+        row.informed_on or "",
         row.last_day or "",
         str(STATES[row.state]),
         row.ended_on or "",
@@ -146,21 +138,13 @@ def _cells(row: YearRow) -> list[Cell]:
 
 
 def _notes(row: YearRow) -> list[str]:
-    """Say what moved the deadline, and what came after it."""
-    day = formats.current().day
+    """Write out the letters about a line, as far as the other columns do not hold them."""
+    answer = find_answer(row.letters, row.line.id)
     notes = []
-    for pause in row.line.review.pauses:
-        notes.append(_("Question asked on %(day)s: %(text)s", day=day(pause.asked_at), text=pause.question))
-        if pause.answered_at:
-            notes.append(_("Reply given on %(day)s: %(text)s", day=day(pause.answered_at), text=pause.reply))
-    for late in row.line.review.late:
-        objected = late.answer is Answer.OBJECTED
-        parts = [_("Objection") if objected else _("No objection")]
-        if late.ground:
-            parts.append(str(GROUNDS[late.ground]))
-        if late.remark:
-            parts.append(late.remark)
-        notes.append(_("Late answer on %(day)s, with no effect: %(text)s", day=day(late.at), text=", ".join(parts)))
+    for letter in row.letters:
+        is_in_columns = letter is answer and not (letter.reference or letter.is_entered)
+        if not is_in_columns and any(part.review_id == row.line.id for part in letter.parts):
+            notes.append(" · ".join(write_out(letter, [row.line])))
     return notes
 
 
@@ -186,8 +170,8 @@ def _context(reviews: DepartmentYear) -> dict[str, Any]:
         "found": reviews,
         "now": clock.now(),
         "states": STATES,
-        "grounds": GROUNDS,
-        "notes": _notes,
+        "write_out": write_out,
+        "list_tellings": list_tellings,
         "since": _status_today,
     }
 

@@ -8,7 +8,8 @@ from govern.kernel.actor import Actor, Capacity, Role
 class Owned(Protocol):
     """Anything a department is answerable for."""
 
-    department_id: int
+    @property
+    def department_id(self) -> int: ...
 
 
 def may_read_reviews(actor: Actor, *_: object) -> bool:
@@ -35,11 +36,16 @@ def may_end_liaison(actor: Actor, appointment: Any) -> bool:
     return acts_as_liaison(actor) and appointment.department_id == actor.department_id and appointment.rank > 0
 
 
-def may_reply_to_question(actor: Actor, *_: object) -> bool:
-    """The secretariat may answer what a department asks."""
+def may_manage_reviews(actor: Actor, *_: object) -> bool:
+    """The secretariat may write to a department, enter its letters and give it more time."""
     return actor.is_staff
 
 
-def may_see_decided_text(actor: Actor) -> bool:
-    """Return whether the review's page shows the decided text. Members read it in the dossier, which knows recusals."""
+def may_add_letter(actor: Actor, review: Owned) -> bool:
+    """The secretariat and the liaisons of a department may add letters to its reviews."""
+    return may_manage_reviews(actor) or may_answer_review(actor, review)
+
+
+def may_see_decided_text(actor: Actor, *_: object) -> bool:
+    """The secretariat, liaisons and auditors may read a text as it is put to a department."""
     return actor.is_staff or actor.has(Role.LIAISON, Role.AUDITOR)

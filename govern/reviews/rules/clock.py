@@ -6,7 +6,6 @@ between move the end.
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from enum import StrEnum
 from typing import Protocol
@@ -22,7 +21,7 @@ class Answer(StrEnum):
 
 
 class Ground(StrEnum):
-    """The closed list of grounds for an objection."""
+    """The legal grounds that an objection may name."""
 
     PUBLIC_MONEY = "public_money"
     LICENCE_LAW = "licence_law"
@@ -34,6 +33,7 @@ class Ground(StrEnum):
 class ReviewState(StrEnum):
     """Derived from the stored acts and the clock."""
 
+    UNTOLD = "untold"
     RUNNING = "running"
     PAUSED = "paused"
     NO_OBJECTION = "no_objection"
@@ -42,14 +42,9 @@ class ReviewState(StrEnum):
     WITHDRAWN = "withdrawn"
 
 
-OPEN = frozenset({ReviewState.RUNNING, ReviewState.PAUSED})
-CERTIFIED = frozenset({ReviewState.NO_OBJECTION, ReviewState.DEEMED})
-"""Ended without objection: a reaction is kept but changes nothing."""
-CERTIFICATE_DOCUMENT = "review_certificate"
-"""The kind of issued document that a certificate of no objection is stored as."""
+OPEN = frozenset({ReviewState.UNTOLD, ReviewState.RUNNING, ReviewState.PAUSED})
+FREE = frozenset({ReviewState.NO_OBJECTION, ReviewState.DEEMED})
 TICK = timedelta(microseconds=1)
-CORRECTION_PERIOD = timedelta(minutes=15)
-"""How long a department can put right what it answered by mistake."""
 
 
 class Pause(Protocol):
@@ -63,70 +58,43 @@ class StoredReview(Protocol):
     """What the rules need of a review. ``ends_at`` is the first instant that is too late."""
 
     days: int
-    notified_at: datetime
-    ends_at: datetime
+    extra_days: int
+    silence_agrees: bool
+    notified_at: datetime | None
+    ends_at: datetime | None
     answer: Answer | None
     answered_at: datetime | None
     withdrawn_at: datetime | None
 
 
-@dataclass(frozen=True, slots=True)
-class Clock:
-    """A clock read at an instant.
-
-    ``used`` + ``left`` = ``days`` ("day 6 of 15" is 6 used); ``moved``: days the end was moved by questions;
-    ``last_day``: the day at whose end it stops (while paused: if the reply came now).
-    """
-
-    days: int
-    used: int
-    left: int
-    moved: int
-    last_day: date
-    paused: bool
-
-
-def paused_days(pauses: Sequence[Pause], until: datetime, zone: str) -> int:
-    """Return for how many calendar days the clock stood still up to ``until``. An open question counts until then."""
-    days = 0
+def end_of(review: StoredReview, pauses: Sequence[Pause], zone: str) -> datetime | None:
+    """Return 24:00 on the last day, or None until the department is told. A question moves it only with its reply."""
+    if review.notified_at is None:
+        return None
+    told_on = local_day(review.notified_at, zone)
+    days = review.days + review.extra_days
     for pause in pauses:
-        if pause.asked_at > until:
-            continue
-        resumed_at = min(pause.answered_at or until, until)
-        days += (local_day(resumed_at, zone) - local_day(pause.asked_at, zone)).days
-    return days
+        if pause.answered_at is not None:
+            # A department may ask before it is told, when no days run yet.
+            stopped_on = max(local_day(pause.asked_at, zone), told_on)
+            days += max((local_day(pause.answered_at, zone) - stopped_on).days, 0)
+    return end_of_day(told_on + timedelta(days=days), zone)
 
 
-def end_of(notified_at: datetime, days: int, moved: int, zone: str) -> datetime:
-    """Return the first instant that is too late: 24:00 on the last day of a clock that questions ``moved`` so far."""
-    return end_of_day(last_day_of(notified_at, days, moved, zone), zone)
-
-
-def last_day_of(notified_at: datetime, days: int, moved: int, zone: str) -> date:
-    """Return the last calendar day of a clock in the time zone ``zone``."""
-    return local_day(notified_at, zone) + timedelta(days=days + moved)
-
-
-def clock_of(review: StoredReview, pauses: Sequence[Pause], now: datetime, zone: str) -> Clock:
-    """Read the clock of a review at ``now`` or, if it has stopped, at the moment it was answered or ran out."""
-    state = state_of(review, pauses, now)
-    if state in OPEN:
-        read_at = now
-    else:
-        stopped_at = review.answered_at or review.withdrawn_at or review.ends_at
-        read_at = min(stopped_at, review.ends_at)
-    moved = paused_days(pauses, read_at, zone)
-    elapsed = (local_day(read_at, zone) - local_day(review.notified_at, zone)).days
-    # The end, at 24:00, already falls on the day after the last one, so the count is capped.
-    used = min(max(elapsed - moved, 0), review.days)
-    return Clock(
-        days=review.days,
-        used=used,
-        left=review.days - used,
-        moved=moved,
-        last_day=last_day_of(review.notified_at, review.days, moved, zone),
-        paused=state is ReviewState.PAUSED,
-    )
+def is_in_time(review: StoredReview, state: ReviewState, dated_on: date, agreed_on: date | None, zone: str) -> bool:
+    """Return whether a letter of this date can still change a line. ``agreed_on``: the date of its agreement."""
+    if state not in FREE:
+        return True
+    last_days = []
+    if review.ends_at is not None:
+        last_days.append(local_day(review.ends_at - TICK, zone))
+    if agreed_on is not None:
+        # Somebody who agrees after the last day can still put a slip right on that day.
+        last_days.append(agreed_on)
+        if review.ends_at is None:
+            # It answered without having been told, so its days count from that answer.
+            last_days.append(agreed_on + timedelta(days=review.days))
+    return dated_on <= max(last_days)
 
 
 def state_of(review: StoredReview, pauses: Sequence[Pause], now: datetime) -> ReviewState:
@@ -143,22 +111,8 @@ def state_when(review: StoredReview, *, paused: bool, now: datetime) -> ReviewSt
     # The end moves only with the reply, so a paused clock may be past it without having run out.
     if paused:
         return ReviewState.PAUSED
-    if now >= review.ends_at:
+    if review.ends_at is None:
+        return ReviewState.UNTOLD
+    if review.silence_agrees and now >= review.ends_at:
         return ReviewState.DEEMED
     return ReviewState.RUNNING
-
-
-def correctable_until(review: StoredReview, *, paused: bool) -> datetime | None:
-    """Return until when an answer can be corrected, or None if there is none. A running clock's end caps that."""
-    if review.answered_at is None:
-        return None
-    end = review.answered_at + CORRECTION_PERIOD
-    return end if paused else min(end, review.ends_at)
-
-
-def state_for_answering(review: StoredReview, *, paused: bool, now: datetime) -> ReviewState:
-    """Return the state as it is for the department, to which a review is open while its answer can be corrected."""
-    until = correctable_until(review, paused=paused)
-    if until is not None and now < until:
-        return ReviewState.PAUSED if paused else ReviewState.RUNNING
-    return state_when(review, paused=paused, now=now)

@@ -2,10 +2,11 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import date, datetime
 from enum import StrEnum
 
-from govern.reviews.rules.clock import ReviewState, StoredReview
+from govern.kernel.clock import local_day
+from govern.reviews.rules.clock import OPEN, ReviewState, StoredReview
 
 
 class EffectState(StrEnum):
@@ -23,6 +24,29 @@ class SubjectEffect:
 
     state: EffectState
     at: datetime | None = None
+    first_at: datetime | None = None
+    """When it first took effect, where that is stored."""
+    suspensions: tuple[tuple[datetime, datetime | None], ...] = ()
+    """From when and until when objections have held it since."""
+
+    @property
+    def since(self) -> datetime | None:
+        """When the reviews first let it pass; None if they have not, or there were none."""
+        if self.first_at is None and self.state is EffectState.EFFECTIVE:
+            return self.at
+        return self.first_at
+
+    @property
+    def is_suspended(self) -> bool:
+        return self.state is EffectState.OBJECTED and self.first_at is not None
+
+    def is_suspended_on(self, day: date, zone: str) -> bool:
+        """Return whether an objection held it at the end of a day."""
+        for from_at, lifted_at in self.suspensions:
+            was_lifted = lifted_at is not None and local_day(lifted_at, zone) <= day
+            if local_day(from_at, zone) <= day and not was_lifted:
+                return True
+        return False
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,7 +84,7 @@ def worst(parts: Iterable[SubjectEffect]) -> SubjectEffect:
             continue
         known = [instant for instant in instants if instant is not None]
         if len(known) < len(instants):
-            # One clock is paused, so nobody knows when the last of them ends.
+            # One clock has no end yet, so nobody knows when the last of them ends.
             return SubjectEffect(state)
         return SubjectEffect(state, max(known))
     return SubjectEffect(EffectState.EFFECTIVE)
@@ -72,9 +96,8 @@ def effect_of(review: StoredReview, state: ReviewState) -> SubjectEffect:
         return SubjectEffect(EffectState.OBJECTED, review.answered_at)
     if state is ReviewState.WITHDRAWN:
         return SubjectEffect(EffectState.VOID, review.withdrawn_at)
-    if state is ReviewState.PAUSED:
-        # Its end is not known until the reply.
-        return SubjectEffect(EffectState.UNDER_REVIEW)
-    if state is ReviewState.RUNNING:
+    if state is ReviewState.RUNNING and review.silence_agrees:
         return SubjectEffect(EffectState.UNDER_REVIEW, review.ends_at)
+    if state in OPEN:
+        return SubjectEffect(EffectState.UNDER_REVIEW)
     return SubjectEffect(EffectState.EFFECTIVE, review.answered_at or review.ends_at)

@@ -19,7 +19,16 @@ RESUMED = "review.resumed"
 ANSWERED = "review.answered"
 REACTED_LATE = "review.reacted_late"
 WITHDRAWN = "review.withdrawn"
-ACTIONS = (STARTED, PAUSED, RESUMED, ANSWERED, REACTED_LATE, WITHDRAWN)
+TOLD = "review.told"
+EXTENDED = "review.extended"
+TOOK_EFFECT = "review.took_effect"
+LETTER_ADDED = "review.letter_added"
+LETTER_CONFIRMED = "review.letter_confirmed"
+LETTER_REFUSED = "review.letter_refused"
+OF_DATES = (TOLD, EXTENDED, TOOK_EFFECT)
+OF_LETTERS = (LETTER_ADDED, LETTER_CONFIRMED, LETTER_REFUSED)
+ACTIONS = (STARTED, PAUSED, RESUMED, ANSWERED, REACTED_LATE, WITHDRAWN, *OF_DATES, *OF_LETTERS)
+UNTOLD = {"told_to": "", "told_by": "", "extra_days": 0, "silence_agrees": True, "effective_at": None}
 UNANSWERED = {"answered_at": None, "answered_by": "", "ground": None, "remark": "", "remedy": ""}
 LONGEST_TRANSACTION = timedelta(hours=1)
 """An action and its entry are written in one transaction."""
@@ -40,12 +49,13 @@ class ApproximateInstant:
 
 def differences(exported: Mapping[str, Any], entries: Sequence[Entry]) -> list[str]:
     """Return the names of the fields in which an exported review differs from its log entries (oldest first)."""
-    review = dict(exported)
+    review = {"letters": [], **exported}
+    replayed = replay_entries(entries)
     # Whether a silent clock has run out depends on the day it is read, so the entries cannot say it.
-    if review["state"] == ReviewState.DEEMED.value:
+    if review["state"] == ReviewState.DEEMED.value and replayed["silence_agrees"]:
         review["state"] = ReviewState.RUNNING.value
     different = []
-    for name, logged in replay_entries(entries).items():
+    for name, logged in replayed.items():
         if name in review and not _agrees(review[name], logged):
             different.append(name.replace("_", " "))
     return different
@@ -53,7 +63,8 @@ def differences(exported: Mapping[str, Any], entries: Sequence[Entry]) -> list[s
 
 def replay_entries(entries: Sequence[Entry]) -> dict[str, Any]:
     """Return the review as its log entries leave it, in the form of an export, with only the fields they speak of."""
-    review: dict[str, Any] = {"withdrawn_at": None, "withdrawn_why": "", "questions": [], "late": [], **UNANSWERED}
+    review: dict[str, Any] = {"withdrawn_at": None, "withdrawn_why": "", "questions": [], "late": [], "letters": []}
+    review |= UNANSWERED | UNTOLD
     for entry in entries:
         _apply_entry(review, entry)
     answer = review.pop("answer", None)
@@ -63,6 +74,8 @@ def replay_entries(entries: Sequence[Entry]) -> dict[str, Any]:
         review["state"] = ReviewState.WITHDRAWN.value
     elif any(question["answered_at"] is None for question in review["questions"]):
         review["state"] = ReviewState.PAUSED.value
+    elif review.get("notified_at") is None:
+        review["state"] = ReviewState.UNTOLD.value
     else:
         review["state"] = ReviewState.RUNNING.value
     return review
@@ -81,7 +94,7 @@ def _apply_entry(review: dict[str, Any], entry: Entry) -> None:
     elif action == ANSWERED:
         review |= {"answered_at": at, "answered_by": by} | after
     elif action == PAUSED:
-        # A question can take the place of an answer that was given by mistake.
+        # Before 0.6.0, a question could take the place of an answer that was given by mistake.
         review |= {"answer": None, **UNANSWERED}
         review["questions"].append({"asked_at": at, "asked_by": by, "answered_at": None, "reply": ""} | after)
     elif action == RESUMED:
@@ -92,6 +105,11 @@ def _apply_entry(review: dict[str, Any], entry: Entry) -> None:
     elif action == WITHDRAWN:
         reason = after.pop("reason")
         review |= {"withdrawn_at": at, "withdrawn_why": reason} | after
+    elif action in OF_DATES:
+        review |= after
+    elif action in OF_LETTERS:
+        letters = {letter["id"]: letter for letter in [*review["letters"], after]}
+        review["letters"] = list(letters.values())
 
 
 def _agrees(stored: Any, logged: Any) -> bool:

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import ScalarSelect, Select, and_, func, select
 
@@ -13,8 +13,10 @@ from govern.kernel.findings import Finding, of_certified_rows
 from govern.services.attachments import signals
 from govern.services.attachments.models import Attachment
 from govern.services.attachments.rules.places import Place
+from govern.services.attachments.rules.renderer import Joined, Renderer
 from govern.services.audit.queries.payloads import read_afterwards
-from govern.services.files.queries import get_file
+from govern.services.files.queries import content_of, get_file
+from govern.services.files.rules.uploads import JPEG, PDF, PNG
 
 LARGEST_KEY = 2**31 - 1
 
@@ -152,3 +154,23 @@ def check_papers() -> Finding:
 def find_later(paper: Attachment) -> Attachment | None:
     """Return the version that has replaced this one, or None."""
     return db.session.scalar(select(Attachment).where(Attachment.earlier_id == paper.id))
+
+
+class PackPaper(NamedTuple):
+    """A paper in a pack. ``joined`` holds its pages, or is None where the pack can only name it."""
+
+    paper: Attachment
+    joined: Joined | None
+
+
+def prepare_paper(paper: Attachment, renderer: Renderer, bytes_left: int) -> Joined | None:
+    """Return the pages of a paper, or None if it is no PDF or picture, or does not fit into the pack any more."""
+    if paper.file_id is None or paper.media_type not in {PDF, PNG, JPEG}:
+        return None
+    if paper.size > bytes_left:
+        return None
+    joined = renderer.prepare(content_of(get_file(paper.file_id)))
+    # Pages that have to be drawn as pictures can take far more room than the file did.
+    if joined is None or joined.size > bytes_left:
+        return None
+    return joined

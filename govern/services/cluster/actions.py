@@ -170,15 +170,16 @@ def remove_holiday(actor: Actor, holiday: Holiday) -> None:
     db.session.flush()
 
 
-def add_department(actor: Actor, *, code: str, name: str) -> Department:
+def add_department(actor: Actor, *, code: str, name: str, silence_agrees: bool = True) -> Department:
     """Add a public body that reviews decisions; InputError when the code is taken, even by an ended one."""
     code = code.strip().lower()
     if code in {department.code for department in queries.list_payers(ended=True)}:
         raise InputError(_("The code %(code)s is already in use. Choose another one.", code=code))
-    department = Department(code=code, name=tidy_spaces(name))
+    department = Department(code=code, name=tidy_spaces(name), silence_agrees=silence_agrees)
     db.session.add(department)
     db.session.flush()
-    record(actor, "department.added", "department", department.id, after={"code": code, "name": department.name})
+    after = {"code": code, "name": department.name, "silence_agrees": silence_agrees}
+    record(actor, "department.added", "department", department.id, after=after)
     return department
 
 
@@ -220,6 +221,16 @@ def rename_department(actor: Actor, department: Department, *, name: str) -> Non
     if department.name != old_name:
         after = {"name": department.name}
         record(actor, "department.renamed", "department", department.id, before={"name": old_name}, after=after)
+
+
+def set_silence(actor: Actor, department: Department, *, agrees: bool) -> None:
+    """Choose whether the department's silence agrees to later decisions, or they wait for its answer."""
+    if department.silence_agrees == agrees:
+        return
+    department.silence_agrees = agrees
+    db.session.flush()
+    record(actor, "department.silence_changed", "department", department.id, after={"silence_agrees": agrees})
+    signals.silence_changed.send(actor, department)
 
 
 def end_department(actor: Actor, department: Department, *, on: date, reason: str) -> None:

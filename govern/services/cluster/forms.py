@@ -10,6 +10,7 @@ from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from flask_wtf.file import FileField
 from wtforms import BooleanField, Field, RadioField, SelectField, StringField, TextAreaField
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import DataRequired, Length, Optional, Regexp, StopValidation, ValidationError
 
 from govern.kernel.clock import is_zone
@@ -165,7 +166,24 @@ class HolidayListForm(FlaskForm):
     days = TextAreaField(_l("Dates, one per line"), [Required(), Length(max=LONGEST_LIST)])
 
 
-class DepartmentForm(FlaskForm):
+AGREES = "agrees"
+WAIT = "wait"
+
+
+class SilenceForm(FlaskForm):
+    """Releases before 0.6.0 post no choice, which leaves it as it is."""
+
+    silence = RadioField(
+        _l("If it does not answer a review in time"),
+        [Optional()],
+        choices=[
+            SelectChoice(AGREES, _l("Silence counts as no objection")),
+            SelectChoice(WAIT, _l("Wait for its answer")),
+        ],
+    )
+
+
+class DepartmentForm(SilenceForm):
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
     code = StringField(
         _l("Code"),
@@ -177,7 +195,7 @@ class DepartmentForm(FlaskForm):
     )
 
 
-class RenameForm(EditForm):
+class EditDepartmentForm(SilenceForm, EditForm):
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
 
 

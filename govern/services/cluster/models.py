@@ -83,6 +83,8 @@ class Department(Model):
     ended_on: Mapped[date | None]
     reviews: Mapped[bool] = mapped_column(default=True, server_default=true())
     public: Mapped[bool] = mapped_column(default=True, server_default=true())
+    silence_agrees: Mapped[bool] = mapped_column(default=True, server_default=true())
+    """Otherwise what it reviews waits for its answer. A review copies this when it is created."""
 
 
 class SetupSkip(Model):

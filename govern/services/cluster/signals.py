@@ -9,6 +9,7 @@ from sqlalchemy import ColumnElement
 from govern.config import Settings
 from govern.hooks import KeyedSlot, Signal, Slot
 from govern.kernel.actor import Actor
+from govern.services.cluster.models import Department
 from govern.services.cluster.rules.settings import Extra
 
 server_signs: Slot[Callable[[Settings], Sequence[Any]]] = Slot()
@@ -27,3 +28,5 @@ renamed: Signal[[Actor], object] = Signal()
 """The cluster has a new name, and the log says so."""
 founded: Signal[[Actor], object] = Signal()
 """The cluster has its profile, and the log says so."""
+silence_changed: Signal[[Actor, Department], None] = Signal()
+"""The silence of a department has another meaning from now on."""

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, String, and_, cast, exists, func, or_, select
 from sqlalchemy.orm import aliased
@@ -181,6 +181,26 @@ def list_tellings(topics: Collection[str]) -> dict[str, list[Telling]]:
         if row.kept == row.written:
             tellings[row.topic].append(Telling(row.party, row.name, row.owed_since, row.told_at, row.written))
     return tellings
+
+
+class Delivery(NamedTuple):
+    at: datetime
+    user_id: int
+
+
+def find_deliveries(topic: str) -> dict[str, Delivery]:
+    """Return, by party, when the mail server first took a mail about a topic, and for whom. Days run from then."""
+    statement = (
+        select(NoticeMail.party, Mail.sent_at, Mail.user_id)
+        .join_from(NoticeMail, Mail, Mail.key == NoticeMail.mail_key)
+        .where(NoticeMail.topic == topic, was_taken())
+        .order_by(Mail.sent_at, Mail.id)
+    )
+    deliveries: dict[str, Delivery] = {}
+    for party, sent_at, user_id in db.session.execute(statement):
+        if sent_at is not None and user_id is not None:
+            deliveries.setdefault(party, Delivery(sent_at, user_id))
+    return deliveries
 
 
 def failed_to_reach(topic_start: str, key: Any, member_id: Any) -> ColumnElement[bool]:

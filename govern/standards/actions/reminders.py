@@ -18,7 +18,7 @@ from govern.kernel.messages import shown
 from govern.people.bodies.queries import list_bodies
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
-from govern.reviews.models import Review
+from govern.reviews.queries.reviews import Correspondence
 from govern.services.cluster.queries import find_cluster, today_here
 from govern.services.jobs.actions.queue import enqueue
 from govern.services.jobs.rules import Finish
@@ -62,9 +62,9 @@ def count_soon(key: str) -> None:
     enqueue(f"commitments:{key}", "standards.follow_commitments", {})
 
 
-def follow_review(review: Review) -> None:
-    if review.subject_kind == "standard":
-        count_soon(f"review:{review.id}:{review.answer}")
+def follow_review(review: Correspondence) -> None:
+    if any(line.review.subject_kind == "standard" for line in review.lines):
+        count_soon(f"review:{review.id}:{uuid4().hex}")
 
 
 def follow_annulment(_actor: Actor, decision: Decision, _reason: str) -> list[str]:

@@ -17,7 +17,8 @@ from govern.kernel.clock import local_day
 from govern.kernel.errors import NotFoundError
 from govern.kernel.texts import caseless
 from govern.reviews.queries.effects import states_of
-from govern.reviews.rules.effects import Effect, EffectState
+from govern.reviews.queries.reviews import Correspondence
+from govern.reviews.rules.effects import Effect
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.standards.models import Edition, Standard, StandardReviewer
 from govern.standards.rules.clauses import Clause, read_clauses
@@ -26,7 +27,7 @@ from govern.standards.rules.revision_notes import read_notes
 from govern.voting.votes.models import Decision, Motion, Vote
 from govern.voting.votes.queries.attempts import has_settled_nothing
 from govern.voting.votes.queries.register import has_act_in_force
-from govern.voting.votes.queries.votes import get_motion
+from govern.voting.votes.queries.votes import get_motion, get_vote
 from govern.voting.votes.rules.decisions import PRECEDENCE
 from govern.voting.votes.rules.figures import split
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
@@ -37,7 +38,7 @@ class AdoptedEdition:
     """An edition that was adopted. ``since``: its first day in force; ``until``: the day on which it was annulled.
 
     ``text``: as adopted; ``number``: of the decision, "" for one adopted on paper; ``decision_id``: its key.
-    ``ended``: an act of the register takes it away on the day that was asked for.
+    ``ended``: an act of the register or an objection takes it away on the day that was asked for.
     """
 
     standard: Standard
@@ -51,6 +52,8 @@ class AdoptedEdition:
     ended: bool = False
     recorded_on: date | None = None
     """Where it was decided outside Govern, the day on which that was confirmed."""
+    is_suspended: bool = False
+    """A department's objection holds it today."""
 
     @property
     def asked_from(self) -> date:
@@ -189,9 +192,9 @@ def list_courses(day: date) -> list[Course]:
             if row.Motion:
                 motion_ids.append(row.Motion.id)
             # Once the text has come into force, a later motion is about the edition and not another text of it,
-            # unless that adoption was annulled.
-            can_be_adopted = not adoptions or adoptions[-1].until is not None
-            if can_be_adopted and (adopted := _find_adoption(row, effects)):
+            # unless that adoption was annulled or is suspended.
+            can_be_adopted = not adoptions or adoptions[-1].until is not None or adoptions[-1].is_suspended
+            if can_be_adopted and (adopted := _find_adoption(row, effects, day)):
                 adoptions.append(adopted)
         # The last row has the newest vote.
         course = Course(
@@ -219,6 +222,12 @@ def list_stranded(courses: Sequence[Course]) -> list[Course]:
     alive = {course.standard.id for course in courses if not course.is_given_up}
     last = {course.standard.id: course for course in courses if course.standard.id not in alive}
     return list(last.values())
+
+
+def list_suspended(courses: Sequence[Course]) -> list[Course]:
+    """Return the editions that an objection holds, unless they were annulled or a later one has been adopted."""
+    last = {course.standard.id: course for course in courses if course.adoptions and course.adoptions[-1].until is None}
+    return [course for course in last.values() if course.adoptions[-1].is_suspended]
 
 
 def find_course(courses: Sequence[Course], motion_id: int) -> Course | None:
@@ -294,7 +303,7 @@ def _select_editions_with_votes(day: date) -> Any:
     )
 
 
-def _find_adoption(row: Row[*tuple[Any, ...]], effects: Mapping[int, Effect]) -> AdoptedEdition | None:
+def _find_adoption(row: Row[*tuple[Any, ...]], effects: Mapping[int, Effect], day: date) -> AdoptedEdition | None:
     """Return the adoption that a row of an edition and one vote on it amounts to.
 
     Return None if it never came into force by this vote: not adopted, held up by a review, or annulled too early.
@@ -310,13 +319,14 @@ def _find_adoption(row: Row[*tuple[Any, ...]], effects: Mapping[int, Effect]) ->
         )
     if decision is None or not decision.takes_effect:
         return None
-    reviewed = effects[decision.id].overall
-    if reviewed.state is not EffectState.EFFECTIVE:
+    reviewed = effects[decision.id].subjects.values()
+    passed_at = [subject.since for subject in reviewed if subject.since]
+    if len(passed_at) < len(reviewed):
         return None
     adopted_on = local_day(decision.decided_at, zone)
     declared_on = local_day(decision.declared_at, zone)
     recorded_on = declared_on if decision.recorded else None
-    reviewed_on = local_day(reviewed.at, zone) if reviewed.at else None
+    reviewed_on = local_day(max(passed_at), zone) if passed_at else None
     since = starts_on(adopted_on, reviewed_on, from_on=edition.from_on, months=edition.months)
     if not decision.recorded:
         # Nobody is bound before the result is known.
@@ -336,7 +346,8 @@ def _find_adoption(row: Row[*tuple[Any, ...]], effects: Mapping[int, Effect]) ->
         until=annulled_on,
         number=decision.number,
         decision_id=decision.id,
-        ended=row.ended,
+        ended=row.ended or any(subject.is_suspended_on(day, zone) for subject in reviewed),
+        is_suspended=any(subject.is_suspended for subject in reviewed),
         recorded_on=recorded_on,
     )
 
@@ -365,6 +376,21 @@ def list_replaced(day: date) -> dict[int, str]:
         if adopted.decision_id and later and _adoption_order(adopted) < _adoption_order(later):
             replaced[adopted.decision_id] = later.number
     return replaced
+
+
+def list_replacements(review: Correspondence) -> dict[str, str]:
+    """Return, by the code of a reviewed edition, the number of a decision that has adopted a later one."""
+    codes = [line.review.subject_code for line in review.lines if line.review.subject_kind == "standard"]
+    if not codes:
+        return {}
+    courses = list_courses(today_here())
+    own = find_course(courses, get_vote(review.first.vote_id).motion_id)
+    for course in courses:
+        if own is None or course.standard is not own.standard or course.decision is None or course.vote is None:
+            continue
+        if course.decision.id > review.decision_id and course.decision.takes_effect and not course.vote.annulled_at:
+            return dict.fromkeys(codes, course.decision.number)
+    return {}
 
 
 def has_namesake(standard: Standard, title: str) -> bool:

@@ -8,10 +8,12 @@ from werkzeug.wrappers import Response
 
 from govern.kernel.errors import NotFoundError
 from govern.people.members.queries.categories import list_categories
+from govern.reviews.queries.letters import list_reservations
+from govern.reviews.routes.reservations import show_reservations
 from govern.services.cluster.queries import today_here
 from govern.standards.models import Standard
 from govern.standards.queries.commitments import find_party
-from govern.standards.queries.editions import get_by_code, in_force, list_courses, list_stranded
+from govern.standards.queries.editions import get_by_code, in_force, list_courses, list_stranded, list_suspended
 from govern.standards.queries.history import history_of, list_proposed
 from govern.standards.queries.laws import list_instruments
 from govern.standards.routes import labels
@@ -47,6 +49,7 @@ def index() -> Response:
             whom = find_party(member_id).category_code
     editions = in_force(day, courses)
     coming = [course for course in courses if course.is_ahead or (course.is_draft and _can_draft(course.standard))]
+    coming += list_suspended(courses)
     coming += [course for course in list_stranded(courses) if _can_draft(course.standard)]
     return page(
         "standards/index.html",
@@ -83,8 +86,12 @@ def show(standard: Standard) -> Response:
     drafts = may_draft_standard(actor(), standard)
     courses = [course for course in list_courses(today_here()) if course.standard.id == standard.id]
     now = in_force(today_here(), courses)
+    shown = list(now) + [course.adoptions[-1] for course in list_suspended(courses)]
+    numbers = {adopted.number for adopted in shown}
+    numbers |= {course.decision.number for course in courses if course.decision and course.is_ahead}
     return page(
         "standards/show.html",
+        reservations=show_reservations(list_reservations(numbers)),
         standard=standard,
         may_draft=drafts,
         courses=[course for course in courses if drafts or course.adoptions or course.is_ahead],

@@ -52,13 +52,14 @@ EVENT_NAMES = {
 }
 
 
-def assign_task(
+def assign_task(  # noqa: PLR0913 - where a task comes from
     actor: Actor,
     *,
     source_kind: str = "",
     source_id: int | None = None,
     source_label: str = "",
     goal: Goal | None = None,
+    tells_owner: bool = True,
     **draft: Unpack[TaskDraft],
 ) -> Task:
     """Create a task, and email the people who answer for its owner. The caller checks who may assign it.
@@ -71,11 +72,11 @@ def assign_task(
     task.title = in_cluster_language(task.title).strip()
     task.detail = in_cluster_language(task.detail or "").strip()
     task.source_label = in_cluster_language(source_label)
-    store_task(actor, task, goal)
+    store_task(actor, task, goal, tells_owner=tells_owner)
     return task
 
 
-def store_task(actor: Actor, task: Task, goal: Goal | None = None) -> None:
+def store_task(actor: Actor, task: Task, goal: Goal | None = None, *, tells_owner: bool = True) -> None:
     """Store a new task, begin its history, and email the people who answer for its owner."""
     task.created_at = clock.now()
     # On a shared task, the day says when its giver last reminded the owners.
@@ -90,7 +91,8 @@ def store_task(actor: Actor, task: Task, goal: Goal | None = None) -> None:
         db.session.flush()
         letters.tell_judge(actor, task, event, letters.TO_JUDGE, judge_of(goal))
     check_date(task, task.due_on)
-    letters.mail_assignment(actor, task, event)
+    if tells_owner:
+        letters.mail_assignment(actor, task, event)
     source = [task.source_kind, task.source_id]
     record(actor, "task.assigned", "task", task.id, after=audit_values(task) | {"source": source})
 
@@ -191,7 +193,9 @@ def correct_task(actor: Actor, task: Task, *, title: str, due_on: date | None, o
     record(actor, "task.corrected", "task", task.id, before=before, after=audit_values(task))
 
 
-def drop_task(actor: Actor, task: Task, *, reason: str, action: TaskAction = TaskAction.CANCEL) -> bool:
+def drop_task(
+    actor: Actor, task: Task, *, reason: str, action: TaskAction = TaskAction.CANCEL, tells_owner: bool = True
+) -> bool:
     """Cancel a task whose ground has gone, whoever the actor is, and return False if it had ended already.
 
     Pass ``TaskAction.COMPLETE`` as ``action`` for a task that was fulfilled by something that happened elsewhere.
@@ -199,7 +203,7 @@ def drop_task(actor: Actor, task: Task, *, reason: str, action: TaskAction = Tas
     """
     lock_task(task)
     _drop_series(actor, task, reason)
-    if not _drop(actor, task, reason, action):
+    if not _drop(actor, task, reason, action, tells_owner=tells_owner):
         return False
     _drop_parts(actor, task, reason)
     if task.parent_id is not None:

@@ -111,6 +111,8 @@ subject_notes: Signal[[VoteDetail, Sequence[SubjectLine]], str] = Signal()
 """Asks for a sentence on what a motion touches, shown under its text, "" for none."""
 notations: KeyedSlot[str, Notation] = KeyedSlot()
 """How passages that a feature stores in its own way are shown and edited, by the feature's name."""
+unreachable_departments: Slot[Callable[[int], Sequence[str]]] = Slot()
+"""Names the departments that would review a motion (by key), and that no email can ask."""
 objection_editor: Slot[Callable[[int, str], str | None]] = Slot()
 """Where a contested subject is drafted again, given the key of its vote and its code; None for the general form."""
 exporting: Signal[[VoteDetail], Exported] = Signal()

@@ -35,7 +35,6 @@ from govern.people.members.actions.deputies import name_deputy
 from govern.people.members.actions.importing import apply_import, upload_import
 from govern.people.members.actions.representatives import appoint_representative
 from govern.people.members.models import Contact, Member
-from govern.reviews.actions.answers import ask_question
 from govern.reviews.models import Review
 from govern.reviews.queries.reviews import pauses_of
 from govern.reviews.rules.clock import ReviewState, state_of
@@ -70,6 +69,7 @@ from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult
 from tests.arch.access_table._secret_votes import secret_votes
 from tests.arch.access_table._spending import spending
+from tests.support.reviews import ask_question
 
 PAID = b"member,date,amount\nM01,2026-11-02,%d.00\n"
 CSV = b"name,code,category,contact\nDoor Keepers,D%d,Doors %d,Ana Door\n"

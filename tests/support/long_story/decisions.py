@@ -1,7 +1,7 @@
 """Motions, votes and the ministries' answers."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import partial
 
@@ -9,9 +9,18 @@ from govern.demo.budget import replace_line_3
 from govern.demo.founding import World
 from govern.demo.people import HEALTH_LIAISON, RECORDS, TOURISM_DEPUTY, TOURISM_LIAISON
 from govern.demo.record import Record
-from govern.demo.votes import CLOSING_HOUR, RESOLUTIONS, adopt_bylaws, agree, all_but, ballots_of, object_to_fairs
+from govern.demo.votes import (
+    CLOSING_HOUR,
+    OBJECTION_TO_FAIRS,
+    RESOLUTIONS,
+    adopt_bylaws,
+    all_but,
+    ballots_of,
+    write_to_departments,
+)
 from govern.kernel.actor import Actor
-from govern.reviews.actions.answers import ask_question
+from govern.reviews.actions.letters import add_letter
+from govern.reviews.rules.letters import LetterDraft, LetterKind
 from govern.voting.votes.actions.calls import open_call
 from govern.voting.votes.actions.casting import cast_by_key
 from govern.voting.votes.actions.declaring import declare
@@ -110,6 +119,7 @@ def _cast(record: Record, vote: Plan, code: str, choice: Choice) -> None:
 
 def _declare(record: Record, vote: Plan) -> None:
     record.decisions[vote.name] = declare(record.world.staff(RECORDS), record.votes[vote.name])
+    write_to_departments(record, vote.name)
     further = find_call_after(record.votes[vote.name].id)
     if further is not None:
         record.votes[SECOND_CALL] = get_vote(further.vote_id)
@@ -140,11 +150,14 @@ def _answers(record: Record) -> None:
         (-14, HEALTH_LIAISON, ("standard", "health", "CARE-1.0")),
     )
     for offset, name, place in agreed:
-        line.add_on(offset, 11, partial(agree, record, name, place))
-    line.add_on(-19, 15, partial(object_to_fairs, record))
-    line.add_on(-16, 10, partial(_ask, record))
+        line.add_on(offset, 11, partial(_write, record, name, place, LetterDraft(LetterKind.AGREES)))
+    objection = partial(_write, record, TOURISM_LIAISON, ("budget", "tourism", "L3"), OBJECTION_TO_FAIRS)
+    line.add_on(-19, 15, objection)
+    question = LetterDraft(LetterKind.ASKS, "Which nurses staff the 24/7 line, and on whose licence?")
+    line.add_on(-16, 10, partial(_write, record, HEALTH_LIAISON, ("budget", "health", "L6"), question))
 
 
-def _ask(record: Record) -> None:
-    question = "Which nurses staff the 24/7 line, and on whose licence?"
-    ask_question(record.world.liaison("health", HEALTH_LIAISON), record.review("budget", "health", "L6"), question)
+def _write(record: Record, name: str, place: tuple[str, str, str], draft: LetterDraft) -> None:
+    """Add a letter about one line alone, so that the story has lines in every state."""
+    line_id = record.review(*place).id
+    add_letter(record.world.liaison(place[1], name), line_id, replace(draft, line_ids=[line_id], leaves_others=True))

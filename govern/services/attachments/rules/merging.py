@@ -5,7 +5,7 @@ milliseconds whatever is on it. ``rendering`` finds the pages that would look di
 them.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from io import BytesIO
 from typing import Any
 
@@ -33,6 +33,22 @@ SIDE = 7 * MILLIMETRE
 BOTTOM = 11 * MILLIMETRE
 """The margin below a paper, for the number of the page."""
 MOST_ENLARGED = 1.5
+
+
+def join_at_end(frame: bytes, papers: Sequence[Joined | None]) -> bytes:
+    """Draw the papers onto the last pages of ``frame``, however long its own text came out."""
+    page_number = len(PdfReader(BytesIO(frame)).pages) - sum(_length(joined) for joined in papers)
+    by_first_page = {}
+    for joined in papers:
+        if joined is not None:
+            by_first_page[page_number] = joined
+        page_number += _length(joined)
+    return join(frame, by_first_page)
+
+
+def _length(joined: Joined | None) -> int:
+    """Return how many pages a paper takes in the pack. One that is only named takes one."""
+    return len(joined.wide) if joined else 1
 
 
 def join(frame: bytes, papers: Mapping[int, Joined]) -> bytes:

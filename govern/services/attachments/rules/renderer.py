@@ -30,6 +30,10 @@ class Joined(NamedTuple):
     wide: Sequence[bool]
     pictures: Mapping[int, bytes]
 
+    @property
+    def size(self) -> int:
+        return len(self.content) + sum(len(picture) for picture in self.pictures.values())
+
 
 class Renderer:
     """Prepares the papers of one pack, until ``close``."""

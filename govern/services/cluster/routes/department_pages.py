@@ -1,18 +1,18 @@
-"""Add, rename and end the departments that review the cluster's decisions."""
+"""Add, edit and end the departments that review the cluster's decisions."""
 
 from flask import url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.services.cluster import actions, queries, signals
-from govern.services.cluster.forms import DepartmentForm, EndForm, RenameForm
+from govern.services.cluster.forms import AGREES, WAIT, DepartmentForm, EditDepartmentForm, EndForm
 from govern.services.cluster.models import Department
 from govern.services.cluster.routes.blueprint import bp, redirect_to
 from govern.services.cluster.rules.settings import may_change_settings
 from govern.services.deletions.queries import Deletion
 from govern.services.deletions.routes import deletion_page
 from govern.web.access import actor, allow
-from govern.web.forms import editing, flash_message, submitted, text_value
+from govern.web.forms import editing, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 
 
@@ -32,12 +32,13 @@ def departments() -> Response:
 @bp.route("/departments/new", methods=["GET", "POST"])
 @allow(may_change_settings)
 def new_department() -> Response:
-    form = DepartmentForm()
-    if submitted(
-        form,
-        lambda: actions.add_department(actor(), code=text_value(form.code), name=text_value(form.name)),
-        _("The department has been added. Appoint its liaison next."),
-    ):
+    form = prefilled(DepartmentForm, silence=AGREES)
+
+    def act() -> None:
+        agrees = form.silence.data != WAIT
+        actions.add_department(actor(), code=text_value(form.code), name=text_value(form.name), silence_agrees=agrees)
+
+    if submitted(form, act, _("The department has been added. Appoint its liaison next.")):
         return redirect_to("cluster.departments")
     return page("cluster/department.html", form=form, department=None)
 
@@ -45,10 +46,12 @@ def new_department() -> Response:
 @bp.route("/departments/<int:department_id>/edit", methods=["GET", "POST"])
 @allow(may_change_settings, department=queries.get_department_by_id)
 def edit_department(department: Department) -> Response:
-    form = editing(RenameForm, obj=department)
+    form = editing(EditDepartmentForm, obj=department, silence=AGREES if department.silence_agrees else WAIT)
     if form.validate_on_submit():
         actions.rename_department(actor(), department, name=text_value(form.name))
-        flash_message(_("Department renamed"))
+        if form.silence.data:
+            actions.set_silence(actor(), department, agrees=form.silence.data == AGREES)
+        flash_message(_("Saved."))
         return redirect_to("cluster.departments")
     return page("cluster/department.html", form=form, department=department)
 

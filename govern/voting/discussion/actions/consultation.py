@@ -1,6 +1,6 @@
 """Setting how long comments are taken, and inviting the departments that review the motion to comment."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from datetime import datetime
 from functools import partial
 
@@ -11,12 +11,16 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.invited import Invitation, list_invited_to_act
 from govern.people.accounts.queries.people import list_holders
 from govern.people.accounts.rules.appointments import capacity_key
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import list_departments, today_here
-from govern.services.notifications.actions.formats import closing_text
+from govern.services.cluster.models import Department
+from govern.services.cluster.queries import get_department_by_id, list_departments, today_here
+from govern.services.notifications.actions.formats import closing_text, link
 from govern.services.notifications.queries import was_queued
+from govern.services.notifications.rules.shape import Item, Listing
 from govern.voting.bylaws.queries.profiles import get_profile, terms_of
 from govern.voting.discussion.models import Discussion
 from govern.voting.discussion.queries.forum import Forum, find_window, list_concerned
@@ -24,6 +28,7 @@ from govern.voting.discussion.rules.comments import MOST_GRACE
 from govern.voting.votes.actions import mails
 from govern.voting.votes.actions.notice import describe_revision
 from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.briefs import enclose_brief, path_of_brief
 from govern.voting.votes.queries.votes import get_motion, lock_vote
 from govern.voting.votes.queries.wording import tell_changes
 from govern.voting.votes.rules.lifecycle import VoteKind, VoteState
@@ -46,9 +51,10 @@ def tell_departments(vote: Vote, by_mail: bool) -> None:  # noqa: FBT001 - the s
     end = store_liaisons_deadline(vote).grace_at
     if not by_mail:
         return
-    for department_id, name, codes in list_concerned(vote.motion_id):
+    for department_id, _name, codes in list_concerned(vote.motion_id):
         liaisons = list_holders({Role.LIAISON}, today_here(), department_id=department_id)
-        if liaisons:
+        invited = _list_invited_liaisons(department_id)
+        if liaisons or invited:
             readers = [(user, capacity_key(Capacity.LIAISON, department_id)) for user in liaisons]
         else:
             # The secretariat gets the email instead, and is asked to name a liaison.
@@ -58,17 +64,23 @@ def tell_departments(vote: Vote, by_mail: bool) -> None:  # noqa: FBT001 - the s
             until = closing_text(end)
         # The time is part of the key, so that a second notice is sent again.
         key = f"vote-{vote.id}-consulted-{department_id}-{vote.announced_at:%Y%m%d%H%M%S}"
-        mails.tell(vote, readers, key, partial(_write_consultation, vote, name, codes, until, vacant=not liaisons))
+        department = get_department_by_id(department_id)
+        write = partial(_write_consultation, vote, department, codes, until, vacant=not (liaisons or invited))
+        mails.tell(vote, readers, key, write, invited)
+
+
+def _list_invited_liaisons(department_id: int) -> Sequence[Invitation]:
+    return list_invited_to_act(Appointment.department_id == department_id, today_here())
 
 
 def _write_consultation(
-    vote: Vote, department: str, codes: Collection[str], until: str, *, vacant: bool
+    vote: Vote, department: Department, codes: Collection[str], until: str, *, vacant: bool
 ) -> mails.Letter:
     will_review = ngettext(
         "The %(department)s will review %(codes)s if this text is adopted.",
         "The %(department)s will review %(codes)s if this text is adopted.",
         len(codes),
-        department=department,
+        department=department.name,
         codes=", ".join(codes),
     )
     sentences = [will_review]
@@ -81,7 +93,14 @@ def _write_consultation(
     if vacant:
         sentences.append(_("The department currently has no representative. Name one."))
     changes = describe_revision(vote) + tell_changes(get_motion(vote.motion_id))
-    return mails.Letter(subject, " ".join(sentences), _("Read and discuss the text"), inside=changes)
+    brief = Item(_("The text and its documents as one PDF"), link=link(path_of_brief(vote.id, department.id), ""))
+    return mails.Letter(
+        subject,
+        " ".join(sentences),
+        _("Read and discuss the text"),
+        inside=[*changes, Listing([brief])],
+        enclosure=enclose_brief(vote.id, department.id),
+    )
 
 
 def tell_departments_of_withdrawal(vote: Vote, reason: str) -> None:
@@ -102,7 +121,9 @@ def tell_departments_of_withdrawal(vote: Vote, reason: str) -> None:
         if was_queued(f"vote-{vote.id}-consulted-{department.id}-"):
             liaisons = list_holders({Role.LIAISON}, today_here(), department_id=department.id)
             readers = [(user, capacity_key(Capacity.LIAISON, department.id)) for user in liaisons]
-            mails.tell(vote, readers, f"vote-{vote.id}-withdrawn-{department.id}", write)
+            mails.tell(
+                vote, readers, f"vote-{vote.id}-withdrawn-{department.id}", write, _list_invited_liaisons(department.id)
+            )
 
 
 def set_window(actor: Actor, forum: Forum, *, closes_at: datetime | None, grace_days: int) -> None:

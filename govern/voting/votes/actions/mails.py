@@ -49,6 +49,8 @@ class Letter:
     path: str = ""
     inside: Parts = ""
     perishable: bool = False
+    enclosure: str = ""
+    """A file for those who get ``inside``, as ``queue_mail`` names it."""
 
 
 Writer = Callable[[], Letter]
@@ -82,8 +84,10 @@ def tell(
                 title = _("Vote %(number)s", number=vote.id)
                 text = parts_of(f"{letter.subject}.")
             # This part speaks of the matter itself, so it is not for a reader with a conflict of interest.
+            enclosure = ""
             if letter.inside and not (invitation and guarded) and may_read_words(user, vote):
                 text += parts_of(letter.inside)
+                enclosure = letter.enclosure
             text.append(Facts([Fact(_("Question"), title, wraps=True), *_state_facts(vote)]))
             path = letter.path or f"/votes/{vote.id}"
             button_text = str(letter.go or _("See the vote"))
@@ -100,6 +104,7 @@ def tell(
                 text=text,
                 button=button,
                 user_id=user.id,
+                enclosure=enclosure,
                 secret=invitation is not None,
                 premise=premise_of_vote(vote.id) if letter.perishable else "",
             )

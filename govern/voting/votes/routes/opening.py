@@ -256,6 +256,7 @@ def _check_page_values(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
         "remarks": [
             *remark_on_footing(planned, vote),
             *unreviewed,
+            *_remark_on_unreachable(planned, reviewing),
             *_remark_on_no_effect(planned),
             *_remark_on_arrears(planned),
             *_remark_on_missing_delegates(planned),
@@ -352,6 +353,17 @@ def _remark_on_no_review(planned: Opening, reviewing: Sequence[str]) -> list[Rem
     if reviewing or not is_standard or not planned.terms.binding or not uses(Extra.MINISTRIES):
         return []
     return [Remark(_("No department will review this"), _say_how_to_add_review(planned))]
+
+
+def _remark_on_unreachable(planned: Opening, reviewing: Sequence[str]) -> list[Remark]:
+    if not reviewing:
+        return []
+    way_out = _(
+        "Its days to answer will not start until it is told. Appoint a liaison with a working address and no conflict "
+        "of interest, or send it a letter after the vote."
+    )
+    names = signals.unreachable_departments.get()(planned.motion.id)
+    return [Remark(_("Cannot be reached by email: %(department)s", department=name), way_out) for name in names]
 
 
 def _say_how_to_add_review(planned: Opening) -> str:

@@ -1,0 +1,1 @@
+"""The emails about reviews, each in its reader's language."""

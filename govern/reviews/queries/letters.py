@@ -1,0 +1,108 @@
+"""The letters of reviews, and which of them stand."""
+
+from collections.abc import Collection, Iterable, Sequence
+from datetime import date
+from typing import NamedTuple
+
+from sqlalchemy import ColumnElement, select
+from sqlalchemy.orm import joinedload
+
+from govern.extensions import db
+from govern.kernel.errors import NotFoundError
+from govern.reviews.models import Letter, LetterPart, Review
+from govern.reviews.queries.reviews import ReviewLine, lines_statement
+from govern.reviews.rules.letters import ANSWERS, COUNTED, DECIDING, HOLDING, LetterEffect, LetterKind
+from govern.services.cluster.queries import day_here
+from govern.voting.votes.models import Decision
+
+
+def day_of(letter: Letter) -> date:
+    return letter.dated_on or day_here(letter.at)
+
+
+def order_of(letter: Letter) -> tuple[date, int]:
+    """Return the key by which one letter is later than another: its date, and then the order of entry."""
+    return day_of(letter), letter.id
+
+
+def get_letter(letter_id: int) -> Letter:
+    """Return a letter with its parts, or raise NotFoundError."""
+    found = _load(Letter.id == letter_id)
+    if not found:
+        raise NotFoundError
+    return found[0]
+
+
+def list_letters(*review_ids: int) -> Sequence[Letter]:
+    """Return the letters of these correspondences with their parts, in the order of entry."""
+    return _load(Letter.review_id.in_(review_ids))
+
+
+def list_waiting_letters() -> Sequence[Letter]:
+    return _load(Letter.parts.any(LetterPart.effect == LetterEffect.WAITS))
+
+
+def _load(which: ColumnElement[bool]) -> Sequence[Letter]:
+    statement = select(Letter).where(which).options(joinedload(Letter.parts)).order_by(Letter.id)
+    # What was read before the review was locked may have been confirmed since.
+    return db.session.scalars(statement.execution_options(populate_existing=True)).unique().all()
+
+
+def find_answer(letters: Iterable[Letter], line_id: int) -> Letter | None:
+    """Return the letter to which a line owes its state, or None if it has no answer."""
+    deciding = []
+    for letter in letters:
+        for part in letter.parts:
+            if part.review_id == line_id and part.effect in DECIDING:
+                deciding.append((part.named, order_of(letter), letter))
+    if not deciding:
+        return None
+    # A letter that names the line outweighs one that only left it out.
+    _named, _order, answer = max(deciding)
+    return answer
+
+
+class Reservation(NamedTuple):
+    """A condition or an objection that stands on a line."""
+
+    line: ReviewLine
+    letter: Letter
+    effect: LetterEffect
+
+
+def list_reservations(numbers: Collection[str]) -> list[Reservation]:
+    """Return what stands on the lines of the decisions with these numbers, oldest first.
+
+    Conditions add up until the department agrees without any. An objection stands until its next answer.
+    """
+    if not numbers:
+        return []
+    statement = (
+        lines_statement()
+        .add_columns(Letter, LetterPart.effect)
+        .join(LetterPart, LetterPart.review_id == Review.id)
+        .join(Letter, Letter.id == LetterPart.letter_id)
+        .where(Decision.number.in_(numbers), Letter.kind.in_(ANSWERS), LetterPart.named)
+    )
+    answers = [Reservation(ReviewLine(*row), letter, effect) for *row, letter, effect in db.session.execute(statement)]
+    answers.sort(key=lambda answer: (order_of(answer.letter), answer.line.id))
+    conditions: dict[int, list[Reservation]] = {}
+    objections: dict[int, Reservation] = {}
+    for answer in answers:
+        line_id = answer.line.id
+        kind = answer.letter.kind
+        # The days may run out while a letter waits for its second person, so its conditions show at once.
+        if kind is LetterKind.CONDITIONS and answer.effect is not LetterEffect.REFUSED:
+            conditions.setdefault(line_id, []).append(answer)
+        if answer.effect not in COUNTED:
+            continue
+        if kind is not LetterKind.OBJECTS:
+            objections.pop(line_id, None)
+        elif answer.effect in HOLDING or line_id not in objections or objections[line_id].effect not in HOLDING:
+            objections[line_id] = answer
+        if kind is LetterKind.AGREES:
+            conditions.pop(line_id, None)
+    standing = list(objections.values())
+    for of_line in conditions.values():
+        standing += of_line
+    return sorted(standing, key=lambda answer: (order_of(answer.letter), answer.line.id))

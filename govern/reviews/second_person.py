@@ -1,0 +1,47 @@
+"""A department's letter that the secretariat enters frees nothing until a second person has compared the two."""
+
+from sqlalchemy import exists
+
+from govern.kernel.actor import STAFF_ROLES, Actor
+from govern.kernel.links import link_to
+from govern.kernel.messages import gettext as _
+from govern.pending import PendingKind
+from govern.reviews.models import Letter, LetterPart
+from govern.reviews.queries.letters import list_waiting_letters
+from govern.reviews.queries.reviews import ReviewLine, get_line
+from govern.reviews.rules.letters import LetterEffect
+from govern.second_person import SECRETARIAT_OR_CHAIR, OpenRequest, RequestKind
+from govern.voting.votes.actions.mails import is_guarded
+from govern.voting.votes.queries.access import find_ground, seat_holder
+from govern.voting.votes.queries.votes import get_vote
+
+
+def describe_entry(letter: Letter, line: ReviewLine) -> OpenRequest:
+    def has_conflict(actor: Actor) -> bool:
+        vote = get_vote(line.vote_id)
+        return is_guarded(vote) and find_ground(seat_holder(actor.user_id, vote.body_id), vote) is not None
+
+    return OpenRequest(
+        ENTERED_LETTER,
+        headline=_(
+            "Confirm a letter on decision %(number)s: %(department)s", number=line.number, department=line.department
+        ),
+        link=link_to("reviews.show", review_id=letter.review_id),
+        asked_by_id=letter.by_id,
+        asked_by=letter.by,
+        key=letter.id,
+        bars_stand_in=has_conflict,
+    )
+
+
+def _list_entries() -> list[OpenRequest]:
+    return [describe_entry(letter, get_line(letter.review_id)) for letter in list_waiting_letters()]
+
+
+ENTERED_LETTER = RequestKind(
+    PendingKind(name="entered_letter", menu_entry="reviews", icon="mail", action=_("Answer"), personal=True),
+    roles=STAFF_ROLES,
+    whom_to_appoint=SECRETARIAT_OR_CHAIR,
+    any_waits=exists().where(LetterPart.effect == LetterEffect.WAITS),
+    list_waiting=_list_entries,
+)

@@ -1,0 +1,222 @@
+"""Letters as people add them, what they do to budgets and standards, and who hears of them."""
+
+from datetime import timedelta
+from io import BytesIO
+
+import pytest
+from sqlalchemy import select
+
+from govern.budgets.queries.statements import get_account
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Capacity, Role
+from govern.people.bodies.rules import BodyKind
+from govern.reviews.actions.clocks import record_deemings
+from govern.reviews.actions.letters import add_letter, confirm_letter
+from govern.reviews.models import Letter, Review
+from govern.reviews.queries.checks import check_record
+from govern.reviews.queries.reviews import get_line
+from govern.reviews.rules.letters import LetterDraft, LetterKind
+from govern.services.cluster.queries import today_here
+from govern.services.notifications.models import Mail
+from govern.standards.queries.editions import in_force
+from govern.tasks.models import Task
+from govern.voting.votes.models import Conflict
+from govern.voting.votes.rules.subjects import SubjectDraft
+from tests.support import budgets, spending
+from tests.support import factories as make
+from tests.support import votes as story
+from tests.support.pages import flashed, has, refusal, text_in
+from tests.support.reviews import DAY_0, on_day
+
+L2, L6, HEALTH_L6 = 1, 2, 3
+"""The lines of the budget in ``spending``; the first two are Tourism's."""
+
+
+class Office:
+    def __init__(self, app):
+        self.app = app
+        self.people = spending.found()
+        self.people["second"] = (make.staff("Olga Other").id, "staff")
+
+    def client(self, who):
+        return self.app.test_client().as_user(*self.people[who])
+
+    def write(self, who, kind, *lines, dated=None, to=L2, **data):
+        if dated is not None:
+            data["dated_on"] = (DAY_0 + timedelta(dated)).isoformat()
+        data |= {"kind": kind, "lines": list(lines)}
+        return self.client(who).post(f"/reviews/{to}/letters/new", data=data, follow_redirects=True)
+
+    def confirm(self, letter_id):
+        self.client("second").post(f"/reviews/letters/{letter_id}/confirm")
+
+
+@pytest.fixture
+def office(app):
+    with on_day(3):
+        yield Office(app)
+        assert check_record().faults == []
+
+
+def states():
+    return [get_line(key).state for key in (L2, L6)]
+
+
+def mails_about(letter_id):
+    mails = db.session.scalars(select(Mail).where(Mail.key.startswith(f"review-letter:{letter_id}:")))
+    return {mail.user_id: mail.text for mail in mails}
+
+
+def test_an_objection_agrees_to_the_other_lines_and_can_be_lifted(office):
+    assert "Tick the lines" in refusal(office.write("tourism", "objects", text="Send the list"))
+    office.write("tourism", "objects", L2, text="Send the list")
+    assert states() == ["objected", "no_objection"]
+    stale = office.write("tourism", "agrees", L2, L6, letters_seen=0)
+    assert "has been added since" in refusal(stale)
+    assert "Send the list" in text_in(stale, "letters")
+    with on_day(60):
+        office.write("staff", "replies", text="Here it is")
+        assert "Tick the lines" in refusal(office.write("tourism", "agrees"))
+        office.write("tourism", "agrees", L2)
+        assert states() == ["no_objection", "no_objection"]
+        assert get_line(L2).review.effective_at == clock.now()
+        assert db.session.scalars(select(Task.state)).all() == ["cancelled"]
+        certificate = office.client("member").get(f"/reviews/{L6}/certificate")
+    assert text_in(certificate, f"line-{L2}").endswith("Objected")
+    assert "Objection lifted: L2" in text_in(certificate, "correction-1")
+    assert "Here it is" in text_in(certificate, "remark-1")
+
+
+def test_an_entered_objection_blocks_at_once_and_what_it_frees_waits_for_a_second_person(office):
+    page = office.write(
+        "staff", "objects", L2, dated=2, text="No", reference="SSA/77", file=(BytesIO(b"No"), "scan.txt")
+    )
+    assert states() == ["objected", "running"]
+    assert "Entered by Petra Lund" in text_in(page, "letter-1")
+    assert "SSA/77" in mails_about(1)[office.people["tourism"][0]]
+    assert office.client("member").get("/papers/1").data == b"No"
+    office.confirm(1)
+    assert states() == ["objected", "no_objection"]
+
+
+def test_a_letter_never_undoes_a_later_one(office):
+    office.write("staff", "agrees", dated=1)
+    office.write("tourism", "objects", L2, text="No")
+    office.confirm(1)
+    assert states() == ["objected", "no_objection"]
+    assert "later date" in flashed(office.write("staff", "objects", L6, dated=0, text="No"), "warn")
+    assert states() == ["objected", "no_objection"]
+
+
+def test_nobody_is_called_silent_while_their_letter_waits(office):
+    office.write("staff", "conditions", L2, dated=3, text="No flights")
+    with on_day(20):
+        assert record_deemings() == 1
+        assert "No flights" in text_in(office.client("member").get("/budgets/2026"), "reservations")
+        office.confirm(1)
+        assert states() == ["no_objection", "no_objection"]
+        row = get_line(L2).review
+        assert row.effective_at == row.ends_at
+        assert "blocks nothing" in flashed(office.write("staff", "objects", L2, dated=16, text="No"), "warn")
+
+
+def test_the_days_of_a_question_in_the_post_are_given_back(office):
+    with on_day(14):
+        office.write("staff", "asks", dated=4, text="Who bids?")
+        office.write("staff", "replies", text="Three firms")
+        office.client("staff").post(f"/reviews/{L2}/sent", data={"how": "By hand"})
+        assert get_line(L6).last_day == DAY_0 + timedelta(25)
+
+
+def test_a_refused_file_loses_no_typed_word(office):
+    bad = (BytesIO(b"%PDF-1.4 broken"), "scan.pdf")
+    page = office.write("staff", "objects", L2, dated=2, text="Not the fairs", reference="SSA/77", file=bad)
+    assert "scan.pdf" in refusal(page)
+    assert text_in(page, "text") == "Not the fairs"
+    assert page.text.count(" checked") == 2
+    assert 'value="SSA/77"' in page.text
+    assert 'value="2026-10-25"' in page.text
+    assert db.session.scalars(select(Letter)).all() == []
+
+
+@pytest.mark.parametrize(
+    ("kind", "day", "flag"), [("conditions", 3, "With conditions"), ("objects", 16, "Late objection")]
+)
+def test_a_condition_or_a_late_objection_reaches_the_desks_and_the_costs(office, kind, day, flag):
+    chair = make.seat_holder(make.seat(make.body("B", "Board", BodyKind.BOARD), 1, "Chair"), role=Role.CHAIR).id
+    with on_day(day):
+        office.write("tourism", kind, L2, text="No flights")
+    for user_id in (chair, office.people["staff"][0], office.people["treasurer"][0]):
+        assert "No flights" in mails_about(1)[user_id]
+    with on_day(17):
+        treasurer = office.client("treasurer")
+        entry = spending.booked(treasurer, "100.00", "line:2026-L2").location
+        claim = f"/budgets/departments/{office.people['departments']['tourism']}/next"
+        for address in (entry, claim, "/budgets/2026", "/budgets/lines/2026-L2"):
+            assert "No flights" in treasurer.get(address).text, address
+        assert f"Line L2 · {flag}" in treasurer.get("/budgets/costs/1").text
+        assert not has(treasurer.get("/budgets/lines/2026-L6"), "reservations")
+        spending.change(budgets.line("L2", 100, {office.people["departments"]["tourism"]: 100}))
+        assert has(treasurer.get("/budgets/lines/2026-L2"), "reservations") is (kind == "conditions")
+
+
+def test_a_suspended_change_takes_nothing_back_from_a_statement(office):
+    tourism = office.people["departments"]["tourism"]
+    with on_day(20):
+        spending.change(budgets.line("L2", 10_000, {tourism: 30_000}))
+    with on_day(40):
+        treasurer = office.client("treasurer")
+        spending.booked(treasurer, "100.00", "line:2026-L2")
+        treasurer.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"})
+        office.write("staff", "objects", dated=35, to=4, text="Too much")
+        assert get_line(4).state == "objected"
+        account = get_account(tourism)
+        assert (account.used, account.corrections) == (75_00, [])
+        spending.change(budgets.line("L2", 10_000, {tourism: 20_000}))
+        assert "2026-003 has replaced" in refusal(office.write("tourism", "agrees", to=4))
+
+
+@pytest.fixture
+def standard(app, at_d):
+    """A standard that has been in force for some days by the silence of Health; and the day of its decision."""
+    house = story.found(members=["M01", "M02"], weights=False)
+    subject = SubjectDraft("standard", "safe-1.0", "Safe Transfers", shares={make.department().id: 0})
+    decided_at = budgets.adopt(house, "Safe Transfers", subject).declared_at
+    with clock.frozen_at(decided_at + timedelta(20)):
+        yield house, today_here() - timedelta(20)
+
+
+def test_an_objection_entered_afterwards_suspends_a_standard_and_leaves_its_past(standard):
+    house, decided_on = standard
+    first_day = in_force(today_here())[0].since
+    newcomer = make.delegate(make.member(make.category("NEW", "New"), "M30")).id
+    add_letter(house.staff, 1, LetterDraft(LetterKind.OBJECTS, "Not 2.1", dated_on=decided_on + timedelta(15)))
+    with clock.frozen_at(clock.now() + timedelta(10)):
+        lifting = add_letter(house.staff, 1, LetterDraft(LetterKind.AGREES, dated_on=decided_on + timedelta(25)))
+        assert in_force(today_here()) == []
+        confirm_letter(make.actor_of(make.staff("Olga Other"), Capacity.STAFF, Role.SECRETARIAT), lifting.id)
+        days = [day for day in range(15, 31) if in_force(decided_on + timedelta(day))]
+        assert days == [16, 17, 18, 19, 30]
+        assert in_force(today_here())[0].since == first_day
+    for user_id in (newcomer, house.delegates["M01"].id):
+        assert "Suspended by the objection" in mails_about(1)[user_id]
+        assert "Objection lifted" in mails_about(2)[user_id]
+
+
+@pytest.mark.slow
+def test_only_readers_of_the_review_get_its_words_and_scan(app, standard):
+    house, decided_on = standard
+    line = get_line(db.session.scalars(select(Review.id)).one())
+    make.add(Conflict(vote_id=line.vote_id, member_id=house.members["M02"].id, ground="Supplier"))
+    reader, recused = (house.delegates[code].id for code in ("M01", "M02"))
+    observer = make.officer(Role.OBSERVER).id
+    letter = {"kind": "objects", "text": "Zanzibar", "dated_on": decided_on, "file": (BytesIO(b"Zanzibar"), "a.txt")}
+    app.test_client().as_user(house.staff_user.id).post("/reviews/1/letters/new", data=letter)
+    assert ["Zanzibar" in mails_about(1)[user_id] for user_id in (reader, recused)] == [True, False]
+    for user_id in (reader, recused, observer):
+        client = app.test_client().as_user(user_id)
+        assert has(client.get(f"/decisions/{line.number}"), "reservations")
+        pages = (f"/decisions/{line.number}", "/standards/SAFE", "/reviews/1", "/reviews/1/certificate", "/papers/1")
+        for address in pages:
+            assert ("Zanzibar" in client.get(address).text) is (user_id == reader), address
