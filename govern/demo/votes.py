@@ -6,7 +6,7 @@ from functools import partial
 
 from govern.demo import budget
 from govern.demo.bylaws import BYLAWS
-from govern.demo.people import HEALTH_LIAISON, ORGANISATIONS, RECORDS, TOURISM_LIAISON
+from govern.demo.people import HEALTH_LIAISON, ORGANISATIONS, RECORDS, TOURISM_DEPUTY, TOURISM_LIAISON
 from govern.demo.record import Record
 from govern.overview.rules.setup import SetupStep
 from govern.reviews.actions.letters import add_letter
@@ -66,8 +66,10 @@ def plan(record: Record) -> None:
 
     line.add_on(adopted - 14, 9, lambda: _prepare(record, "budget", budget.draft_budget(record, year, budget.LINES)))
     _plan_vote(record, "budget", opens=adopted - 14, closes=adopted)
-    line.add_on(adopted + 7, 14, lambda: _agree_for_health(record))
+    line.add_on(adopted + 7, 14, lambda: _agree(record, HEALTH_LIAISON, "health", "L5"))
     line.add_on(adopted + 9, 15, lambda: _object_to_fairs(record))
+    # The liaison has an interest in this line, so her letter leaves it to her deputy.
+    line.add_on(adopted + 9, 16, lambda: _agree(record, TOURISM_DEPUTY, "tourism", "L4"))
 
     title = "Trade fairs: choose the suppliers by open call"
     line.add_on(-18, 9, lambda: _prepare(record, "fairs", budget.replace_line_3(record, title)))
@@ -139,9 +141,9 @@ def write_to_departments(record: Record, name: str) -> None:
         note_letter_sent(record.world.staff(RECORDS), review.id, "To the director's office, by hand")
 
 
-def _agree_for_health(record: Record) -> None:
-    liaison = record.world.liaison("health", HEALTH_LIAISON)
-    add_letter(liaison, record.review("budget", "health", "L5").id, LetterDraft(LetterKind.AGREES))
+def _agree(record: Record, name: str, department: str, code: str) -> None:
+    line_id = record.review("budget", department, code).id
+    add_letter(record.world.liaison(department, name), line_id, LetterDraft(LetterKind.AGREES, line_ids=[line_id]))
 
 
 def _object_to_fairs(record: Record) -> None:

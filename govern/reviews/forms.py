@@ -7,7 +7,7 @@ from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from flask_wtf.file import FileField
 from werkzeug.datastructures import MultiDict
-from wtforms import IntegerField, RadioField, SelectField, StringField, TextAreaField
+from wtforms import BooleanField, IntegerField, RadioField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, Optional
 
@@ -17,7 +17,7 @@ from govern.reviews.queries.register import ReviewFilter, Show
 from govern.reviews.queries.wording import GROUNDS, KINDS
 from govern.reviews.rules.access import acts_as_liaison
 from govern.reviews.rules.clock import Answer, Ground
-from govern.reviews.rules.letters import LetterDraft, LetterKind
+from govern.reviews.rules.letters import ANSWERS, LetterDraft, LetterKind
 from govern.services.cluster.forms import DayToCome
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, Required, text_value
@@ -42,6 +42,7 @@ class LetterForm(FlaskForm):
     )
     dated_on = DateField(_l("Date on the letter"), [Optional()])
     lines = CheckboxList(_l("Which lines is it about?"))
+    leaves_others = BooleanField(_l("The letter does not agree to the other lines: leave them open"))
     text = TextAreaField(_l("Text"), [Length(max=LONGEST)])
     ground = SelectField(_l("Legal ground"), default="", choices=GROUND_CHOICES)
     reference = StringField(_l("Reference"), [Length(max=LONGEST_REFERENCE)])
@@ -54,13 +55,15 @@ class LetterForm(FlaskForm):
         self.kind.choices = [SelectChoice(kind.value, str(KINDS[kind])) for kind in kinds]
 
     def draft(self) -> LetterDraft:
+        kind = LetterKind(self.kind.data)
         return LetterDraft(
-            LetterKind(self.kind.data),
+            kind,
             text=text_value(self.text),
             line_ids=[int(key) for key in self.lines.data or ()],
             reference=text_value(self.reference),
             ground=Ground(self.ground.data) if self.ground.data else None,
             dated_on=self.dated_on.data,
+            leaves_others=bool(self.leaves_others.data and self.lines.data) and kind in ANSWERS,
         )
 
 

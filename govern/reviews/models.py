@@ -8,7 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.reviews.rules.clock import Answer, Ground
-from govern.reviews.rules.letters import LetterEffect, LetterKind
+from govern.reviews.rules.letters import ANSWERS, HOLDING, LetterEffect, LetterKind
 from govern.services.audit.models import certified
 
 
@@ -137,6 +137,11 @@ class Letter(Model):
     checked_at: Mapped[datetime | None] = mapped_column(Instant)
     checked_by: Mapped[str] = mapped_column(default="", server_default="")
     """Who confirmed or turned down the part that waited for a second person."""
+    undo_asked_by_id: Mapped[int | None]
+    """Set only while a second person has yet to agree that it was entered by mistake."""
+    undo_asked_by: Mapped[str] = mapped_column(default="", server_default="")
+    undone_at: Mapped[datetime | None] = mapped_column(Instant)
+    undone_by: Mapped[str] = mapped_column(default="", server_default="")
 
     parts: Mapped[list["LetterPart"]] = relationship(order_by="LetterPart.review_id", lazy="raise")
 
@@ -146,7 +151,22 @@ class Letter(Model):
 
     @property
     def waits(self) -> bool:
-        return any(part.effect is LetterEffect.WAITS for part in self.parts)
+        """Whether a second person has yet to confirm its entry, or the undoing of that."""
+        return self.undo_asked_by_id is not None or any(part.effect is LetterEffect.WAITS for part in self.parts)
+
+    @property
+    def undoable_parts(self) -> list["LetterPart"]:
+        """What an entered answer has done, except what it freed with a second person: others have relied on that."""
+        if not self.is_entered or self.kind not in ANSWERS:
+            return []
+        effects = HOLDING | {LetterEffect.NOTED, LetterEffect.OVERTAKEN}
+        if not self.is_confirmed:
+            effects |= {LetterEffect.AGREED}
+        return [part for part in self.parts if part.effect in effects]
+
+    @property
+    def is_confirmed(self) -> bool:
+        return self.checked_at is not None and all(part.effect is not LetterEffect.REFUSED for part in self.parts)
 
 
 @certified()

@@ -15,7 +15,7 @@ from govern.reviews.queries.liaisons import list_unreachable
 from govern.reviews.routes.blueprint import bp
 from govern.reviews.routes.briefs import enclose_brief, enclose_file_of_reply
 from govern.reviews.routes.certificates import KINDS
-from govern.reviews.routes.letters import ask_about_letter
+from govern.reviews.routes.entries import ask_about_letter
 from govern.reviews.rules.letters import LETTER_PLACE
 from govern.reviews.second_person import ENTERED_LETTER
 from govern.second_person import add_request_kinds

@@ -28,7 +28,7 @@ from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.voting.votes.rules.subjects import SubjectDraft
 
 BY_ELECTION_DAYS = 30
-LONGEST_CODES = 60
+LONGEST_NAMES = 60
 
 
 def follow_objections(actor: Actor, review: Correspondence) -> None:
@@ -39,12 +39,12 @@ def follow_objections(actor: Actor, review: Correspondence) -> None:
     if not blocked:
         return
     first = blocked[0]
-    codes = ", ".join(line.review.subject_code for line in blocked)
+    names = ", ".join(line.name for line in blocked)
     assign_task(
         SYSTEM,
         title=_(
             "Propose a response to the objection to %(code)s for the board to consider",
-            code=shorten(codes, LONGEST_CODES, placeholder=" …"),
+            code=shorten(names, LONGEST_NAMES, placeholder=" …"),
         ),
         detail="\n\n".join(dict.fromkeys(line.review.remedy for line in blocked)),
         due_on=today_here() + timedelta(days=PROPOSAL_DAYS),

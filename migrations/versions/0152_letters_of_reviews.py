@@ -75,6 +75,10 @@ def upgrade() -> None:
         sa.Column("by_id", sa.Integer()),
         sa.Column("checked_at", Instant()),
         sa.Column("checked_by", sa.String(), nullable=False, server_default=""),
+        sa.Column("undo_asked_by_id", sa.Integer()),
+        sa.Column("undo_asked_by", sa.String(), nullable=False, server_default=""),
+        sa.Column("undone_at", Instant()),
+        sa.Column("undone_by", sa.String(), nullable=False, server_default=""),
     )
     parts = op.create_table(
         "review_letter_part",

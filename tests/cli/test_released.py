@@ -510,12 +510,12 @@ def read(client, address):
 
 def test_its_objection_can_be_lifted_and_its_certificates_stay(rimu):
     liaison = rimu.test_client().as_user("helena.voss@example.org")
-    issued = read(liaison, "/reviews/1/certificate")
+    issued = liaison.get("/reviews/1/certificate").text
     assert "Certificate of no objection" in issued
     assert liaison.post("/reviews/1/letters/new", data={"kind": "agrees", "lines": 3}).status_code == 303
     assert get_line(3).state == "no_objection"
-    assert read(liaison, "/reviews/1/certificate") == issued
-    assert "How the department was told was not recorded" in read(liaison, "/reviews/3/certificate")
+    assert liaison.get("/reviews/1/certificate").text == issued
+    assert "How the department was told was not recorded" in liaison.get("/reviews/3/certificate").text
     assert check_record().faults == []
 
 

@@ -75,7 +75,9 @@ def test_the_demo_is_a_cluster_with_one_weak_point(demo_app):
 def test_a_task_on_an_objection_is_for_the_action_of_its_line(demo_app):
     """Tourism objected to L3, the trade fairs."""
     listed = client_of(demo_app, Role.SECRETARIAT).get("/how-we-stand/figures/tasks-promotion").text
-    assert re.search(r"Propose a response to the objection to L3 for the board to consider<.*?>1<", listed, re.DOTALL)
+    assert re.search(
+        r"Propose a response to the objection to L3 [^<]+ for the board to consider<.*?>1<", listed, re.DOTALL
+    )
 
 
 def test_a_member_that_lost_its_vote_by_not_paying_missed_the_votes(demo_app):

@@ -93,9 +93,9 @@ def test_from_a_motion_to_a_ministrys_answer(house, visitor):
 
     helena = visitor(width=390).sign_in(LIAISON)
     helena.goto("/reviews/")
-    helena.press(re.compile("Aftercare network"), role="link")
+    helena.press(TITLE, role="link")
     helena.press("Object", role="link", exact=True)
-    helena.page.get_by_label("Legal ground", exact=True).wait_for()
+    helena.page.get_by_label("Legal ground").wait_for()
     helena.press("Cancel", role="link")
     helena.press("No objection")
     assert "has been saved" in helena.page.get_by_role("main").inner_text()

@@ -121,7 +121,7 @@ def test_no_other_page_shows_them_to_who_was_recused(app, house, number):
     vote = db.session.scalars(db.select(Decision.vote_id)).one()
     pages = {
         f"/votes/{vote}": "It is dark there.",
-        "/reviews/": "Lamp of the quay",
+        "/reviews/?q=quay": number,
         "/reviews/1": "Lamp of the quay",
         "/decisions?subject=quay": number,
     }

@@ -31,6 +31,7 @@ from tests.support.motions import fields_of
 from tests.support.moving_in import faults_of_check, mails_after_work, stored
 from tests.support.pages import refusal, text_in, wrong_fields
 from tests.support.paper import enter, press, record, undo
+from tests.support.reviews import send_letters
 from tests.support.spending import booked
 
 TODAY = date(2026, 11, 20)
@@ -85,7 +86,8 @@ def test_paper_is_no_way_around_the_departments(clerk, second, standard, ministr
     record(clerk, second, number="1", **standard, **NOW)
     page = record(clerk, second, number="2", **budget(line("L1", 100, {ministry: 50}), line("L2", 70)), **NOW)
     assert (in_force(TODAY), planned()) == ([], {"L1": 0, "L2": 70})
-    assert "not counted" in text_in(clerk.get("/reviews/2"), "decision")
+    assert "not counted" in text_in(clerk.get("/reviews/2"), "in-short")
+    send_letters()
     assert clerk.get("/votes/new?follows=2&part=L1").status_code == 200
     assert "a review" in undo(clerk, second, page)
     assert not any(key.startswith("standard-in-force") for key in mails_after_work())

@@ -36,7 +36,7 @@ from tests.support.approved import BUDGET, BUDGET_NUMBER, ELECTION_NUMBER, STATU
 from tests.support.dues import SENDER
 from tests.support.mailbox import Mailbox
 from tests.support.readback import pdf_as_seen
-from tests.support.reviews import answer_review
+from tests.support.reviews import answer_review, send_letters
 
 pytestmark = pytest.mark.usefixtures("printed_once")
 POINTS = "17. The board meets four times a year. 19. Guests sign the list."
@@ -173,9 +173,11 @@ def test_what_happens_later_is_added_with_its_date(hall):
 @pytest.mark.reads_back("pdf:reviews/certificate_paper.html")
 @pytest.mark.usefixtures("at_d")
 @pytest.mark.parametrize("answered", [True, False])
-def test_a_certificate_of_no_objection_is_fixed_and_tells_of_an_annulment(lite_app, answered):
+def test_a_certificate_of_review_is_fixed_and_tells_of_an_annulment(lite_app, answered):
     hall = Approved(lite_app, public_minor=12_500_00)
     review_id, department_id = db.session.execute(select(Review.id, Review.department_id)).one()
+    with hall.at():
+        send_letters()
     if answered:
         helena = make.user("Helena Dias")
         make.appointment(helena, Capacity.LIAISON, Role.LIAISON, department_id=department_id)
@@ -183,21 +185,19 @@ def test_a_certificate_of_no_objection_is_fixed_and_tells_of_an_annulment(lite_a
         with hall.at():
             answer_review(liaison, db.session.get_one(Review, review_id), answer=Answer.NO_OBJECTION)
             db.session.commit()
-    with hall.at(5 * 24 * 60):
+    with hall.at(16 * 24 * 60):
         run_chains()
         record_deemings()
     path = f"/reviews/{review_id}/certificate.pdf"
     issued = read(hall, path)
-    effective = ("11 Dec 2026", "Helena Dias") if answered else ("16 Dec 2026",)
-    assert in_order(
-        issued, BUDGET_NUMBER, "Tourism", "L1 Stand at the fair", *effective, "EUR 12,500.00", "15 Dec 2026"
-    )
+    answer = ("No objection", "By post", "Helena Dias") if answered else ("No response", "By post")
+    assert in_order(issued, BUDGET_NUMBER, "Tourism", "L1 Stand at the fair", "EUR 12,500.00", *answer)
 
     db.session.get_one(Department, department_id).name = "Ministry of Leisure"
     assert read(hall, path) == issued
     hall.annul(hall.budget_vote, "The offer was too dear.")
-    assert in_order(read(hall, path), "16 Dec 2026: This decision was annulled", "too dear", "L1 Stand at the fair")
-    assert pages.has(hall.get(f"/reviews/{review_id}/certificate"), "annulled")
+    assert in_order(read(hall, path), "27 Dec 2026: This decision was annulled", "too dear", "L1 Stand at the fair")
+    assert pages.has(hall.get(f"/reviews/{review_id}/certificate"), "correction-1")
 
 
 @pytest.mark.reads_back("mail:review-annulled")

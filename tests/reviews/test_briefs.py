@@ -40,13 +40,14 @@ def test_request_and_notice_enclose_the_amounts_the_text_and_its_documents(prepa
     with story.after_closing(vote):
         declare(house.staff, vote)
         notice = Mailbox().one("review-started")
-    for mail, state in ((request, "Not decided yet"), (notice, "Adopted")):
+    for mail, state in ((request, "Not decided yet"), (notice, "Answer within 15 calendar days")):
         [content] = mail.files.values()
         for said in (state, "L2 Line L2 55.00 Total 755.00", "We go to three fairs.", "Berlin in March"):
             assert said in pdf_text(content)
         assert PdfReader(BytesIO(content)).attachments["costs.csv"] == [b"Stand,700"]
 
 
+@pytest.mark.reads_back("export:reviews.brief")
 def test_a_large_one_is_linked_and_a_draft_stays_closed(lite_app, prepared, monkeypatch):
     house, vote, liaison = prepared
     monkeypatch.setattr(briefs, "LARGEST_ENCLOSED", 100)

@@ -10,11 +10,12 @@ from govern.budgets.queries.statements import get_account
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
+from govern.people.accounts.queries.people import get_user
 from govern.people.bodies.rules import BodyKind
 from govern.reviews.actions.clocks import record_deemings
 from govern.reviews.actions.letters import add_letter, confirm_letter
-from govern.reviews.models import Letter, Review
-from govern.reviews.queries.checks import check_record
+from govern.reviews.models import Letter, Review, Suspension
+from govern.reviews.queries.checks import check_ends, check_record
 from govern.reviews.queries.reviews import get_line
 from govern.reviews.rules.letters import LetterDraft, LetterKind
 from govern.services.cluster.queries import today_here
@@ -26,8 +27,10 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import budgets, spending
 from tests.support import factories as make
 from tests.support import votes as story
+from tests.support.mailbox import Mailbox
 from tests.support.pages import flashed, has, refusal, text_in
 from tests.support.reviews import DAY_0, on_day
+from tests.support.second_person import find_form
 
 L2, L6, HEALTH_L6 = 1, 2, 3
 """The lines of the budget in ``spending``; the first two are Tourism's."""
@@ -48,6 +51,10 @@ class Office:
         data |= {"kind": kind, "lines": list(lines)}
         return self.client(who).post(f"/reviews/{to}/letters/new", data=data, follow_redirects=True)
 
+    def undo(self, letter_id):
+        self.client("staff").post(f"/reviews/letters/{letter_id}/undo")
+        self.client("second").post(f"/reviews/letters/{letter_id}/undo/confirm")
+
     def confirm(self, letter_id):
         self.client("second").post(f"/reviews/letters/{letter_id}/confirm")
 
@@ -56,7 +63,7 @@ class Office:
 def office(app):
     with on_day(3):
         yield Office(app)
-        assert check_record().faults == []
+        assert [*check_record().faults, *check_ends().faults] == []
 
 
 def states():
@@ -85,6 +92,7 @@ def test_an_objection_agrees_to_the_other_lines_and_can_be_lifted(office):
         certificate = office.client("member").get(f"/reviews/{L6}/certificate")
     assert text_in(certificate, f"line-{L2}").endswith("Objected")
     assert "Objection lifted: L2" in text_in(certificate, "correction-1")
+    assert "No objection: L2 Line L2; L6" in text_in(certificate, "correction-2")
     assert "Here it is" in text_in(certificate, "remark-1")
 
 
@@ -98,6 +106,56 @@ def test_an_entered_objection_blocks_at_once_and_what_it_frees_waits_for_a_secon
     assert office.client("member").get("/papers/1").data == b"No"
     office.confirm(1)
     assert states() == ["objected", "no_objection"]
+
+
+def test_an_entered_objection_can_leave_the_other_lines_open(office):
+    office.write("staff", "objects", L2, dated=2, text="No", leaves_others="y")
+    office.confirm(1)
+    assert states() == ["objected", "running"]
+    office.write("staff", "agrees", L2, dated=3, leaves_others="y")
+    office.confirm(2)
+    assert states() == ["no_objection", "running"]
+
+
+@pytest.mark.reads_back("mail:review-undone")
+def test_a_wrong_tick_is_undone_by_two_people_and_costs_the_department_no_day(office):
+    office.write("staff", "objects", L2, dated=2, text="No")
+    secretary = office.client("staff")
+    secretary.post("/reviews/letters/1/undo")
+    secretary.post("/reviews/letters/1/undo/confirm")
+    office.confirm(1)
+    assert states() == ["objected", "running"]
+    office.write("staff", "objects", L6, dated=2, text="No")
+    with on_day(20):
+        second = office.client("second")
+        second.post(**find_form(second, f"/reviews/{L2}", "Undo the entry"))
+        assert states() == ["running", "objected"]
+        assert get_line(L2).last_day == DAY_0 + timedelta(32)
+        mail = Mailbox().one("review-undone", to=get_user(office.people["tourism"][0]).email)
+        assert mail.items == ["- Running: L2 Line L2", "- Objected: L6 Line L6"]
+
+
+def test_undoing_an_entry_with_a_wrong_date_keeps_the_right_one_blocking(office):
+    for dated in (3, 1):
+        office.write("staff", "objects", dated=dated, to=HEALTH_L6, text=f"Of day {dated}")
+    office.undo(1)
+    assert get_line(HEALTH_L6).review.remedy == "Of day 1"
+
+
+@pytest.mark.parametrize("kind", ["objects", "conditions"])
+def test_an_entry_on_the_wrong_review_is_undone_but_a_liaisons_letter_is_not(office, kind):
+    office.write("tourism", "agrees")
+    office.write("staff", kind, L2, dated=3, text="From Health")
+    secretary = office.client("staff")
+    assert secretary.post("/reviews/letters/1/undo").status_code == 422
+    secretary.post("/reviews/letters/2/undo")
+    office.client("second").post("/reviews/letters/2/undo/refuse")
+    assert has(secretary.get("/budgets/2026"), "reservations")
+    office.undo(2)
+    assert not has(secretary.get("/budgets/2026"), "reservations")
+    assert get_line(L2).review.answered_by.startswith("Helena Voss")
+    assert db.session.scalars(select(Suspension).filter_by(lifted_at=None)).all() == []
+    assert "Entered by mistake" in text_in(secretary.get(f"/reviews/{L2}/certificate"), "correction-1")
 
 
 def test_a_letter_never_undoes_a_later_one(office):

@@ -89,7 +89,7 @@ def test_a_liaison_who_is_only_invited_later_is_written_to_once(world, app):
         db.session.scalars(select(Appointment).filter_by(user_id=person.id)).one().awaits = Awaits.PERSON
         follow_notices()
         follow_notices()
-        assert "/ballot-link/" in Mailbox().one("review-started").button
+        assert "/reviews/" in Mailbox().one("review-started").button, "forwarding it signs nobody in"
         follow_notices()
         assert (last_day(world), review(world, "health", "L5").told_to) == (45, "Ines Mar")
         assert Mailbox().take() == []
@@ -171,7 +171,12 @@ def test_the_check_before_a_vote_names_the_departments_that_no_email_reaches(app
     refuse_mails_to(gone.id)
     line = SubjectDraft("budget_line", "L1", "Fairs", 100, {vacant.id: 1, refusing.id: 1, sound.id: 1})
     vote = story.prepare(house, story.adopt(house, story.simple()), subjects=[line])
-    address = f"/votes/{vote.id}/opening?closes_on=2026-12-04"
-    page = app.test_client().as_user(house.staff_user.id).get(address).text
+    address = f"/votes/{vote.id}/check"
+    page = (
+        app.test_client()
+        .as_user(house.staff_user.id)
+        .post(address, data={"closes_on": "2026-12-04", "closes_time": "12:00"})
+        .text
+    )
     warned = [name for name in ("Vacant", "Refusing", "Sound") if f"Cannot be reached by email: {name}" in page]
     assert warned == ["Vacant", "Refusing"]

@@ -60,7 +60,7 @@ STEPS = {
     "providers": "disconnect",
     "proxies": "revoke",
     "public": "switch_decision switch_face switch_patients",
-    "reviews": "confirm extend letter_sent new_letter refuse reply",
+    "reviews": "confirm confirm_undo extend letter_sent new_letter refuse refuse_undo reply undo",
     "secret_ballots": "key_holders open_ballots passphrase",
     "standards": """add_source change checker delete_draft delete_law edit_law judge_evidence judge_request move
         correct_lines discard remove revise set_kind""",

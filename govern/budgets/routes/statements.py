@@ -17,7 +17,7 @@ from govern.budgets.routes.blueprint import bp
 from govern.budgets.rules.access import may_manage_budgets, may_read_account
 from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.ledger.queries.promises import has_grants_without_payer
-from govern.reviews.mails.readers import liaisons_of
+from govern.reviews.queries.liaisons import name_reachable
 from govern.reviews.routes.reservations import show_reservations
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, get_department_by_id, today_here
@@ -75,7 +75,7 @@ def send(department: Department) -> Response:
     form = PlainForm()
     key = department.id
     chosen = {int(cost) for cost in request.form.getlist("cost") if cost.isdecimal()}
-    if names := ", ".join(liaison.user.name for liaison in liaisons_of(key)):
+    if names := name_reachable(key):
         done = _("The statement has been issued. A link to it will be emailed to %(names)s.", names=names)
     else:
         done = _("The statement has been issued. There is no liaison to email, so send the PDF yourself.")

@@ -17,7 +17,8 @@ from govern.meetings.queries.document import is_decision_reworded
 from govern.meetings.queries.lists import items_of_vote
 from govern.overview.queries.register import states_on
 from govern.overview.rules.decision_state import DecisionState
-from govern.reviews.queries.reviews import ReviewLine, lines_of
+from govern.reviews.queries.letters import Reservation, read_with_reservations
+from govern.reviews.queries.reviews import ReviewLine
 from govern.reviews.rules.effects import Effect
 from govern.tasks.models import Task
 from govern.tasks.queries.tasks import list_readable, tasks_from
@@ -44,6 +45,8 @@ class Dossier:
     papers: DossierContents
     effect: Effect
     reviews: Sequence[ReviewLine]
+    reservations: Sequence[Reservation]
+    """Everybody may see that these exist; only readers of the review get their words."""
     items: Sequence[Any]
     """The agenda items under which it was voted on, with their minutes."""
     tasks: Sequence[Any]
@@ -136,12 +139,14 @@ def load_dossier(
         electors = 0
     papers = read_dossier_contents(actor, detail, decision, electors=electors)
     state, effect = states_on([decision], today)[decision.id]
+    reviews, reservations = read_with_reservations([decision.number])
     dossier = Dossier(
         detail=detail,
         decision=decision,
         papers=papers,
         effect=effect,
         reviews=(),
+        reservations=reservations,
         items=(),
         tasks=(),
         hidden=has_conflict,
@@ -151,7 +156,6 @@ def load_dossier(
         # Whoever was kept out of the matter learns its result, and nothing of its substance.
         return replace(dossier, papers=replace(papers, subjects=(), versions=(), motion_id=None, annulment=None))
 
-    reviews = lines_of(decision.id)
     reader_of_drafts = None if official else actor
     items = items_of_vote(decision.vote_id, reader_of_drafts, barred)
     tasks = _readable_among(actor, tasks_behind(decision, reviews, items))

@@ -20,9 +20,8 @@ from govern.overview.routes.decision_rows import EFFECTS, OUTCOMES, effect_tag
 from govern.overview.routes.register_entries import ACTS
 from govern.overview.rules.access import may_export_decision, may_read_dossier, may_read_register
 from govern.overview.rules.decision_state import BY_ACT, BY_REVIEW, DecisionState
-from govern.reviews.queries.letters import list_reservations
 from govern.reviews.queries.reviews import group_lines
-from govern.reviews.queries.wording import name_reservation
+from govern.reviews.queries.wording import name_reservation, write_out_letters
 from govern.reviews.routes.reservations import show_reservations
 from govern.reviews.rules.access import may_read_reviews
 from govern.reviews.rules.clock import ReviewState
@@ -130,7 +129,7 @@ def decision(decision: DeclaredVote) -> Response:
         later_edition=later_edition,
         may_manage_register=keeps_register,
         may_export=may_export_decision(reader),
-        reservations=show_reservations(values["standing"]),
+        reservations=show_reservations(dossier.reservations, is_hidden=dossier.hidden),
         is_overdue=is_overdue,
         today=today,
         notes=decision.notes.told_to(reader),
@@ -223,7 +222,7 @@ def _page_values(dossier: Dossier, acts: Sequence[ActLine], reader: Actor) -> di
         "lines": _subject_rows(dossier),
         "reviews": [(review, *REVIEW_WORDS[review.lead.state]) for review in group_lines(dossier.reviews)],
         "opens_reviews": may_read_reviews(reader),
-        "standing": list_reservations([dossier.decision.number]) if dossier.effect.subjects else [],
+        "write_out_letters": write_out_letters,
         "name_reservation": name_reservation,
         "acts": _register_entries(() if dossier.hidden else acts, dossier.decision.number),
         "sealed": sorted(entry.commitment for entry in papers.roll if entry.commitment),

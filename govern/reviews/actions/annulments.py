@@ -6,6 +6,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
 from govern.reviews.actions.letters import drop_waiting_parts
 from govern.reviews.actions.telling import lock_up_to_date
+from govern.reviews.actions.undoing import drop_undo_request
 from govern.reviews.mails.news import mail_annulment
 from govern.reviews.queries.letters import list_letters
 from govern.reviews.queries.reviews import ReviewLine, group_lines, lines_of
@@ -23,8 +24,9 @@ def withdraw_reviews(actor: Actor, decision: Decision, reason: str) -> list[str]
         for line in waiting:
             _withdraw(actor, line, reason)
         for letter in list_letters(review.id):
-            if letter.waits:
-                drop_waiting_parts(actor, letter)
+            drop_waiting_parts(actor, letter)
+            if letter.undo_asked_by_id is not None:
+                drop_undo_request(actor, letter)
         mail_annulment(review, reason)
         if waiting:
             sentences.append(

@@ -25,7 +25,7 @@ from govern.reviews.rules.letters import (
     effect_of_agreement,
     effect_of_objection,
 )
-from govern.reviews.rules.record import ANSWERED, PAUSED, REACTED_LATE
+from govern.reviews.rules.record import ANSWERED, PAUSED, REACTED_LATE, UNANSWERED
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 
@@ -45,8 +45,13 @@ def weigh_parts(review: Correspondence, letter: Letter, parts: Sequence[LetterPa
         else:
             part.effect = effect_of_agreement(line.state, is_in_time=in_time)
     lifted = [lines[part.review_id].review.subject_code for part in parts if part.effect is LetterEffect.LIFTED]
-    replaced = list_replaced(review) if lifted else {}
-    for code in lifted:
+    check_not_replaced(review, lifted)
+
+
+def check_not_replaced(review: Correspondence, codes: Sequence[str]) -> None:
+    """Refuse to free a blocked subject that was decided again, because both versions would then apply."""
+    replaced = list_replaced(review) if codes else {}
+    for code in codes:
         if code in replaced:
             raise RuleBrokenError(
                 _(
@@ -93,6 +98,21 @@ def apply_part(actor: Actor, line: ReviewLine, letter: Letter, part: LetterPart,
         db.session.add(LateReaction(review_id=line.id, **after))
         record(actor, REACTED_LATE, "review", line.id, after=after)
     db.session.flush()
+
+
+def restore_answer(actor: Actor, line: ReviewLine, earlier: Letter | None) -> None:
+    """Put a line back to what an earlier letter made of it, or to having no answer."""
+    row = line.review
+    if earlier is None:
+        after = {"answer": None, **UNANSWERED}
+        record(actor, ANSWERED, "review", row.id, before={"state": line.state}, after=after)
+        for name, value in after.items():
+            setattr(row, name, value)
+    else:
+        [part] = [part for part in earlier.parts if part.review_id == line.id]
+        _store_answer(actor, line, earlier, part, "")
+    if row.answer is not Answer.OBJECTED:
+        _follow_suspension(row, LetterEffect.LIFTED)
 
 
 def _store_answer(actor: Actor, line: ReviewLine, letter: Letter, part: LetterPart, remark: str) -> None:

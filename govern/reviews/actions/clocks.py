@@ -101,7 +101,7 @@ def extend_review(actor: Actor, review_id: int, last_day: date) -> None:
     if not earliest <= last_day <= latest:
         raise InputError(_("Choose a day from %(first)s to %(last)s.", first=earliest, last=latest))
     for line in running:
-        _move_last_day(actor, line, last_day)
+        move_last_day(actor, line, last_day)
     send_extension(review, last_day)
 
 
@@ -110,10 +110,10 @@ def restore_days(actor: Actor, user: User, _wrong_address: str) -> None:
     for unlocked in group_lines(list_open_lines()):
         for line in lock_up_to_date(unlocked.id).lines_in(ReviewState.RUNNING):
             if line.review.told_to == user.name and not line.review.told_by:
-                _move_last_day(actor, line, today_here() + timedelta(days=line.review.days))
+                move_last_day(actor, line, today_here() + timedelta(days=line.review.days))
 
 
-def _move_last_day(actor: Actor, line: ReviewLine, last_day: date) -> None:
+def move_last_day(actor: Actor, line: ReviewLine, last_day: date) -> None:
     if line.last_day is None or last_day <= line.last_day:
         return
     row = line.review

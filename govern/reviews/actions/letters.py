@@ -68,7 +68,7 @@ def add_letter(
         _ask(actor, letter, lines)
     else:
         _answer(actor, review, letter, lines, draft)
-    _log(actor, LETTER_ADDED, letter)
+    log_letter(actor, LETTER_ADDED, letter)
 
     review = get_correspondence(review_id)
     if draft.kind is LetterKind.REPLIES:
@@ -211,10 +211,11 @@ def refuse_letter(actor: Actor, letter_id: int) -> None:
 
 
 def drop_waiting_parts(actor: Actor, letter: Letter) -> None:
-    for part in letter.parts:
-        if part.effect is LetterEffect.WAITS:
-            part.effect = LetterEffect.REFUSED
-    _note_check(actor, LETTER_REFUSED, letter)
+    waiting = [part for part in letter.parts if part.effect is LetterEffect.WAITS]
+    for part in waiting:
+        part.effect = LetterEffect.REFUSED
+    if waiting:
+        _note_check(actor, LETTER_REFUSED, letter)
 
 
 def _lock_waiting(letter_id: int) -> tuple[Correspondence, Letter, list[LetterPart]]:
@@ -229,10 +230,10 @@ def _lock_waiting(letter_id: int) -> tuple[Correspondence, Letter, list[LetterPa
 def _note_check(actor: Actor, action: str, letter: Letter) -> None:
     letter.checked_at = clock.now()
     letter.checked_by = actor.signature
-    _log(actor, action, letter)
+    log_letter(actor, action, letter)
 
 
-def _log(actor: Actor, action: str, letter: Letter) -> None:
+def log_letter(actor: Actor, action: str, letter: Letter) -> None:
     db.session.flush()
     [after] = export_letters([letter])
     record(actor, action, "review", letter.review_id, after=after)

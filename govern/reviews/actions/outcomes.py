@@ -1,5 +1,7 @@
 """What is fixed as a review goes on: when each subject first took effect, and the certificate."""
 
+from datetime import datetime
+
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
 from govern.reviews import signals
@@ -16,14 +18,17 @@ LINE_CERTIFICATE = "review_certificate"
 """The kinds of issued document: that of a whole review, and that which releases before 0.6.0 gave each line."""
 
 
-def store_first_effects(decision_id: int) -> None:
-    """Store when the subjects that are free now took effect. Silence needs no job, so call this before any letter."""
+def store_first_effects(decision_id: int, *, at: datetime | None = None) -> None:
+    """Store when the subjects that are free now took effect. Silence needs no job, so call this before any letter.
+
+    ``at``: the moment at which they were freed, where their rows would give an earlier one.
+    """
     effect = states_of([decision_id])[decision_id]
     for row in reviews_of(decision_id):
         since = effect.of(row.subject_code).since
         if row.effective_at is None and since is not None:
-            row.effective_at = since
-            record(SYSTEM, TOOK_EFFECT, "review", row.id, after={"effective_at": since})
+            row.effective_at = at or since
+            record(SYSTEM, TOOK_EFFECT, "review", row.id, after={"effective_at": row.effective_at})
     db.session.flush()
 
 

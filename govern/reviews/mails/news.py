@@ -5,16 +5,17 @@ from secrets import token_hex
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor, Capacity
+from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
 from govern.reviews import signals
 from govern.reviews.mails.readers import Reader, chairs, desks_of, liaisons_of, reads_words, secretariat, send
 from govern.reviews.models import Letter, LetterPart
 from govern.reviews.queries.letters import day_of
 from govern.reviews.queries.reviews import Correspondence, ReviewLine
-from govern.reviews.queries.wording import KINDS, describe_parts, say_who_wrote
+from govern.reviews.queries.wording import KINDS, describe_parts, list_states, say_who_wrote
 from govern.reviews.rules.letters import COUNTED, LetterEffect, LetterKind
 from govern.services.cluster.models import Department
+from govern.services.cluster.queries import day_here, today_here
 from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Part, Quote, Words
 from govern.voting.votes.models import Decision
 from govern.voting.votes.signals import result_readers
@@ -36,6 +37,34 @@ def mail_letter(actor: Actor, review: Correspondence, letter: Letter, parts: Seq
     others = [reader for reader in readers if reader.user.id not in {actor.user_id, letter.by_id}]
     key = f"review-letter:{letter.id}:{int(letter.checked_at is not None)}"
     send(key, _once_each(others), lambda reader: _write_letter(review, letter, parts, reader))
+
+
+def mail_undone(actor: Actor, review: Correspondence, letter: Letter, *, tells_all: bool) -> None:
+    """Tell those who heard of a letter that it was entered by mistake, and where the lines stand now."""
+    first = review.first
+    readers = liaisons_of(review.department_id) + desks_of(review)
+    if tells_all:
+        readers += _list_told_of_decision(review)
+
+    def write(reader: Reader) -> Words:
+        lead = _(
+            "The secretariat made a mistake when it entered a letter on %(title)s on %(day)s. "
+            "That entry has been undone.",
+            title=first.decision_title,
+            day=day_here(letter.at),
+        )
+        text: list[Part] = [lead]
+        if reads_words(reader, review):
+            text.append(Listing([Item(row) for row in list_states(review.lines)], _("Where it stands now")))
+        button = (_("See the decision"), f"/decisions/{first.number}")
+        return Words(subject=_name_event(_("Entered by mistake"), first), text=text, button=button)
+
+    others = [reader for reader in readers if reader.user.id not in {actor.user_id, letter.by_id}]
+    send(f"review-undone:{letter.id}", _once_each(others), write)
+
+
+def _name_event(what: str, line: ReviewLine) -> str:
+    return _("%(what)s: decision %(number)s, %(department)s", what=what, number=line.number, department=line.department)
 
 
 def _once_each(readers: Sequence[Reader]) -> Collection[Reader]:
@@ -70,8 +99,7 @@ def _write_letter(review: Correspondence, letter: Letter, parts: Sequence[Letter
     ]
     text: list[Part] = [f"{what}."]
     # An invited person may not read the review yet, so only the department's own liaison gets its words.
-    is_own_liaison = reader.role.startswith(Capacity.LIAISON)
-    if reads_words(reader, review) and (reader.invitation is None or is_own_liaison):
+    if reads_words(reader, review) and (reader.invitation is None or reader.is_liaison):
         facts.append(Fact(_("Reference"), letter.reference, wraps=True))
         done = [Item(f"{label}: {names}") for label, names in describe_parts(letter, parts, review.lines).items()]
         text += [Facts(facts), Quote(letter.text), Listing(done), say_who_wrote(letter)]
@@ -82,14 +110,13 @@ def _write_letter(review: Correspondence, letter: Letter, parts: Sequence[Letter
         button = (_("See the decision"), f"/decisions/{first.number}")
     if LetterEffect.SUSPENDED in effects:
         text.append(_("What is suspended does not apply until the objection is lifted. What was done before stands."))
+    if LetterEffect.LIFTED in effects:
+        text.append(_("From %(day)s, this department no longer holds that part up.", day=today_here()))
     if LetterEffect.PAUSED in effects:
         text.append(_("The review period is paused until the secretariat replies."))
-    if is_own_liaison:
+    if reader.is_liaison:
         text.append(_("If your department did not write this, tell the secretariat and the chair."))
-    subject = _(
-        "%(what)s: decision %(number)s, %(department)s", what=what, number=first.number, department=first.department
-    )
-    return Words(subject=subject, text=text, button=button)
+    return Words(subject=_name_event(what, first), text=text, button=button)
 
 
 def remind_to_reply(review: Correspondence, line: ReviewLine) -> None:
@@ -119,13 +146,7 @@ def mail_deemed(review: Correspondence, lines: Sequence[ReviewLine]) -> None:
         if reads_words(reader, review):
             text.append(Listing([Item(line.name) for line in lines]))
             button = (_("See the review"), f"/reviews/{review.id}")
-        subject = _(
-            "%(what)s: decision %(number)s, %(department)s",
-            what=_("No answer in time"),
-            number=first.number,
-            department=first.department,
-        )
-        return Words(subject=subject, text=text, button=button)
+        return Words(subject=_name_event(_("No answer in time"), first), text=text, button=button)
 
     send(f"review-deemed:{lines[0].id}", liaisons_of(review.department_id) + desks_of(review), write)
 

@@ -16,9 +16,8 @@ from govern.kernel.canonical import digest
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import shown
-from govern.people.accounts.actions.mails import link_accepts
 from govern.people.accounts.models import User
-from govern.reviews.mails.readers import Reader, as_liaison, reads_words, send
+from govern.reviews.mails.readers import Reader, as_liaison, reads_words, send, with_link
 from govern.reviews.models import Letter, Review
 from govern.reviews.queries.letters import get_letter
 from govern.reviews.queries.liaisons import can_answer, list_liaisons
@@ -36,9 +35,9 @@ from govern.reviews.rules.letters import LETTER_PLACE
 from govern.services.cluster.queries import day_here, get_cluster, today_here
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.notices import note_mails
-from govern.services.notifications.models import Mail, NoticeMail
+from govern.services.notifications.models import NoticeMail
 from govern.services.notifications.queries import list_queued
-from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Part, Quote, Words, parts_of
+from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Part, Quote, Words
 from govern.voting.votes.actions.mails import may_read_words
 from govern.voting.votes.queries.briefs import enclose_brief, path_of_brief
 from govern.voting.votes.queries.votes import get_vote
@@ -135,7 +134,7 @@ def rewrite_notice(pieces: Sequence[str]) -> Words | None:
     reader, lines = _find_reader(review, key)
     if reader is None or not lines:
         return None
-    return _with_stored_button(_write_notice(review, lines, reader), key, reader)
+    return with_link(_write_notice(review, lines, reader), reader)
 
 
 def rewrite_reply(pieces: Sequence[str]) -> Words | None:
@@ -145,7 +144,7 @@ def rewrite_reply(pieces: Sequence[str]) -> Words | None:
     reader, lines = _find_reader(review, key)
     if reader is None:
         return None
-    return _with_stored_button(_write_reply(review, letter, lines, reader), key, reader)
+    return with_link(_write_reply(review, letter, lines, reader), reader)
 
 
 def _find_reader(review: Correspondence, key: str) -> tuple[Reader | None, list[ReviewLine]]:
@@ -157,16 +156,6 @@ def _find_reader(review: Correspondence, key: str) -> tuple[Reader | None, list[
         if reader.user.id == user_id and carried <= {line.id for line in lines}:
             return reader, lines
     return None, []
-
-
-def _with_stored_button(words: Words, key: str, reader: Reader) -> Words:
-    """Keep the button that the email was queued with: a link that accepts an invitation cannot be made now."""
-    stored = db.session.scalars(select(Mail.button).where(Mail.key == key)).one()
-    label, _colon, address = stored.partition(":\n")
-    words["button"] = (label, address)
-    if reader.invitation:
-        words["text"] = [*parts_of(words["text"]), link_accepts(reader.invitation)]
-    return words
 
 
 def _last_day(lines: Sequence[ReviewLine]) -> date:

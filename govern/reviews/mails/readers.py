@@ -7,6 +7,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel.actor import Capacity, Role
+from govern.kernel.messages import gettext as _
 from govern.people.accounts.actions.login import accepting_button
 from govern.people.accounts.actions.mails import link_accepts
 from govern.people.accounts.models import Appointment, User
@@ -31,26 +32,44 @@ class Reader(NamedTuple):
     role: str
     invitation: Appointment | None = None
 
+    @property
+    def is_liaison(self) -> bool:
+        return self.role.startswith(Capacity.LIAISON)
+
 
 def send(key: str, readers: Iterable[Reader], write: Callable[[Reader], Words], *, enclosure: str = "") -> None:
     """Queue an email for each reader, once. The button that ``write`` returns has a path, which becomes a link."""
     for reader in readers:
         with translated_for(reader.user):
-            words = write(reader)
-            if button := words.get("button"):
-                label, path = button
-                words["button"] = (label, link(path, reader.role))
-                if reader.invitation:
-                    words["text"] = [*parts_of(words["text"]), link_accepts(reader.invitation)]
-                    words["button"] = accepting_button(reader.invitation, path)
+            words = with_link(write(reader), reader)
             queue_mail(
                 key=f"{key}:{reader.user.id}",
                 to=reader.user.email,
                 user_id=reader.user.id,
-                secret=reader.invitation is not None,
+                secret=reader.invitation is not None and not reader.is_liaison,
                 enclosure=enclosure,
                 **words,
             )
+
+
+def with_link(words: Words, reader: Reader) -> Words:
+    """Turn the path of the button into this reader's link."""
+    button = words.get("button")
+    if button is None:
+        return words
+    label, path = button
+    words["button"] = (label, link(path, reader.role))
+    if reader.invitation and reader.is_liaison:
+        # An office passes these emails on, so their link must not sign anybody in.
+        way_in = _(
+            "To open this in Govern, sign in with your email address and accept your invitation. "
+            "You can also write to the secretariat."
+        )
+        words["text"] = [*parts_of(words["text"]), way_in]
+    elif reader.invitation:
+        words["text"] = [*parts_of(words["text"]), link_accepts(reader.invitation)]
+        words["button"] = accepting_button(reader.invitation, path)
+    return words
 
 
 def reads_words(reader: Reader, review: Correspondence) -> bool:

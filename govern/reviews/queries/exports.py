@@ -34,7 +34,21 @@ EXPORTED_COLUMNS = (
     "effective_at",
 )
 QUESTION_COLUMNS = ("asked_at", "asked_by", "question", "answered_at", "answered_by", "reply")
-LETTER_COLUMNS = ("id", "kind", "dated_on", "reference", "text", "ground", "at", "by", "checked_at", "checked_by")
+LETTER_COLUMNS = (
+    "id",
+    "kind",
+    "dated_on",
+    "reference",
+    "text",
+    "ground",
+    "at",
+    "by",
+    "checked_at",
+    "checked_by",
+    "undo_asked_by",
+    "undone_at",
+    "undone_by",
+)
 LATE_COLUMNS = ("at", "by", "answer", "ground", "remark")
 
 

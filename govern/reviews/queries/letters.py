@@ -15,6 +15,8 @@ from govern.reviews.rules.letters import ANSWERS, COUNTED, DECIDING, HOLDING, Le
 from govern.services.cluster.queries import day_here
 from govern.voting.votes.models import Decision
 
+AWAITS_SECOND_PERSON = Letter.undo_asked_by_id.is_not(None) | Letter.parts.any(LetterPart.effect == LetterEffect.WAITS)
+
 
 def day_of(letter: Letter) -> date:
     return letter.dated_on or day_here(letter.at)
@@ -39,7 +41,7 @@ def list_letters(*review_ids: int) -> Sequence[Letter]:
 
 
 def list_waiting_letters() -> Sequence[Letter]:
-    return _load(Letter.parts.any(LetterPart.effect == LetterEffect.WAITS))
+    return _load(AWAITS_SECOND_PERSON)
 
 
 def _load(which: ColumnElement[bool]) -> Sequence[Letter]:
@@ -71,20 +73,35 @@ class Reservation(NamedTuple):
 
 
 def list_reservations(numbers: Collection[str]) -> list[Reservation]:
-    """Return what stands on the lines of the decisions with these numbers, oldest first.
-
-    Conditions add up until the department agrees without any. An objection stands until its next answer.
-    """
+    """Return what stands on the lines of the decisions with these numbers, oldest first."""
     if not numbers:
         return []
+    _lines, reservations = read_with_reservations(numbers)
+    return reservations
+
+
+def read_with_reservations(numbers: Collection[str]) -> tuple[list[ReviewLine], list[Reservation]]:
+    """Return all lines of these decisions, and what stands on them, with one statement."""
     statement = (
         lines_statement()
         .add_columns(Letter, LetterPart.effect)
-        .join(LetterPart, LetterPart.review_id == Review.id)
-        .join(Letter, Letter.id == LetterPart.letter_id)
-        .where(Decision.number.in_(numbers), Letter.kind.in_(ANSWERS), LetterPart.named)
+        .outerjoin(LetterPart, (LetterPart.review_id == Review.id) & LetterPart.named)
+        .outerjoin(Letter, (Letter.id == LetterPart.letter_id) & Letter.kind.in_(ANSWERS))
+        .where(Decision.number.in_(numbers))
+        .order_by(Review.id)
     )
-    answers = [Reservation(ReviewLine(*row), letter, effect) for *row, letter, effect in db.session.execute(statement)]
+    lines = {}
+    answers = []
+    for *columns, letter, effect in db.session.execute(statement):
+        line = ReviewLine(*columns)
+        lines[line.id] = line
+        if letter is not None:
+            answers.append(Reservation(line, letter, effect))
+    return list(lines.values()), _keep_standing(answers)
+
+
+def _keep_standing(answers: list[Reservation]) -> list[Reservation]:
+    """Conditions add up until the department agrees without any. An objection stands until its next answer."""
     answers.sort(key=lambda answer: (order_of(answer.letter), answer.line.id))
     conditions: dict[int, list[Reservation]] = {}
     objections: dict[int, Reservation] = {}
@@ -92,7 +109,7 @@ def list_reservations(numbers: Collection[str]) -> list[Reservation]:
         line_id = answer.line.id
         kind = answer.letter.kind
         # The days may run out while a letter waits for its second person, so its conditions show at once.
-        if kind is LetterKind.CONDITIONS and answer.effect is not LetterEffect.REFUSED:
+        if kind is LetterKind.CONDITIONS and answer.effect not in {LetterEffect.REFUSED, LetterEffect.UNDONE}:
             conditions.setdefault(line_id, []).append(answer)
         if answer.effect not in COUNTED:
             continue

@@ -81,11 +81,20 @@ def nobody_answers() -> ColumnElement[bool]:
     return ~free.correlate(Review).exists()
 
 
+def _has_working_address() -> ColumnElement[bool]:
+    return ~exists().where(Mail.to == User.email, is_undelivered())
+
+
+def name_reachable(department_id: int) -> str:
+    """Name the department's liaisons whose email is not known to fail."""
+    statement = select(User.name).where(is_liaison_of(department_id, today_here()), _has_working_address())
+    return ", ".join(db.session.scalars(statement.order_by(User.id)))
+
+
 def list_unreachable(motion_id: int) -> Sequence[str]:
     """Return the names of the departments that no email could ask about a subject of this motion."""
-    has_bad_address = exists().where(Mail.to == User.email, is_undelivered())
     reachable = select(User.id).where(
-        can_answer(SubjectShare.department_id, Subject.code, today_here()), ~has_bad_address
+        can_answer(SubjectShare.department_id, Subject.code, today_here()), _has_working_address()
     )
     unreached = select(SubjectShare.department_id).join(Subject)
     unreached = unreached.where(Subject.motion_id == motion_id, ~reachable.correlate(Subject, SubjectShare).exists())

@@ -5,8 +5,8 @@ from datetime import date
 
 from govern.kernel.messages import gettext as _
 from govern.reviews.models import Letter, LetterPart, Review
-from govern.reviews.queries.letters import Reservation, day_of
-from govern.reviews.queries.reviews import ReviewLine
+from govern.reviews.queries.letters import Reservation, day_of, list_letters, order_of
+from govern.reviews.queries.reviews import Correspondence, ReviewLine
 from govern.reviews.rules.clock import Ground, ReviewState
 from govern.reviews.rules.letters import ANSWERS, LetterEffect, LetterKind
 from govern.services.cluster.queries import day_here
@@ -42,6 +42,7 @@ EFFECTS = {
     LetterEffect.OVERTAKEN: _("Already answered by a later letter"),
     LetterEffect.WAITS: _("Agreed once a second person confirms the entry"),
     LetterEffect.REFUSED: _("Not confirmed, so it does not count"),
+    LetterEffect.UNDONE: _("Entered by mistake, so it does not count"),
 }
 
 
@@ -79,17 +80,26 @@ def describe_parts(letter: Letter, parts: Iterable[LetterPart], lines: Iterable[
 
 
 def name_letter(letter: Letter) -> str:
-    return _("%(kind)s, dated %(day)s", kind=KINDS[letter.kind], day=day_of(letter))
+    kind = _("Entered by mistake") if letter.undone_at else KINDS[letter.kind]
+    return _("%(kind)s, dated %(day)s", kind=kind, day=day_of(letter))
 
 
 def say_who_wrote(letter: Letter) -> str:
     if not letter.is_entered:
         return str(_("Written by %(name)s.", name=letter.by))
     sentences = [_("Entered by %(name)s on %(day)s.", name=letter.by, day=day_here(letter.at))]
-    is_refused = any(part.effect is LetterEffect.REFUSED for part in letter.parts)
-    if letter.checked_at and not is_refused:
+    if letter.checked_at and letter.is_confirmed:
         sentences.append(
             _("Confirmed by %(name)s on %(day)s.", name=letter.checked_by, day=day_here(letter.checked_at))
+        )
+    if letter.undone_at:
+        names = {"name": letter.undo_asked_by, "second": letter.undone_by}
+        sentences.append(
+            _(
+                "Undone on %(day)s by %(name)s, with the agreement of %(second)s.",
+                day=day_here(letter.undone_at),
+                **names,
+            )
         )
     return " ".join(map(str, sentences))
 
@@ -107,6 +117,18 @@ def write_out(letter: Letter, lines: Iterable[ReviewLine]) -> list[str]:
     if letter.text:
         rows.append(f"“{letter.text}”")
     return [*rows, say_who_wrote(letter)]
+
+
+def write_out_letters(review: Correspondence) -> list[str]:
+    return ["\n".join(write_out(letter, review.lines)) for letter in sorted(list_letters(review.id), key=order_of)]
+
+
+def list_states(lines: Iterable[ReviewLine]) -> list[str]:
+    """Return a row for each state that these lines are in, with their names."""
+    names: dict[ReviewState, list[str]] = {}
+    for line in lines:
+        names.setdefault(line.state, []).append(line.name)
+    return [f"{STATES[state]}: {'; '.join(of_state)}" for state, of_state in names.items()]
 
 
 def say_how_told(review: Review) -> str:

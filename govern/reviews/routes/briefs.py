@@ -13,9 +13,12 @@ from govern.finance.invoices.queries.papers import sender_on
 from govern.kernel.errors import NotAllowedError
 from govern.kernel.texts import as_file_name
 from govern.kernel.writing import MEGABYTE
+from govern.reviews.queries.reviews import ReviewLine, lines_of
+from govern.reviews.queries.wording import say_silence
 from govern.reviews.routes.blueprint import bp
 from govern.reviews.routes.reviews import check_papers
 from govern.reviews.rules.access import may_see_decided_text
+from govern.reviews.rules.clock import OPEN
 from govern.reviews.rules.letters import LETTER_PLACE
 from govern.services.attachments.queries import PackPaper, papers_of, prepare_paper
 from govern.services.attachments.rules.renderer import Renderer
@@ -88,10 +91,19 @@ def _context(vote: VoteDetail, department: Department) -> dict[str, Any]:
         "sender": replace(sender_on(today_here()), iban=""),  # it asks for no payment
         "address": address,
         "vote": vote,
+        "today": today_here(),
         "state": state,
+        "waiting": _list_waiting(vote, department),
+        "say_silence": say_silence,
+        "answer_to": cluster.help_email,
         "department": department,
         "subjects": [subject for subject in subjects_of(vote.motion.id) if department.id in subject.shares],
     }
+
+
+def _list_waiting(vote: VoteDetail, department: Department) -> list[ReviewLine]:
+    lines = lines_of(vote.decision.id) if vote.decision else []
+    return [line for line in lines if line.review.department_id == department.id and line.state in OPEN]
 
 
 def _name_state(vote: VoteDetail) -> str:

@@ -8,15 +8,18 @@ from werkzeug.wrappers import Response
 
 from govern.finance.invoices.queries.papers import letterhead_on
 from govern.kernel.errors import NotFoundError
+from govern.kernel.messages import gettext as _
 from govern.reviews.actions.outcomes import CERTIFICATE, LINE_CERTIFICATE
 from govern.reviews.models import Letter, Review
 from govern.reviews.queries.letters import list_letters, list_reservations
 from govern.reviews.queries.reviews import Correspondence, ReviewLine, get_correspondence, get_line
-from govern.reviews.queries.wording import write_out
+from govern.reviews.queries.wording import list_states, write_out
 from govern.reviews.routes.blueprint import bp
 from govern.reviews.routes.reviews import check_papers, describe_letters
 from govern.reviews.rules.access import may_read_reviews
-from govern.reviews.rules.letters import ANSWERS
+from govern.reviews.rules.clock import ReviewState
+from govern.reviews.rules.letters import ANSWERS, LETTER_PLACE
+from govern.services.attachments.queries import list_papers
 from govern.services.cluster.queries import day_at_the_time, get_cluster, today_here
 from govern.services.documents.handlers.rendering import as_issued, draft_wording
 from govern.services.documents.queries.issued import get_issued
@@ -61,7 +64,7 @@ def get_copy(review_id: int) -> Copy:
     last_printed = review.first.review.certified_up_to
     if last_printed is None:
         raise NotFoundError
-    later = [letter for letter in list_letters(review.id) if letter.id > last_printed]
+    later = [letter for letter in list_letters(review.id) if letter.id > last_printed or letter.undone_at]
     return _with_additions(get_issued(CERTIFICATE, review.id), later, review.lines)
 
 
@@ -72,10 +75,19 @@ def get_line_copy(line_id: int) -> Copy:
 
 def _with_additions(issued: Issued, later: Sequence[Letter], lines: Sequence[ReviewLine]) -> Copy:
     additions = []
+    scans = list_papers(LETTER_PLACE, [letter.id for letter in later])
     with as_issued(issued.wording):
         for letter in later:
-            day = day_at_the_time(letter.checked_at or letter.at)
-            additions.append(Addition(day, "\n".join(write_out(letter, lines)), corrects=letter.kind in ANSWERS))
+            day = day_at_the_time(letter.undone_at or letter.checked_at or letter.at)
+            rows = write_out(letter, lines)
+            rows += [f"{scan.paper.name} · SHA-256 {scan.paper.sha256}" for scan in scans.get(letter.id, ())]
+            additions.append(Addition(day, "\n".join(rows), corrects=letter.kind in ANSWERS))
+        if any(addition.corrects for addition in additions):
+            # The issued table keeps the first outcome.
+            days = [addition.day for addition in additions if addition.corrects]
+            days += [line.last_day for line in lines if line.state is ReviewState.DEEMED and line.last_day]
+            rows = [str(_("Where it stands now")), *list_states(lines)]
+            additions.append(Addition(max(days), "\n".join(rows), corrects=True))
     return Copy(issued, [*additions, *tell_annulment(lines[0].review.decision_id, with_reason=True)])
 
 

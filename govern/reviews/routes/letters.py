@@ -1,4 +1,4 @@
-"""The form for a letter, and the second person's check of one that the secretariat entered."""
+"""The form for a letter of either side."""
 
 from typing import Any
 
@@ -7,24 +7,23 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.database import start_writing
-from govern.people.accounts.routes.stand_in import Question
-from govern.reviews.actions.letters import add_letter, confirm_letter, refuse_letter
+from govern.reviews.actions.letters import add_letter
 from govern.reviews.forms import LetterForm
 from govern.reviews.models import Letter
-from govern.reviews.queries.letters import get_letter, list_letters, list_reservations
-from govern.reviews.queries.liaisons import lines_open_to, list_liaisons
+from govern.reviews.queries.letters import list_letters, list_reservations
+from govern.reviews.queries.liaisons import lines_open_to, list_liaisons, name_reachable
 from govern.reviews.queries.reviews import Correspondence, get_correspondence
 from govern.reviews.queries.wording import name_reservation
 from govern.reviews.routes.blueprint import bp
 from govern.reviews.routes.reviews import check_papers, describe_letters
 from govern.reviews.rules.access import may_add_letter, may_manage_reviews
+from govern.reviews.rules.clock import ReviewState
 from govern.reviews.rules.letters import LetterEffect, LetterKind
-from govern.second_person import describe_ending
 from govern.services.attachments.forms import uploads
 from govern.services.attachments.rules.uploads import LARGEST, MOST_AT_ONCE
 from govern.voting.votes.queries.votes import get_vote
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, flash_message, prefilled, run_and_flash
+from govern.web.forms import attempt, flash_message, prefilled
 from govern.web.pages import page
 from govern.web.transaction import reads_first, take_files
 
@@ -43,7 +42,10 @@ def new_letter(review: Correspondence) -> Response:
     """Take a letter of either side. ``?say=`` has chosen its kind."""
     check_papers(get_vote(review.first.vote_id))
     review_id = review.id
-    form = prefilled(LetterForm, kind=request.args.get("say"))
+    kind = request.args.get("say")
+    blocked = [line.id for line in review.lines_in(ReviewState.OBJECTED)]
+    lifts_only_one = kind == LetterKind.AGREES and len(blocked) == 1
+    form = prefilled(LetterForm, kind=kind, lines=blocked if lifts_only_one else [])
     form.lines.offer({str(line.id): line.name for line in review.lines})
     if form.validate_on_submit():
         files = uploads([form.file.data])  # checking it takes time, so it comes before the write lock
@@ -70,7 +72,7 @@ def letter_page(review: Correspondence, form: LetterForm) -> Response:
         lines=lines,
         is_reply=is_reply,
         enters=is_staff and not is_reply,
-        liaisons=liaisons,
+        reachable=name_reachable(review.department_id) if is_reply else "",
         reservations=reservations,
         standing={str(each.line.id): name_reservation(each) for each in reservations},
         largest=LARGEST,
@@ -96,37 +98,3 @@ def say_saved(letter: Letter) -> Response:
     else:
         flash_message(_("The letter has been saved."))
     return redirect(url_for("reviews.show", review_id=letter.review_id), code=303)
-
-
-@bp.post("/letters/<int:letter_id>/confirm")
-@allow(may_manage_reviews, letter=get_letter)
-def confirm(letter: Letter) -> Response:
-    back = _check_and_link(letter)
-    run_and_flash(lambda: confirm_letter(actor(), letter.id), _("Request confirmed"))
-    return redirect(back, code=303)
-
-
-@bp.post("/letters/<int:letter_id>/refuse")
-@allow(may_manage_reviews, letter=get_letter)
-def refuse(letter: Letter) -> Response:
-    back = _check_and_link(letter)
-    run_and_flash(lambda: refuse_letter(actor(), letter.id), describe_ending(actor(), letter.by_id))
-    return redirect(back, code=303)
-
-
-def _check_and_link(letter: Letter) -> str:
-    check_papers(get_vote(get_correspondence(letter.review_id).first.vote_id))
-    return url_for("reviews.show", review_id=letter.review_id)
-
-
-def ask_about_letter(letter_id: int) -> Question:
-    """Return what the chair or an auditor reads and answers in the place of a second secretary."""
-    letter = get_letter(letter_id)
-    return Question(
-        _("Confirm the entry"),
-        agree=lambda stand_in: confirm_letter(stand_in, letter_id),
-        refuse=lambda stand_in: refuse_letter(stand_in, letter_id),
-        notes=[_("Confirm only if the department's letter says what was entered.")],
-        template="reviews/to_confirm.html",
-        values=describe_letters(get_correspondence(letter.review_id), [letter]),
-    )

@@ -20,18 +20,21 @@ class ShownReservation(NamedTuple):
     href: str
 
 
-def show_reservations(reservations: Sequence[Reservation]) -> list[ShownReservation]:
-    """Return one entry for each letter, for ``reviews/reservations.html``."""
+def show_reservations(reservations: Sequence[Reservation], *, is_hidden: bool | None = None) -> list[ShownReservation]:
+    """Return one entry for each letter, for ``reviews/reservations.html``.
+
+    ``is_hidden``: whether the reader is kept from their decision, where the caller knows that already.
+    """
     if not reservations:
         return []
-    barred = barred_for(actor())
+    hidden_votes = barred_for(actor()).votes if is_hidden is None else []
     by_letter: dict[tuple[int, str], list[Reservation]] = {}
     for reservation in reservations:
         by_letter.setdefault((reservation.letter.id, name_reservation(reservation)), []).append(reservation)
     shown = []
     for (_letter_id, what), of_letter in by_letter.items():
         line, letter, _effect = of_letter[0]
-        if may_read_reviews(actor()) and not barred.hides(line.vote_id):
+        if may_read_reviews(actor()) and not is_hidden and line.vote_id not in hidden_votes:
             names = "; ".join(each.line.name for each in of_letter)
             href = url_for("reviews.show", review_id=letter.review_id)
             shown.append(ShownReservation(f"{line.department} · {what}: {names}", letter.text, href))

@@ -102,6 +102,7 @@ def review_page(review: Correspondence, tried: FlaskForm | None = None) -> Respo
         "reviews/show.html",
         form=tried,
         sent_form=tried if isinstance(tried, LetterSentForm) else LetterSentForm(formdata=None),
+        first=review.first,
         detail=detail,
         answers=answers,
         manages=manages,

@@ -12,8 +12,8 @@ from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.ledger.routes.exports import amount_cell
 from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
-from govern.reviews.queries.letters import find_answer
-from govern.reviews.queries.wording import GROUNDS, STATES, list_tellings, write_out
+from govern.reviews.queries.letters import find_answer, list_reservations
+from govern.reviews.queries.wording import GROUNDS, STATES, flag_reservation, list_tellings, write_out
 from govern.reviews.queries.years import DepartmentYear, YearRow, get_year, list_years
 from govern.reviews.routes.blueprint import bp
 from govern.reviews.rules.access import may_read_reviews
@@ -170,6 +170,8 @@ def _context(reviews: DepartmentYear) -> dict[str, Any]:
         "found": reviews,
         "now": clock.now(),
         "states": STATES,
+        "reservations": list_reservations({row.line.number for row in reviews.rows}),
+        "flag_reservation": flag_reservation,
         "write_out": write_out,
         "list_tellings": list_tellings,
         "since": _status_today,

@@ -42,6 +42,7 @@ class LetterEffect(StrEnum):
     """A later letter had already answered."""
     WAITS = "waits"
     REFUSED = "refused"
+    UNDONE = "undone"
 
 
 HOLDING = frozenset({LetterEffect.BLOCKED, LetterEffect.SUSPENDED})
@@ -60,9 +61,9 @@ class LetterDraft:
     ground: Ground | None = None
     dated_on: date | None = None
     leaves_others: bool = False
-    """It says nothing about the lines that are not ticked, like the forms before 0.6.0."""
+    """It says nothing about the lines that are not ticked."""
     remark: str = ""
-    """What those forms took beside the remedy of an objection."""
+    """What the forms before 0.6.0 took beside the remedy of an objection."""
 
     @property
     def words(self) -> str:

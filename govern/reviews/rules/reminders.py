@@ -39,7 +39,7 @@ def is_reminder_due(review: RemindedReview, now: datetime, zone: str) -> bool:
 
     Reminders that were missed, for example while the worker was down, become a single one.
     """
-    if review.notified_at is None or review.ends_at is None:
+    if review.notified_at is None or review.ends_at is None or now >= review.ends_at:
         return False
     last_day = local_day(review.ends_at - TICK, zone)
     told_at = review.reminded_at or review.notified_at

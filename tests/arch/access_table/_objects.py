@@ -187,6 +187,7 @@ def make_objects():
     # In the demo a colleague wrote these minutes, and only their writer may sign them as such.
     db.session.get_one(Meeting, 1).writer_id = staff.user_id
     found = {name: row.id for name, row in made.items()} | {"asked_review": _asked_review()} | spent
+    found["certified_review"] = db.session.scalar(select(Review.id).where(Review.certified_up_to.is_not(None)))
     db.session.commit()
     while seal():
         db.session.commit()

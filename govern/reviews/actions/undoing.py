@@ -1,0 +1,121 @@
+"""Undoing a letter that the secretariat entered by mistake. That can free a line, so it takes a second person."""
+
+from collections.abc import Collection, Sequence
+
+from govern.kernel import clock
+from govern.kernel.actor import Actor
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_agreement, tell_asker_of_refusal
+from govern.reviews import signals
+from govern.reviews.actions.answers import apply_part, check_not_replaced, objects, restore_answer, weigh_parts
+from govern.reviews.actions.clocks import move_last_day
+from govern.reviews.actions.letters import drop_waiting_parts, log_letter
+from govern.reviews.actions.outcomes import conclude, store_first_effects
+from govern.reviews.actions.telling import lock_up_to_date
+from govern.reviews.mails.news import mail_undone
+from govern.reviews.models import Letter
+from govern.reviews.queries.letters import find_answer, get_letter, list_letters
+from govern.reviews.queries.reviews import Correspondence, ReviewLine
+from govern.reviews.rules.letters import HOLDING, LetterEffect
+from govern.reviews.rules.record import LETTER_COUNTED, LETTER_UNDONE, UNDO_ASKED, UNDO_REFUSED
+from govern.reviews.second_person import describe_entry
+from govern.second_person import check_asked, check_second_person
+from govern.services.cluster.queries import day_here, today_here
+from govern.voting.votes.queries.votes import find_annulment
+
+
+def ask_to_undo(actor: Actor, letter_id: int) -> None:
+    """Ask a second person to agree that an entry was a mistake. Any part of it that still waits is withdrawn."""
+    review, letter = _lock(letter_id)
+    if letter.undo_asked_by_id is not None or not letter.undoable_parts or find_annulment(review.decision_id):
+        raise RuleBrokenError(_("This entry cannot be undone, or that has already been asked for."))
+    check_not_replaced(review, [line.review.subject_code for line in _list_answered_by(review, letter)])
+    drop_waiting_parts(actor, letter)
+    letter.undo_asked_by_id = actor.user_id
+    letter.undo_asked_by = actor.signature
+    log_letter(actor, UNDO_ASKED, letter)
+    ask_second_person(describe_entry(letter, review.first))
+
+
+def undo_letter(actor: Actor, letter_id: int) -> None:
+    """Agree to the undoing: from now on each line stands as the other letters leave it. The entry stays in the list."""
+    review, letter = _lock(letter_id)
+    check_second_person(actor.user_id, letter.undo_asked_by_id)
+    answered = _list_answered_by(review, letter)
+    check_not_replaced(review, [line.review.subject_code for line in answered])
+    tell_asker_of_agreement(actor, describe_entry(letter, review.first))
+    store_first_effects(review.decision_id)
+
+    parts = letter.undoable_parts
+    had_blocked = any(part.effect in HOLDING for part in parts)
+    for part in parts:
+        part.effect = LetterEffect.UNDONE
+    letter.undo_asked_by_id = None
+    letter.undone_at = clock.now()
+    letter.undone_by = actor.signature
+    log_letter(actor, LETTER_UNDONE, letter)
+
+    letters = list_letters(review.id)
+    for line in answered:
+        restore_answer(actor, line, find_answer(letters, line.id))
+    blocks_anew = _count_overtaken_objections(actor, review, letters, {part.review_id for part in parts})
+    for line in answered:
+        _give_days_back(actor, line, letter)
+    store_first_effects(review.decision_id, at=clock.now())
+    conclude(review)
+    mail_undone(actor, review, letter, tells_all=blocks_anew or any(objects(letter, part) for part in parts))
+    if had_blocked or blocks_anew:
+        signals.objections_changed.send(actor, review)
+
+
+def keep_letter(actor: Actor, letter_id: int) -> None:
+    """Refuse or withdraw the request to undo an entry."""
+    review, letter = _lock(letter_id)
+    check_asked(letter.undo_asked_by_id)
+    tell_asker_of_refusal(actor, describe_entry(letter, review.first))
+    drop_undo_request(actor, letter)
+    conclude(review)
+
+
+def drop_undo_request(actor: Actor, letter: Letter) -> None:
+    letter.undo_asked_by_id = None
+    letter.undo_asked_by = ""
+    log_letter(actor, UNDO_REFUSED, letter)
+
+
+def _lock(letter_id: int) -> tuple[Correspondence, Letter]:
+    review = lock_up_to_date(get_letter(letter_id).review_id)
+    return review, get_letter(letter_id)
+
+
+def _list_answered_by(review: Correspondence, letter: Letter) -> list[ReviewLine]:
+    """Return the lines that would lose their answer with this letter."""
+    letters = list_letters(review.id)
+    line_ids = {part.review_id for part in letter.undoable_parts}
+    return [line for line in review.lines if line.id in line_ids and find_answer(letters, line.id) is letter]
+
+
+def _count_overtaken_objections(
+    actor: Actor, review: Correspondence, letters: Sequence[Letter], line_ids: Collection[int]
+) -> bool:
+    """Apply the objections to these lines that only a mistaken date had outweighed. Return whether there were any."""
+    lines = {line.id: line for line in review.lines}
+    any_counts = False
+    for letter in letters:
+        overtaken = [part for part in letter.parts if part.effect is LetterEffect.OVERTAKEN]
+        parts = [part for part in overtaken if objects(letter, part) and part.review_id in line_ids]
+        weigh_parts(review, letter, parts)
+        for part in parts:
+            apply_part(actor, lines[part.review_id], letter, part)
+        if any(part.effect is not LetterEffect.OVERTAKEN for part in parts):
+            log_letter(actor, LETTER_COUNTED, letter)
+            any_counts = True
+    return any_counts
+
+
+def _give_days_back(actor: Actor, line: ReviewLine, letter: Letter) -> None:
+    """Do not count as silence the days on which a line looked answered."""
+    entered_on = day_here(letter.at)
+    if line.review.answer is None and line.last_day is not None and entered_on <= line.last_day:
+        move_last_day(actor, line, line.last_day + (today_here() - entered_on))
