@@ -8,7 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.reviews.rules.clock import Answer, Ground
-from govern.reviews.rules.letters import ANSWERS, HOLDING, LetterEffect, LetterKind
+from govern.reviews.rules.letters import LetterEffect, LetterKind
 from govern.services.audit.models import certified
 
 
@@ -106,7 +106,7 @@ class LateReaction(Model):
 
 @certified()
 class Suspension(Model):
-    """The time for which an objection held a subject that had already taken effect."""
+    """The time for which an objection, or an undone agreement, held a subject that had already taken effect."""
 
     __tablename__ = "review_suspension"
 
@@ -156,13 +156,9 @@ class Letter(Model):
 
     @property
     def undoable_parts(self) -> list["LetterPart"]:
-        """What an entered answer has done, except what it freed with a second person: others have relied on that."""
-        if not self.is_entered or self.kind not in ANSWERS:
-            return []
-        effects = HOLDING | {LetterEffect.NOTED, LetterEffect.OVERTAKEN}
-        if not self.is_confirmed:
-            effects |= {LetterEffect.AGREED}
-        return [part for part in self.parts if part.effect in effects]
+        """What the secretariat's entry of a letter has done. What a liaison wrote is changed only by another letter."""
+        idle = {LetterEffect.WAITS, LetterEffect.REFUSED, LetterEffect.UNDONE}
+        return [part for part in self.parts if self.is_entered and part.effect not in idle]
 
     @property
     def is_confirmed(self) -> bool:

@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 from govern.extensions import db
+from govern.kernel.canonical import digest
 from govern.people.accounts.queries.people import get_user
 from govern.reviews.actions.annulments import withdraw_reviews
 from govern.reviews.actions.clocks import extend_review, record_deemings
@@ -97,7 +98,7 @@ def test_liaison_and_chair_hear_what_silence_means_from_now_on(small_cluster):
     assert secretary.post(address, data={"name": "Salud", "silence": "wait"}).status_code == 303
     for person in (small_cluster.liaison, small_cluster.chair):
         box.one("review-silence", to=person.email).says("solo entra en vigor", "Lucía Hernández")
-    assert secretary.post(address, data={"name": "Sanidad"}).status_code == 303
+    assert secretary.post(address, data={"name": "Sanidad", "seen": digest(["name", "Salud"])[:12]}).status_code == 303
     assert box.take("review-silence") == [], "a released form leaves the choice alone"
 
 

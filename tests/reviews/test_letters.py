@@ -6,7 +6,7 @@ from io import BytesIO
 import pytest
 from sqlalchemy import select
 
-from govern.budgets.queries.statements import get_account
+from govern.budgets.queries.statements import get_account, list_claims
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
@@ -128,11 +128,50 @@ def test_a_wrong_tick_is_undone_by_two_people_and_costs_the_department_no_day(of
     office.write("staff", "objects", L6, dated=2, text="No")
     with on_day(20):
         second = office.client("second")
+        office.confirm(2)  # refused until the undoing is answered
         second.post(**find_form(second, f"/reviews/{L2}", "Undo the entry"))
         assert states() == ["running", "objected"]
         assert get_line(L2).last_day == DAY_0 + timedelta(32)
         mail = Mailbox().one("review-undone", to=get_user(office.people["tourism"][0]).email)
         assert mail.items == ["- Running: L2 Line L2", "- Objected: L6 Line L6"]
+        office.confirm(2)
+        assert states() == ["no_objection", "objected"]
+
+
+def test_undoing_a_question_lets_the_days_run_unless_another_one_waits(office):
+    for text in ("Of another review", "Also of another"):
+        office.write("staff", "asks", dated=3, text=text)
+    office.undo(1)
+    assert states() == ["paused", "paused"]
+    office.undo(2)
+    assert get_line(L2).last_day == DAY_0 + timedelta(15)
+
+
+def test_undoing_a_confirmed_lifting_brings_the_objection_back(office):
+    office.write("tourism", "objects", L2, text="No")
+    assert "lifts the objection to L2" in office.write("staff", "agrees", L2, dated=3).text
+    office.confirm(2)
+    with on_day(30):
+        office.write("staff", "agrees", dated=29)
+        office.undo(2)
+        assert has(office.client("staff").get("/budgets/2026"), "reservations")
+        assert states() == ["objected", "no_objection"]
+        assert db.session.scalars(select(Suspension.from_at).filter_by(lifted_at=None)).all() == [clock.now()]
+        assert db.session.scalars(select(Task.state).order_by(Task.id)).all() == ["cancelled", "open"]
+
+
+def test_undoing_a_confirmed_agreement_suspends_its_lines_for_the_days_that_were_left(office):
+    office.write("staff", "agrees", dated=3)
+    office.confirm(1)
+    first_effect = clock.now()
+    with on_day(30):
+        office.undo(1)
+        assert (states(), get_line(L2).last_day) == (["running", "running"], DAY_0 + timedelta(42))
+    with on_day(50):
+        record_deemings()
+        row = get_line(L2).review
+        assert row.effective_at == first_effect
+        assert db.session.scalars(select(Suspension.lifted_at).filter_by(review_id=L2)).all() == [row.ends_at]
 
 
 def test_undoing_an_entry_with_a_wrong_date_keeps_the_right_one_blocking(office):
@@ -231,6 +270,10 @@ def test_a_suspended_change_takes_nothing_back_from_a_statement(office):
         assert get_line(4).state == "objected"
         account = get_account(tourism)
         assert (account.used, account.corrections) == (75_00, [])
+        for day in (today_here() - timedelta(1), today_here()):
+            cost = {"booked_on": day.isoformat(), "invoice": f"F{day.day}"}
+            spending.booked(treasurer, f"{day.day}.00", "line:2026-L2", **cost)
+        assert [claim.is_contested for claim in list_claims(tourism, today_here())] == [False, True]
         spending.change(budgets.line("L2", 10_000, {tourism: 20_000}))
         assert "2026-003 has replaced" in refusal(office.write("tourism", "agrees", to=4))
 
@@ -257,6 +300,7 @@ def test_an_objection_entered_afterwards_suspends_a_standard_and_leaves_its_past
         days = [day for day in range(15, 31) if in_force(decided_on + timedelta(day))]
         assert days == [16, 17, 18, 19, 30]
         assert in_force(today_here())[0].since == first_day
+        assert in_force(today_here())[0].asked_from == today_here()
     for user_id in (newcomer, house.delegates["M01"].id):
         assert "Suspended by the objection" in mails_about(1)[user_id]
         assert "Objection lifted" in mails_about(2)[user_id]

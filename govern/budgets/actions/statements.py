@@ -94,6 +94,7 @@ def _statement_values(claim: Claim) -> dict[str, Any]:
         "share": claim.minor,
         "missing": claim.missing,
         "held": booking.held,
+        "contested": claim.is_contested,
         "papers": [{"name": paper.name, "sha256": paper.sha256} for paper in claim.papers],
         "files": [file_id for file_id in file_ids if file_id],
     }

@@ -21,10 +21,11 @@ from govern.finance.ledger.queries.costs import COSTS
 from govern.finance.ledger.queries.promises import Payment, list_payments, paid_by
 from govern.kernel.errors import NotFoundError
 from govern.overview.rules.costs import cost_key
+from govern.reviews.rules.effects import EffectState
 from govern.services.attachments.models import Attachment
 from govern.services.attachments.queries import papers_of
 from govern.services.cluster.models import Department
-from govern.services.cluster.queries import get_department_by_id, today_here
+from govern.services.cluster.queries import get_cluster, get_department_by_id, today_here
 
 
 class Correction(NamedTuple):
@@ -96,7 +97,17 @@ class Claim:
     @property
     def doubtful(self) -> bool:
         """Return whether the cost is better left for a later statement."""
-        return bool(self.missing) or self.twice
+        return bool(self.missing) or self.twice or self.is_contested
+
+    @property
+    def is_contested(self) -> bool:
+        """Return whether its share is one that an objection holds. What was booked before a suspension stands."""
+        effect = self.line.effect
+        if self.cost.minor < 0 or effect.state is not EffectState.OBJECTED:
+            return False
+        if effect.is_suspended:
+            return effect.is_suspended_on(self.cost.booked_on, get_cluster().zone)
+        return self.line.agreed is None
 
 
 def get_account(department_id: int) -> Account:

@@ -3,14 +3,12 @@
 from collections.abc import Sequence
 from datetime import time, timedelta
 
-from sqlalchemy import select
-
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.reviews.models import LateReaction, Letter, LetterPart, Review, ReviewPause, Suspension
+from govern.reviews.models import LateReaction, Letter, LetterPart, ReviewPause
 from govern.reviews.queries.letters import day_of, find_answer, list_letters, order_of
 from govern.reviews.queries.objections import list_replaced
 from govern.reviews.queries.reviews import Correspondence, ReviewLine, pauses_of
@@ -91,7 +89,6 @@ def apply_part(actor: Actor, line: ReviewLine, letter: Letter, part: LetterPart,
     """Write a weighed part onto its line. ``remark`` is the end of an objection's text, which exports keep apart."""
     if part.effect in DECIDING:
         _store_answer(actor, line, letter, part, remark)
-        _follow_suspension(line.review, part.effect)
     elif part.effect is LetterEffect.NOTED and part.named:
         answer = Answer.OBJECTED if objects(letter, part) else Answer.NO_OBJECTION
         after = {"answer": answer, "ground": letter.ground, "remark": letter.text, "at": clock.now(), "by": _by(letter)}
@@ -111,8 +108,6 @@ def restore_answer(actor: Actor, line: ReviewLine, earlier: Letter | None) -> No
     else:
         [part] = [part for part in earlier.parts if part.review_id == line.id]
         _store_answer(actor, line, earlier, part, "")
-    if row.answer is not Answer.OBJECTED:
-        _follow_suspension(row, LetterEffect.LIFTED)
 
 
 def _store_answer(actor: Actor, line: ReviewLine, letter: Letter, part: LetterPart, remark: str) -> None:
@@ -140,16 +135,6 @@ def _by(letter: Letter) -> str:
     if letter.is_entered:
         return in_cluster_language(_("Letter entered by %(name)s", name=letter.by))
     return letter.by
-
-
-def _follow_suspension(row: Review, effect: LetterEffect) -> None:
-    if effect not in {LetterEffect.SUSPENDED, LetterEffect.LIFTED}:
-        return
-    running = db.session.scalar(select(Suspension).filter_by(review_id=row.id, lifted_at=None))
-    if effect is LetterEffect.SUSPENDED and running is None:
-        db.session.add(Suspension(review_id=row.id, from_at=clock.now()))
-    elif effect is LetterEffect.LIFTED and running is not None:
-        running.lifted_at = clock.now()
 
 
 def pause_days(actor: Actor, line: ReviewLine, letter: Letter) -> None:

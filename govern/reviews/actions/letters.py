@@ -11,13 +11,13 @@ from govern.people.accounts.actions.requests import ask_second_person, tell_aske
 from govern.people.interests.queries import check_confirmed
 from govern.reviews import signals
 from govern.reviews.actions.answers import apply_part, comes_in_time, objects, pause_days, weigh_parts
-from govern.reviews.actions.outcomes import conclude, store_first_effects
+from govern.reviews.actions.outcomes import conclude, store_effects
 from govern.reviews.actions.telling import lock_up_to_date, resume_days
 from govern.reviews.mails.news import mail_letter
 from govern.reviews.mails.notices import send_reply
 from govern.reviews.models import Letter, LetterPart
 from govern.reviews.queries.exports import export_letters
-from govern.reviews.queries.letters import get_letter, list_letters, list_reservations
+from govern.reviews.queries.letters import find_answer, get_letter, list_letters, list_reservations
 from govern.reviews.queries.liaisons import lines_open_to, list_liaisons
 from govern.reviews.queries.reviews import Correspondence, ReviewLine, get_correspondence, pauses_of
 from govern.reviews.rules.access import may_add_letter, may_manage_reviews
@@ -59,7 +59,7 @@ def add_letter(
     if not may_manage_reviews(actor):
         review = _note_reply_read(actor, review)
     lines = _list_lines(actor, review, draft)
-    store_first_effects(review.decision_id)
+    store_effects(review.decision_id)
     letter = _store_letter(actor, review, draft, files)
 
     if draft.kind is LetterKind.REPLIES:
@@ -161,9 +161,11 @@ def _answer(
 ) -> None:
     reserved = {reservation.line.id for reservation in list_reservations([review.first.number])}
     named = _choose_named(lines, draft, reserved)
+    # The right letter is entered while the undoing of the wrong one still waits for its second person.
+    to_be_undone = _list_to_be_undone(review) - named if letter.is_entered else set()
     parts = []
     for line in lines:
-        if line.id in named or (line.review.answer is None and comes_in_time(line, letter, ())):
+        if line.id in named | to_be_undone or (line.review.answer is None and comes_in_time(line, letter, ())):
             parts.append(LetterPart(review_id=line.id, named=line.id in named))
     weigh_parts(review, letter, parts)
     by_id = {line.id: line for line in lines}
@@ -171,10 +173,17 @@ def _answer(
         line = by_id[part.review_id]
         is_held = line.state not in FREE or (part.named and line.id in reserved)
         frees = is_held and part.effect in COUNTED and not objects(letter, part)
-        if frees and letter.is_entered:
+        if letter.is_entered and (frees or line.id in to_be_undone):
             part.effect = LetterEffect.WAITS
         letter.parts.append(part)
         apply_part(actor, line, letter, part, draft.remark.strip())
+
+
+def _list_to_be_undone(review: Correspondence) -> set[int]:
+    """Return the ids of the lines whose answer the secretariat has asked to undo."""
+    letters = list_letters(review.id)
+    answers = {line.id: find_answer(letters, line.id) for line in review.lines}
+    return {line_id for line_id, answer in answers.items() if answer and answer.undo_asked_by_id is not None}
 
 
 def _choose_named(lines: Sequence[ReviewLine], draft: LetterDraft, reserved: set[int]) -> set[int]:
@@ -192,7 +201,9 @@ def confirm_letter(actor: Actor, letter_id: int) -> None:
     """Let what an entered letter frees count from now. The caller has checked who may be the second person."""
     review, letter, parts = _lock_waiting(letter_id)
     check_second_person(actor.user_id, letter.by_id)
-    store_first_effects(review.decision_id)
+    if _list_to_be_undone(review) & {part.review_id for part in parts}:
+        raise RuleBrokenError(_("First answer the request to undo an earlier entry in this review."))
+    store_effects(review.decision_id)
     weigh_parts(review, letter, parts)
     lines = {line.id: line for line in review.lines}
     for part in parts:

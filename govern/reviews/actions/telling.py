@@ -91,23 +91,27 @@ def _start_days(actor: Actor, row: Review, at: datetime, *, told_to: str, told_b
 
 
 def resume_days(actor: Actor, line: ReviewLine, at: datetime, *, told_to: str) -> None:
-    """End a pause whose reply has reached the department. The last day moves by the days that the clock stood still."""
-    row = line.review
+    """End a pause whose reply has reached the department."""
     reply = db.session.get_one(Letter, line.reply_id)
+    end_pause(actor, line.review, at, reply=reply, told_to=told_to)
+
+
+def end_pause(actor: Actor, row: Review, at: datetime, *, reply: Letter | None = None, told_to: str = "") -> None:
+    """Let the days run again. The last day moves by those on which the clock stood still."""
     pauses = pauses_of(row.id)
     pause = pauses[-1]
     before = {"ends_at": row.ends_at}
     pause.answered_at = at
-    pause.answered_by = reply.by
-    pause.reply = reply.text
+    pause.answered_by = reply.by if reply else actor.signature
+    pause.reply = reply.text if reply else ""
     row.ends_at = end_of(row, pauses, get_cluster().zone)
     # The email with the reply names the new end, so it counts as a reminder.
     row.reminded_at = at
     db.session.flush()
     after = {
-        "reply": reply.text,
+        "reply": pause.reply,
         "answered_at": at,
-        "answered_by": reply.by,
+        "answered_by": pause.answered_by,
         "ends_at": row.ends_at,
         "told_to": told_to,
     }

@@ -11,13 +11,14 @@ from govern.reviews import signals
 from govern.reviews.actions.answers import apply_part, check_not_replaced, objects, restore_answer, weigh_parts
 from govern.reviews.actions.clocks import move_last_day
 from govern.reviews.actions.letters import drop_waiting_parts, log_letter
-from govern.reviews.actions.outcomes import conclude, store_first_effects
-from govern.reviews.actions.telling import lock_up_to_date
+from govern.reviews.actions.outcomes import conclude, store_effects
+from govern.reviews.actions.telling import end_pause, lock_up_to_date
 from govern.reviews.mails.news import mail_undone
-from govern.reviews.models import Letter
+from govern.reviews.models import Letter, LetterPart
 from govern.reviews.queries.letters import find_answer, get_letter, list_letters
-from govern.reviews.queries.reviews import Correspondence, ReviewLine
-from govern.reviews.rules.letters import HOLDING, LetterEffect
+from govern.reviews.queries.reviews import Correspondence, ReviewLine, get_correspondence, pauses_of
+from govern.reviews.rules.clock import OPEN, ReviewState
+from govern.reviews.rules.letters import HOLDING, LetterEffect, LetterKind
 from govern.reviews.rules.record import LETTER_COUNTED, LETTER_UNDONE, UNDO_ASKED, UNDO_REFUSED
 from govern.reviews.second_person import describe_entry
 from govern.second_person import check_asked, check_second_person
@@ -45,10 +46,10 @@ def undo_letter(actor: Actor, letter_id: int) -> None:
     answered = _list_answered_by(review, letter)
     check_not_replaced(review, [line.review.subject_code for line in answered])
     tell_asker_of_agreement(actor, describe_entry(letter, review.first))
-    store_first_effects(review.decision_id)
+    store_effects(review.decision_id)
 
     parts = letter.undoable_parts
-    had_blocked = any(part.effect in HOLDING for part in parts)
+    changes_objection = any(part.effect in HOLDING or part.effect is LetterEffect.LIFTED for part in parts)
     for part in parts:
         part.effect = LetterEffect.UNDONE
     letter.undo_asked_by_id = None
@@ -62,10 +63,16 @@ def undo_letter(actor: Actor, letter_id: int) -> None:
     blocks_anew = _count_overtaken_objections(actor, review, letters, {part.review_id for part in parts})
     for line in answered:
         _give_days_back(actor, line, letter)
-    store_first_effects(review.decision_id, at=clock.now())
+    for line in review.lines_in(ReviewState.PAUSED):
+        if letter.kind is LetterKind.ASKS and not _has_open_question(line, letters):
+            end_pause(actor, line.review, clock.now())
+    review = get_correspondence(review.id)
+    store_effects(review.decision_id, at=clock.now())
     conclude(review)
-    mail_undone(actor, review, letter, tells_all=blocks_anew or any(objects(letter, part) for part in parts))
-    if had_blocked or blocks_anew:
+    suspends = any(line.review.effective_at and line.state in OPEN for line in answered)
+    tells_all = changes_objection or blocks_anew or suspends or letter.kind is LetterKind.OBJECTS
+    mail_undone(actor, review, letter, tells_all=tells_all)
+    if changes_objection or blocks_anew:
         signals.objections_changed.send(actor, review)
 
 
@@ -99,11 +106,11 @@ def _list_answered_by(review: Correspondence, letter: Letter) -> list[ReviewLine
 def _count_overtaken_objections(
     actor: Actor, review: Correspondence, letters: Sequence[Letter], line_ids: Collection[int]
 ) -> bool:
-    """Apply the objections to these lines that only a mistaken date had outweighed. Return whether there were any."""
+    """Apply the objections to these lines that only the mistaken entry had outweighed; tell if there were any."""
     lines = {line.id: line for line in review.lines}
     any_counts = False
     for letter in letters:
-        overtaken = [part for part in letter.parts if part.effect is LetterEffect.OVERTAKEN]
+        overtaken = [part for part in letter.parts if _was_outweighed(part, lines[part.review_id])]
         parts = [part for part in overtaken if objects(letter, part) and part.review_id in line_ids]
         weigh_parts(review, letter, parts)
         for part in parts:
@@ -112,6 +119,21 @@ def _count_overtaken_objections(
             log_letter(actor, LETTER_COUNTED, letter)
             any_counts = True
     return any_counts
+
+
+def _was_outweighed(part: LetterPart, line: ReviewLine) -> bool:
+    # An objection to a line that waits again came too late only because the line looked agreed.
+    return part.effect is LetterEffect.OVERTAKEN or (part.effect is LetterEffect.NOTED and line.state in OPEN)
+
+
+def _has_open_question(line: ReviewLine, letters: Sequence[Letter]) -> bool:
+    """Return whether a question that still counts has been asked since the line's days last resumed."""
+    resumptions = [pause.answered_at for pause in pauses_of(line.id) if pause.answered_at]
+    for letter in letters:
+        pauses_line = any(part.review_id == line.id and part.effect is LetterEffect.PAUSED for part in letter.parts)
+        if pauses_line and all(letter.at >= resumed_at for resumed_at in resumptions):
+            return True
+    return False
 
 
 def _give_days_back(actor: Actor, line: ReviewLine, letter: Letter) -> None:

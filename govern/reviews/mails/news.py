@@ -53,7 +53,7 @@ def mail_undone(actor: Actor, review: Correspondence, letter: Letter, *, tells_a
             title=first.decision_title,
             day=day_here(letter.at),
         )
-        text: list[Part] = [lead]
+        text: list[Part] = [lead, _("%(kind)s, dated %(day)s", kind=KINDS[letter.kind], day=day_of(letter))]
         if reads_words(reader, review):
             text.append(Listing([Item(row) for row in list_states(review.lines)], _("Where it stands now")))
         button = (_("See the decision"), f"/decisions/{first.number}")
@@ -88,7 +88,7 @@ def _write_letter(review: Correspondence, letter: Letter, parts: Sequence[Letter
     first = review.first
     effects = {part.effect for part in parts}
     what = KINDS[letter.kind]
-    if LetterEffect.LIFTED in effects:
+    if LetterEffect.LIFTED in effects and letter.kind is LetterKind.AGREES:
         what = _("Objection lifted")
     elif parts and not any(part.named for part in parts):
         what = _("No objection to the other lines")

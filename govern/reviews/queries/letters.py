@@ -113,10 +113,14 @@ def _keep_standing(answers: list[Reservation]) -> list[Reservation]:
             conditions.setdefault(line_id, []).append(answer)
         if answer.effect not in COUNTED:
             continue
-        if kind is not LetterKind.OBJECTS:
-            objections.pop(line_id, None)
-        elif answer.effect in HOLDING or line_id not in objections or objections[line_id].effect not in HOLDING:
+        # A letter that changed no state leaves a blocking objection as it is.
+        is_blocked = line_id in objections and objections[line_id].effect in HOLDING
+        if is_blocked and answer.effect is LetterEffect.NOTED:
+            continue
+        if kind is LetterKind.OBJECTS:
             objections[line_id] = answer
+        else:
+            objections.pop(line_id, None)
         if kind is LetterKind.AGREES:
             conditions.pop(line_id, None)
     standing = list(objections.values())

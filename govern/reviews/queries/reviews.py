@@ -45,6 +45,7 @@ class ReviewLine:
     paused: bool
     reply_by: date | None
     reply_id: int | None
+    shown_title: str
 
     @property
     def id(self) -> int:
@@ -211,7 +212,7 @@ def lines_statement() -> Select[*tuple[Any, ...]]:
     """Select the columns of ReviewLine, for ``read_lines``."""
     return (
         select(Review, Decision.number, Decision.title, Decision.vote_id, Department.name)
-        .add_columns(IS_PAUSED, _REPLY_BY, REPLY_ID)
+        .add_columns(IS_PAUSED, _REPLY_BY, REPLY_ID, Decision.shown_title)
         .join(Decision, Decision.id == Review.decision_id)
         .join(Department, Department.id == Review.department_id)
     )

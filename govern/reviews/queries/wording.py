@@ -1,13 +1,13 @@
 """Reviews and letters in words, the same for pages, emails, certificates and sheets."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import date
 
 from govern.kernel.messages import gettext as _
 from govern.reviews.models import Letter, LetterPart, Review
-from govern.reviews.queries.letters import Reservation, day_of, list_letters, order_of
+from govern.reviews.queries.letters import Reservation, day_of, list_letters, list_reservations, order_of
 from govern.reviews.queries.reviews import Correspondence, ReviewLine
-from govern.reviews.rules.clock import Ground, ReviewState
+from govern.reviews.rules.clock import FREE, Ground, ReviewState
 from govern.reviews.rules.letters import ANSWERS, LetterEffect, LetterKind
 from govern.services.cluster.queries import day_here
 
@@ -123,11 +123,14 @@ def write_out_letters(review: Correspondence) -> list[str]:
     return ["\n".join(write_out(letter, review.lines)) for letter in sorted(list_letters(review.id), key=order_of)]
 
 
-def list_states(lines: Iterable[ReviewLine]) -> list[str]:
-    """Return a row for each state that these lines are in, with their names."""
+def list_states(lines: Sequence[ReviewLine]) -> list[str]:
+    """Return a row for each state that these lines of a decision are in, with their names and reservations."""
+    reservations = list_reservations([lines[0].number])
     names: dict[ReviewState, list[str]] = {}
     for line in lines:
-        names.setdefault(line.state, []).append(line.name)
+        flags = {flag_reservation(each) for each in reservations if each.line.id == line.id and line.state in FREE}
+        name = f"{line.name} ({', '.join(sorted(flags))})" if flags else line.name
+        names.setdefault(line.state, []).append(name)
     return [f"{STATES[state]}: {'; '.join(of_state)}" for state, of_state in names.items()]
 
 

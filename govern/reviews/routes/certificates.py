@@ -6,6 +6,7 @@ from flask import url_for
 from sqlalchemy import select
 from werkzeug.wrappers import Response
 
+from govern.extensions import db
 from govern.finance.invoices.queries.papers import letterhead_on
 from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
@@ -22,6 +23,7 @@ from govern.reviews.rules.letters import ANSWERS, LETTER_PLACE
 from govern.services.attachments.queries import list_papers
 from govern.services.cluster.queries import day_at_the_time, get_cluster, today_here
 from govern.services.documents.handlers.rendering import as_issued, draft_wording
+from govern.services.documents.models import IssuedDocument
 from govern.services.documents.queries.issued import get_issued
 from govern.services.documents.routes.copies import send_copy, send_print
 from govern.services.documents.rules.wording import Addition, Copy, Issued, Wording
@@ -64,8 +66,14 @@ def get_copy(review_id: int) -> Copy:
     last_printed = review.first.review.certified_up_to
     if last_printed is None:
         raise NotFoundError
-    later = [letter for letter in list_letters(review.id) if letter.id > last_printed or letter.undone_at]
-    return _with_additions(get_issued(CERTIFICATE, review.id), later, review.lines)
+    issued = get_issued(CERTIFICATE, review.id)
+    issued_at = db.session.scalar(select(IssuedDocument.fixed_at).filter_by(kind=CERTIFICATE, subject_id=review.id))
+    later = []
+    for letter in list_letters(review.id):
+        is_undone_since = letter.undone_at and issued_at and letter.undone_at >= issued_at
+        if letter.id > last_printed or is_undone_since:
+            later.append(letter)
+    return _with_additions(issued, later, review.lines)
 
 
 def get_line_copy(line_id: int) -> Copy:

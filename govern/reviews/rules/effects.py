@@ -38,7 +38,7 @@ class SubjectEffect:
 
     @property
     def is_suspended(self) -> bool:
-        return self.state is EffectState.OBJECTED and self.first_at is not None
+        return self.state is not EffectState.EFFECTIVE and self.first_at is not None
 
     def is_suspended_on(self, day: date, zone: str) -> bool:
         """Return whether an objection held it at the end of a day."""

@@ -54,11 +54,13 @@ class AdoptedEdition:
     """Where it was decided outside Govern, the day on which that was confirmed."""
     is_suspended: bool = False
     """A department's objection holds it today."""
+    resumed_on: date | None = None
+    """The day on which its last suspension was lifted. Nobody could answer until then."""
 
     @property
     def asked_from(self) -> date:
         """The day from which members' time to answer runs. Nobody is late for the years before Govern had the text."""
-        return max(self.since, self.recorded_on or self.since)
+        return max(self.since, self.recorded_on or self.since, self.resumed_on or self.since)
 
     @property
     def clauses(self) -> tuple[Clause, ...]:
@@ -331,6 +333,9 @@ def _find_adoption(row: Row[*tuple[Any, ...]], effects: Mapping[int, Effect], da
     if not decision.recorded:
         # Nobody is bound before the result is known.
         since = max(since, declared_on)
+    lifted_at = []
+    for subject in reviewed:
+        lifted_at += [end for _start, end in subject.suspensions if end]
     annulled_on = None
     if row.Vote.annulled_at:
         annulled_on = local_day(row.Vote.annulled_at, zone)
@@ -348,6 +353,7 @@ def _find_adoption(row: Row[*tuple[Any, ...]], effects: Mapping[int, Effect], da
         decision_id=decision.id,
         ended=row.ended or any(subject.is_suspended_on(day, zone) for subject in reviewed),
         is_suspended=any(subject.is_suspended for subject in reviewed),
+        resumed_on=local_day(max(lifted_at), zone) if lifted_at else None,
         recorded_on=recorded_on,
     )
 

@@ -1,6 +1,6 @@
 """Add, edit and end the departments that review the cluster's decisions."""
 
-from flask import url_for
+from flask import request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
@@ -46,7 +46,11 @@ def new_department() -> Response:
 @bp.route("/departments/<int:department_id>/edit", methods=["GET", "POST"])
 @allow(may_change_settings, department=queries.get_department_by_id)
 def edit_department(department: Department) -> Response:
-    form = editing(EditDepartmentForm, obj=department, silence=AGREES if department.silence_agrees else WAIT)
+    silence = AGREES if department.silence_agrees else WAIT
+    if request.method == "POST" and "silence" not in request.form:
+        # A released form has no such field, so it cannot save over somebody's choice.
+        silence = ""
+    form = editing(EditDepartmentForm, obj=department, silence=silence)
     if form.validate_on_submit():
         actions.rename_department(actor(), department, name=text_value(form.name))
         if form.silence.data:

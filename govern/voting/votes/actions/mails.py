@@ -83,8 +83,8 @@ def tell(
             if invitation and vote.confidential:
                 title = _("Vote %(number)s", number=vote.id)
                 text = parts_of(f"{letter.subject}.")
-            # This part speaks of the matter itself, so it is not for a reader with a conflict of interest.
             enclosure = ""
+            # This part speaks of the matter itself, so it is not for a reader with a conflict of interest.
             if letter.inside and not (invitation and guarded) and may_read_words(user, vote):
                 text += parts_of(letter.inside)
                 enclosure = letter.enclosure
