@@ -31,7 +31,14 @@ def test_no_label_uses_a_synonym(labels):
 
 def test_only_what_the_glossary_names_is_undone(labels):
     others = {label for label in labels if re.match(r"Undo\b", label) and "import" not in label}
-    assert others == {"Undo", "Undo requested by", "Undo ending it", "Undo the amendment"}
+    assert others == {
+        "Undo",
+        "Undo requested by",
+        "Undo ending it",
+        "Undo the amendment",
+        "Undo the entry",
+        "Undo the entry of a letter on decision %(number)s: %(department)s",
+    }
 
 
 @pytest.mark.parametrize("word", PORTUGUESE)

@@ -37,7 +37,7 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories, paper
 from tests.support.dues import STAFF
 from tests.support.pages import to_do
-from tests.support.reviews import decide
+from tests.support.reviews import decide, send_letters
 from tests.support.seats import correct_seat
 
 REASON = {"reason": "As the letter says."}
@@ -75,6 +75,7 @@ def ask_reopening(office):
 def ask_entered_letter(office):
     ministry = factories.department("works", "Department of Works")
     [line] = start_reviews(*decide("2026-900"), [SubjectDraft("budget_line", "L1", "Fairs", 100, {ministry.id: 100})])
+    send_letters()
     page = f"/reviews/{line.id}"
     office.send(f"{page}/letters/new", kind="agrees", dated_on=today_here().isoformat())
     return MadeRequest(page, "Confirm the entry", lambda: db.session.scalar(select(Review.answer)))
