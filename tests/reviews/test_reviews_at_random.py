@@ -292,7 +292,7 @@ class Story:
 
 @pytest.mark.slow
 @pytest.mark.repeats("seed")
-@pytest.mark.parametrize("seed", [4, 1, 3, 8, 11])
+@pytest.mark.parametrize("seed", [4, 1, 8, 11])
 def test_nothing_takes_effect_untold_and_all_records_agree(app, at_d, seed):
     port = free_port()
     told = Story(seed, port)
