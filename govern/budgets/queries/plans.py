@@ -52,6 +52,8 @@ class BudgetLine:
     """Whether that decision was taken outside Govern."""
     earlier_numbers: tuple[str, ...] = ()
     """The decisions that set it before."""
+    applied: "BudgetLine | None" = None
+    """Until it has taken effect: the last version that did, even if that one has been suspended since."""
 
     @property
     def minor(self) -> int:
@@ -60,6 +62,10 @@ class BudgetLine:
     @property
     def is_free(self) -> bool:
         return self.effect.state is EffectState.EFFECTIVE
+
+    @property
+    def has_taken_effect(self) -> bool:
+        return self.is_free or self.effect.is_suspended
 
     @property
     def planned(self) -> int:
@@ -75,23 +81,30 @@ class BudgetLine:
 
     @property
     def binding(self) -> tuple["BudgetLine", ...]:
-        """Return the versions that limit what payers bear. A cut counts at once, any other change once it is agreed."""
-        if self.agreed is None:
+        """Return the versions that limit what payers have agreed to today."""
+        return self._list_limiting(self.agreed)
+
+    @property
+    def charging(self) -> tuple["BudgetLine", ...]:
+        """Return the versions that limit what payers bear of its costs. A suspension takes nothing back from those."""
+        return self._list_limiting(self.applied)
+
+    def _list_limiting(self, earlier: "BudgetLine | None") -> tuple["BudgetLine", ...]:
+        """A cut counts at once, any other change once it is agreed."""
+        if earlier is None:
             return (self,)
-        if self.minor < self.agreed.minor:
-            return (self, self.agreed)
-        return (self.agreed,)
+        if self.minor < earlier.minor:
+            return (self, earlier)
+        return (earlier,)
 
     @property
     def payers(self) -> set[int]:
         """Return the ids of those who share it, or still do until its change is agreed."""
-        return {*self.shares, *self.binding[0].shares}
+        return {*self.shares, *self.binding[0].shares, *self.charging[0].shares}
 
     def part_of(self, spent: int, payer: int) -> int:
         """Return what a payer bears of ``spent``; until a change is agreed, no more than before it."""
-        # A suspension takes nothing back from the statements that were sent while the change applied.
-        versions = (self,) if self.effect.is_suspended else self.binding
-        return min(part_of(spent, version.minor, version.shares.get(payer, 0)) for version in versions)
+        return min(part_of(spent, version.minor, version.shares.get(payer, 0)) for version in self.charging)
 
     def agreed_share(self, payer: int) -> int:
         """Return the most that a payer bears as things are agreed today."""
@@ -189,6 +202,9 @@ def read_versions(
             # While a change is under review or objected to, the last version that was free can still be used.
             last_free = earlier if earlier.is_free else earlier.agreed
             line = replace(line, agreed=last_free)
+        if earlier is not None and not line.has_taken_effect:
+            last_applied = earlier if earlier.has_taken_effect else earlier.applied
+            line = replace(line, applied=last_applied)
         lines[year][subject.code] = line
         versions[year].append(Version(decision, line))
     return versions

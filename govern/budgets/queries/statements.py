@@ -102,12 +102,12 @@ class Claim:
     @property
     def is_contested(self) -> bool:
         """Return whether its share is one that an objection holds. What was booked before a suspension stands."""
-        effect = self.line.effect
+        effect = (self.line.applied or self.line).effect
         if self.cost.minor < 0 or effect.state is not EffectState.OBJECTED:
             return False
         if effect.is_suspended:
             return effect.is_suspended_on(self.cost.booked_on, get_cluster().zone)
-        return self.line.agreed is None
+        return True
 
 
 def get_account(department_id: int) -> Account:
