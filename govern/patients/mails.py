@@ -9,7 +9,7 @@ from govern.patients.models import PatientNote, PatientRound
 from govern.patients.queries.answers import list_staff_ids
 from govern.patients.queries.rounds import AskedMember, list_asked
 from govern.patients.rules.figures import NIGHTS_MEAN, PATIENTS_MEAN
-from govern.people.accounts.actions.login import accepting_button, make_ballot_link
+from govern.people.accounts.actions.login import accepting_button, link_for_invited
 from govern.people.accounts.actions.mails import link_accepts
 from govern.services.cluster.queries import get_cluster, translated_for
 from govern.services.notifications.actions.formats import link
@@ -77,7 +77,7 @@ def _link_to_answer(patient_round: PatientRound, reader: Reader) -> str:
     if reader.invitation is None:
         return link(path, reader.role)
     expires_at = clock.at_local(patient_round.closes_on, time.max, get_cluster().zone)
-    return make_ballot_link(reader.user, reader.invitation, next_url=path, expires_at=expires_at)
+    return link_for_invited(reader.invitation, path, expires_at)
 
 
 def tell_result(patient_round: PatientRound, today: date) -> None:

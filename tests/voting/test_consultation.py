@@ -1,8 +1,13 @@
 """Comments are asked for beside the opening, and whoever was asked hears of a withdrawal."""
 
 import pytest
+from sqlalchemy import select
 
 from govern.extensions import db
+from govern.people.accounts.models import Appointment, SignInLink
+from govern.people.accounts.rules.appointments import Awaits
+from govern.services.cluster.queries import today_here
+from govern.tasks.actions.tasks import assign_task
 from govern.voting.votes.actions.motions import revise_motion
 from govern.voting.votes.queries.votes import get_motion
 from tests.support import budgets, factories
@@ -48,6 +53,20 @@ def test_all_who_were_asked_hear_of_a_withdrawal_and_nothing_of_ballots(house, c
     box.one("vote-withdrawn", to=house.voter).says("before it opened", "A new draft follows.")
     box.one("vote-withdrawn", to=house.asked).says("asked to comment", "A new draft follows.")
     assert box.take("vote-withdrawn") == []
+
+
+def test_no_email_that_an_invited_liaison_may_forward_signs_anybody_in(house, clerk):
+    invitation = db.session.scalars(select(Appointment).filter_by(department_id=house.tourism.id)).one()
+    invitation.awaits = Awaits.PERSON
+    assign_task(house.actor, title="Send the form", due_on=today_here(), department_id=house.tourism.id)
+    db.session.commit()
+    clerk.post("/votes/1/notice")
+    clerk.post("/votes/1/withdraw", data={"reason": "A new draft follows."})
+    mails = Mailbox().take(to=house.asked)
+    assert [mail.kind for mail in mails] == ["task-assigned", "vote-consulted", "vote-withdrawn"]
+    for mail in mails:
+        mail.says("sign in with your email address")
+    assert db.session.scalars(select(SignInLink).join(SignInLink.user).filter_by(email=house.asked)).all() == []
 
 
 def test_nobody_hears_of_the_withdrawal_of_what_was_never_announced(clerk):

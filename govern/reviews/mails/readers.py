@@ -7,7 +7,6 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel.actor import Capacity, Role
-from govern.kernel.messages import gettext as _
 from govern.people.accounts.actions.login import accepting_button
 from govern.people.accounts.actions.mails import link_accepts
 from govern.people.accounts.models import Appointment, User
@@ -59,15 +58,9 @@ def with_link(words: Words, reader: Reader) -> Words:
         return words
     label, path = button
     words["button"] = (label, link(path, reader.role))
-    if reader.invitation and reader.is_liaison:
-        # An office passes these emails on, so their link must not sign anybody in.
-        way_in = _(
-            "To open this in Govern, sign in with your email address and accept your invitation. "
-            "You can also write to the secretariat."
-        )
-        words["text"] = [*parts_of(words["text"]), way_in]
-    elif reader.invitation:
+    if reader.invitation:
         words["text"] = [*parts_of(words["text"]), link_accepts(reader.invitation)]
+    if reader.invitation and not reader.is_liaison:
         words["button"] = accepting_button(reader.invitation, path)
     return words
 

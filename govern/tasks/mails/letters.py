@@ -10,7 +10,7 @@ from flask_babel import lazy_gettext as _l
 from govern.kernel import clock, messages
 from govern.kernel.actor import Actor
 from govern.kernel.messages import shown
-from govern.people.accounts.actions.login import make_ballot_link
+from govern.people.accounts.actions.login import link_for_invited
 from govern.people.accounts.actions.mails import link_accepts
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.rules.sign_in import INVITATION_LIFETIME
@@ -394,11 +394,11 @@ def _button(label: str, task: Task, reader: Reader) -> tuple[str, str]:
 
 
 def _link_to_task(task: Task, reader: Reader) -> str:
-    """Return the link to a task. For somebody who is only invited, it also accepts the invitation."""
+    """Return the link to a task. For somebody who is only invited, it leads through accepting."""
     path = f"/tasks/{task.id}"
     if reader.invitation is None:
         return link(path, reader.role)
     # Also for a task that is late: the link lasts as long beyond its day as an invitation would.
     last_day = max(task.due_on or date.min, today_here()) + INVITATION_LIFETIME
     expires_at = clock.at_local(last_day, time.max, get_cluster().zone)
-    return make_ballot_link(reader.user, reader.invitation, next_url=path, expires_at=expires_at)
+    return link_for_invited(reader.invitation, path, expires_at)

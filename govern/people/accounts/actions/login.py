@@ -9,7 +9,7 @@ from sqlalchemy import delete, func, or_, select, update
 from govern.config import address
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor
+from govern.kernel.actor import Actor, Role, under
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts import keys
@@ -244,5 +244,12 @@ def forget_expired(_arguments: Mapping[str, Any]) -> None:
 def accepting_button(invitation: Appointment, path: str) -> tuple[str, str]:
     """The button that accepts an invitation and then leads to ``path``."""
     expires_at = clock.now() + INVITATION_LIFETIME
-    address = make_ballot_link(invitation.user, invitation, next_url=path, expires_at=expires_at)
-    return str(_("Accept the invitation and read more")), address
+    return str(_("Accept the invitation and read more")), link_for_invited(invitation, path, expires_at)
+
+
+def link_for_invited(invitation: Appointment, path: str, expires_at: datetime) -> str:
+    """Return the address at which somebody who is only invited accepts, and goes on to ``path``."""
+    if invitation.role is Role.LIAISON:
+        # An office passes its emails on, so this link signs nobody in. The pages behind it ask for that.
+        return address(under(path, capacity_of(invitation)))
+    return make_ballot_link(invitation.user, invitation, next_url=path, expires_at=expires_at)

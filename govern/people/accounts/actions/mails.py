@@ -83,7 +83,14 @@ def list_ballots(user: User, appointment: Appointment) -> list[Part]:
 
 
 def link_accepts(held: Appointment) -> str:
-    """Tell somebody who is only invited that a link in this mail, on a vote or a task, accepts the invitation."""
+    """Tell somebody who is only invited how to accept from this mail. A liaison's links sign nobody in."""
+    if held.role is Role.LIAISON:
+        return str(
+            _(
+                "To open this in Govern, sign in with your email address and accept your invitation. "
+                "You can also write to the secretariat."
+            )
+        )
     return str(
         _(
             "You have been invited to act for %(post)s. If you have not accepted yet, you can do so "
