@@ -5,7 +5,7 @@ leaves, so it is worded again at that moment.
 """
 
 from collections.abc import Sequence
-from datetime import date, timedelta
+from datetime import date
 from functools import partial
 
 from sqlalchemy import select
@@ -30,9 +30,9 @@ from govern.reviews.queries.reviews import (
     pauses_of,
 )
 from govern.reviews.queries.wording import say_silence
-from govern.reviews.rules.clock import TICK, ReviewState
+from govern.reviews.rules.clock import ReviewState, last_day_if_told
 from govern.reviews.rules.letters import LETTER_PLACE
-from govern.services.cluster.queries import day_here, get_cluster, today_here
+from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.notices import note_mails
 from govern.services.notifications.models import NoticeMail
@@ -160,17 +160,11 @@ def _find_reader(review: Correspondence, key: str) -> tuple[Reader | None, list[
 
 def _last_day(lines: Sequence[ReviewLine]) -> date:
     """Return the earliest last day of these lines, if those whose days stand still ran from today."""
-    today = today_here()
+    zone = get_cluster().zone
     days = []
     for line in lines:
-        row = line.review
-        if row.notified_at is None or row.ends_at is None:
-            days.append(today + timedelta(days=row.days))
-        elif line.last_day is None:
-            stopped_on = day_here(max(pauses_of(line.id)[-1].asked_at, row.notified_at))
-            days.append(day_here(row.ends_at - TICK) + (today - stopped_on))
-        else:
-            days.append(line.last_day)
+        # The days of a line that is neither untold nor paused are stored, so its pauses need not be read.
+        days.append(line.last_day or last_day_if_told(line.review, pauses_of(line.id), clock.now(), zone))
     return min(days)
 
 

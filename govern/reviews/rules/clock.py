@@ -71,14 +71,26 @@ def end_of(review: StoredReview, pauses: Sequence[Pause], zone: str) -> datetime
     """Return 24:00 on the last day, or None until the department is told. A question moves it only with its reply."""
     if review.notified_at is None:
         return None
-    told_on = local_day(review.notified_at, zone)
+    spans = [(pause.asked_at, pause.answered_at) for pause in pauses if pause.answered_at is not None]
+    return end_of_day(_count_last_day(review, review.notified_at, spans, zone), zone)
+
+
+def last_day_if_told(review: StoredReview, pauses: Sequence[Pause], now: datetime, zone: str) -> date:
+    """Return the last day if the department heard ``now`` of all that its days wait for: the decision, or a reply."""
+    spans = [(pause.asked_at, pause.answered_at or now) for pause in pauses]
+    return _count_last_day(review, review.notified_at or now, spans, zone)
+
+
+def _count_last_day(
+    review: StoredReview, told_at: datetime, pauses: Sequence[tuple[datetime, datetime]], zone: str
+) -> date:
+    told_on = local_day(told_at, zone)
     days = review.days + review.extra_days
-    for pause in pauses:
-        if pause.answered_at is not None:
-            # A department may ask before it is told, when no days run yet.
-            stopped_on = max(local_day(pause.asked_at, zone), told_on)
-            days += max((local_day(pause.answered_at, zone) - stopped_on).days, 0)
-    return end_of_day(told_on + timedelta(days=days), zone)
+    for asked_at, resumed_at in pauses:
+        # A department may ask before it is told, when no days run yet.
+        stopped_on = max(local_day(asked_at, zone), told_on)
+        days += max((local_day(resumed_at, zone) - stopped_on).days, 0)
+    return told_on + timedelta(days=days)
 
 
 def is_in_time(review: StoredReview, state: ReviewState, dated_on: date, agreed_on: date | None, zone: str) -> bool:
