@@ -12,4 +12,5 @@ The state is never stored but follows from the row and the clock. A line is with
 
 A liaison writes for their own department, except on lines in which they have a conflict of interest. The secretariat
 replies, and *enters* letters that reached it in another way; what such a letter frees waits for a second person.
+Two people can *undo* a mistaken entry: it stays in the list, and its lines stand as the other letters leave them.
 """

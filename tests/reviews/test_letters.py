@@ -28,8 +28,8 @@ from tests.support import budgets, spending
 from tests.support import factories as make
 from tests.support import votes as story
 from tests.support.mailbox import Mailbox
-from tests.support.pages import flashed, has, refusal, text_in
-from tests.support.reviews import DAY_0, on_day
+from tests.support.pages import flashed, has, leads_to, refusal, text_in
+from tests.support.reviews import DAY_0, deliver, on_day
 from tests.support.second_person import find_form
 
 L2, L6, HEALTH_L6 = 1, 2, 3
@@ -218,6 +218,27 @@ def test_nobody_is_called_silent_while_their_letter_waits(office):
         assert "blocks nothing" in flashed(office.write("staff", "objects", L2, dated=16, text="No"), "warn")
 
 
+def test_silence_on_some_lines_is_not_reported_as_silence_on_the_decision(office):
+    office.write("staff", "objects", L2, dated=2, text="No", leaves_others="y")
+    with on_day(20):
+        record_deemings()
+        mails = Mailbox().take("review-deemed", to=get_user(office.people["staff"][0]).email)
+    assert [mail.subject.partition(":")[0] for mail in mails] == ["No answer on some lines", "No answer in time"]
+    mails[0].says("This counts as no objection to those lines only.")
+    assert mails[0].items == ["- L6 Line L6"]
+
+
+def test_the_list_of_reviews_shows_the_secretariat_what_its_menu_counts(office):
+    office.write("staff", "agrees", dated=2)
+    office.write("health", "asks", to=HEALTH_L6, text="Why?")
+    first, second = (office.client(who).get("/reviews/") for who in ("staff", "second"))
+    assert [leads_to(first, f"/reviews/{key}", "waiting") for key in (L2, HEALTH_L6)] == [False, True]
+    assert [leads_to(second, f"/reviews/{key}", "waiting") for key in (L2, HEALTH_L6)] == [True, True]
+    office.write("staff", "replies", to=HEALTH_L6, text="Because")
+    deliver()
+    assert not has(office.client("staff").get("/reviews/"), "waiting")
+
+
 def test_the_days_of_a_question_in_the_post_are_given_back(office):
     with on_day(14):
         office.write("staff", "asks", dated=4, text="Who bids?")
@@ -276,6 +297,30 @@ def test_a_suspended_change_takes_nothing_back_from_a_statement(office):
         assert [claim.is_contested for claim in list_claims(tourism, today_here())] == [False, True]
         spending.change(budgets.line("L2", 10_000, {tourism: 20_000}))
         assert "2026-003 has replaced" in refusal(office.write("tourism", "agrees", to=4))
+
+
+@pytest.mark.parametrize(
+    ("code", "share", "used"), [("L2", 30_000, 75_00), ("L9", 90_000, 75_00), ("L2", 15_000, 60_00)]
+)
+def test_a_replacement_under_review_is_measured_against_the_suspended_line(office, code, share, used):
+    """L2 had a version before the suspended one, and L9 had none. A cut counts at once, as it always does."""
+    tourism = office.people["departments"]["tourism"]
+    with on_day(20):
+        spending.change(budgets.line(code, 10_000, {tourism: 30_000}))
+    with on_day(40):
+        treasurer = office.client("treasurer")
+        spending.booked(treasurer, "100.00", f"line:2026-{code}")
+        treasurer.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"})
+        office.write("staff", "objects", dated=35, to=4, text="Too much")
+        for day in (today_here() - timedelta(1), today_here()):
+            cost = {"booked_on": day.isoformat(), "invoice": f"F{day.day}"}
+            spending.booked(treasurer, f"{day.day}.00", f"line:2026-{code}", **cost)
+        spending.change(budgets.line(code, 10_000, {tourism: share}))
+        for state in ("running", "objected"):
+            assert get_line(5).state == state
+            assert get_account(tourism).used == used
+            assert [claim.is_contested for claim in list_claims(tourism, today_here())] == [False, True]
+            office.write("tourism", "objects", to=5, text="Still too much")
 
 
 @pytest.fixture

@@ -157,7 +157,7 @@ def test_people_see_one_review_for_each_decision_and_department(world, app):
     assert listed(f"after={tourism}") == [health]
     ask_question(world["tourism"], review(world, "tourism", "L3"), "Why?")
     assert [item.headline for item in waiting_for(world["staff"], "question")] == ["Reply: Budget 2027"]
-    assert leads_to(client.get("/reviews/"), f"/reviews/{tourism + 1}", "waiting")
+    assert leads_to(client.get("/reviews/"), f"/reviews/{tourism}", "waiting")
     with on_day(16):
         client.as_user(world["petra"])
         assert (listed("show=running"), listed("show=ended")) == ([tourism], [health])

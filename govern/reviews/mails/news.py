@@ -135,18 +135,27 @@ def remind_to_reply(review: Correspondence, line: ReviewLine) -> None:
 def mail_deemed(review: Correspondence, lines: Sequence[ReviewLine]) -> None:
     """Tell the department and the desks that the days of these lines have run out, which counts as no objection."""
     first = review.first
-
-    def write(reader: Reader) -> Words:
+    if len(lines) == len(review.lines):
+        what = _("No answer in time")
         lead = _(
             "No answer on %(title)s was recorded by the deadline. This counts as no objection.",
             title=first.decision_title,
         )
+    else:
+        what = _("No answer on some lines")
+        lead = _(
+            "No answer on some lines of %(title)s was recorded by the deadline. "
+            "This counts as no objection to those lines only.",
+            title=first.decision_title,
+        )
+
+    def write(reader: Reader) -> Words:
         text: list[Part] = [lead, Facts([Fact(_("Department"), first.department, wraps=True)])]
         button = (_("See the decision"), f"/decisions/{first.number}")
         if reads_words(reader, review):
             text.append(Listing([Item(line.name) for line in lines]))
             button = (_("See the review"), f"/reviews/{review.id}")
-        return Words(subject=_name_event(_("No answer in time"), first), text=text, button=button)
+        return Words(subject=_name_event(what, first), text=text, button=button)
 
     send(f"review-deemed:{lines[0].id}", liaisons_of(review.department_id) + desks_of(review), write)
 

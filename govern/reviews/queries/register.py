@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, and_, false, func, literal, or_, select
+from sqlalchemy import ColumnElement, Select, and_, false, func, literal, select
 
 from govern.database import holds_text
 from govern.kernel.actor import Actor
@@ -12,7 +12,6 @@ from govern.reviews.models import Review
 from govern.reviews.queries.liaisons import has_conflict_of_interest
 from govern.reviews.queries.reviews import (
     FIRST_ID,
-    IS_PAUSED,
     IS_WAITING,
     Correspondence,
     group_lines,
@@ -48,14 +47,11 @@ EVERY_REVIEW = ReviewFilter()
 
 
 def list_waiting(actor: Actor) -> list[Correspondence]:
-    """Return, by their end, the reviews that wait for the actor, each with only the lines that do."""
-    if acts_as_liaison(actor):
-        department_ids = [role.department_id for role in actor.each_role if acts_as_liaison(role)]
-        wanted = and_(Review.department_id.in_(department_ids), ~has_conflict_of_interest(actor))
-    elif actor.is_staff:
-        wanted = or_(IS_PAUSED, Review.notified_at.is_(None))
-    else:
+    """Return, by their end, the reviews that wait for a liaison, each with only the lines that do."""
+    if not acts_as_liaison(actor):
         return []
+    department_ids = [role.department_id for role in actor.each_role if acts_as_liaison(role)]
+    wanted = and_(Review.department_id.in_(department_ids), ~has_conflict_of_interest(actor))
     statement = lines_statement().where(IS_WAITING, wanted).order_by(Review.ends_at.nulls_first(), Review.id)
     return group_lines(read_lines(statement))[:MOST_WAITING]
 

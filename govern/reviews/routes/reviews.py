@@ -10,10 +10,12 @@ from werkzeug.wrappers import Response
 
 from govern.extensions import db
 from govern.kernel.errors import NotAllowedError
+from govern.pending import PendingItem
 from govern.people.interests.queries import is_due
 from govern.reviews import signals
 from govern.reviews.forms import LetterSentForm, review_filter
 from govern.reviews.models import Letter, Review
+from govern.reviews.pending import list_pending_items
 from govern.reviews.queries import wording
 from govern.reviews.queries.letters import list_letters, list_reservations, order_of
 from govern.reviews.queries.liaisons import lines_open_to, list_liaisons
@@ -32,9 +34,9 @@ from govern.reviews.rules.access import (
 from govern.reviews.rules.changes import changed_since
 from govern.reviews.rules.clock import ReviewState
 from govern.reviews.rules.letters import LETTER_PLACE
-from govern.reviews.second_person import describe_entry
+from govern.reviews.second_person import ENTERED_LETTER, describe_entry
 from govern.services.attachments.queries import list_papers, papers_of
-from govern.services.cluster.queries import get_cluster, list_departments
+from govern.services.cluster.queries import get_cluster, list_departments, today_here
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.motions import list_chain
@@ -59,12 +61,22 @@ def index() -> Response:
         "reviews/index.html",
         fragment="list",
         waiting=list_waiting(reader()),
+        to_do=_list_work_of_secretariat(),
         reviews=cut(reviews, backwards=backwards),
         chosen=chosen,
         departments=list_departments(ended=True),
         is_liaison=acts_as_liaison(actor()),
         department_id=actor().department_id,
     )
+
+
+def _list_work_of_secretariat() -> list[PendingItem]:
+    """Return the to-do items that the menu counts beside this page."""
+    me = actor()
+    if not me.is_staff:
+        return []
+    today = today_here()
+    return [*list_pending_items(me, today), *ENTERED_LETTER.list_items(me, today)]
 
 
 @bp.get("/<int:review_id>")
