@@ -175,6 +175,14 @@ def test_the_repeated_income_is_no_change_to_a_contested_line():
     assert changed_since(f"{income}{fairs}\n{fairs.replace('L3', 'L4')}", income + fairs, "L3", "L3", str) == []
 
 
+@pytest.mark.parametrize(("code", "other"), [("4", "1"), ("1.1", "1.1.2"), ("L3", "L3.1")])
+def test_other_lines_are_not_shown_as_removed_from_a_contested_one(code, other):
+    contested = f"- Budget line {code}, Seals: own share EUR 6.00"
+    old = f"We visit 4 fairs, see {other}.\n\n- Budget line {other}, Fairs: own share EUR 4,000.00\n{contested}"
+    [change] = changed_since(old, contested.replace("6.00", "2.00"), code, code, str)
+    assert "Seals" in "".join(text for _kind, text in change.parts)
+
+
 def test_an_objection_leads_to_the_vote_that_answers_it(house, tourism, budget, read):
     decision, fairs = budget
     with clock.frozen_at(decision.declared_at):

@@ -21,8 +21,13 @@ def changed_since(old: str, new: str, code: str, new_code: str, readable: Callab
 
 def _clauses_about(text: str, code: str) -> str:
     """Return the clauses that name the subject, or the whole text unless it has several lines of figures."""
-    _words, lines = figures.split(text)
+    words, lines = figures.split(text)
     if len(lines) <= 1:
         return text
-    names_code = re.compile(rf"\b{re.escape(code)}\b", re.IGNORECASE)
-    return "\n\n".join(clause.text for clause in texts.split(text) if names_code.search(clause.text))
+    clauses = []
+    # In running text, a code such as "4" cannot be told from an amount or a day.
+    if any(character.isalpha() for character in code):
+        names_code = re.compile(rf"\b{re.escape(code)}\b(?!\.\d)", re.IGNORECASE)
+        clauses += [clause.text for clause in texts.split(words) if names_code.search(clause.text)]
+    clauses += [line for line in lines if figures.code_of(line) == code]
+    return "\n\n".join(clauses)

@@ -90,6 +90,12 @@ def _join(words: str, lines: Sequence[str]) -> str:
     return "\n\n".join(part for part in parts if part)
 
 
+def code_of(text: str) -> str:
+    """Return the code of the subject in a line of figures; "" for any other text."""
+    line = _LINE.fullmatch(text.strip())
+    return line["code"] if line else ""
+
+
 def name_of(text: str) -> str:
     """Return what people call a line of figures, such as ``Budget line L2``; "" for any other text."""
     line = _LINE.fullmatch(text.strip())
