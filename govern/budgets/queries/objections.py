@@ -45,9 +45,13 @@ def reservations_on(lines: Iterable[BudgetLine]) -> list[Reservation]:
 
 
 def stands_on(reservation: Reservation, line: BudgetLine) -> bool:
-    """Return whether it is about this line. A new amount ends an objection to the old one, but not a condition."""
+    """Return whether it is about this line. A condition outlasts any new amount."""
     reviewed = reservation.line
     if reviewed.review.subject_code != line.code:
         return False
-    is_condition = reservation.letter.kind is LetterKind.CONDITIONS
-    return reviewed.number == line.number or (is_condition and reviewed.number in line.earlier_numbers)
+    if reviewed.number == line.number:
+        return True
+    if reservation.letter.kind is LetterKind.CONDITIONS:
+        return reviewed.number in line.earlier_numbers
+    # Costs are shared by the old amount until the new one takes effect, so an objection to it stands until then.
+    return line.applied is not None and reviewed.number == line.applied.number

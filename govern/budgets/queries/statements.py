@@ -105,8 +105,9 @@ class Claim:
         effect = (self.line.applied or self.line).effect
         if self.cost.minor < 0 or effect.state is not EffectState.OBJECTED:
             return False
-        if effect.is_suspended:
+        if self.line.effect.is_suspended:
             return effect.is_suspended_on(self.cost.booked_on, get_cluster().zone)
+        # Either the line never took effect, or the members have given up the share that was objected to.
         return True
 
 
