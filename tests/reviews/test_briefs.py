@@ -59,3 +59,10 @@ def test_a_large_one_is_linked_and_a_draft_stays_closed(lite_app, prepared, monk
     client = lite_app.test_client().as_user(liaison.id)
     assert "We go to three fairs." in pdf_text(client.get(announced).data)
     assert client.get(unannounced).status_code == 403
+
+
+def test_it_stays_behind_if_the_motion_is_closed_before_the_email_leaves(prepared):
+    house, vote, liaison = prepared
+    announce_vote(house.staff, vote)
+    vote.confidential = True
+    assert [mail.files for mail in Mailbox().take(to=liaison.email)] == [{}]

@@ -4,21 +4,25 @@ from datetime import timedelta
 from io import BytesIO
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from govern.budgets.queries.statements import get_account, list_claims
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
+from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import get_user
+from govern.people.accounts.rules.appointments import Awaits
 from govern.people.bodies.rules import BodyKind
 from govern.reviews.actions.clocks import record_deemings
 from govern.reviews.actions.letters import add_letter, confirm_letter
+from govern.reviews.actions.reminders import remind_departments
 from govern.reviews.models import Letter, Review, Suspension
 from govern.reviews.queries.checks import check_ends, check_record
 from govern.reviews.queries.reviews import get_line
 from govern.reviews.rules.letters import LetterDraft, LetterKind
-from govern.services.cluster.queries import today_here
+from govern.reviews.second_person import describe_entry
+from govern.services.cluster.queries import get_department_by_id, today_here
 from govern.services.notifications.models import Mail
 from govern.standards.queries.editions import in_force
 from govern.tasks.models import Task
@@ -197,6 +201,15 @@ def test_an_entry_on_the_wrong_review_is_undone_but_a_liaisons_letter_is_not(off
     assert "Entered by mistake" in text_in(secretary.get(f"/reviews/{L2}/certificate"), "correction-1")
 
 
+def test_an_objection_is_not_undone_once_a_later_decision_has_replaced_its_line(office):
+    office.write("staff", "objects", L2, dated=2, text="No", leaves_others="y")
+    office.client("staff").post("/reviews/letters/1/undo")
+    spending.change(budgets.line("L2", 100, {office.people["departments"]["tourism"]: 100}))
+    page = office.client("second").post("/reviews/letters/1/undo/confirm", follow_redirects=True)
+    assert "2026-002 has replaced" in page.text
+    assert states() == ["objected", "running"]
+
+
 def test_a_letter_never_undoes_a_later_one(office):
     office.write("staff", "agrees", dated=1)
     office.write("tourism", "objects", L2, text="No")
@@ -208,8 +221,14 @@ def test_a_letter_never_undoes_a_later_one(office):
 
 def test_nobody_is_called_silent_while_their_letter_waits(office):
     office.write("staff", "conditions", L2, dated=3, text="No flights")
+    with on_day(8):
+        remind_departments()
+        reminded = db.session.scalars(select(Mail.user_id).where(Mail.key.startswith("review-reminded:")))
+        assert reminded.all() == [office.people["health"][0]]
     with on_day(20):
         assert record_deemings() == 1
+        office.write("tourism", "asks", text="Has our letter arrived?")
+        assert get_line(L2).review.certified_up_to is None
         assert "No flights" in text_in(office.client("member").get("/budgets/2026"), "reservations")
         office.confirm(1)
         assert states() == ["no_objection", "no_objection"]
@@ -276,6 +295,8 @@ def test_a_condition_or_a_late_objection_reaches_the_desks_and_the_costs(office,
         assert f"Line L2 · {flag}" in treasurer.get("/budgets/costs/1").text
         assert not has(treasurer.get("/budgets/lines/2026-L6"), "reservations")
         spending.change(budgets.line("L2", 100, {office.people["departments"]["tourism"]: 100}))
+        assert has(treasurer.get("/budgets/lines/2026-L2"), "reservations")
+        office.write("tourism", "agrees", to=4)
         assert has(treasurer.get("/budgets/lines/2026-L2"), "reservations") is (kind == "conditions")
 
 
@@ -319,8 +340,20 @@ def test_a_replacement_under_review_is_measured_against_the_suspended_line(offic
         for state in ("running", "objected"):
             assert get_line(5).state == state
             assert get_account(tourism).used == used
-            assert [claim.is_contested for claim in list_claims(tourism, today_here())] == [False, True]
-            office.write("tourism", "objects", to=5, text="Still too much")
+            assert [claim.is_contested for claim in list_claims(tourism, today_here())] == [True, True]
+            assert "Too much" in text_in(treasurer.get(f"/budgets/departments/{tourism}/next"), "reservations")
+            office.write("tourism", "objects", to=5, text="Not that either")
+
+
+def test_a_department_keeps_its_costs_on_a_suspended_line_until_a_replacement_frees_it(office):
+    tourism, health = office.people["departments"].values()
+    with on_day(20):
+        spending.change(budgets.line("L9", 100, {tourism: 100, health: 100}))
+    with on_day(40):
+        spending.booked(office.client("treasurer"), "30.00", "line:2026-L9")
+        office.write("staff", "objects", dated=35, to=4, text="Not ours")
+        spending.change(budgets.line("L9", 200, {health: 100}))
+        assert [(claim.minor, claim.is_contested) for claim in list_claims(tourism, today_here())] == [(10_00, True)]
 
 
 @pytest.fixture
@@ -367,3 +400,28 @@ def test_only_readers_of_the_review_get_its_words_and_scan(app, standard):
         pages = (f"/decisions/{line.number}", "/standards/SAFE", "/reviews/1", "/reviews/1/certificate", "/papers/1")
         for address in pages:
             assert ("Zanzibar" in client.get(address).text) is (user_id == reader), address
+
+
+@pytest.mark.parametrize("has_conflict", [False, True])
+def test_an_unconfirmed_address_gets_words_only_if_it_is_the_liaisons_and_nobody_is_kept_from_them(
+    standard, has_conflict
+):
+    house, decided_on = standard
+    line = get_line(1)
+    if has_conflict:
+        make.add(Conflict(vote_id=line.vote_id, member_id=house.members["M02"].id, ground="Supplier"))
+    invited = [make.liaison(get_department_by_id(line.review.department_id)).id, house.delegates["M01"].id]
+    db.session.execute(update(Appointment).where(Appointment.user_id.in_(invited)).values(awaits=Awaits.PERSON))
+    add_letter(house.staff, 1, LetterDraft(LetterKind.OBJECTS, "Zanzibar", dated_on=decided_on))
+    assert ["Zanzibar" in mails_about(1)[user_id] for user_id in invited] == [not has_conflict, False]
+
+
+@pytest.mark.parametrize("has_conflict", [False, True])
+def test_somebody_with_a_conflict_does_not_stand_in_for_the_second_person(standard, has_conflict):
+    house, decided_on = standard
+    line = get_line(1)
+    if has_conflict:
+        make.add(Conflict(vote_id=line.vote_id, member_id=house.members["M02"].id, ground="Supplier"))
+    letter = add_letter(house.staff, 1, LetterDraft(LetterKind.OBJECTS, "No", dated_on=decided_on))
+    auditor = make.actor_of(house.delegates["M02"], Capacity.OFFICE, Role.AUDITOR)
+    assert describe_entry(letter, line).bars_stand_in(auditor) is has_conflict
