@@ -6,6 +6,7 @@ import re
 
 import pytest
 from pypdf import PdfReader
+from sqlalchemy import select
 
 from govern.budgets.actions.limits import add_limit
 from govern.budgets.queries.invariants import check_spending
@@ -15,7 +16,8 @@ from govern.finance.ledger.actions.chart import add_fund
 from govern.finance.ledger.actions.promises import record_promise
 from govern.finance.ledger.rules.chart import FundKind
 from govern.kernel.actor import SYSTEM
-from govern.people.accounts.models import User
+from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.rules.appointments import Awaits
 from govern.services.notifications.models import Mail
 from tests.support import spending as story
 from tests.support.budgets import line
@@ -139,9 +141,14 @@ def test_a_grant_shows_paid_used_and_unspent_for_each_year(app, house):
     )
 
 
-def test_a_statement_is_not_called_sent_where_nobody_can_be_emailed(app, house):
+@pytest.mark.parametrize("is_invited", [False, True])
+def test_a_statement_is_not_called_sent_where_nobody_can_open_it(app, house, is_invited):
     client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
-    db.session.get_one(User, house["tourism"][0]).active = False
+    liaison = db.session.scalars(select(Appointment).filter_by(user_id=house["tourism"][0])).one()
+    if is_invited:
+        liaison.awaits = Awaits.PERSON
+    else:
+        db.session.get_one(User, liaison.user_id).active = False
     booked(client, "100.00", "line:2026-L2")
     page = client.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"}, follow_redirects=True)
     assert "send the PDF yourself" in flashed(page)

@@ -75,10 +75,13 @@ def send(department: Department) -> Response:
     form = PlainForm()
     key = department.id
     chosen = {int(cost) for cost in request.form.getlist("cost") if cost.isdecimal()}
-    if names := name_reachable(key):
+    # The email has only a link, which is of no use to a department that never signs in.
+    if names := name_reachable(key, invited=False):
         done = _("The statement has been issued. A link to it will be emailed to %(names)s.", names=names)
     else:
-        done = _("The statement has been issued. There is no liaison to email, so send the PDF yourself.")
+        done = _(
+            "The statement has been issued. No email can reach a liaison who uses Govern, so send the PDF yourself."
+        )
     if submitted(form, lambda: send_statement(actor(), key, until=today_here(), chosen=chosen), done):
         return redirect(url_for(".account", department_id=key), code=303)
     return _next_statement_page(key, form)

@@ -85,9 +85,11 @@ def _has_working_address() -> ColumnElement[bool]:
     return ~exists().where(Mail.to == User.email, is_undelivered())
 
 
-def name_reachable(department_id: int) -> str:
-    """Name the department's liaisons whose email is not known to fail."""
+def name_reachable(department_id: int, *, invited: bool = True) -> str:
+    """Name the department's liaisons whose email is not known to fail, with or without those only ``invited``."""
     statement = select(User.name).where(is_liaison_of(department_id, today_here()), _has_working_address())
+    if not invited:
+        statement = statement.where(Appointment.awaits.is_(None))
     return ", ".join(db.session.scalars(statement.order_by(User.id)))
 
 
