@@ -42,7 +42,7 @@ class LetterForm(FlaskForm):
     )
     dated_on = DateField(_l("Date on the letter"), [Optional()])
     lines = CheckboxList(_l("Which lines is it about?"))
-    leaves_others = BooleanField(_l("The letter does not agree to the other lines: leave them open"))
+    leaves_others = BooleanField(_l("The letter does not agree to the other lines: leave them as they are"))
     text = TextAreaField(_l("Text"), [Length(max=LONGEST)])
     ground = SelectField(_l("Legal ground"), default="", choices=GROUND_CHOICES)
     reference = StringField(_l("Reference"), [Length(max=LONGEST_REFERENCE)])

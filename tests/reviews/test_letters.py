@@ -33,7 +33,7 @@ from tests.support import factories as make
 from tests.support import votes as story
 from tests.support.mailbox import Mailbox
 from tests.support.pages import flashed, has, leads_to, refusal, text_in
-from tests.support.reviews import DAY_0, deliver, on_day
+from tests.support.reviews import DAY_0, on_day
 from tests.support.second_person import find_form
 
 L2, L6, HEALTH_L6 = 1, 2, 3
@@ -138,6 +138,7 @@ def test_a_wrong_tick_is_undone_by_two_people_and_costs_the_department_no_day(of
         assert get_line(L2).last_day == DAY_0 + timedelta(32)
         mail = Mailbox().one("review-undone", to=get_user(office.people["tourism"][0]).email)
         assert mail.items == ["- Running: L2 Line L2", "- Objected: L6 Line L6"]
+        mail.never_says("suspended")
         office.confirm(2)
         assert states() == ["no_objection", "objected"]
 
@@ -171,6 +172,7 @@ def test_undoing_a_confirmed_agreement_suspends_its_lines_for_the_days_that_were
     with on_day(30):
         office.undo(1)
         assert (states(), get_line(L2).last_day) == (["running", "running"], DAY_0 + timedelta(42))
+        Mailbox().one("review-undone", to=get_user(office.people["treasurer"][0]).email).says("is suspended")
     with on_day(50):
         record_deemings()
         row = get_line(L2).review
@@ -247,15 +249,28 @@ def test_silence_on_some_lines_is_not_reported_as_silence_on_the_decision(office
     assert mails[0].items == ["- L6 Line L6"]
 
 
-def test_the_list_of_reviews_shows_the_secretariat_what_its_menu_counts(office):
+def test_the_list_of_reviews_shows_what_waits_for_the_secretariat_or_a_second_person(office):
     office.write("staff", "agrees", dated=2)
     office.write("health", "asks", to=HEALTH_L6, text="Why?")
-    first, second = (office.client(who).get("/reviews/") for who in ("staff", "second"))
-    assert [leads_to(first, f"/reviews/{key}", "waiting") for key in (L2, HEALTH_L6)] == [False, True]
-    assert [leads_to(second, f"/reviews/{key}", "waiting") for key in (L2, HEALTH_L6)] == [True, True]
-    office.write("staff", "replies", to=HEALTH_L6, text="Because")
-    deliver()
-    assert not has(office.client("staff").get("/reviews/"), "waiting")
+    page = office.client("staff").get("/reviews/")
+    assert [leads_to(page, f"/reviews/{key}", "waiting") for key in (L2, HEALTH_L6)] == [False, True]
+    assert "Olga Other" in text_in(page, "entries")
+    office.people["auditor"] = (make.officer(Role.AUDITOR).id, "office")
+    assert not has(office.client("auditor").get("/reviews/"), "entries")
+    get_user(office.people["second"][0]).active = False
+    assert "Confirm a letter" in text_in(office.client("auditor").get("/reviews/"), "entries")
+
+
+def test_a_letter_that_waits_holds_back_no_email_about_other_lines(office):
+    office.write("staff", "conditions", L2, dated=3, text="No flights", leaves_others="y")
+    box = Mailbox()
+    liaison = get_user(office.people["tourism"][0]).email
+    with on_day(8):
+        remind_departments()
+        assert box.one("review-reminded", to=liaison).items[:-1] == ["- L6 Line L6"]
+    with on_day(16):
+        record_deemings()
+        assert box.one("review-deemed", to=liaison).items == ["- L6 Line L6"]
 
 
 def test_the_days_of_a_question_in_the_post_are_given_back(office):

@@ -155,7 +155,7 @@ def test_a_review_copies_the_choice_to_wait_for_an_answer(world, app):
         [item] = waiting_for(world["staff"], "write_to_department")
         assert item.headline.startswith("Ask the department for its answer")
         page = app.test_client().as_user(world["tomas"]).get(f"/reviews/{key}")
-        assert "only when it agrees" in text_in(page, "until-when")
+        assert "was due by Sat 7 Nov 2026. Its part takes effect only when it agrees" in text_in(page, "until-when")
 
 
 def test_the_check_before_a_vote_names_the_departments_that_no_email_reaches(app, at_d):

@@ -14,7 +14,7 @@ from govern.reviews.actions.telling import give_notice, lock_up_to_date
 from govern.reviews.mails.news import mail_deemed
 from govern.reviews.mails.notices import send_extension
 from govern.reviews.models import Review
-from govern.reviews.queries.letters import list_letters
+from govern.reviews.queries.letters import list_unconfirmed_lines
 from govern.reviews.queries.reviews import (
     ReviewLine,
     group_lines,
@@ -142,9 +142,11 @@ def _deem(review_id: int, deemed: list[int]) -> None:
     """Record the lines of a review that ran out and add their ids to ``deemed``, if that is still so."""
     # Read again behind the lock: a question asked in time changes the state and not the review's own row.
     review = lock_correspondence(review_id)
-    lines = [line for line in review.lines_in(ReviewState.DEEMED) if line.review.deeming_recorded_at is None]
-    # While its letter waits for a second person, nobody is told that the department was silent.
-    if not lines or any(letter.waits for letter in list_letters(review.id)):
+    unrecorded = [line for line in review.lines_in(ReviewState.DEEMED) if line.review.deeming_recorded_at is None]
+    # While its letter on a line waits for a second person, nobody is told that the department was silent on it.
+    written_on = list_unconfirmed_lines(review.id)
+    lines = [line for line in unrecorded if line.id not in written_on]
+    if not lines:
         return
     for line in lines:
         line.review.deeming_recorded_at = clock.now()

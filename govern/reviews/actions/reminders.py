@@ -4,7 +4,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.reviews.mails.news import remind_to_reply
 from govern.reviews.mails.notices import send_reminder
-from govern.reviews.queries.letters import list_letters
+from govern.reviews.queries.letters import list_unconfirmed_lines
 from govern.reviews.queries.reviews import ReviewLine, group_lines, list_open_lines, lock_correspondence, pauses_of
 from govern.reviews.rules.reminders import is_reminder_due, is_reply_reminder_due
 from govern.services.cluster.queries import get_cluster
@@ -37,7 +37,7 @@ def _remind(review_id: int) -> None:
     paused = [line for line in due if line.paused]
     if paused:
         remind_to_reply(review, paused[0])
-    # A department whose letter waits for a second person has done its part.
-    has_written = any(letter.waits for letter in list_letters(review.id))
-    if len(due) > len(paused) and not has_written:
-        send_reminder(review)
+    # A department has done its part on the lines of a letter that waits for a second person.
+    written_on = list_unconfirmed_lines(review.id)
+    if any(not line.paused and line.id not in written_on for line in due):
+        send_reminder(review, besides=written_on)

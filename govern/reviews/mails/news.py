@@ -13,6 +13,7 @@ from govern.reviews.models import Letter, LetterPart
 from govern.reviews.queries.letters import day_of
 from govern.reviews.queries.reviews import Correspondence, ReviewLine
 from govern.reviews.queries.wording import KINDS, describe_parts, list_states, say_who_wrote
+from govern.reviews.rules.clock import FREE
 from govern.reviews.rules.letters import COUNTED, LetterEffect, LetterKind
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import day_here, today_here
@@ -45,6 +46,7 @@ def mail_undone(actor: Actor, review: Correspondence, letter: Letter, *, tells_a
     readers = liaisons_of(review.department_id) + desks_of(review)
     if tells_all:
         readers += _list_told_of_decision(review)
+    is_suspended = any(line.review.effective_at and line.state not in FREE for line in review.lines)
 
     def write(reader: Reader) -> Words:
         lead = _(
@@ -54,6 +56,13 @@ def mail_undone(actor: Actor, review: Correspondence, letter: Letter, *, tells_a
             day=day_here(letter.at),
         )
         text: list[Part] = [lead, _("%(kind)s, dated %(day)s", kind=KINDS[letter.kind], day=day_of(letter))]
+        if is_suspended:
+            text.append(
+                _(
+                    "What is under review or objected to is suspended, even if you were told that it is in force. "
+                    "What was done before stands."
+                )
+            )
         if reads_words(reader, review):
             text.append(Listing([Item(row) for row in list_states(review.lines)], _("Where it stands now")))
         button = (_("See the decision"), f"/decisions/{first.number}")

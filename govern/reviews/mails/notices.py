@@ -4,7 +4,7 @@ Which lines each one carries is kept under the topic of that notice or reply. Th
 leaves, so it is worded again at that moment.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import date
 from functools import partial
 
@@ -109,8 +109,8 @@ def _note_carried(topic: str, key: str, reader: Reader, lines: Sequence[ReviewLi
     note_mails(topic, [(str(line.id), f"{key}:{reader.user.id}") for line in lines])
 
 
-def send_reminder(review: Correspondence) -> None:
-    for reader, lines in _list_running(review).items():
+def send_reminder(review: Correspondence, *, besides: Collection[int]) -> None:
+    for reader, lines in _list_running(review, besides).items():
         key = f"review-reminded:{review.id}:{clock.now():%Y%m%d%H%M%S}"
         send(key, [reader], partial(_write_reminder, review, lines))
 
@@ -120,10 +120,11 @@ def send_extension(review: Correspondence, last_day: date) -> None:
         send(f"review-extended:{review.id}:{last_day}", [reader], partial(_write_extension, review, lines))
 
 
-def _list_running(review: Correspondence) -> dict[Reader, list[ReviewLine]]:
+def _list_running(review: Correspondence, besides: Collection[int] = ()) -> dict[Reader, list[ReviewLine]]:
     asked = {}
     for reader, lines in list_asked(review).items():
-        if running := [line for line in lines if line.state is ReviewState.RUNNING]:
+        running = [line for line in lines if line.state is ReviewState.RUNNING and line.id not in besides]
+        if running:
             asked[reader] = running
     return asked
 

@@ -44,6 +44,15 @@ def list_waiting_letters() -> Sequence[Letter]:
     return _load(AWAITS_SECOND_PERSON)
 
 
+def list_unconfirmed_lines(review_id: int) -> set[int]:
+    """Return the ids of a correspondence's lines of which a letter speaks that waits for a second person."""
+    line_ids = set()
+    for letter in list_letters(review_id):
+        if letter.waits:
+            line_ids |= {part.review_id for part in letter.parts}
+    return line_ids
+
+
 def _load(which: ColumnElement[bool]) -> Sequence[Letter]:
     statement = select(Letter).where(which).options(joinedload(Letter.parts)).order_by(Letter.id)
     # What was read before the review was locked may have been confirmed since.

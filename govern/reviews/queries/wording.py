@@ -9,7 +9,7 @@ from govern.reviews.queries.letters import Reservation, day_of, list_letters, li
 from govern.reviews.queries.reviews import Correspondence, ReviewLine
 from govern.reviews.rules.clock import FREE, Ground, ReviewState
 from govern.reviews.rules.letters import ANSWERS, LetterEffect, LetterKind
-from govern.services.cluster.queries import day_here
+from govern.services.cluster.queries import day_here, today_here
 
 STATES = {
     ReviewState.NO_OBJECTION: _("No objection"),
@@ -163,4 +163,6 @@ def list_tellings(lines: Iterable[ReviewLine]) -> list[str]:
 def say_silence(review: Review, last_day: date) -> str:
     if review.silence_agrees:
         return _("If the department does not answer by the end of %(day)s, that counts as no objection.", day=last_day)
+    if last_day < today_here():
+        return _("The department's answer was due by %(day)s. Its part takes effect only when it agrees.", day=last_day)
     return _("The department is asked to answer by %(day)s. Its part takes effect only when it agrees.", day=last_day)

@@ -10,7 +10,8 @@ from werkzeug.wrappers import Response
 
 from govern.extensions import db
 from govern.kernel.errors import NotAllowedError
-from govern.pending import PendingItem
+from govern.kernel.links import Link
+from govern.people.accounts.queries.answerers import Answerers
 from govern.people.interests.queries import is_due
 from govern.reviews import signals
 from govern.reviews.forms import LetterSentForm, review_filter
@@ -35,6 +36,7 @@ from govern.reviews.rules.changes import changed_since
 from govern.reviews.rules.clock import ReviewState
 from govern.reviews.rules.letters import LETTER_PLACE
 from govern.reviews.second_person import ENTERED_LETTER, describe_entry
+from govern.second_person import STAND_IN_ROLES, OpenRequest
 from govern.services.attachments.queries import list_papers, papers_of
 from govern.services.cluster.queries import get_cluster, list_departments, today_here
 from govern.voting.votes.models import Vote
@@ -61,7 +63,8 @@ def index() -> Response:
         "reviews/index.html",
         fragment="list",
         waiting=list_waiting(reader()),
-        to_do=_list_work_of_secretariat(),
+        to_do=list(list_pending_items(actor(), today_here())) if actor().is_staff else [],
+        entries=_list_entries_to_confirm(),
         reviews=cut(reviews, backwards=backwards),
         chosen=chosen,
         departments=list_departments(ended=True),
@@ -70,13 +73,17 @@ def index() -> Response:
     )
 
 
-def _list_work_of_secretariat() -> list[PendingItem]:
-    """Return the to-do items that the menu counts beside this page."""
+def _list_entries_to_confirm() -> list[tuple[OpenRequest, Link]]:
+    """Return each entry with its page: all for the secretariat, who must chase them, and a stand-in's own."""
     me = actor()
-    if not me.is_staff:
+    if not me.is_staff and not me.has(*STAND_IN_ROLES):
         return []
-    today = today_here()
-    return [*list_pending_items(me, today), *ENTERED_LETTER.list_items(me, today)]
+    answerers = Answerers()
+    entries = []
+    for entry in ENTERED_LETTER.list_waiting():
+        if me.is_staff or answerers.stands_in(me, entry):
+            entries.append((entry, entry.link_for(me)))
+    return entries
 
 
 @bp.get("/<int:review_id>")
