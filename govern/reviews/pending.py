@@ -68,9 +68,8 @@ def _item_of_secretariat(line: Row[*tuple[Any, ...]]) -> PendingItem:
     if line.pause_id is not None and line.reply_id is None:
         return _item(QUESTION, _("Reply: %(title)s", title=line.title), line, due_on=line.due_on)
     if line.ends_at is None or line.reply_id is not None:
-        return _item(
-            WRITE, _("Send the department a letter, as no email has reached it: %(title)s", title=line.title), line
-        )
+        # The email may only be waiting for its turn. The review's page says whether there is anybody to email.
+        return _item(WRITE, _("No email has reached the department yet: %(title)s", title=line.title), line)
     if line.ends_at <= clock.now():
         headline = _("Ask the department for its answer: %(title)s", title=line.title)
     else:

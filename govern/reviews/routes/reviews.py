@@ -19,7 +19,7 @@ from govern.reviews.models import Letter, Review
 from govern.reviews.pending import list_pending_items
 from govern.reviews.queries import wording
 from govern.reviews.queries.letters import list_letters, list_reservations, order_of
-from govern.reviews.queries.liaisons import lines_open_to, list_liaisons
+from govern.reviews.queries.liaisons import lines_open_to, list_liaisons, name_reachable
 from govern.reviews.queries.objections import list_earlier
 from govern.reviews.queries.register import list_waiting, select_register
 from govern.reviews.queries.reviews import Correspondence, ReviewLine, get_correspondence, list_correspondences
@@ -126,6 +126,7 @@ def review_page(review: Correspondence, tried: FlaskForm | None = None) -> Respo
         answers=answers,
         manages=manages,
         liaisons=liaisons,
+        reachable=name_reachable(review.department_id) if manages and review.lines_in(ReviewState.UNTOLD) else "",
         own_ids=lines_open_to(me, review, liaisons),
         reservations=list_reservations([review.first.number]) if letters else [],
         requests={letter.id: describe_entry(letter, review.first) for letter in letters if letter.waits and manages},
