@@ -1,5 +1,6 @@
 """Letters as people add them, what they do to budgets and standards, and who hears of them."""
 
+import re
 from datetime import timedelta
 from io import BytesIO
 
@@ -331,6 +332,15 @@ def test_a_suspended_change_takes_nothing_back_from_a_statement(office):
             cost = {"booked_on": day.isoformat(), "invoice": f"F{day.day}"}
             spending.booked(treasurer, f"{day.day}.00", "line:2026-L2", **cost)
         assert [claim.is_contested for claim in list_claims(tourism, today_here())] == [False, True]
+        account_page = f"/budgets/departments/{tourism}"
+        assert "75.00 is for 2026 L2" in text_in(treasurer.get(account_page), "disputed-1")
+        before, during = (claim.cost.id for claim in list_claims(tourism, today_here()))
+        refused = treasurer.post(f"{account_page}/next", data={"cost": [before, during]})
+        assert "objected to 2026 L2" in refusal(refused)
+        assert re.findall(r'name="cost" value="(\d+)"', refused.text) == [str(before)]
+        treasurer.post(f"{account_page}/next", data={"cost": before})
+        assert not has(treasurer.get("/budgets/statements/1"), "disputed-1")
+        assert "75.75 is for 2026 L2" in text_in(treasurer.get("/budgets/statements/2"), "disputed-1")
         spending.change(budgets.line("L2", 10_000, {tourism: 20_000}))
         assert "2026-003 has replaced" in refusal(office.write("tourism", "agrees", to=4))
 

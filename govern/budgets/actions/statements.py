@@ -1,5 +1,6 @@
 """Sending a department the statement of what became of its money. A statement never changes."""
 
+from collections import Counter
 from collections.abc import Collection, Sequence
 from datetime import date
 from functools import partial
@@ -14,7 +15,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, digest
-from govern.kernel.errors import InputError
+from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.reviews.mails.readers import liaisons_of, send
 from govern.services.audit.actions import record
@@ -31,6 +32,7 @@ def send_statement(actor: Actor, department_id: int, *, until: date, chosen: Col
     claims = list_claims(department_id, until, chosen)
     if not claims and not account.corrections:
         raise InputError(_("Choose at least one cost."))
+    _check_not_contested(claims)
     if account.statements:
         previous, _charged = account.statements[-1]
         since = previous.to_on
@@ -44,6 +46,7 @@ def send_statement(actor: Actor, department_id: int, *, until: date, chosen: Col
         "promised": account.promised,
         "paid": account.paid,
         "years": _list_years(account, claims),
+        "disputed": _list_disputed(account, claims),
         "before": account.charged,
         "corrections": [correction._asdict() for correction in account.corrections],
         "costs": [_statement_values(claim) for claim in claims],
@@ -69,6 +72,24 @@ def send_statement(actor: Actor, department_id: int, *, until: date, chosen: Col
     return statement
 
 
+def _check_not_contested(claims: Sequence[Claim]) -> None:
+    for claim in claims:
+        if claim.is_contested:
+            raise RuleBrokenError(
+                _("A department has objected to %(code)s.", code=claim.line_name),
+                _("You can claim a cost marked “Objected” once the objection is lifted or a new amount is agreed."),
+            )
+
+
+def _list_disputed(account: Account, claims: Sequence[Claim]) -> dict[str, int]:
+    """Return what is used of each line that an objection holds, with the costs of the new statement."""
+    disputed = Counter(account.disputed)
+    for claim in claims:
+        if claim.line.is_disputed:
+            disputed[claim.line_name] += claim.minor
+    return {name: minor for name, minor in disputed.items() if minor}
+
+
 def _list_years(account: Account, claims: Sequence[Claim]) -> list[dict[str, int]]:
     """Return what was paid and used in each year, with the costs of the new statement."""
     years = {each.year: each._asdict() for each in account.years}
@@ -85,7 +106,7 @@ def _statement_values(claim: Claim) -> dict[str, Any]:
     booking = cost.Booking
     file_ids = [cost.file_id, *(paper.file_id for paper in claim.papers)]
     return {
-        "line": f"{booking.year} {booking.line} {claim.line.title}",
+        "line": claim.line_name,
         "on": cost.booked_on,
         "text": cost.text,
         "bill": ", ".join(filter(None, (booking.supplier, booking.invoice))) or cost.document or "",
@@ -94,7 +115,6 @@ def _statement_values(claim: Claim) -> dict[str, Any]:
         "share": claim.minor,
         "missing": claim.missing,
         "held": booking.held,
-        "contested": claim.is_contested,
         "papers": [{"name": paper.name, "sha256": paper.sha256} for paper in claim.papers],
         "files": [file_id for file_id in file_ids if file_id],
     }

@@ -68,6 +68,11 @@ class BudgetLine:
         return self.is_free or self.effect.is_suspended
 
     @property
+    def is_disputed(self) -> bool:
+        """Return whether an objection holds the version by which its costs are shared."""
+        return (self.applied or self).effect.state is EffectState.OBJECTED
+
+    @property
     def planned(self) -> int:
         """Return what spending is measured by: until a change is agreed, the lower of the old and the new amount."""
         if self.agreed:

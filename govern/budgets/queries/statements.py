@@ -21,7 +21,6 @@ from govern.finance.ledger.queries.costs import COSTS
 from govern.finance.ledger.queries.promises import Payment, list_payments, paid_by
 from govern.kernel.errors import NotFoundError
 from govern.overview.rules.costs import cost_key
-from govern.reviews.rules.effects import EffectState
 from govern.services.attachments.models import Attachment
 from govern.services.attachments.queries import papers_of
 from govern.services.cluster.models import Department
@@ -52,6 +51,7 @@ class Account:
     ``agreed``: its shares of the budget by year. ``paid``: as the books say; ``marked``: what was ticked as received
     beyond that. ``corrections``: for its next statement. ``stray``: costs paid from its funds for no line it shares.
     ``spent``: its share of all booked costs by year, whether they are in a statement or not.
+    ``disputed``: the part of what is used that is for lines which an objection holds, by the name of each line.
     """
 
     department: Department
@@ -64,6 +64,7 @@ class Account:
     corrections: Sequence[Correction]
     statements: Sequence[tuple[Statement, int]]
     years: Sequence[GrantYear]
+    disputed: Mapping[str, int]
 
     @property
     def charged(self) -> int:
@@ -95,18 +96,21 @@ class Claim:
     twice: bool
 
     @property
+    def line_name(self) -> str:
+        return _name_line(self.cost.Booking.year, self.line)
+
+    @property
     def doubtful(self) -> bool:
         """Return whether the cost is better left for a later statement."""
         return bool(self.missing) or self.twice or self.is_contested
 
     @property
     def is_contested(self) -> bool:
-        """Return whether its share is one that an objection holds. What was booked before a suspension stands."""
-        effect = (self.line.applied or self.line).effect
-        if self.cost.minor < 0 or effect.state is not EffectState.OBJECTED:
+        """Return whether an objection keeps it out of statements. What was booked before a suspension stands."""
+        if self.cost.minor < 0 or not self.line.is_disputed:
             return False
         if self.line.effect.is_suspended:
-            return effect.is_suspended_on(self.cost.booked_on, get_cluster().zone)
+            return self.line.effect.is_suspended_on(self.cost.booked_on, get_cluster().zone)
         # Either the line never took effect, or the members have given up the share that was objected to.
         return True
 
@@ -134,6 +138,7 @@ def get_account(department_id: int) -> Account:
     for (year, code), line in shared.items():
         spent[year] += line.part_of(booked.get((year, code), 0), department_id)
         agreed[year] += line.agreed_share(department_id)
+    used = _sum_used(department_id, lines)
     ticked_as_received = sum(promise.amount_minor for promise in promises if promise.delivered_on)
     return Account(
         department,
@@ -145,23 +150,40 @@ def get_account(department_id: int) -> Account:
         stray=sum(int(minor) for year, code, minor in drawn_from_funds if (year, code) not in shared),
         corrections=_find_corrections(department_id, lines, [statement for statement, _minor in statements]),
         statements=statements,
-        years=_list_grant_years(department_id, lines, payments),
+        years=_list_grant_years(department_id, used, payments),
+        disputed=_list_disputed(used, lines),
     )
 
 
+def _sum_used(department: int, lines: Mapping[tuple[int, str], BudgetLine]) -> dict[tuple[int, str], int]:
+    """Return by (year, code) what a department's statements come to once the corrections that are due are made."""
+    costs, _charged = _sum_reported(department)
+    return {place: lines[place].part_of(spent, department) for place, spent in costs.items() if place in lines}
+
+
+def _list_disputed(used: Mapping[tuple[int, str], int], lines: Mapping[tuple[int, str], BudgetLine]) -> dict[str, int]:
+    disputed = {}
+    for (year, code), minor in sorted(used.items()):
+        line = lines[year, code]
+        if minor and line.is_disputed:
+            disputed[_name_line(year, line)] = minor
+    return disputed
+
+
+def _name_line(year: int, line: BudgetLine) -> str:
+    return f"{year} {line.code} {line.title}"
+
+
 def _list_grant_years(
-    department: int, lines: Mapping[tuple[int, str], BudgetLine], payments: Sequence[Payment]
+    department: int, used_by_line: Mapping[tuple[int, str], int], payments: Sequence[Payment]
 ) -> list[GrantYear]:
     paid = Counter[int]()
     for payment in payments:
         if payment.department_id == department:
             paid[payment.on.year] += payment.minor
     used = Counter[int]()
-    costs, _charged = _sum_reported(department)
-    for (year, code), spent in costs.items():
-        # This is what the statements come to once the corrections that are due are made.
-        if line := lines.get((year, code)):
-            used[year] += line.part_of(spent, department)
+    for (year, _code), minor in used_by_line.items():
+        used[year] += minor
     return [GrantYear(year, paid[year], used[year]) for year in sorted({*paid, *used})]
 
 
