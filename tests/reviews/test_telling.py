@@ -25,7 +25,7 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories as make
 from tests.support import votes as story
 from tests.support.mailbox import Mailbox
-from tests.support.pages import text_in
+from tests.support.pages import has, text_in
 from tests.support.reviews import (
     DAY_0,
     _world,
@@ -68,7 +68,7 @@ def test_after_a_refused_email_silence_means_nothing_until_a_letter_is_sent(worl
         assert len(waiting_for(world["staff"], "write_to_department")) == 1
         secretary = app.test_client().as_user(world["petra"])
         assert secretary.get(f"{page}/certificate").status_code == 404
-        assert "appoint a liaison" in text_in(secretary.get(page), "untold")
+        assert [has(secretary.get(page), part) for part in ("untold", "email-waits")] == [True, False]
         assert secretary.post(f"{page}/sent", data={"how": " "}).status_code == 422
         assert secretary.post(f"{page}/sent", data={"how": "Dr Ruiz, by hand"}).status_code == 303
         assert secretary.post(f"{page}/sent", data={"how": "Again"}).status_code == 422
@@ -82,7 +82,7 @@ def test_after_a_refused_email_silence_means_nothing_until_a_letter_is_sent(worl
 
 def test_no_letter_is_asked_for_while_the_email_only_waits(world, app):
     page = app.test_client().as_user(world["petra"]).get(f"/reviews/{review(world, 'health', 'L5').id}")
-    assert "If none does within a few minutes" in text_in(page, "untold")
+    assert has(page, "email-waits")
 
 
 @pytest.mark.slow
