@@ -178,9 +178,15 @@ def test_the_repeated_income_is_no_change_to_a_contested_line():
 @pytest.mark.parametrize(("code", "other"), [("4", "1"), ("1.1", "1.1.2"), ("L3", "L3.1")])
 def test_other_lines_are_not_shown_as_removed_from_a_contested_one(code, other):
     contested = f"- Budget line {code}, Seals: own share EUR 6.00"
-    old = f"We visit 4 fairs, see {other}.\n\n- Budget line {other}, Fairs: own share EUR 4,000.00\n{contested}"
+    old = f"We spend 4,000 on {other}.\n\n- Budget line {other}, Fairs: own share EUR 4,000.00\n{contested}"
     [change] = changed_since(old, contested.replace("6.00", "2.00"), code, code, str)
     assert "Seals" in "".join(text for _kind, text in change.parts)
+
+
+def test_new_words_about_a_numbered_line_are_a_change():
+    lines = "- Budget line 1, Fairs: own share EUR 1.00\n- Budget line 4, Seals: own share EUR 6.00"
+    [change] = changed_since(lines, f"We put line 4 out to tender.\n\n{lines}", "4", "4", str)
+    assert "tender" in "".join(text for _kind, text in change.parts)
 
 
 def test_an_objection_leads_to_the_vote_that_answers_it(house, tourism, budget, read):

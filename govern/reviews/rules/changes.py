@@ -24,10 +24,8 @@ def _clauses_about(text: str, code: str) -> str:
     words, lines = figures.split(text)
     if len(lines) <= 1:
         return text
-    clauses = []
-    # In running text, a code such as "4" cannot be told from an amount or a day.
-    if any(character.isalpha() for character in code):
-        names_code = re.compile(rf"\b{re.escape(code)}\b(?!\.\d)", re.IGNORECASE)
-        clauses += [clause.text for clause in texts.split(words) if names_code.search(clause.text)]
+    # The code "4" is not named by the amount "4,000", nor "L3" by "L3.1".
+    names_code = re.compile(rf"(?<!\d[.,])\b{re.escape(code)}\b(?![.,]\d)", re.IGNORECASE)
+    clauses = [clause.text for clause in texts.split(words) if names_code.search(clause.text)]
     clauses += [line for line in lines if figures.code_of(line) == code]
     return "\n\n".join(clauses)
