@@ -370,6 +370,19 @@ def test_a_replacement_under_review_is_measured_against_the_suspended_line(offic
             office.write("tourism", "objects", to=5, text="Not that either")
 
 
+def test_a_cost_on_a_blocked_line_waits_until_its_replacement_is_agreed(office):
+    tourism = office.people["departments"]["tourism"]
+    treasurer = office.client("treasurer")
+    office.write("tourism", "objects", L2, text="Too much")
+    spending.booked(treasurer, "100.00", "line:2026-L2", booked_on=today_here().isoformat())
+    for share in (9_000, 8_000):
+        spending.change(budgets.line("L2", 10_000, {tourism: share}))
+        assert [claim.is_contested for claim in list_claims(tourism, today_here())] == [True]
+        assert "Too much" in text_in(treasurer.get("/budgets/lines/2026-L2"), "reservations")
+    office.write("tourism", "agrees", to=5)
+    assert [claim.is_contested for claim in list_claims(tourism, today_here())] == [False]
+
+
 def test_a_department_keeps_its_costs_on_a_suspended_line_until_a_replacement_frees_it(office):
     tourism, health = office.people["departments"].values()
     with on_day(20):

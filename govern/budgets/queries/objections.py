@@ -53,5 +53,6 @@ def stands_on(reservation: Reservation, line: BudgetLine) -> bool:
         return True
     if reservation.letter.kind is LetterKind.CONDITIONS:
         return reviewed.number in line.earlier_numbers
-    # Costs are shared by the old amount until the new one takes effect, so an objection to it stands until then.
-    return line.applied is not None and reviewed.number == line.applied.number
+    # An objection to the old amount stands until the new one takes effect.
+    old = line.applied or line.blocked
+    return old is not None and reviewed.number == old.number

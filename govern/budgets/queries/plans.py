@@ -54,6 +54,8 @@ class BudgetLine:
     """The decisions that set it before."""
     applied: "BudgetLine | None" = None
     """Until it has taken effect: the last version that did, even if that one has been suspended since."""
+    blocked: "BudgetLine | None" = None
+    """Until it has taken effect: the last earlier version that an objection holds."""
 
     @property
     def minor(self) -> int:
@@ -69,8 +71,8 @@ class BudgetLine:
 
     @property
     def is_disputed(self) -> bool:
-        """Return whether an objection holds the version by which its costs are shared."""
-        return (self.applied or self).effect.state is EffectState.OBJECTED
+        """Return whether an objection holds its costs: to the version that applies or, if none does, to any."""
+        return (self.applied or self.blocked or self).effect.state is EffectState.OBJECTED
 
     @property
     def planned(self) -> int:
@@ -209,7 +211,8 @@ def read_versions(
             line = replace(line, agreed=last_free)
         if earlier is not None and not line.has_taken_effect:
             last_applied = earlier if earlier.has_taken_effect else earlier.applied
-            line = replace(line, applied=last_applied)
+            last_blocked = earlier if earlier.effect.state is EffectState.OBJECTED else earlier.blocked
+            line = replace(line, applied=last_applied, blocked=last_blocked)
         lines[year][subject.code] = line
         versions[year].append(Version(decision, line))
     return versions
