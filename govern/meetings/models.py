@@ -648,7 +648,7 @@ class MinutesDocument(Model):
 
 @certified()
 class MinutesPage(Model):
-    """The picture of one page of a document that is a PDF."""
+    """One picture of a document: a page of a PDF, or one that is embedded in a Word or OpenDocument file."""
 
     __tablename__ = "minutes_page"
 

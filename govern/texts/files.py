@@ -9,6 +9,7 @@ from govern.tables.doubts import find_doubt
 from govern.texts.asides import Brought
 from govern.texts.layout import Layout
 from govern.texts.limits import NO_LIMIT, too_long
+from govern.texts.reading import Reading
 from govern.texts.text_layout import read_text_layout
 
 LARGEST = 4 * MEGABYTE
@@ -43,6 +44,11 @@ def read_file(content: bytes, longest: int = NO_LIMIT, country: str = "") -> Bro
     if not text.strip():
         raise InputError(_("The file is empty."))
     return Brought(printable(text), tuple(aside._replace(words=printable(aside.words)) for aside in asides))
+
+
+def read_document(content: bytes, longest: int = NO_LIMIT, country: str = "") -> Reading:
+    """Return a file whole, with its embedded pictures. The pages of a PDF are left to ``pdf_pages.draw_pages``."""
+    return Reading(read_layout(content, longest, country))
 
 
 def read_layout(content: bytes, longest: int = NO_LIMIT, country: str = "") -> Layout:

@@ -15,16 +15,26 @@ from govern.kernel.canonical import canonical_text
 BULLET = "•"
 LONGEST_BOLD_HEADING = 120
 BETWEEN_CELLS = " · "
+UNKNOWN = "[?]"
+"""Stands for what a reader does not know. It is stored and voted on, so it is in no language."""
 
 
 @dataclass(frozen=True)
 class Run:
-    """Words in one format, or the place of a picture. ``marks``: of "bold", "italic", "underline" and "strike"."""
+    """Words in one format, or the place of a picture. ``marks``: of "bold", "italic", "underline" and "strike".
+
+    ``picture``: its number, from 1, if it can be shown. Then it has a ``width`` and a ``height`` in pixels of a page,
+    and perhaps its author's ``description``.
+    """
 
     kind: ClassVar[str] = "run"
     text: str = ""
     marks: tuple[str, ...] = ()
     is_picture: bool = False
+    picture: int = 0
+    width: int = 0
+    height: int = 0
+    description: str = ""
 
 
 @dataclass(frozen=True)
@@ -123,13 +133,18 @@ class Piece:
 
 @dataclass(frozen=True)
 class Layout:
-    """``pages``: of a PDF. ``has_unseen``: whether the file has comments, tracked changes or hidden text."""
+    """``pages``: of a PDF. ``has_unseen``: whether the file has comments, tracked changes or hidden text.
+
+    ``has_unknown``: whether ``UNKNOWN`` stands for something that the reader does not know, such as an equation.
+    """
 
     kind: ClassVar[str] = "layout"
+    UNKNOWN: ClassVar[str] = UNKNOWN
     blocks: tuple[Block, ...] = ()
     pages: int = 0
     has_unseen: bool = False
     has_pictures: bool = False
+    has_unknown: bool = False
 
     def to_text(self) -> str:
         return canonical_text(_stored(self))
@@ -143,6 +158,12 @@ class Layout:
     def words(self) -> str:
         """All the plain text with its numbers, a line for each paragraph or row."""
         return "\n".join(_lines(self.blocks))
+
+    @cached_property
+    def lacks_pictures(self) -> bool:
+        """Whether a placeholder stands for one of its pictures."""
+        runs = (run for paragraph in paragraphs_in(self.blocks) for run in paragraph.runs)
+        return any(run.is_picture and not run.picture for run in runs)
 
     @cached_property
     def pieces(self) -> tuple[Piece, ...]:

@@ -9,7 +9,7 @@ from govern.texts.layout import Layout
 
 def shown(text, beside=None):
     templates = Environment(loader=PackageLoader("govern"), autoescape=True, undefined=StrictUndefined)
-    macros = templates.get_template("meetings/layout.html", globals={"_": str}).module
+    macros = templates.get_template("viewer/document.html", globals={"_": str}).module
     return html.fromstring(macros.show(layout_of_text(text), beside))
 
 

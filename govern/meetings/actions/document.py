@@ -43,17 +43,19 @@ from govern.services.files.rules.uploads import CheckedUpload
 from govern.services.files.signals import content_erased
 from govern.services.search.actions import index_pending
 from govern.services.search.models import SearchDocument
-from govern.texts.files import LARGEST_DOCUMENT, read_layout
+from govern.services.viewer.rules.pictures import media_type_of, name_picture
+from govern.texts import files
+from govern.texts.files import LARGEST_DOCUMENT
 from govern.texts.layout import Layout
 from govern.texts.pdf_pages import draw_pages
 
 
 class ReadDocument(NamedTuple):
-    """A file with its rendering and, for a PDF, the pictures of its pages."""
+    """A file with its rendering and its pictures, which for a PDF are its pages."""
 
     file: CheckedUpload
     layout: Layout
-    pages: Sequence[bytes] = ()
+    pictures: Sequence[bytes] = ()
 
 
 def read_document(file: Upload | None, pasted: str) -> ReadDocument:
@@ -70,13 +72,14 @@ def read_document(file: Upload | None, pasted: str) -> ReadDocument:
             )
         )
 
-    layout = read_layout(file.content, LONGEST_DOCUMENT, country_here())
+    reading = files.read_document(file.content, LONGEST_DOCUMENT, country_here())
+    layout = reading.layout
     if len(layout.pieces) > MOST_PIECES:
         raise InputError(_("The minutes have more than %(most)s paragraphs. Leave out any annexes.", most=MOST_PIECES))
     if layout.pages > MOST_PDF_PAGES:
         raise InputError(_("The minutes have more than %(most)s pages. Leave out any annexes.", most=MOST_PDF_PAGES))
     if not layout.pages:
-        return ReadDocument(file.checked(), layout)
+        return ReadDocument(file.checked(), layout, reading.pictures)
     return ReadDocument(file.checked(), layout, draw_pages(file.content, range(1, layout.pages + 1)))
 
 
@@ -119,8 +122,8 @@ def _store(actor: Actor, meeting: Meeting, read: ReadDocument, item_id: int | No
     )
     db.session.add(document)
     db.session.flush()
-    for number, picture in enumerate(read.pages, 1):
-        stored = store_generated_file(f"page-{number}.jpg", "image/jpeg", picture)
+    for number, picture in enumerate(read.pictures, 1):
+        stored = store_generated_file(name_picture(number, picture), media_type_of(picture), picture)
         db.session.add(MinutesPage(document_id=document.id, number=number, file_id=stored.id))
 
     searched = {"title": meeting.title, "body": read.layout.words}
@@ -194,7 +197,7 @@ def drop_documents(actor: Actor, meeting: Meeting) -> None:
 
 
 def _erase(actor: Actor, document: MinutesDocument) -> None:
-    files = [document.file, *list_page_files(document)]
+    stored = [document.file, *list_page_files(document)]
     before = {"item": document.item_id, "sha256": document.file.sha256}
     record(actor, "minutes.document_removed", "meeting", document.meeting_id, before=before)
     db.session.execute(delete(SearchDocument).filter_by(kind=SEARCHED_AS, source_id=document.id))
@@ -204,7 +207,7 @@ def _erase(actor: Actor, document: MinutesDocument) -> None:
     retire_keys(db.metadata.tables[MinutesDocument.__tablename__], MinutesDocument.id == document.id)
     db.session.delete(document)
     db.session.flush()
-    for file in files:
+    for file in stored:
         drop_file(file)
     content_erased.send()
 

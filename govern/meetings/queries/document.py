@@ -89,7 +89,8 @@ def pair_versions(documents: Iterable[MinutesDocument]) -> list[DocumentVersion]
 
 
 def list_page_files(document: MinutesDocument) -> Sequence[StoredFile]:
-    if not document.layout.pages:
+    """Return the pictures of a PDF's pages, or those embedded in another document, in the order of their numbers."""
+    if not document.layout.pages and not document.layout.has_pictures:
         return []
     pages = select(StoredFile).join(MinutesPage).where(MinutesPage.document_id == document.id)
     return db.session.scalars(pages.order_by(MinutesPage.number)).all()

@@ -262,7 +262,7 @@ def parts_of(minutes: Minutes) -> seal.Parts:
 
 
 def _document(document: MinutesDocument) -> dict[str, object]:
-    """Return what is sealed of a document: the hashes of its file, of its rendering, and of a PDF's pictures."""
+    """Return what is sealed of a document: the hashes of its file, of its rendering, and of its pictures."""
     return {
         "file": document.file.sha256,
         "rendering": sha256_hex(document.rendering.encode()),

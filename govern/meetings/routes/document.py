@@ -131,7 +131,7 @@ def download_document(document: MinutesDocument) -> Response:
 @bp.get("/documents/<int:document_id>/page")
 @allow(may_read_minutes_document, document=get_minutes_document)
 def document_page(document: MinutesDocument) -> Response:
-    """Send the picture of the page ``?number=`` of a PDF."""
+    """Send the picture ``?number=``: a page of a PDF, or one that is embedded in another document."""
     pages = dict(enumerate(list_page_files(document), 1))
     picture = pages.get(request.args.get("number", 1, type=int))
     if picture is None:

@@ -1,6 +1,5 @@
 """Minutes and their extracts as documents: drafted at the approval, and put together for a reader afterwards."""
 
-from base64 import b64encode
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import Any
@@ -31,6 +30,7 @@ from govern.services.documents.queries.issued import get_issued
 from govern.services.documents.rules.wording import Addition, Copy, Issued, Wording, with_parts
 from govern.services.documents.signals import DocumentKind
 from govern.services.files.queries import content_of
+from govern.services.viewer.rules.pictures import as_data_url
 
 MINUTES_TEMPLATE = "meetings/paper.html"
 EXTRACT_TEMPLATE = "meetings/extract_paper.html"
@@ -95,7 +95,7 @@ def _with_documents(sheet: dict[str, str], found: Minutes) -> dict[str, str]:
 
 
 def _draft_document(document: MinutesDocument) -> str:
-    pictures = [b64encode(content_of(file)).decode() for file in list_page_files(document)]
+    pictures = [as_data_url(content_of(file)) for file in list_page_files(document)]
     return draft_part(DOCUMENT_TEMPLATE, document=document, pictures=pictures, on_paper=True)
 
 

@@ -1,0 +1,1 @@
+"""Pure: what is done with the bytes of a document."""
