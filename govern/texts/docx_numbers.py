@@ -3,20 +3,31 @@
 import re
 from string import ascii_lowercase
 
+from govern.texts._signs import read_signs
 from govern.texts.docx_parts import Element, is_on, read_attribute
+from govern.texts.layout import UNKNOWN
 
 LEVELS = 9
 _ROMAN = ((100, "c"), (90, "xc"), (50, "l"), (40, "xl"), (10, "x"), (9, "ix"), (5, "v"), (4, "iv"), (1, "i"))
+_IN_DIGITS = {"", "decimal", "decimalHalfWidth", "decimalFullWidth", "ordinal", "bullet"}
+"""An ordinal lacks its ending, which depends on the language. Bullets are counted where a pattern names them."""
+_ALPHABETS = {"a, ç, ĝ, ...": "abcçdefgğhıijklmnoöprsştuüvyz", "A, Ç, Ĝ, ...": "ABCÇDEFGĞHIİJKLMNOÖPRSŞTUÜVYZ"}
+"""Turkish, under the names that Word gives to these formats."""
+_IN_LETTERS = {"lowerLetter", "upperLetter", "lowerRoman", "upperRoman"}
 
 
 def list_label(number: int, form: str) -> str:
-    """Return the number as a list of this format writes it, such as "03", "c" or "III"."""
+    """Return the number as a list of this format writes it, such as "03", "c" or "III", or else ``UNKNOWN``."""
     if form == "none":
         return ""
     if form == "decimalZero":
         return f"{number:02}"
-    if not 0 < number < 400 or not form.endswith(("Letter", "Roman")):  # noqa: PLR2004 - beyond the signs of _ROMAN
+    if form in _IN_DIGITS or number < 1:
         return str(number)
+    if number <= len(_ALPHABETS.get(form, "")):
+        return _ALPHABETS[form][number - 1]
+    if form not in _IN_LETTERS or number >= 400:  # noqa: PLR2004 - beyond the signs of _ROMAN
+        return UNKNOWN
     if form.endswith("Roman"):
         label = ""
         for value, sign in _ROMAN:
@@ -38,10 +49,16 @@ def _marker(levels: dict[int, Element], counts: dict[int, int], depth: int) -> s
         if is_on(levels[depth], "isLgl"):
             form = "decimal"
         else:
-            form = read_attribute(levels.get(level), "numFmt")
+            form = _format_of(levels.get(level))
         return list_label(counts.get(level, 1), form)
 
-    return re.sub(r"%([1-9])", fill, read_attribute(levels[depth], "lvlText")[:80])
+    pattern = read_attribute(levels[depth], "lvlText")[:80]
+    return re.sub(r"%([1-9])", fill, read_signs(pattern, ""))
+
+
+def _format_of(level: Element) -> str:
+    """Return the name of a level's format. Word wraps a newer one in an alternative, and names it by an example."""
+    return read_attribute(level, ".//numFmt", "format") or read_attribute(level, ".//numFmt")
 
 
 class Numbering:
@@ -89,7 +106,7 @@ class Numbering:
         for below in range(depth + 1, LEVELS):
             if depth < int(read_attribute(levels.get(below), "lvlRestart") or below):
                 counts.pop(below, None)
-        if read_attribute(levels[depth], "numFmt") == "bullet":
+        if _format_of(levels[depth]) == "bullet":
             return depth, "-"
         return depth, _marker(levels, counts, depth)
 

@@ -15,7 +15,7 @@ from govern.tables.packing import unpack
 from govern.texts.limits import MOST_PARAGRAPHS, NO_LIMIT, too_long, too_many_paragraphs
 
 LARGEST_UNPACKED = 16 * MEGABYTE
-"""Bytes of the XML that is read; pictures are never unpacked."""
+"""Bytes of the XML that is read. Pictures have limits of their own."""
 MOST_TAGS = 500_000
 DEEPEST = 60
 """Elements within elements, and styles based on styles."""

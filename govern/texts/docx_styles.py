@@ -73,6 +73,19 @@ def _emphasis(element: Element) -> Look:
         if switch.tag in _SWITCHES:
             value = read_attribute(switch)
             look[_SWITCHES[switch.tag]] = "" if value in OFF or value == "none" else "on"
+        elif switch.tag == "rFonts":
+            look |= _fonts(switch)
+    return look
+
+
+def _fonts(fonts: Element) -> Look:
+    """Return the fonts for the signs of ASCII and for the others. That of a theme is never a symbol font."""
+    look = {}
+    for signs, name in (("ascii", "font"), ("hAnsi", "other font")):
+        if read_attribute(fonts, name=f"{signs}Theme"):
+            look[name] = ""
+        elif font := read_attribute(fonts, name=signs):
+            look[name] = font
     return look
 
 

@@ -1,5 +1,8 @@
 """What a Word file holds but does not show: comments, tracked changes and hidden text. Pure."""
 
+from itertools import groupby
+
+from govern.texts.asides import Aside, Why
 from govern.texts.docx_parts import Element, is_on
 from govern.texts.docx_styles import Looks
 
@@ -14,18 +17,24 @@ _TRACE_BEGINNINGS = (
     "conflictDel",
 )
 _TRACE_ENDINGS = ("PrChange", "PrExChange", "tblGridChange", "numberingChange")
-_CONTENT = ("t", "sym", "instrText", "drawing", "pict", "object", "footnoteReference", "endnoteReference")
+_CONTENT = ("t", "sym", "instrText", "drawing", "pict", "object", "pic", "footnoteReference", "endnoteReference")
 
 
-def remove_unseen(root: Element, looks: Looks) -> bool:
-    """Empty all that is deleted or hidden in a part. Return whether it had any of that, a comment or a change."""
+def remove_unseen(root: Element, looks: Looks, asides: list[Aside] | None = None) -> bool:
+    """Empty all that is deleted or hidden in a part. Return whether it had any of that, a comment or a change.
+
+    Their words are added to ``asides``, and so are those of comments and tracked insertions.
+    """
     has_unseen = any(_is_trace(tag) for tag in {element.tag for element in root.iter()})
     # The outline of a drawn shape has a "moveTo" as well.
     has_unseen |= any(move.getparent().tag != "path" for move in root.iterdescendants("moveTo"))
     for table in root.iter("tbl"):
         looks.learn_table(table)
-    candidates = root.iter("r", "tr", "tc", "del", "moveFrom", "conflictDel", "drawing", "shape", "rect", "wsp")
-    for element in [candidate for candidate in candidates if _is_unseen(candidate, looks)]:
+    candidates = root.iter("r", "tr", "tc", "del", "moveFrom", "conflictDel", "drawing", "shape", "rect", "wsp", "pic")
+    unseen = [candidate for candidate in candidates if _is_unseen(candidate, looks)]
+    if asides is not None and (has_unseen or unseen):
+        asides += _list_asides(root, set(unseen))
+    for element in unseen:
         if next(element.iter(*_CONTENT), None) is not None:
             has_unseen = True
         # The bounds of a field stay, since one without its end would swallow the words after it.
@@ -33,7 +42,44 @@ def remove_unseen(root: Element, looks: Looks) -> bool:
         for bound in bounds:
             del bound[:]
         element[:] = bounds
+        # An empty drawing would still get the placeholder of a picture.
+        if element.tag in {"drawing", "wsp", "shape", "pic"}:
+            element.tag = "unseen"
     return has_unseen
+
+
+def _list_asides(parent: Element, unseen: set[Element]) -> list[Aside]:
+    asides = []
+    # Word cuts a sentence into runs wherever it likes, so neighbours are named together.
+    for why, alike in groupby(parent, key=lambda child: _why_named(child, unseen)):
+        elements = list(alike)
+        if why is Why.COMMENT:
+            asides += [Aside(why, _words_in([comment])) for comment in elements]
+        elif why is not None:
+            asides.append(Aside(why, _words_in(elements)))
+        if why is not Why.DELETED:
+            for element in elements:
+                if element.tag != "Fallback":
+                    asides += _list_asides(element, unseen)
+    return [aside for aside in asides if aside.words]
+
+
+def _why_named(element: Element, unseen: set[Element]) -> Why | None:
+    if element in unseen:
+        return Why.DELETED
+    if element.tag == "comment":
+        return Why.COMMENT
+    if element.tag in {"ins", "moveTo"}:
+        return Why.INSERTED
+    return None
+
+
+def _words_in(elements: list[Element]) -> str:
+    pieces = []
+    for element in elements:
+        for inner in element.iter("t", "delText", "p", "tab", "br"):
+            pieces.append(inner.text or " ")
+    return " ".join("".join(pieces).split())
 
 
 def _is_trace(tag: str) -> bool:
@@ -47,8 +93,8 @@ def _is_unseen(element: Element, looks: Looks) -> bool:
         return is_on(element, "trPr/del") or is_on(element, "trPr/hidden")
     if element.tag == "tc":
         return is_on(element, "tcPr/cellDel")
-    if element.tag in {"drawing", "wsp"}:
-        return bool(element.xpath("(*/docPr | cNvPr)[@hidden = '1' or @hidden = 'true']"))
+    if element.tag in {"drawing", "wsp", "pic"}:
+        return bool(element.xpath("(*/docPr | cNvPr | nvPicPr/cNvPr)[@hidden = '1' or @hidden = 'true']"))
     if element.tag in {"shape", "rect"}:
         return "visibility:hidden" in element.get("style", "").replace(" ", "")
     return True

@@ -48,27 +48,33 @@ def read_file(content: bytes, longest: int = NO_LIMIT, country: str = "") -> Bro
 
 def read_document(content: bytes, longest: int = NO_LIMIT, country: str = "") -> Reading:
     """Return a file whole, with its embedded pictures. The pages of a PDF are left to ``pdf_pages.draw_pages``."""
-    return Reading(read_layout(content, longest, country))
+    return _read_whole(content, longest, country, with_pictures=True)
 
 
 def read_layout(content: bytes, longest: int = NO_LIMIT, country: str = "") -> Layout:
-    """Return a file whole, as it was written. It is refused as by ``read_file``, but a scanned PDF is accepted."""
-    from govern.texts.docx_layout import read_docx_layout  # noqa: PLC0415 - lxml is slow to load
-    from govern.texts.odt import is_odt  # noqa: PLC0415 - as above
-    from govern.texts.odt_layout import read_odt_layout  # noqa: PLC0415 - as above
+    """Return a file whole, with a placeholder for each picture. It is refused as by ``read_file``, unless a scan."""
+    return _read_whole(content, longest, country, with_pictures=False).layout
+
+
+def _read_whole(content: bytes, longest: int, country: str, *, with_pictures: bool) -> Reading:
+    from govern.texts._docx_reader import read_word  # noqa: PLC0415 - lxml and Pillow are slow to load
+    from govern.texts._odt_parts import is_odt  # noqa: PLC0415 - as above
+    from govern.texts._odt_reader import read_open_document  # noqa: PLC0415 - as above
+    from govern.texts._pictures import Album  # noqa: PLC0415 - as above
     from govern.texts.pdf_layout import read_pdf_layout  # noqa: PLC0415 - as above
 
     if not _check_document(content):
-        return layout_of_text(decode(content, country), longest)
+        return Reading(layout_of_text(decode(content, country), longest))
+    album = Album(content) if with_pictures else None
     if content.startswith(_PDF):
-        layout = read_pdf_layout(content, longest)
+        reading = Reading(read_pdf_layout(content, longest))
     elif is_odt(content):
-        layout = read_odt_layout(content, longest)
+        reading = read_open_document(content, longest, album)
     else:
-        layout = read_docx_layout(content, longest)
-    if not layout.blocks and not layout.pages:
+        reading = read_word(content, longest, album)
+    if not reading.layout.blocks and not reading.layout.pages:
         raise InputError(_("The file is empty."))
-    return layout
+    return reading
 
 
 def layout_of_text(text: str, longest: int = NO_LIMIT) -> Layout:

@@ -15,8 +15,8 @@ from govern.kernel.canonical import canonical_text
 BULLET = "•"
 LONGEST_BOLD_HEADING = 120
 BETWEEN_CELLS = " · "
-UNKNOWN = "[?]"
-"""Stands for what a reader does not know. It is stored and voted on, so it is in no language."""
+UNKNOWN = "⟦?⟧"
+"""Stands for what a reader does not know. It is stored, so it is in no language, and no author types it."""
 
 
 @dataclass(frozen=True)
@@ -39,7 +39,10 @@ class Run:
 
 @dataclass(frozen=True)
 class Paragraph:
-    """``marker``: its number or bullet. ``indent``: in steps. ``rank``: from 1 for a heading. ``page``: in a PDF."""
+    """``marker``: its number or bullet. ``indent``: in steps. ``rank``: from 1 for a heading. ``page``: in a PDF.
+
+    ``depth``: the level of its automatic list, from 0. The author may indent a level as she likes.
+    """
 
     kind: ClassVar[str] = "paragraph"
     runs: tuple[Run, ...] = ()
@@ -48,6 +51,7 @@ class Paragraph:
     rank: int = 0
     align: str = ""
     page: int = 0
+    depth: int = 0
 
     @cached_property
     def words(self) -> str:
@@ -109,7 +113,10 @@ class Table:
 
 @dataclass(frozen=True)
 class Box:
-    """What stands apart from the running text. ``role``: "header", "footer", "notes", or "frame" for a text box."""
+    """What stands apart from the running text.
+
+    ``role``: "header", "footer", "notes", "contents" for a table of contents, or "frame" for a text box.
+    """
 
     kind: ClassVar[str] = "box"
     role: str

@@ -6,7 +6,7 @@ from itertools import groupby
 
 from govern.kernel.errors import InputError
 from govern.kernel.texts import printable
-from govern.texts.layout import Block, Box, Cell, Layout, Paragraph, Row, Run, Table, paragraphs_in
+from govern.texts.layout import UNKNOWN, Block, Box, Cell, Layout, Paragraph, Row, Run, Table, paragraphs_in
 from govern.texts.limits import MOST_PARAGRAPHS, too_long, too_many_paragraphs
 
 MARKS = ("bold", "italic", "underline", "strike")
@@ -28,15 +28,16 @@ def check_signs(count: int, longest: int) -> None:
         raise InputError(too_long(longest))
 
 
-def make_paragraph(
-    runs: Iterable[Run], marker: str = "", indent: int = 0, rank: int = 0, align: str = ""
+def make_paragraph(  # noqa: PLR0913 - a released signature
+    runs: Iterable[Run], marker: str = "", indent: int = 0, rank: int = 0, align: str = "", *, depth: int = 0
 ) -> list[Block]:
     """Return a paragraph with neighbours of one format joined, or nothing if it shows nothing."""
-    joined = []
+    joined: list[Run] = []
     for (marks, is_picture), alike in groupby(runs, key=lambda run: (run.marks, run.is_picture)):
-        text = printable("".join(run.text for run in alike))
-        if text or is_picture:
-            joined.append(Run(text, marks, is_picture))
+        if is_picture:
+            joined += _without_repeated_placeholders(alike)
+        elif text := printable("".join(run.text for run in alike)):
+            joined.append(Run(text, marks))
     seen = [place for place, run in enumerate(joined) if run.is_picture or run.text.strip()]
     if seen:
         # Many authors set a line in with the tab key.
@@ -52,7 +53,16 @@ def make_paragraph(
     else:
         return []
     indent = max(0, min(indent, DEEPEST_INDENT))
-    return [Paragraph(tuple(joined), printable(marker).strip(), indent, rank, _ALIGNMENTS.get(align, ""))]
+    return [Paragraph(tuple(joined), printable(marker).strip(), indent, rank, _ALIGNMENTS.get(align, ""), depth=depth)]
+
+
+def _without_repeated_placeholders(pictures: Iterable[Run]) -> list[Run]:
+    """A drawing may consist of a hundred shapes, and one placeholder stands for all."""
+    kept: list[Run] = []
+    for picture in pictures:
+        if picture.picture or kept[-1:] != [picture]:
+            kept.append(picture)
+    return kept
 
 
 def address_after(runs: Iterable[Run], address: str) -> list[Run]:
@@ -130,5 +140,9 @@ def make_note(label: str, blocks: list[Block]) -> list[Block]:
 
 
 def make_layout(blocks: Sequence[Block], *, has_unseen: bool = False) -> Layout:
-    has_pictures = any(PICTURE in paragraph.runs for paragraph in paragraphs_in(blocks))
-    return Layout(tuple(blocks), has_unseen=has_unseen, has_pictures=has_pictures)
+    has_pictures = False
+    has_unknown = False
+    for paragraph in paragraphs_in(blocks):
+        has_pictures |= any(run.is_picture for run in paragraph.runs)
+        has_unknown |= UNKNOWN in paragraph.marker or any(UNKNOWN in run.text for run in paragraph.runs)
+    return Layout(tuple(blocks), has_unseen=has_unseen, has_pictures=has_pictures, has_unknown=has_unknown)

@@ -3,7 +3,15 @@
 from govern.texts.docx_numbers import list_label
 from govern.texts.docx_parts import Element, read_attribute
 
-_FORMS = {"": "none", "a": "lowerLetter", "A": "upperLetter", "i": "lowerRoman", "I": "upperRoman"}
+_FORMS = {
+    "": "none",
+    "1": "decimal",
+    "01, 02, 03, ...": "decimalZero",
+    "a": "lowerLetter",
+    "A": "upperLetter",
+    "i": "lowerRoman",
+    "I": "upperRoman",
+}
 
 
 class Numbering:
@@ -39,8 +47,8 @@ class Numbering:
         first_shown = max(depth - int(read_attribute(level, name="display-levels") or 1) + 1, 1)
         labels = []
         for shown in range(first_shown, depth + 1):
-            form = _FORMS.get(read_attribute(levels.get(shown), name="num-format"), "decimal")
-            labels.append(list_label(counts.get(shown, 1), form))
+            form = read_attribute(levels.get(shown), name="num-format")
+            labels.append(list_label(counts.get(shown, 1), _FORMS.get(form, form)))
         marker = (
             read_attribute(level, name="num-prefix")[:40]
             + ".".join(filter(None, labels))

@@ -2,6 +2,7 @@
 
 import re
 
+from govern.texts.asides import Aside, Why
 from govern.texts.docx_parts import DEEPEST, Element, read_attribute
 from govern.texts.docx_styles import Look
 
@@ -16,7 +17,7 @@ _OFF = {"none", "normal", "100", "200", "300", "400", "500"}
 _HIDING = {"none", "condition", "false"}
 """Values of "display". Conditions are not worked out: what they might hide counts as hidden."""
 _CAN_HIDE = ("section", "header", "footer", "variable-set", "user-field-get")
-_TRACES = {"annotation", "changed-region", "change", "change-start", "hidden-text"}
+_TRACES = {"annotation", "changed-region", "deletion", "change", "change-start", "hidden-text"}
 _LENGTH = re.compile(r"(-?\d{0,6}\.?\d{1,20})(cm|mm|in|pt)")
 _POINTS = {"cm": 72 / 2.54, "mm": 72 / 25.4, "in": 72, "pt": 1}
 
@@ -27,7 +28,10 @@ class Styles:
     def __init__(self, roots: list[Element]) -> None:
         self.elements: dict[tuple[str, str], Element] = {}
         self.looks: dict[tuple[str, str], Look] = {}
+        self.fonts: dict[str, str] = {}
         for root in roots:
+            for face in root.iter("font-face"):
+                self.fonts[read_attribute(face, name="name")] = read_attribute(face, name="font-family")
             for style in root.iter("style", "default-style"):
                 self.elements[read_attribute(style, name="family"), read_attribute(style, name="name")] = style
 
@@ -46,8 +50,13 @@ class Styles:
             style = self.elements[key]
             parent = read_attribute(style, name="parent-style-name")
             inherited = self._look(family, parent, steps - 1) if parent else {}
-            self.looks[key] = inherited | _properties(style)
+            self.looks[key] = inherited | _properties(style) | self._font(style)
         return self.looks.get(key, {})
+
+    def _font(self, style: Element) -> Look:
+        name = read_attribute(style, "text-properties", "font-name")
+        font = self.fonts.get(name) or name or read_attribute(style, "text-properties", "font-family")
+        return {"font": font} if font else {}
 
 
 def _properties(style: Element) -> Look:
@@ -63,6 +72,9 @@ def _properties(style: Element) -> Look:
             look["hidden"] = "on" if value in _HIDING else ""
     if position := read_attribute(style, "text-properties", "text-position"):
         look["position"] = position
+    for attribute in ("clip", "mirror"):
+        if value := read_attribute(style, "graphic-properties", attribute):
+            look[attribute] = value
     for list_style in style.xpath("@*[local-name() = 'list-style-name']"):
         look["list"] = str(list_style)
     if read_attribute(style, name="name") == "Title":
@@ -75,21 +87,38 @@ def points_in(length: str) -> float:
     return float(found[1]) * _POINTS[found[2]] if found else 0
 
 
-def remove_unseen(parent: Element, styles: Styles) -> bool:
-    """Empty the comments, deletions and hidden text within an element, and return whether it had any, or a change."""
+def remove_unseen(parent: Element, styles: Styles, asides: list[Aside] | None = None) -> bool:
+    """Empty the comments, deletions and hidden text within an element, and return whether it had any, or a change.
+
+    Their words are added to ``asides``.
+    """
     has_unseen = False
     for element in parent:
         if element.tag in _TRACES or _is_hidden(element, styles):
             if element.tag in _TRACES or "".join(element.itertext()).strip() or element.find(".//image") is not None:
                 has_unseen = True
+            if asides is not None and (words := _unseen_words(element)):
+                asides.append(Aside(Why.COMMENT if element.tag == "annotation" else Why.DELETED, words))
             element.clear(keep_tail=True)
             if not element.tag.endswith("table-cell"):
                 element.tag = "unseen"
         else:
             # Such a field holds a second text, which it shows under another condition.
             has_unseen |= element.tag == "conditional-text"
-            has_unseen |= remove_unseen(element, styles)
+            has_unseen |= remove_unseen(element, styles, asides)
     return has_unseen
+
+
+def _unseen_words(element: Element) -> str:
+    """Return the words of a comment, a deletion or a hidden text, without the name of its author and its date."""
+    if element.tag == "hidden-text":
+        return read_attribute(element, name="string-value")
+    paragraphs = element.xpath("descendant-or-self::*[self::p or self::h][not(parent::change-info)]")
+    if element.tag in _TRACES:
+        parts = paragraphs
+    else:
+        parts = paragraphs or [element]
+    return " ".join(" ".join("".join(part.itertext()) for part in parts).split())
 
 
 def _is_hidden(element: Element, styles: Styles) -> bool:

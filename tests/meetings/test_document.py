@@ -34,6 +34,7 @@ from tests.support.minutes_files import MINUTES, TITLES, minutes_as_odt, odt
 from tests.support.moving_in import faults_of_check, stored
 from tests.support.pages import has, refusal, text_in
 from tests.support.votes import simple
+from tests.support.word_files import drawing, line, run, saved, word_with_pictures
 
 AGENDA = [(title, ItemKind.DISCUSSION, "") for title in TITLES]
 TABLE = "Action\tWho\tWhen\nBook the stand\tHana and Owen\t29 January 2027\nCall the bank\tIrene\tnext meeting"
@@ -226,6 +227,26 @@ def test_a_scan_is_shown_as_its_pages(petra, hana, meeting):
     assert "data:image/jpeg" in hana.get(f"/meetings/{meeting}/minutes/print").text
     petra.post("/meetings/documents/1/remove")
     assert (stored(StoredFile), faults_of_check()) == ([], [])
+
+
+def test_embedded_pictures_are_shown_to_readers_and_go_with_their_document(petra, hana, meeting):
+    content = word_with_pictures(line("We met.") + drawing(1), saved(Image.new("RGB", (200, 100), "red")))
+    facts = written_up(petra, meeting, content, "minutes.docx")
+    assert not html.fromstring(facts.page().text).xpath("//*[@data-caveats]")
+    assert hana.get("/meetings/documents/1/page").status_code == 403
+    facts.send()
+    [picture] = html.fromstring(hana.get(f"/meetings/{meeting}/minutes").text).find_class("layout-image")
+    assert hana.get(picture.get("src")).mimetype == "image/png"
+    [printed] = html.fromstring(hana.get(f"/meetings/{meeting}/minutes/print").text).find_class("layout-image")
+    assert printed.get("src").startswith("data:image/png")
+    petra.post("/meetings/documents/1/remove")
+    assert (stored(StoredFile), faults_of_check()) == ([], [])
+
+
+@pytest.mark.parametrize("lost", [drawing(1), f"<p><oMath>{run('1')}</oMath></p>"], ids=["picture", "equation"])
+def test_the_preview_warns_of_placeholders(petra, meeting, lost):
+    facts = written_up(petra, meeting, word_with_pictures(line("We met.") + lost, b"a chart"), "minutes.docx")
+    assert html.fromstring(facts.page().text).xpath("//*[@data-caveats]")
 
 
 def test_the_document_is_sealed_as_a_part_that_no_extract_shows(house, petra, meeting):

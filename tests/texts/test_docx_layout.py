@@ -1,36 +1,13 @@
 """A Word file is laid out as written, without what Word does not show."""
 
-import io
-from zipfile import ZIP_DEFLATED, ZipFile
-
 import pytest
 
 from govern.kernel.errors import InputError
-from govern.texts.files import read_layout
-from govern.texts.layout import Layout, Run
+from govern.texts.files import read_file, read_layout
+from govern.texts.layout import UNKNOWN, Layout, Run
+from tests.support.word_files import line, row, run, word
 
 HIDDEN = "<rPr><vanish/></rPr>"
-
-
-def word(body, links="", **parts):
-    packed = io.BytesIO()
-    with ZipFile(packed, "w", ZIP_DEFLATED) as archive:
-        for name, xml in {"document": body, **parts}.items():
-            archive.writestr(f"word/{name}.xml", f'<root xmlns="urn:word">{xml}</root>')
-        archive.writestr("word/_rels/document.xml.rels", f"<Relationships>{links}</Relationships>")
-    return packed.getvalue()
-
-
-def run(words, look=""):
-    return f"<r><rPr>{look}</rPr><t>{words}</t></r>"
-
-
-def line(words, placing="", look=""):
-    return f"<p><pPr>{placing}</pPr>{run(words, look)}</p>"
-
-
-def row(*cells):
-    return "<tr>" + "".join(f"<tc>{cell}</tc>" for cell in cells) + "</tr>"
 
 
 def box(body):
@@ -152,3 +129,78 @@ def test_tracked_changes_show_as_accepted():
 def test_refusals_name_their_cause(body, times, why):
     with pytest.raises(InputError, match=why):
         read_layout(word(body * times), longest=100)
+
+
+HALF = f"<oMath><f><num>{run('1')}</num><den>{run('2')}</den></f></oMath>"
+
+
+def in_font(words, font):
+    return run(words, f'<rFonts ascii="{font}" hAnsi="{font}"/>')
+
+
+@pytest.mark.parametrize(
+    "unknown",
+    [
+        HALF,
+        f"<oMathPara>{HALF}</oMathPara>",
+        '<r><object><shape><imagedata/></shape><OLEObject ProgID="Equation.3"/></object></r>',
+        r'<fldSimple instr="EQ \f(1,2)"/>',
+        r'<r><fldChar fldCharType="begin"/><instrText>EQ \f(1,2)</instrText><fldChar fldCharType="end"/></r>',
+        f"<r><ruby><rt>{run('1')}</rt><rubyBase>{run('2')}</rubyBase></ruby></r>",
+        f"<novelty>{run('12')}</novelty>",
+        '<r><sym font="Wingdings 2" char="F0A3"/></r>',
+        '<r><sym font="Symbol" char="F0F2"/></r>',
+        in_font("a", "Webdings"),
+        run("\uf0a3"),
+    ],
+)
+def test_what_the_reader_does_not_know_gets_a_placeholder(unknown):
+    content = word(f"<p>{run('Pay ')}{unknown}{run(' of it')}</p>")
+    layout = read_layout(content)
+    assert (layout.words, layout.has_unknown) == (f"Pay {UNKNOWN} of it", True)
+    assert read_file(content).text == layout.words
+
+
+def test_an_equation_between_paragraphs_gets_a_placeholder():
+    assert read_layout(word(f"{line('Pay')}<oMathPara>{HALF}</oMathPara>")).words == f"Pay\n{UNKNOWN}"
+
+
+@pytest.mark.parametrize(
+    ("stored", "shown"),
+    [
+        (in_font("£ 5 m", "Symbol"), "≤ 5 µ"),
+        (in_font("\uf0a3", "Symbol"), "≤"),
+        (in_font("£ 5 m", "Segoe UI Symbol"), "£ 5 m"),
+        (run("ü", '<rStyle val="signs"/>'), "✓"),
+        (run("m", '<rStyle val="signs"/><rFonts asciiTheme="minorHAnsi"/>'), "m"),
+        ('<r><sym font="Wingdings" char="F0FC"/><sym font="Wingdings" char="F0FB"/></r>', "✓✗"),
+        (
+            f"<smartTag><sdt><sdtPr><alias>Name</alias></sdtPr><sdtContent>{run('Ana')}</sdtContent></sdt></smartTag>",
+            "Ana",
+        ),
+    ],
+)
+def test_known_signs_are_read_in_their_font(stored, shown):
+    styles = '<style styleId="signs"><rPr><rFonts ascii="Wingdings" hAnsi="Wingdings"/></rPr></style>'
+    layout = read_layout(word(f"<p>{stored}</p>", styles=styles))
+    assert (layout.words, layout.has_unknown) == (shown, False)
+
+
+@pytest.mark.parametrize(
+    ("form", "fourth"),
+    [
+        ('<numFmt val="ordinalText"/>', f"{UNKNOWN})"),
+        ('<numFmt val="russianLower"/>', f"{UNKNOWN})"),
+        (
+            '<Choice><numFmt val="custom" format="a, ç, ĝ, ..."/></Choice><Fallback><numFmt val="decimal"/></Fallback>',
+            "ç)",
+        ),
+        ('<Choice><numFmt val="custom" format="001, 002, 003, ..."/></Choice>', f"{UNKNOWN})"),
+        ("", "4)"),
+    ],
+)
+def test_a_list_of_an_unknown_format_is_not_counted_in_digits(form, fourth):
+    numbering = f'<abstractNum abstractNumId="1"><lvl ilvl="0">{form}<lvlText val="%1)"/></lvl></abstractNum>'
+    numbering += '<num numId="1"><abstractNumId val="1"/></num>'
+    layout = read_layout(word(line("Hotels", '<numPr><numId val="1"/></numPr>') * 4, numbering=numbering))
+    assert (layout.blocks[3].marker, layout.has_unknown) == (fourth, UNKNOWN in fourth)

@@ -6,13 +6,16 @@ from zipfile import ZipFile
 import pytest
 
 from govern.texts.files import read_layout
-from govern.texts.layout import Run
+from govern.texts.layout import UNKNOWN, Run
 
 STYLES = """
 <style family="paragraph" name="hidden"><text-properties display="none"/></style>
 <style family="paragraph" name="heir" parent-style-name="hidden"/>
 <style family="text" name="hidden"><text-properties display="none"/></style>
 <style family="paragraph" name="P1"><text-properties font-style="italic"/></style>
+<font-face name="F1" font-family="Webdings"/>
+<style family="text" name="signs"><text-properties font-name="F1"/></style>
+<list-style name="words"><list-level-style-number level="1" num-format="First, Second, Third, ..."/></list-style>
 <list-style name="L"><list-level-style-number level="1" num-format="1" num-suffix="."/>
 <list-level-style-number level="2" num-format="a" num-suffix=")"/></list-style>
 """
@@ -23,6 +26,7 @@ def read(body, page=""):
     packed = io.BytesIO()
     with ZipFile(packed, "w") as archive:
         archive.writestr("content.xml", f"<d>{own}<body><text>{body}</text></body></d>")
+        archive.writestr("Object 1/content.xml", "<math><mn>1</mn></math>")
         archive.writestr(
             "styles.xml", f"<d>{STYLES}<master-styles><master-page>{page}</master-page></master-styles></d>"
         )
@@ -78,3 +82,22 @@ def test_links_notes_boxes_and_pictures_are_kept():
 def test_what_is_unseen_is_reported_and_left_out(unseen):
     for layout in (read(f"<p>Open</p>{unseen}"), read("<p>Open</p>", f"<footer>{unseen}</footer>")):
         assert (layout.words, layout.has_unseen) == ("Open", True)
+
+
+@pytest.mark.parametrize(
+    "unknown",
+    [
+        "<frame><object><math><mfrac><mn>1</mn><mn>2</mn></mfrac></math></object></frame>",
+        '<frame><object href="./Object 1"/><image href="./ObjectReplacements/Object 1"/></frame>',
+        "<ruby><ruby-base>1</ruby-base><ruby-text>2</ruby-text></ruby>",
+        '<span style-name="signs">a</span>',
+    ],
+)
+def test_what_the_reader_does_not_know_gets_a_placeholder(unknown):
+    layout = read(f"<p>Pay {unknown} of it by <date>May</date></p>")
+    assert (layout.words, layout.has_unknown) == (f"Pay {UNKNOWN} of it by May", True)
+
+
+def test_a_list_of_an_unknown_format_is_not_counted_in_digits():
+    [point] = read('<list style-name="words"><list-item><p>Fees</p></list-item></list>').blocks
+    assert point.marker == UNKNOWN
