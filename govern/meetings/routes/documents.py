@@ -27,7 +27,7 @@ from govern.meetings.rules.seal import EXTRACT_DOCUMENT, MINUTES_DOCUMENT, OTHER
 from govern.services.cluster.queries import day_at_the_time, day_here, find_logo
 from govern.services.documents.handlers.rendering import as_issued, draft_block, draft_part, draft_wording
 from govern.services.documents.queries.issued import get_issued
-from govern.services.documents.rules.wording import Addition, Copy, Issued, Wording, with_parts
+from govern.services.documents.rules.wording import Addition, Copy, Issued, UploadedPdf, Wording, with_parts
 from govern.services.documents.signals import DocumentKind
 from govern.services.files.queries import content_of
 from govern.services.viewer.rules.pictures import as_data_url
@@ -74,9 +74,10 @@ def _draft(template: str, file_name: str, found: Minutes) -> Wording:
         parts[OTHER_TEXT] = draft_part("meetings/text_other.html", **context)
     for block in (CLOSING, SIGNING):
         parts[block] = draft_block(template, block, **context)
+    wording = draft_wording(template, file_name=file_name, **context)
     if template == MINUTES_TEMPLATE:
         parts = _with_documents(parts, found)
-    wording = draft_wording(template, file_name=file_name, **context)
+        wording = replace(wording, uploads=_list_uploaded_pdfs(found))
     # Minutes that no longer match their hash are marked, so that they are never stored as issued.
     return replace(wording, parts=parts, disproved=context["altered"])
 
@@ -86,12 +87,28 @@ def _with_documents(sheet: dict[str, str], found: Minutes) -> dict[str, str]:
     before = {}
     after = {}
     for document in found.current.values():
-        name = document_part(document.item.position if document.item else None)
+        name = _part_of(document)
         if document.layout.pages:
             after[name] = _draft_document(document)
         else:
             before[name] = _draft_document(document)
     return before | sheet | after
+
+
+def _part_of(document: MinutesDocument) -> str:
+    return document_part(document.item.position if document.item else None)
+
+
+def _list_uploaded_pdfs(found: Minutes) -> list[UploadedPdf]:
+    uploads = []
+    for document in found.current.values():
+        if not document.layout.pages:
+            continue
+        about = document.file.name
+        if document.item:
+            about = str(_("Not for every reader: %(title)s", title=document.item.shown_title))
+        uploads.append(UploadedPdf(_part_of(document), document.file.sha256, about))
+    return uploads
 
 
 def _draft_document(document: MinutesDocument) -> str:

@@ -16,8 +16,8 @@ from govern.meetings.queries.item_lines import list_item_lines
 from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.open_tasks import list_open_for_all
 from govern.services.attachments.queries import PackPaper, get_papers, papers_of, prepare_paper
-from govern.services.attachments.rules.renderer import Renderer
 from govern.services.cluster.queries import get_cluster, translated_for
+from govern.services.viewer.rules.renderer import Renderer
 from govern.tasks.rules import may_read_tasks_of_others
 from govern.voting.votes.queries.embedded import Embedded, list_embedded
 from govern.voting.votes.rules.access import may_see_vote

@@ -65,7 +65,7 @@ def make_pack_pdf(step: ExportProgress) -> list[ExportFile]:
     First a frame is printed: the agenda, and one empty page with a heading for each page of each paper. Then the
     papers are laid onto those pages.
     """
-    from govern.services.attachments.rules.merging import join_at_end  # noqa: PLC0415 - only the worker needs it
+    from govern.services.viewer.rules.merging import join_at_end  # noqa: PLC0415 - only the worker needs it
 
     meeting, chapters = read_pack(step.arguments)
     cluster = get_cluster()

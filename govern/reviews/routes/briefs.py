@@ -21,7 +21,6 @@ from govern.reviews.rules.access import may_see_decided_text
 from govern.reviews.rules.clock import OPEN
 from govern.reviews.rules.letters import LETTER_PLACE
 from govern.services.attachments.queries import PackPaper, papers_of, prepare_paper
-from govern.services.attachments.rules.renderer import Renderer
 from govern.services.attachments.rules.uploads import MOST_AT_ONCE
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, get_department_by_id, today_here, translated_for
@@ -29,6 +28,7 @@ from govern.services.files.queries import content_of, get_file
 from govern.services.files.routes import send
 from govern.services.files.rules.uploads import PDF
 from govern.services.notifications.rules.mail import Enclosure
+from govern.services.viewer.rules.renderer import Renderer
 from govern.voting.votes.queries.briefs import read_brief_key
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail
@@ -58,7 +58,7 @@ def brief(vote: VoteDetail, department: Department) -> Response:
 
 def make_brief(vote: VoteDetail, department: Department) -> bytes:
     """Make the PDF. A document that cannot be shown as pages, such as a spreadsheet, travels inside it as a file."""
-    from govern.services.attachments.rules.merging import join_at_end  # noqa: PLC0415 - pypdf is slow to load
+    from govern.services.viewer.rules.merging import join_at_end  # noqa: PLC0415 - pypdf is slow to load
 
     papers = []
     inside = {}

@@ -1,6 +1,6 @@
 """Progress of what is being made, its download, and the answer that hands out any file safely."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import IO, cast
 from urllib.parse import quote
 
@@ -70,8 +70,13 @@ def send_table(name: str, head: Sequence[str], rows: Iterable[Sequence[Cell]]) -
 
 def send_pdf(document: Document, name: str, instead: str) -> Response:
     """Answer with the PDF of ``document`` or, where the server cannot make any, lead to the page ``instead``."""
+    return send_made_pdf(lambda: render(document), name, instead)
+
+
+def send_made_pdf(make: Callable[[], bytes], name: str, instead: str) -> Response:
+    """Answer as ``send_pdf`` does, with a PDF that takes more than one step to make."""
     try:
-        return send(f"{name}.pdf", PDF, render(document), inline=True)
+        return send(f"{name}.pdf", PDF, make(), inline=True)
     except PdfMissingError:
         separator = "&" if "?" in instead else "?"
         return redirect(f"{instead}{separator}why={NO_PDF}", code=303)

@@ -2,4 +2,5 @@
 
 ``govern.texts.files.read_document`` reads the file. A *picture* is a page of a PDF, or one embedded in a Word or
 OpenDocument file; both kinds are numbered from 1. Whoever keeps the document stores them, and says who may see them.
+``handlers.render_joined`` puts the pages of an uploaded PDF into one of Govern's.
 """

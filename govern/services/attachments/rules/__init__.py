@@ -1,1 +1,1 @@
-"""What is accepted as a paper, who may read it, and how papers are joined into one PDF."""
+"""What is accepted as a paper, and who may read it."""

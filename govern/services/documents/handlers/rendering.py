@@ -1,8 +1,9 @@
 """Turn a template into a wording, and a copy into a page or a PDF."""
 
 from base64 import b64encode
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from dataclasses import replace
 from typing import Any
 
 from flask import current_app
@@ -10,10 +11,15 @@ from flask_babel import force_locale, get_locale
 
 from govern.kernel.local_country import chosen_country, written_as_in
 from govern.services.cluster.queries import get_cluster
-from govern.services.documents.rules.wording import MAIN, Copy, EmbeddedFile, Wording
+from govern.services.documents.rules.wording import MAIN, Copy, EmbeddedFile, Wording, with_parts
+from govern.services.files.queries import read_contents
+from govern.services.viewer.handlers import render_joined
+from govern.services.viewer.rules.renderer import Joined
+from govern.web import pdf
 from govern.web.pdf import Attachment, Document, render_document, render_print
 
 FRAME = "documents/issued.html"
+JOINED_PART = "documents/joined_part.html"
 
 
 @contextmanager
@@ -63,8 +69,27 @@ def draft_part(template: str, **context: Any) -> str:
     return current_app.jinja_env.get_template(template).render(**context).strip()
 
 
+def render_copy(copy: Copy) -> bytes:
+    """Return the PDF of a copy with the uploaded PDF files in it; the same copy always gives the same bytes."""
+    wording = copy.issued.wording
+    # A file is withheld together with its part.
+    uploads = {f"upload-{place}": each for place, each in enumerate(wording.uploads) if each.part in wording.parts}
+    if not uploads:
+        return pdf.render(pdf_document(copy))
+    contents = read_contents([upload.sha256 for upload in uploads.values()])
+
+    def make_frame(joinable: Mapping[str, Joined]) -> Document:
+        parts = dict(wording.parts)
+        for name, joined in joinable.items():
+            upload = uploads[name]
+            parts[upload.part] = draft_part(JOINED_PART, name=name, joined=joined, about=upload.about)
+        return pdf_document(replace(copy, issued=with_parts(copy.issued, parts)))
+
+    return render_joined({name: contents[upload.sha256] for name, upload in uploads.items()}, make_frame)
+
+
 def pdf_document(copy: Copy) -> Document:
-    """Return what becomes the PDF of a copy; the same copy always gives the same bytes."""
+    """Return what becomes the PDF of a copy, in which an uploaded PDF is only pictures; always the same bytes."""
     wording = copy.issued.wording
     with as_issued(wording):
         html = render_document(FRAME, **_frame_context(copy))

@@ -14,7 +14,7 @@ from govern.kernel.messages import gettext as _
 from govern.services.cluster.queries import in_cluster_language
 from govern.services.documents import signals
 from govern.services.documents.actions import signatures as actions
-from govern.services.documents.handlers.rendering import pdf_document
+from govern.services.documents.handlers.rendering import render_copy
 from govern.services.documents.queries.signatures import (
     find_current_file,
     find_next_to_seal,
@@ -25,7 +25,6 @@ from govern.services.documents.queries.signatures import (
 from govern.services.documents.rules.signatures import Seal, check_installed
 from govern.services.documents.rules.wording import Copy
 from govern.services.files.queries import content_of, get_file
-from govern.web import pdf
 
 
 def seal_next(_arguments: dict[str, Any]) -> Callable[[], None]:
@@ -65,7 +64,7 @@ def _seal(copy: Copy, seal: Seal) -> actions.Signed:
 
     current = find_current_file(copy)
     if current is None:
-        original = pdf.render(pdf_document(copy))
+        original = render_copy(copy)
         follows = None
     else:
         # Somebody has signed first, so the seal goes onto that file.
@@ -118,7 +117,7 @@ def _unsigned_files(copy: Copy) -> Iterator[bytes]:
     for number in range(len(notes) + 1):
         for later in combinations(notes, number):
             earlier = [addition for addition in copy.additions if addition not in later]
-            yield pdf.render(pdf_document(replace(copy, additions=earlier)))
+            yield render_copy(replace(copy, additions=earlier))
 
 
 def _why_not_this_file(copy: Copy, content: bytes) -> str:

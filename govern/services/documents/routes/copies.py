@@ -3,11 +3,11 @@
 from flask import make_response
 from werkzeug.wrappers import Response
 
-from govern.services.documents.handlers.rendering import pdf_document, print_html
+from govern.services.documents.handlers.rendering import print_html, render_copy
 from govern.services.documents.queries.signatures import find_current_file
 from govern.services.documents.rules.wording import Copy
 from govern.services.files.queries import get_file
-from govern.services.files.routes import send_file, send_pdf, why_no_pdf
+from govern.services.files.routes import send_file, send_made_pdf, why_no_pdf
 from govern.web.headers import POLICY
 
 PRINT_POLICY = POLICY.replace("img-src 'self'", "img-src data:")
@@ -26,4 +26,4 @@ def send_copy(copy: Copy, instead: str) -> Response:
     signed = find_current_file(copy)
     if signed is not None:
         return send_file(get_file(signed.file_id), inline=True)
-    return send_pdf(pdf_document(copy), copy.issued.wording.file_name, instead)
+    return send_made_pdf(lambda: render_copy(copy), copy.issued.wording.file_name, instead)

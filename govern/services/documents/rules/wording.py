@@ -25,6 +25,17 @@ class EmbeddedFile(NamedTuple):
     relationship: str = "Data"
 
 
+class UploadedPdf(NamedTuple):
+    """A stored PDF whose pages take the place of a ``part`` in the document's PDF. ``about`` heads each of them.
+
+    The part itself holds pictures of the pages: for the page to print, and for a file that cannot be joined.
+    """
+
+    part: str
+    sha256: str
+    about: str
+
+
 @dataclass(frozen=True, slots=True)
 class Wording:
     """All that a document says. ``title``, ``to``, ``facts``, ``foot`` and ``parts`` are HTML from our templates.
@@ -48,6 +59,7 @@ class Wording:
     xmp: Sequence[str] = ()
     disproved: bool = False
     country: str = ""
+    uploads: Sequence[UploadedPdf] = ()
 
     @property
     def enclosure_name(self) -> str:
@@ -111,6 +123,8 @@ def pack_wording(wording: Wording) -> bytes:
     stored = asdict(wording)
     if not wording.country:  # as earlier releases stored it
         del stored["country"]
+    if not wording.uploads:
+        del stored["uploads"]
     stored["files"] = [file._asdict() | {"content": b64encode(file.content).decode()} for file in wording.files]
     return zlib.compress(json.dumps(stored).encode())
 
@@ -122,4 +136,5 @@ def unpack_wording(content: bytes) -> Wording:
     for file in stored.pop("files"):
         file["content"] = b64decode(file["content"])
         files.append(EmbeddedFile(**file))
-    return Wording(**stored, files=files)
+    uploads = tuple(UploadedPdf(*upload) for upload in stored.pop("uploads", ()))
+    return Wording(**stored, files=files, uploads=uploads)

@@ -1,1 +1,1 @@
-"""Pure: what is done with the bytes of a document."""
+"""What is done with the bytes of a document: naming its pictures, and joining its pages into another PDF."""

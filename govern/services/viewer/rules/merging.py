@@ -22,7 +22,7 @@ from pypdf.generic import (
     StreamObject,
 )
 
-from govern.services.attachments.rules.renderer import Joined
+from govern.services.viewer.rules.renderer import Joined
 
 MILLIMETRE = 72 / 25.4
 TOP = 15 * MILLIMETRE
@@ -43,6 +43,19 @@ def join_at_end(frame: bytes, papers: Sequence[Joined | None]) -> bytes:
         if joined is not None:
             by_first_page[page_number] = joined
         page_number += _length(joined)
+    return join(frame, by_first_page)
+
+
+def join_at_ids(frame: bytes, papers: Mapping[str, Joined]) -> bytes:
+    """Draw each paper onto the pages of ``frame`` that begin at the element with its id."""
+    reader = PdfReader(BytesIO(frame))
+    destinations = reader.named_destinations
+    by_first_page = {}
+    for name, joined in papers.items():
+        first_page = reader.get_destination_page_number(destinations[name])
+        if first_page is None:
+            raise AssertionError("every element of the frame is on one of its pages")
+        by_first_page[first_page] = joined
     return join(frame, by_first_page)
 
 

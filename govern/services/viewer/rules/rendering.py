@@ -21,8 +21,8 @@ from pypdfium2 import PdfDocument, PdfPage
 from pypdfium2.raw import FPDF_PAGEOBJ_IMAGE
 
 from govern.kernel.writing import MEGABYTE
-from govern.services.attachments.rules.merging import draw, links_of, notes_of, open_pdf
-from govern.services.attachments.rules.renderer import Joined
+from govern.services.viewer.rules.merging import draw, links_of, notes_of, open_pdf
+from govern.services.viewer.rules.renderer import Joined
 
 MEMORY = 512 * MEGABYTE
 PICTURE_SIDE = 2340
