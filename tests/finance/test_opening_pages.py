@@ -24,23 +24,37 @@ def house(lite_app, at_d):
     return story.found(members=["M01", "M02"], weights=False)
 
 
-def test_no_vote_opens_over_a_comment_without_an_answer(lite_app, house):
+def test_no_vote_opens_over_a_departments_comment_without_an_answer(lite_app, house):
     vote = story.prepare(house, story.adopt(house, story.simple()))
     announce_vote(house.staff, vote)
     said = write_comment(liaison(), get_forum(vote.id), text="Who pays for it?")
     key, answer = vote.id, f"/votes/{vote.id}/comments/{said.id}/disposition"
+    department = said.organisation
     staff = sign_in(lite_app, house, "staff")
     assert f'href="{answer}"' in staff.get(f"/votes/{key}/opening").text
     for step in ("check", "open"):
         refused = staff.post(f"/votes/{key}/{step}", data=CLOSES)
         assert refused.status_code == 422
         assert f'href="{answer}"' in refused.text
-        assert figures(refusal(refused)) == ["1"]
+        assert department in refusal(refused)
         assert has(refused, "unanswered")
     staff.post(answer, data={"disposition": "noted", "reason": "The cluster."})
     assert not has(staff.get(f"/votes/{key}/opening"), "unanswered")
     assert leads_to(staff.post(f"/votes/{key}/check", data=CLOSES), f"/votes/{key}/open")
     assert staff.post(f"/votes/{key}/open", data=CLOSES).status_code == 303
+
+
+def test_a_members_comment_without_an_answer_only_warns(lite_app, house):
+    vote = story.prepare(house, story.adopt(house, story.simple()))
+    announce_vote(house.staff, vote)
+    said = write_comment(house.delegate("M01"), get_forum(vote.id), text="Who pays for it?")
+    key, answer = vote.id, f"/votes/{vote.id}/comments/{said.id}/disposition"
+    staff = sign_in(lite_app, house, "staff")
+    for page in (staff.get(f"/votes/{key}/opening"), staff.post(f"/votes/{key}/check", data=CLOSES)):
+        assert page.status_code == 200
+        assert leads_to(page, answer, within="unanswered")
+    assert staff.post(f"/votes/{key}/open", data=CLOSES).status_code == 303
+    assert get_forum(key).vote.opens_at is not None
 
 
 def test_the_departments_that_will_review_are_named_before_the_vote_opens(lite_app, house):

@@ -53,7 +53,11 @@ def test_an_amendment_to_a_rejected_motion_is_only_in_its_minutes_and_its_bundle
         page = hall.get(address, follow_redirects=True)
         assert (page.status_code, step.decision.number in page.text) == (200, False), address
     about_it = {mail.subject for mail in mails("") if "The move" in mail.subject}
-    assert about_it == {f"Rejected: The move ({second.number})"}
+    assert about_it == {
+        "New amendment: The move",
+        "Your amendment has been adopted: The move",
+        f"Rejected: The move ({second.number})",
+    }
 
     bundle = build_bundle([second.decision], in_folders=False)
     report = verify(bundle)

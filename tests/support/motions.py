@@ -65,7 +65,13 @@ def liaison():
     person = factories.user("Rui Mendes")
     roles = frozenset({Role.LIAISON})
     return Actor(
-        person.id, person.name, Capacity.LIAISON, label=department.name, roles=roles, department_id=department.id
+        person.id,
+        person.name,
+        Capacity.LIAISON,
+        label=department.name,
+        roles=roles,
+        department_id=department.id,
+        capacity_key=f"liaison:{department.id}",
     )
 
 

@@ -45,7 +45,7 @@ def house(app, at_d):
     return story.found()
 
 
-def test_no_vote_opens_while_a_comment_lacks_its_disposition(house):
+def test_comments_count_and_are_answered_until_the_consultation_ends(house):
     forum = announced(house, consultation_days=60)
     said = discussion.write_comment(speaker(house, "M01"), forum, text="Too seldom.", clause_key="/1")
     assert (said.organisation, said.clause_key, said.late) == ("Member M01", "/1", False)
@@ -55,14 +55,23 @@ def test_no_vote_opens_while_a_comment_lacks_its_disposition(house):
     with clock.frozen_at(day_61):
         late = discussion.write_comment(speaker(house, "M02"), forum, text="Me too.")
         assert late.late
-        with pytest.raises(RuleBrokenError, match="1 comment has not been answered"):
-            story.open_now(house, forum.vote)
         with pytest.raises(InputError):
             discussion.dispose_comment(house.staff, forum, said, disposition=Disposition.REJECTED, reason="")
         discussion.dispose_comment(house.staff, forum, said, disposition=Disposition.NOTED, reason="Next year.")
         with pytest.raises(RuleBrokenError, match="next review"):
             discussion.dispose_comment(house.staff, forum, late, disposition=Disposition.NOTED, reason="x")
         story.open_now(house, forum.vote)
+
+
+def test_a_comment_blocks_by_the_role_in_which_it_was_written(house):
+    forum = announced(house)
+    delegate = speaker(house, "M01")
+    discussion.write_comment(delegate, forum, text="Too seldom.")
+    said = discussion.write_comment(replace(liaison(), user_id=delegate.user_id), forum, text="Who pays?")
+    with pytest.raises(RuleBrokenError, match=said.organisation):
+        story.open_now(house, forum.vote)
+    discussion.dispose_comment(house.staff, forum, said, disposition=Disposition.NOTED, reason="The cluster.")
+    assert story.open_now(house, forum.vote).opens_at is not None
 
 
 def test_the_liaison_has_its_grace_where_it_is_set(house):

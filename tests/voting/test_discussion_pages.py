@@ -20,7 +20,7 @@ from govern.voting.votes.queries.votes import get_motion
 from tests.support import contests, edits
 from tests.support import votes as story
 from tests.support.motions import YEAR, announced, opened, propose, sign_in
-from tests.support.pages import has
+from tests.support.pages import has, text_in, wrong_fields
 from tests.support.votes import NO, YES
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
@@ -118,6 +118,29 @@ def test_a_comment_is_changed_by_its_author_on_the_page(lite_app, house):
     shown = member.get(f"/votes/{key}/discussion").text
     assert "First." in shown
     assert "Indeed." in shown
+
+
+def test_the_secretariat_says_why_it_withdraws_an_amendment(lite_app, house):
+    forum = announced(house)
+    address = f"/votes/{forum.vote.id}/amendments/{propose(house, forum, '').id}"
+    member, staff = sign_in(lite_app, house, "M01"), sign_in(lite_app, house, "staff")
+    assert has(staff.get(address), "withdrawal")
+    assert not has(member.get(address), "withdrawal")
+    assert wrong_fields(staff.post(f"{address}/withdraw", data={"reason": " "})) == ["reason"]
+    assert not has(member.get(address), "fate")
+    staff.post(f"{address}/withdraw", data={"reason": "Asked for by phone."})
+    fate = text_in(member.get(address), "fate")
+    assert "Asked for by phone." in fate
+    assert "Petra Lund" in fate
+
+
+@pytest.mark.parametrize("act", ["accept", "withdraw"])
+def test_a_bare_post_settles_an_amendment_and_its_page_names_who_sent_it(lite_app, house, act):
+    forum = announced(house)
+    address = f"/votes/{forum.vote.id}/amendments/{propose(house, forum, '').id}"
+    staff = sign_in(lite_app, house, "staff")
+    assert staff.post(f"{address}/{act}").status_code == 303
+    assert "Petra Lund" in text_in(staff.get(address), "fate")
 
 
 def test_an_amendment_from_the_form_to_the_next_version(lite_app, house):

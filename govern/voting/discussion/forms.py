@@ -58,6 +58,12 @@ class AmendmentForm(FlaskForm):
     seen = HiddenField()
 
 
+class WithdrawalForm(FlaskForm):
+    """Why the secretariat withdraws an amendment."""
+
+    reason = TextAreaField(_l("Reason"), validators=[Required(), Length(max=LONGEST_REASON)])
+
+
 class DistanceForm(EditForm):
     distance = IntegerField(
         _l("Order"),

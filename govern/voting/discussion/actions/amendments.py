@@ -11,6 +11,7 @@ from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import find_profile_for, find_profile_in_force, terms_of
 from govern.voting.bylaws.rules.calls import NO_QUORUM
+from govern.voting.discussion.actions.amendment_mails import tell_secretariat
 from govern.voting.discussion.actions.settling import settle
 from govern.voting.discussion.models import Amendment
 from govern.voting.discussion.queries.amendments import find_amendment_of, find_last_try, is_undecided, list_amendments
@@ -98,6 +99,7 @@ def propose_amendment(  # noqa: PLR0913 - the fields of an amendment
     db.session.flush()
     after = {"vote": forum.vote.id, "clause": clause.key, "old_hash": clause.hash, "new": amendment.new_text}
     record(actor, "amendment.proposed", "amendment", amendment.id, after=after)
+    tell_secretariat(actor, forum.vote, amendment)
     return amendment
 
 
@@ -124,13 +126,13 @@ def accept_amendment(actor: Actor, forum: Forum, amendment: Amendment) -> None:
     _adopt(actor, motion, amendment, _("Accepted by the proposer."))
 
 
-def withdraw_amendment(actor: Actor, forum: Forum, amendment: Amendment) -> None:
-    """Withdraw an undecided amendment, as its author or as the secretariat."""
+def withdraw_amendment(actor: Actor, forum: Forum, amendment: Amendment, *, reason: str = "") -> None:
+    """Withdraw an undecided amendment, as its author or as the secretariat. ``reason`` goes on record."""
     _lock_motion(forum, amendment)
     check_undecided(amendment)
     if not may_withdraw_amendment(actor, amendment):
         raise RuleBrokenError(_("An amendment can only be withdrawn by its author."))
-    settle(actor, amendment, AmendmentState.WITHDRAWN, "")
+    settle(actor, amendment, AmendmentState.WITHDRAWN, texts.tidy(reason))
 
 
 def put_amendment_to_vote(actor: Actor, forum: Forum, amendment: Amendment) -> Vote:

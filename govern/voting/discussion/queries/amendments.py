@@ -7,7 +7,10 @@ from sqlalchemy import select
 from govern import texts
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import NotFoundError
+from govern.kernel.messages import gettext as _
+from govern.people.bodies.queries import get_body_by_id
 from govern.voting.discussion.models import Amendment
 from govern.voting.discussion.queries.comments import MOST_SHOWN
 from govern.voting.discussion.rules.amendments import UNDECIDED, AmendmentState, still_fits
@@ -35,6 +38,18 @@ def is_undecided(amendment: Amendment) -> bool:
     if amendment.state is not AmendmentState.VOTING or amendment.vote_id is None:
         return amendment.state is AmendmentState.PROPOSED
     return state_of(get_vote(amendment.vote_id), clock.now()) is VoteState.WITHDRAWN
+
+
+def describe_decider(amendment: Amendment, vote: Vote) -> tuple[str, str]:
+    """Return a label and the name of whoever settled an amendment. ``vote`` is the one on its motion."""
+    if amendment.settled_by == SYSTEM.signature:
+        # Govern only carries out the result of a vote, on this amendment or on a rival.
+        return _("Decided by"), get_body_by_id(vote.body_id).name
+    if amendment.state is AmendmentState.WITHDRAWN:
+        return _("Withdrawn by"), amendment.settled_by
+    if amendment.state is AmendmentState.ADOPTED:
+        return _("Accepted by"), amendment.settled_by
+    return _("Text changed by"), amendment.settled_by
 
 
 def find_amendment_of(vote_id: int) -> Amendment | None:

@@ -3,11 +3,13 @@
 from collections.abc import Mapping, Sequence
 from datetime import timedelta
 
-from sqlalchemy import and_, select
+from sqlalchemy import String, and_, cast, select
 
 from govern.extensions import db
+from govern.kernel.actor import Capacity
 from govern.kernel.errors import NotFoundError
 from govern.services.attachments.queries import PaperVersions, group_versions, with_papers
+from govern.services.audit.models import AuditEntry
 from govern.voting.discussion.models import Comment, CommentWording
 from govern.voting.votes.queries.lists import in_state
 from govern.voting.votes.rules.lifecycle import VoteState
@@ -52,3 +54,16 @@ def list_unanswered(motion_id: int) -> Sequence[Comment]:
     """Return the comments that await an answer, in the order in which they were written."""
     statement = select(Comment).where(Comment.motion_id == motion_id, IS_UNANSWERED)
     return db.session.scalars(statement.order_by(Comment.id).limit(MOST_SHOWN)).all()
+
+
+def list_unanswered_of_departments(motion_id: int) -> Sequence[Comment]:
+    """Return those of the comments that await an answer which a liaison wrote for a department."""
+    # The log has the role in which it was written. A person may have two roles, and a department may be renamed.
+    written_as_liaison = select(AuditEntry.id).where(
+        AuditEntry.object_kind == "comment",
+        AuditEntry.object_id == cast(Comment.id, String),
+        AuditEntry.action == "comment.written",
+        AuditEntry.hat.startswith(Capacity.LIAISON.value),
+    )
+    statement = select(Comment).where(Comment.motion_id == motion_id, IS_UNANSWERED, written_as_liaison.exists())
+    return db.session.scalars(statement.order_by(Comment.id)).all()

@@ -16,7 +16,7 @@ from govern.services.cluster.queries import get_cluster
 from govern.voting.bylaws.rules.days import last_moment
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.discussion.models import Amendment, Comment, Discussion
-from govern.voting.discussion.queries.comments import IS_UNANSWERED
+from govern.voting.discussion.queries.comments import list_unanswered_of_departments
 from govern.voting.discussion.rules.amendments import UNDECIDED
 from govern.voting.discussion.rules.comments import Window, check_ready, window_of
 from govern.voting.votes.models import Motion, Subject, SubjectShare, Vote
@@ -94,7 +94,7 @@ def find_window(vote: Vote, terms: Terms) -> Window:
 
 
 def check_discussed(vote: Vote, planned: Opening) -> None:
-    """Refuse to open the vote on a motion while comments are open or unanswered, or amendments are undecided."""
+    """Refuse to open a vote while comments are open, a department awaits an answer, or amendments are undecided."""
     # Votes between options have nominations instead.
     if vote.kind is not VoteKind.MOTION:
         return
@@ -103,10 +103,10 @@ def check_discussed(vote: Vote, planned: Opening) -> None:
     # A later call is on words that have had their consultation.
     if planned.call == 1 and end and clock.now() < end:
         open_until = last_moment(end, get_cluster().zone)
-    unanswered = select(func.count()).where(Comment.motion_id == vote.motion_id, IS_UNANSWERED)
+    departments = {comment.organisation for comment in list_unanswered_of_departments(vote.motion_id)}
     undecided = select(func.count()).where(Amendment.motion_id == vote.motion_id, Amendment.state.in_(UNDECIDED))
-    comments, amendments = db.session.execute(select(unanswered.scalar_subquery(), undecided.scalar_subquery())).one()
-    check_ready(open_until=open_until, unanswered=comments, undecided=amendments)
+    amendments = db.session.execute(undecided).scalar_one()
+    check_ready(open_until=open_until, unanswered_departments=sorted(departments), undecided=amendments)
 
 
 def list_concerned(motion_id: int) -> list[tuple[int, str, list[str]]]:

@@ -6,9 +6,9 @@ from werkzeug.wrappers import Response
 
 from govern import texts
 from govern.voting.discussion.actions import amendments as actions
-from govern.voting.discussion.forms import AmendmentForm, DistanceForm
+from govern.voting.discussion.forms import AmendmentForm, DistanceForm, WithdrawalForm
 from govern.voting.discussion.models import Amendment
-from govern.voting.discussion.queries.amendments import get_amendment, is_undecided, list_amendments
+from govern.voting.discussion.queries.amendments import describe_decider, get_amendment, is_undecided, list_amendments
 from govern.voting.discussion.queries.forum import Forum, get_forum
 from govern.voting.discussion.routes import labels
 from govern.voting.discussion.routes.blueprint import bp
@@ -79,7 +79,7 @@ def new_amendment(vote: Forum) -> Response:
 def amendment(vote: Forum, number: int) -> Response:
     """Show an amendment: the old and the new words side by side, and its state."""
     amendment = get_amendment(vote.motion.id, number)
-    return _amendment_page(vote, amendment, editing(DistanceForm, distance=amendment.distance))
+    return _amendment_page(vote, amendment)
 
 
 @bp.post("/<int:vote_id>/amendments/<int:number>/order")
@@ -108,7 +108,11 @@ def accept_amendment(vote: Forum, number: int) -> Response:
 @allow(may_amend_motion, vote=get_forum)
 def withdraw_amendment(vote: Forum, number: int) -> Response:
     amendment = get_amendment(vote.motion.id, number)
-    actions.withdraw_amendment(actor(), vote, amendment)
+    form = WithdrawalForm()
+    # The author's button sends no reason, and neither does the secretariat's page of an earlier release.
+    if "reason" in request.form and not form.validate_on_submit():
+        return _amendment_page(vote, amendment, form)
+    actions.withdraw_amendment(actor(), vote, amendment, reason=form.reason.data or "")
     flash_message(_("Amendment withdrawn"))
     return _redirect_to_amendment(vote, amendment)
 
@@ -152,15 +156,26 @@ def _form_page(
     )
 
 
-def _amendment_page(vote: Forum, amendment: Amendment, form: DistanceForm) -> Response:
-    """Show an amendment, with the actions that the reader may take while it is undecided."""
+def _amendment_page(
+    vote: Forum, amendment: Amendment, refused: DistanceForm | WithdrawalForm | None = None
+) -> Response:
+    """Show an amendment, with the actions that the reader may take while it is undecided, and the ``refused`` form."""
     me = actor()
+    if isinstance(refused, DistanceForm):
+        order = refused
+    else:
+        stored = DistanceForm(formdata=None, distance=amendment.distance)
+        order = stored.guard(stored)
+    withdrawal = refused if isinstance(refused, WithdrawalForm) else WithdrawalForm(formdata=None)
     # All of them are compared, because the page names those that collide with this one.
     proposals = labels.proposals_of(texts.split(vote.text), list_amendments(vote.motion.id))
     is_open = is_undecided(amendment)
     return page(
         "discussion/amendment.html",
-        form=form,
+        form=refused,
+        order=order,
+        withdrawal=withdrawal if me.is_staff else None,
+        decider=describe_decider(amendment, vote.vote) if amendment.settled_by else None,
         proposal=next(proposal for proposal in proposals if proposal.amendment.id == amendment.id),
         changes=wording.compare(amendment.old_text, amendment.new_text),
         may_accept=is_open and may_accept_amendment(me, vote),

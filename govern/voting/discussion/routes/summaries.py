@@ -6,7 +6,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.voting.discussion.models import Amendment, Comment
-from govern.voting.discussion.queries.comments import list_unanswered
+from govern.voting.discussion.queries.comments import list_unanswered, list_unanswered_of_departments
 from govern.voting.discussion.routes.labels import ANSWERS, STATES
 from govern.voting.votes.queries.dossiers import DossierContents
 from govern.voting.votes.queries.votes import VoteDetail
@@ -27,5 +27,8 @@ def describe_discussion(dossier: DossierContents) -> dict[str, Any]:
 
 
 def describe_unanswered(vote: VoteDetail) -> dict[str, Any]:
-    """Return the template values for the comments that must be answered before the vote opens."""
-    return {"unanswered": list_unanswered(vote.motion.id)}
+    """Return the template values for the comments that have no answer as the vote is about to open."""
+    return {
+        "unanswered": list_unanswered(vote.motion.id),
+        "department_waits": bool(list_unanswered_of_departments(vote.motion.id)),
+    }

@@ -1,5 +1,6 @@
 """Until when comments count, and what they and their answers must say. Late ones are kept for the next review."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -106,22 +107,17 @@ def check_disposition(disposition: Disposition, reason: str) -> None:
         raise InputError(_("Give a reason."))
 
 
-def check_ready(*, open_until: datetime | None, unanswered: int, undecided: int) -> None:
+def check_ready(*, open_until: datetime | None, unanswered_departments: Sequence[str], undecided: int) -> None:
     """Refuse to open a vote whose discussion is not over, and name all that is missing.
 
-    ``open_until`` is the last moment for comments, or None if that has passed.
+    ``open_until`` is the last moment for comments, or None if that has passed. A department is owed an answer because
+    it was asked for its view, and may object to the decision later. Members have their vote.
     """
     missing: list[str] = []
     if open_until is not None:
         missing.append(_("Comments are open until %(until)s.", until=open_until))
-    if unanswered:
-        missing.append(
-            ngettext(
-                "%(num)s comment has not been answered yet. Answer it first.",
-                "%(num)s comments have not been answered yet. Answer them first.",
-                unanswered,
-            )
-        )
+    for name in unanswered_departments:
+        missing.append(_("Answer the comments from %(department)s first.", department=name))
     if undecided:
         missing.append(
             ngettext(

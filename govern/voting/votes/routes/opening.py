@@ -231,12 +231,9 @@ def _check_page_values(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
     kind_pages = signals.kind_pages.find(vote.vote.kind)
     if kind:
         bylaw = kind.explain(planned.asked, bylaw)
-    # Standards and budgets come here straight from their draft, so the words that were found stand beside the box.
-    warnings = {
-        name: part for name, part in signals.opening_parts.all().items() if name in {"competition", "standards"}
-    }
+    # Standards and budgets come here straight from their draft, so the warnings of the form are repeated.
     return {
-        **values_of_parts(warnings, vote),
+        **values_of_parts(signals.opening_parts.all(), vote),
         "planned": planned,
         "voting": voting,
         "votes": sum(line.weight for line in voting),

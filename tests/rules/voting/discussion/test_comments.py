@@ -111,14 +111,15 @@ def test_every_answer_but_acceptance_needs_a_reason(disposition, without_reason)
 @pytest.mark.parametrize(
     ("open_until", "unanswered", "undecided", "expected"),
     [
-        (None, 0, 0, ""),
-        (june(10, 9), 0, 0, "The vote cannot be opened yet. Comments are open until…2026"),
-        (None, 1, 0, "The vote cannot be opened yet. 1 comment has not been answered"),
-        (None, 0, 1, "The vote cannot be opened yet. 1 amendment has not been decided"),
-        (june(10, 9), 2, 3, "The vote cannot be opened yet. Comments are open…2 comments have…3 amendments have"),
+        (None, [], 0, ""),
+        (june(10, 9), [], 0, "The vote cannot be opened yet. Comments are open until…2026"),
+        (None, ["Health"], 0, "The vote cannot be opened yet. Answer the comments from Health first"),
+        (None, [], 1, "The vote cannot be opened yet. 1 amendment has not been decided"),
+        (june(10, 9), ["Health", "Trade"], 3, "The vote cannot…Comments are open…Health…Trade…3 amendments have"),
     ],
 )
-def test_a_vote_waits_for_the_end_of_comments_all_answers_and_all_amendments(
+def test_a_vote_waits_for_the_end_of_comments_answers_to_departments_and_all_amendments(
     open_until, unanswered, undecided, expected
 ):
-    assert says(refusal(check_ready, open_until=open_until, unanswered=unanswered, undecided=undecided), expected)
+    refused = refusal(check_ready, open_until=open_until, unanswered_departments=unanswered, undecided=undecided)
+    assert says(refused, expected)

@@ -112,13 +112,11 @@ def test_an_end_set_by_hand_never_shortens_the_rule():
     ("given", "said"),
     [
         ({"open_until": NOW}, "Comments are open until"),
-        ({"unanswered": 1}, "1 comment has not been answered"),
-        ({"unanswered": 2}, "2 comments have not been answered"),
         ({"undecided": 1}, "1 amendment has not been decided"),
     ],
 )
 def test_what_keeps_a_vote_from_opening(given, said):
-    ready = {"open_until": None, "unanswered": 0, "undecided": 0}
+    ready = {"open_until": None, "unanswered_departments": [], "undecided": 0}
     check_ready(**ready)
     with pytest.raises(RuleBrokenError, match=said):
         check_ready(**ready | given)
