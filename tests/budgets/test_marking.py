@@ -38,7 +38,8 @@ def saved(client, page):
 
 
 def test_corrections_survive_a_reload_and_an_error_until_the_draft_is_saved(client):
-    changed = sent_back(client, pasted(client, SHEET), mover="Board", **{"row-2": "rows-income", "row-7": "less"})
+    corrections = {"row-2": "rows-income", "row-7": "less", "answer-lowers-row-7": "6"}
+    changed = sent_back(client, pasted(client, SHEET), mover="Board", **corrections)
     assert has(client.get(DRAFT), "waiting-sheet")
     reloaded = client.get(changed.headers["HX-Replace-Url"])
     refused = sent_back(client, reloaded, text="")
@@ -129,6 +130,7 @@ def test_what_was_typed_in_the_grid_outlasts_corrections_a_reload_and_an_accepte
 
 def test_a_typed_line_that_a_correction_changes_is_named(client):
     page = retyped(client, pasted(client, SHEET), {"title-1": "Stamps"}, **{"row-4": "less"})
+    page = sent_back(client, page, **{"answer-lowers-row-4": "3"})
     assert "Stamps" in text_in(page, "lost-edits")
     assert saved(client, page) == [43, 12, 5]
 

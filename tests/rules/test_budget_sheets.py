@@ -12,7 +12,7 @@ from openpyxl import Workbook
 
 from govern.budgets.forms.grid import list_shortened, sheet_rows
 from govern.budgets.rules.groups import join_title, split_title
-from govern.budgets.rules.marks import OF_ROWS, untick
+from govern.budgets.rules.marks import LOWERS, OF_ROWS, untick
 from govern.budgets.rules.sheet_files import MOST_ROWS, Setting, as_text, find_rows, find_sheets
 from govern.budgets.rules.sheets import read_budget
 from govern.kernel.errors import InputError
@@ -25,7 +25,14 @@ SETTING = Setting(2027, "EUR", {"tourism": {"Department of Tourism", "tourism"},
 def read(sheet, **chosen):
     """``sheet``: a file, or rows with | between their cells and / between them."""
     content = sheet if isinstance(sheet, bytes) else sheet.replace(" / ", "\n").replace("|", "\t").encode()
-    return read_budget(find_rows(content, SETTING), SETTING, chosen)
+    rows = find_rows(content, SETTING)
+    found = read_budget(rows, SETTING, chosen)
+    # Each negative row is put on the first line that is offered.
+    while found.has_unplaced_row:
+        question = next(each for each in found.questions if each.key.startswith(LOWERS) and not each.answer)
+        chosen[question.key] = next(iter(question.options))
+        found = read_budget(rows, SETTING, chosen)
+    return found
 
 
 def book(rows, percent=()):

@@ -15,6 +15,7 @@ from govern.budgets.queries.motions import find_begun, find_draft_after, find_ed
 from govern.budgets.queries.objections import list_objections
 from govern.budgets.queries.plans import BudgetLine, overlaid, read_years
 from govern.budgets.rules.limits import AgreedLimit, Costed, list_kinds
+from govern.budgets.rules.lowered import Lowered, split_lowered
 from govern.kernel.errors import NotFoundError
 from govern.reviews.queries.reviews import ReviewLine
 from govern.services.attachments.queries import LARGEST_KEY
@@ -61,6 +62,14 @@ class Drafting:
     @property
     def saved(self) -> list[SubjectDraft]:
         return [subject for subject in self.subjects if subject.kind == figures.BUDGET_LINE]
+
+    @property
+    def lowered(self) -> list[Lowered]:
+        """Return the negative rows in the saved draft."""
+        if self.motion is None:
+            return []
+        _words, lowered = split_lowered(self.motion.text, current_user.cluster.currency)
+        return lowered
 
     @property
     def known(self) -> list[Costed]:

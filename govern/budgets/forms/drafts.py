@@ -12,6 +12,7 @@ from wtforms.validators import Length, Optional
 
 from govern.budgets.forms.income import Entered, typed_income, written_income
 from govern.budgets.rules.income import Income
+from govern.budgets.rules.lowered import Lowered
 from govern.budgets.rules.marks import Marks, untick
 from govern.budgets.rules.sheet_files import as_text
 from govern.kernel.canonical import digest
@@ -133,9 +134,9 @@ class DraftForm(EditForm):
         """Return False for the page of an earlier version, whose one amount of income excludes the shares."""
         return "source" in self.sent
 
-    def fill_in_income(self, income: Income | None, currency: str) -> None:
+    def fill_in_income(self, income: Income | None, currency: str, lowered: Sequence[Lowered]) -> None:
         """Replace the rows of income. Answers about grants stay, and hold as far as their rows do."""
-        written = written_income(income, currency)
+        written = written_income(income, currency, lowered)
         given = {key: answer for key, answer in self.entered.answers.items() if answer}
         self.entered = Entered(written.rows, {**written.answers, **given})
         self.filled_in.data = written.mark

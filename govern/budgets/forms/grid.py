@@ -9,9 +9,12 @@ from typing import Any
 
 from flask_babel import gettext as _
 
+from govern.budgets.forms.lowered import follow_cell, write_cell
+from govern.budgets.rules import marks
 from govern.budgets.rules.columns import OWN, is_dash
 from govern.budgets.rules.groups import LineGroup, group_lines, join_title, split_title
 from govern.budgets.rules.limits import Costed, kind_of, name_of_kind, total
+from govern.budgets.rules.lowered import Lowered, deductions_of, join_parts
 from govern.budgets.rules.marks import Question, ask
 from govern.budgets.rules.revisions import recognise
 from govern.budgets.rules.sheets import Reading, SheetLine
@@ -28,6 +31,8 @@ from govern.web.amounts import read_amounts
 WORDS = ("code", "group", "title", "cost")
 BEGAN = "began"
 """The hidden cell with a row's own share and its total before anything was typed, in minor units."""
+LOWERED = "lowered"
+"""The hidden cell with the negative rows that have lowered a line."""
 TOTALS = "totals"
 KEEP = "keep"
 CHANGE = "change"
@@ -40,7 +45,10 @@ Row = Mapping[str, str]
 
 @dataclass(frozen=True, slots=True)
 class Grid:
-    """``payers``: column -> name, the own share first; ``lines``: what was understood; ``faults`` by row and column."""
+    """``payers``: column -> name, the own share first; ``lines``: what was understood; ``faults`` by row and column.
+
+    ``lowered``: the negative rows in the lines. ``retyped``: the names of those over which another amount was typed.
+    """
 
     payers: Mapping[str, str]
     kinds: Sequence[str]
@@ -49,6 +57,8 @@ class Grid:
     faults: Mapping[tuple[int, str], str] = field(default_factory=dict)
     sums: Mapping[str, int] = field(default_factory=dict)
     question: Question | None = None
+    lowered: Sequence[Lowered] = ()
+    retyped: Sequence[str] = ()
 
     def check(self) -> Sequence[SubjectDraft]:
         """Return the lines, or raise InputError with the row of everything that is wrong."""
@@ -106,7 +116,7 @@ def payers_of(payers: Sequence[Department], lines: Iterable[Any] = ()) -> dict[s
 
 def typed_rows(form: Any, payers: Mapping[str, str]) -> list[Row]:
     """Return the rows that the page sent, the empty ones too, so that their numbers stay."""
-    columns = {name: form.getlist(name) for name in (*WORDS, BEGAN, *payers)}
+    columns = {name: form.getlist(name) for name in (*WORDS, BEGAN, LOWERED, *payers)}
     rows: list[Row] = []
     for place in range(len(columns["title"])):
         row = {}
@@ -117,13 +127,14 @@ def typed_rows(form: Any, payers: Mapping[str, str]) -> list[Row]:
     return rows
 
 
-def written_rows(lines: Iterable[Any], currency: str) -> list[Row]:
+def written_rows(lines: Iterable[Any], currency: str, lowered: Sequence[Lowered] = ()) -> list[Row]:
     """Return stored lines as rows of the grid."""
     rows: list[Row] = []
     for line in lines:
         group, title = split_title(line.title)
         row = {"code": line.code, "group": group, "title": title, "cost": line.cost, OWN: ""}
         row[BEGAN] = f"{line.own_minor} {total(line)}"
+        row[LOWERED] = write_cell(total(line), deductions_of(lowered, marks.COST, line.code))
         # A row without any amount is refused, so a line that gets nothing shows a 0.
         if line.own_minor or not line.shares:
             row[OWN] = formats.current().amount(line.own_minor, currency)
@@ -155,7 +166,8 @@ def sheet_rows(lines: Sequence[SheetLine], known: Sequence[Any], kinds: Sequence
         if earlier and not cost:
             cost = earlier.cost
         began = f"{line.shares.get(OWN, 0)} {sum(line.shares.values())}"
-        rows.append(words | {"cost": cost, BEGAN: began} | amounts)
+        lowered = write_cell(sum(line.shares.values()), join_parts(part for _role, part in line.deductions))
+        rows.append(words | {"cost": cost, BEGAN: began, LOWERED: lowered} | amounts)
     return rows
 
 
@@ -260,6 +272,8 @@ def read_grid(  # noqa: PLR0913 - the rows, and how to read them
     used_codes = {*taken, *(row.get("code", "") for row in rows)}
     free_codes = (f"L{number}" for number in count(1) if f"L{number}" not in used_codes)
     lines = []
+    lowered = []
+    retyped = []
     # The keys of the sums are the ids of the cells that show them.
     sums = Counter[str]()
     for number, row in enumerate(rows, 1):
@@ -280,6 +294,12 @@ def read_grid(  # noqa: PLR0913 - the rows, and how to read them
         own_minor = paid.pop(OWN)
         shares = {int(column.removeprefix("share-")): minor for column, minor in paid.items() if minor}
         full_title = join_title(group, title)
-        lines.append(SubjectDraft(BUDGET_LINE, code or next(free_codes), full_title, own_minor, shares, cost))
+        line = SubjectDraft(BUDGET_LINE, code or next(free_codes), full_title, own_minor, shares, cost)
+        lines.append(line)
+        kept, lost = follow_cell(row.get(LOWERED, ""), marks.COST, line.code, total(line))
+        lowered += kept
+        retyped += lost
     sums["total"] = sum(sums[f"total-{column}"] for column in payers)
-    return Grid(payers=payers, kinds=kinds, rows=rows, lines=lines, faults=faults, sums=sums)
+    return Grid(
+        payers=payers, kinds=kinds, rows=rows, lines=lines, faults=faults, sums=sums, lowered=lowered, retyped=retyped
+    )

@@ -9,8 +9,11 @@ from typing import Any, NamedTuple
 from flask_babel import gettext as _
 
 from govern.budgets.forms.grid import shortened
+from govern.budgets.forms.lowered import follow_cell, write_cell
+from govern.budgets.rules import marks
 from govern.budgets.rules.columns import OWN, mentions, speaks_of
 from govern.budgets.rules.income import Income, Source
+from govern.budgets.rules.lowered import Deduction, Lowered, deductions_of, join_parts
 from govern.budgets.rules.marks import Question
 from govern.budgets.rules.sheets import SheetLine
 from govern.kernel.canonical import digest
@@ -27,6 +30,7 @@ SPARE_ROWS = 2
 class IncomeRow(NamedTuple):
     name: str
     amount: str
+    lowered: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,46 +43,67 @@ class Entered:
     @property
     def mark(self) -> str:
         """Return what changes when somebody types in the rows. The pages of earlier versions hold the one amount."""
-        return "|".join(cell for row in self.rows for cell in row if cell)
+        return "|".join(cell for row in self.rows for cell in (row.name, row.amount) if cell)
 
 
 @dataclass(frozen=True, slots=True)
 class IncomeTable:
-    """What was understood of the rows, and the questions about the payers that have shares or a grant."""
+    """What was understood of the rows, and the questions about the payers that have shares or a grant.
+
+    ``lowered`` and ``retyped`` are as in the grid of lines.
+    """
 
     rows: Sequence[IncomeRow]
     income: Income | None
     questions: Sequence[Question]
     faults: Sequence[str]
+    lowered: Sequence[Lowered] = ()
+    retyped: Sequence[str] = ()
 
 
 def typed_income(form: Any) -> Entered:
     # The pages of earlier versions send one amount and no name.
-    pairs = zip_longest(form.getlist("source"), form.getlist("income"), fillvalue="")
-    rows = [IncomeRow(" ".join(name.split()), amount.strip()) for name, amount in pairs]
+    cells = zip_longest(form.getlist("source"), form.getlist("income"), form.getlist("income-lowered"), fillvalue="")
+    rows = [IncomeRow(" ".join(name.split()), amount.strip(), lowered) for name, amount, lowered in cells]
     answers = {key: value for key, value in form.items() if key.startswith(GRANT)}
-    return Entered([row for row in rows if any(row)], answers)
+    return Entered([row for row in rows if row.name or row.amount], answers)
 
 
-def written_income(income: Income | None, currency: str) -> Entered:
+def written_income(income: Income | None, currency: str, lowered: Sequence[Lowered] = ()) -> Entered:
     """Return a stored income as rows and answers."""
     if income is None:
         return Entered([], {})
-    rows = [IncomeRow(source.name, formats.current().amount(source.minor, currency)) for source in income.sources]
+    rows = []
+    for source in income.sources:
+        cell = write_cell(source.minor, deductions_of(lowered, marks.INCOME, source.name))
+        rows.append(IncomeRow(source.name, formats.current().amount(source.minor, currency), cell))
     answers = {GRANT + code: _value_of_none(income.sources) for code in income.on_top}
     for code in {code for source in income.sources for code in source.payers}:
         answers[GRANT + code] = _value_of(source.name for source in income.sources if code in source.payers)
     return Entered(rows, answers)
 
 
-def sheet_income(earned: Sequence[SheetLine], columns: Mapping[str, str]) -> Income:
-    """Return the income of a sheet. What stands in a payer's column is one row with the name of that payer."""
+def sheet_income(earned: Sequence[SheetLine], columns: Mapping[str, str]) -> tuple[Income, list[Lowered]]:
+    """Return the income of a sheet, and the negative rows in it."""
     amounts = Counter[str]()
+    parts: dict[str, list[Deduction]] = {}
     for line in earned:
         for column, minor in line.shares.items():
-            name = line.title if column == OWN else columns[column]
-            amounts[shortened(" ".join(name.split()))] += minor
-    return Income(tuple(Source(name, minor) for name, minor in amounts.items() if minor))
+            amounts[_name_source(line, column, columns)] += minor
+        for column, part in line.deductions:
+            name = _name_source(line, column, columns)
+            parts.setdefault(name, []).append(part)
+            # An income that was lowered to nothing keeps its row, so that voters can read why.
+            amounts.setdefault(name, 0)
+    sources = tuple(Source(name, minor) for name, minor in amounts.items() if minor or name in parts)
+    lowered = [Lowered(marks.INCOME, name, deduction) for name in parts for deduction in join_parts(parts[name])]
+    return Income(sources), lowered
+
+
+def _name_source(line: SheetLine, column: str, columns: Mapping[str, str]) -> str:
+    """Return the row of income for an amount. What stands in a payer's column is one row with that payer's name."""
+    name = line.title if column == OWN else columns[column]
+    return shortened(" ".join(name.split()))
 
 
 def read_income_table(
@@ -99,7 +124,14 @@ def read_income_table(
             income = replace(income, on_top=income.on_top | {payer.code})
         if question.answer or (payer.id in sharing and income.may_hold_grants):
             questions.append(question)
-    return IncomeTable(rows, income, questions, faults)
+    amounts = {source.name: source.minor for source in sources}
+    lowered = []
+    retyped = []
+    for row in entered.rows:
+        kept, lost = follow_cell(row.lowered, marks.INCOME, row.name, amounts.get(row.name, 0))
+        lowered += kept
+        retyped += lost
+    return IncomeTable(rows, income, questions, faults, lowered, retyped)
 
 
 def _read_sources(rows: Sequence[IncomeRow], currency: str) -> tuple[list[Source], list[str]]:

@@ -18,7 +18,7 @@ def begin_income(drafting: Drafting, form: DraftForm) -> None:
     income = find_stored_income(drafting)
     if income is None and drafting.motion is None and not drafting.objections:
         income, form.income_hint = _propose_income(drafting)
-    form.fill_in_income(income, current_user.cluster.currency)
+    form.fill_in_income(income, current_user.cluster.currency, drafting.lowered)
 
 
 def _propose_income(drafting: Drafting) -> tuple[Income | None, str]:
@@ -45,4 +45,5 @@ def follow_income(drafting: Drafting, form: DraftForm, reading: Reading) -> None
     if reading.is_stopped or not reading.earned:
         begin_income(drafting, form)
     else:
-        form.fill_in_income(sheet_income(reading.earned, drafting.columns), current_user.cluster.currency)
+        income, lowered = sheet_income(reading.earned, drafting.columns)
+        form.fill_in_income(income, current_user.cluster.currency, lowered)

@@ -11,6 +11,7 @@ from werkzeug.wrappers import Response
 from govern.budgets.forms.drafting import Drafting
 from govern.budgets.forms.drafts import DraftForm
 from govern.budgets.forms.grid import Grid, column_of, list_shortened
+from govern.budgets.forms.lowered import describe_cell
 from govern.budgets.forms.marking import offer_marks
 from govern.budgets.queries.income import cover_lines
 from govern.budgets.queries.limits import breaches_with
@@ -111,6 +112,8 @@ def draft_page(
         marking=offer_marks(reading, drafting) if reading and reading.rows else None,
         shortened=list_shortened(reading.lines) if reading else [],
         table=table,
+        describe_cell=describe_cell,
+        retyped=[*grid.retyped, *table.retyped],
         cover=cover_lines(grid.lines, table.income, drafting.payers),
         compared=_compare_shares(drafting, form, grid) if reading and not reading.is_stopped else [],
         public=public_share,

@@ -20,6 +20,7 @@ from govern.budgets.routes.draft_page import draft_address, draft_page, find_pre
 from govern.budgets.routes.draft_sheet import preview_sheet, read_again, resume_sheet
 from govern.budgets.rules.access import may_manage_budgets
 from govern.budgets.rules.income import Income, Source, split_income, write_income
+from govern.budgets.rules.lowered import split_lowered, write_lowered
 from govern.database import start_writing
 from govern.kernel import messages
 from govern.kernel.errors import InputError
@@ -50,6 +51,7 @@ def draft(year: int) -> Response:
     if drafting.motion:
         title = drafting.motion.title
         words, _rows = figures.split(drafting.motion.text)
+        words, _lowered = split_lowered(words, currency)
         text = split_income(words, currency).text
         mover = drafting.motion.mover
     else:
@@ -59,7 +61,7 @@ def draft(year: int) -> Response:
     form = DraftForm(formdata=None, question=title, text=text, mover=mover, profile=_usual_rule_code())
     form.has_waiting_sheet = waiting is not None
     begin_income(drafting, form)
-    grid = drafting.grid(written_rows(drafting.start, currency))
+    grid = drafting.grid(written_rows(drafting.start, currency, drafting.lowered))
     return draft_page(drafting, _guard(form, drafting.motion), grid)
 
 
@@ -99,6 +101,10 @@ def save_draft(year: int) -> Response:
     content = form.new_sheet()
     if content is not None:
         return preview_sheet(drafting, form, content)
+    reading = read_again(drafting, form)
+    if reading and reading.has_unplaced_row:
+        # The page of an earlier release holds lines from which such a row was subtracted unasked.
+        return preview_sheet(drafting, form, (form.cells.data or "").encode())
     grid = drafting.typed(form)
     # Asked before saving, because a new text can cancel the notice of a prepared vote.
     vote_before = find_prepared_vote(drafting.motion)
@@ -107,7 +113,7 @@ def save_draft(year: int) -> Response:
     if form.validate_on_submit():
         motion = attempt(form, lambda: _save(drafting, form, grid))
     if motion is None:
-        return draft_page(drafting, form, grid, read_again(drafting, form))
+        return draft_page(drafting, form, grid, reading)
     vote = find_prepared_vote(motion)
     if vote is not None:
         say_saved(get_vote_detail(vote.id), announced=had_notice)
@@ -124,7 +130,7 @@ def save_draft(year: int) -> Response:
     else:
         vote = attempt(form, lambda: prepare_vote(actor(), motion, chosen_rule(form.profile.data)))
         if vote is None:
-            return draft_page(drafting, form, grid, read_again(drafting, form))
+            return draft_page(drafting, form, grid, reading)
         return _to_opening(vote, year)
     # A rule is stored with a vote, and a draft has none yet.
     is_own_choice = len(offered_rules({"budget"})) > 1 and form.profile.data not in {"", _usual_rule_code()}
@@ -186,13 +192,16 @@ def _save(drafting: Drafting, form: DraftForm, grid: Grid) -> Motion:
     drafting.shares_question(form, grid).check()
     drop_sheet(actor(), draft_address(drafting.year))
     other_subjects = [subject for subject in drafting.subjects if subject.kind != figures.BUDGET_LINE]
+    codes = {line.code for line in lines}
+    lowered = [*drafting.income_table(form, grid).lowered, *(each for each in grid.lowered if each.line in codes)]
+    words = write_income(text_value(form.text), income, currency)
     return draft_actions.save_draft(
         actor(),
         drafting.year,
         motion,
         subjects=[*lines, *other_subjects],
         title=text_value(form.question),
-        text=write_income(text_value(form.text), income, currency),
+        text=write_lowered(words, lowered, currency),
         mover=text_value(form.mover),
         after_vote_id=drafting.objections[0].vote_id if drafting.objections else None,
     )

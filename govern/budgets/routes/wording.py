@@ -12,6 +12,7 @@ from markupsafe import Markup
 
 from govern.budgets.forms.grid import Grid, payers_of, read_grid, read_typed_grid, written_rows
 from govern.budgets.forms.income_line import IncomeLineForm
+from govern.budgets.forms.lowered import describe_deduction
 from govern.budgets.forms.shares import SharesQuestion, ask_about_shares
 from govern.budgets.queries.income import cover_lines
 from govern.budgets.queries.limits import list_limits, measure_reviewed
@@ -19,9 +20,11 @@ from govern.budgets.queries.motions import find_budget, find_editable, find_stan
 from govern.budgets.queries.objections import list_objections
 from govern.budgets.queries.plans import BudgetLine, list_later_numbers, overlaid, paid_of, read_years
 from govern.budgets.queries.spending import list_usage
+from govern.budgets.rules import marks
 from govern.budgets.rules.groups import group_lines, split_title
 from govern.budgets.rules.income import BEGINNINGS, Cover, Income, read_income, split_income
 from govern.budgets.rules.limits import AgreedLimit, Costed, list_kinds, measure, name_of_kind, total
+from govern.budgets.rules.lowered import TAKEN_OFF, Lowered, deductions_of, read_lowered, split_lowered
 from govern.budgets.rules.revisions import match_lines
 from govern.kernel.errors import InputError
 from govern.overview.rules.costs import percent
@@ -106,12 +109,52 @@ def readable(text: str) -> str:
     is_shown = len(rows) == 1 or any(figures.is_budget_line(row) for row in rows)
     if not is_shown:
         return text
-    return "\n".join(_row_in_words(row) for row in rows)
+    if TAKEN_OFF not in text:
+        return "\n".join(_row_in_words(row) for row in rows)
+    return _with_deductions_at_lines(text)
+
+
+def _with_deductions_at_lines(text: str) -> str:
+    """Put a motion into words, with each negative row at its line. One whose line is gone stays where it is."""
+    rows = text.split("\n")
+    currency = get_cluster().currency
+    _words, lowered = split_lowered(text, currency)
+    places = [_place_of(row) for row in rows]
+    worded = []
+    for row, place in zip(rows, places, strict=True):
+        stated = read_lowered(row, currency)
+        if stated and (stated.side, stated.line) in places:
+            continue
+        worded.append(_row_in_words(row))
+        if place:
+            worded[-1] += _say_lowered(lowered, *place)
+    return "\n".join(worded)
+
+
+def _place_of(row: str) -> tuple[str, str] | None:
+    """Return the side and the line by which a deduction names this row of a motion, or None if it is no line."""
+    if figures.is_budget_line(row):
+        return marks.COST, figures.code_of(row)
+    income = read_income(row, get_cluster().currency)
+    if income and income.sources:
+        return marks.INCOME, income.sources[0].name
+    return None
+
+
+def _say_lowered(lowered: Sequence[Lowered], side: str, line: str) -> str:
+    """Return what follows a line in words if negative rows have lowered it."""
+    return "".join(f". {describe_deduction(deduction)}" for deduction in deductions_of(lowered, side, line))
+
+
+def _lowered_in_words(lowered: Lowered) -> str:
+    return f"- {lowered.line or _('Expected income')}: {describe_deduction(lowered.deduction)}"
 
 
 def _row_in_words(row: str) -> str:
     if line := _read_line(row):
         return _in_words(line)
+    if row.startswith(TAKEN_OFF) and (lowered := read_lowered(row, get_cluster().currency)):
+        return _lowered_in_words(lowered)
     if not row.startswith(BEGINNINGS):
         return row
     currency = get_cluster().currency
@@ -156,8 +199,9 @@ def _tell_change(motion: Motion) -> list[Part]:
     year = year_of(motion)
     if not read_years({year}, today_here(), reviewed=False, before=motion.id)[year]:
         return []
+    words, lowered = split_lowered(words, get_cluster().currency)
     words, income = split_income(words, get_cluster().currency)
-    quoted = [_in_words(line) for line in lines[:LINES_QUOTED]]
+    quoted = [_in_words(line) + _say_lowered(lowered, marks.COST, line.code) for line in lines[:LINES_QUOTED]]
     if len(lines) > LINES_QUOTED:
         quoted.append("…")
     first_words = shorten(plain(words), FIRST_WORDS, placeholder=" …")
@@ -282,15 +326,18 @@ def draw(text: str, motion_id: int | None, level: int) -> Markup | None:
         if len(whole) > 1 and any(line.shares for line in whole):
             limits = list_limits(year, _payers())
         cut = _find_cut_below_use(year, lines, plan)
+    words, lowered = split_lowered(words, get_cluster().currency)
     words, income = split_income(words, get_cluster().currency)
+    cover = cover_lines(whole, income, _payers())
     replaced = [plan[line.code] for line in lines if line.code in plan]
     context = {
         "year": year,
-        "words": passage_text("\n\n".join([words, *unread]), level),
+        "words": passage_text("\n\n".join([words, *unread, *_list_unplaced(lowered, lines, cover)]), level),
+        "lowered": lambda side, line: map(describe_deduction, deductions_of(lowered, side, line)),
         "lines": lines,
         "groups": group_lines(lines),
         "split_title": split_title,
-        "cover": cover_lines(whole, income, _payers()),
+        "cover": cover,
         "is_undecided": is_undecided,
         "old": plan,
         "last_year": {code: line.minor for code, line in continued.items()},
@@ -304,6 +351,14 @@ def draw(text: str, motion_id: int | None, level: int) -> Markup | None:
     }
     template = current_app.jinja_env.get_template("budgets/proposal.html")
     return Markup(template.render(context | _who_pays(whole, limits)))  # noqa: S704 - the template escapes
+
+
+def _list_unplaced(lowered: Sequence[Lowered], lines: Sequence[SubjectDraft], cover: Cover | None) -> list[str]:
+    """Return in words the negative rows whose line no table shows, as after an amendment that struck it."""
+    shown = {(marks.COST, line.code) for line in lines}
+    if cover and not cover.stated.is_plain:
+        shown |= {(marks.INCOME, source.name) for source in cover.own}
+    return [_lowered_in_words(each) for each in lowered if (each.side, each.line) not in shown]
 
 
 def _find_cut_below_use(year: int, lines: Sequence[SubjectDraft], plan: Mapping[str, BudgetLine]) -> list[str]:

@@ -1,14 +1,23 @@
-"""Rows that reduce another, such as "Less: discount". No line of a budget is negative, so they are netted. Pure."""
+"""Rows that reduce another, such as "Less: discount". Pure.
 
-from collections.abc import Sequence
+No line of a budget is negative, so such a row lowers a line. A person says which, for its place proves nothing.
+"""
+
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from govern.budgets.rules import marks
 from govern.budgets.rules.amounts import in_row
 from govern.budgets.rules.columns import TOTAL, Label, speaks_of
-from govern.budgets.rules.sums import Item, lay_out
+from govern.budgets.rules.lowered import Deduction
+from govern.budgets.rules.marks import Marks, Question, ask
+from govern.budgets.rules.sums import Item, lay_out, to_minor
+from govern.kernel.currency import Money
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+
+Way = dict[int, dict[str, int]]
+"""How a row can be subtracted: by the row of each line that it lowers, how much of each payer's share it takes."""
 
 
 def with_sign(item: Item, sign: int) -> Item:
@@ -48,26 +57,73 @@ def _against_line_above(items: Sequence[Item]) -> list[Item]:
     return signed
 
 
-def subtract(lines: Sequence[Item], deductions: Sequence[Item]) -> tuple[list[Item], dict[int, list[str]]]:
-    """Return the reduced lines, and by the row of each deduction the titles of those that bear it.
+class Netting:
+    """The lines of one side of a sheet, from which rows are subtracted one by one. Amounts come without a minus."""
 
-    That is the nearest line above that is large enough, or else several. All amounts come without a minus.
-    """
-    left = {line.row: dict(line.amounts) for line in lines}
-    bearers = {}
-    for deduction in deductions:
-        nearest = sorted(lines, key=lambda line: (line.row > deduction.row, abs(line.row - deduction.row)))
-        titles = {}
+    def __init__(self, lines: Sequence[Item]) -> None:
+        self.lines = {line.row: line for line in lines}
+
+    def list_ways(self, deduction: Item) -> list[Way]:
+        """Return a way for each line that is large enough, the nearest above first; or else one over several lines."""
+        nearest = sorted(self.lines, key=lambda row: (row > deduction.row, abs(row - deduction.row)))
+        single = [way for row in nearest if (way := self._spread(deduction, [row]))]
+        if single:
+            return single
+        if several := self._spread(deduction, nearest):
+            return [several]
+        raise InputError(in_row(deduction.row, _("There is not enough to subtract this from.")))
+
+    def _spread(self, deduction: Item, rows: Sequence[int]) -> Way | None:
+        """Take each payer's part off these lines in turn. Return None if they cannot bear it."""
+        way: Way = {}
         for role in sorted(deduction.amounts.keys() - {TOTAL}):
             rest = deduction.amounts[role]
-            large_enough = [line for line in nearest if left[line.row].get(role, 0) >= rest]
-            for line in large_enough or nearest:
-                if taken := min(rest, left[line.row].get(role, 0)):
-                    left[line.row][role] -= taken
-                    left[line.row][TOTAL] -= taken
+            for row in rows:
+                if taken := min(rest, self.lines[row].amounts.get(role, 0)):
+                    way.setdefault(row, {})[role] = taken
                     rest -= taken
-                    titles[line.row] = line.title
             if rest:
-                raise InputError(in_row(deduction.row, _("There is not enough to subtract this from.")))
-        bearers[deduction.row] = list(titles.values())
-    return [replace(line, amounts=left[line.row]) for line in lines], bearers
+                return None
+        return way
+
+    def describe(self, way: Way, currency: str) -> str:
+        """Return what a way does to each of its lines."""
+        changes = []
+        for row, parts in way.items():
+            line = self.lines[row]
+            change = _(
+                "%(line)s: from %(before)s to %(after)s",
+                line=name_of(line),
+                before=Money(to_minor(line.total), currency),
+                after=Money(to_minor(line.total - sum(parts.values())), currency),
+            )
+            changes.append(str(change))
+        return "; ".join(changes)
+
+    def subtract(self, deduction: Item, way: Way) -> None:
+        """Lower the lines of a way, and let each remember by what."""
+        for row, parts in way.items():
+            line = self.lines[row]
+            amounts = dict(line.amounts)
+            borne = list(line.deductions)
+            for role, taken in parts.items():
+                amounts[role] -= taken
+                amounts[TOTAL] -= taken
+                borne.append((role, Deduction(name_of(deduction), to_minor(taken), to_minor(deduction.total))))
+            self.lines[row] = replace(line, amounts=amounts, deductions=tuple(borne))
+
+
+def name_of(item: Item) -> str:
+    """Return what a row is called, on one line; its number if it has no name."""
+    return " ".join((item.title or item.code).split()) or str(item.row)
+
+
+def ask_which_line(key: str, deduction: Item, options: Mapping[str, str], currency: str, chosen: Marks) -> Question:
+    """Return the question about a negative row. ``key`` is that of the row's own mark."""
+    text = _(
+        "Row %(number)s, “%(row)s”, subtracts %(amount)s. Which line does it lower?",
+        number=str(deduction.row),
+        row=name_of(deduction),
+        amount=Money(to_minor(deduction.total), currency),
+    )
+    return ask(marks.LOWERS + key, text, options, chosen)

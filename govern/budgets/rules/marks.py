@@ -24,6 +24,9 @@ LEVEL = "level"
 """Marks that carry other rows: those below, those of a heading or a sum, or those that are indented otherwise."""
 OF_ROWS = frozenset({*LINES, HEADING, SUM, OUT, COST_OUT, LEVEL, *FROM_HERE, *WITH_ROWS})
 
+LOWERS = "lowers-"
+"""With the key of a negative row, the key of the question which line it lowers."""
+
 KEPT = "-kept"
 """Ends the key under which an unticked row keeps its mark."""
 
@@ -59,6 +62,16 @@ def untick(marks: Marks, keys: Collection[str]) -> dict[str, str]:
     """Return the marks without the rows that were unticked on the page of an earlier version."""
     kept = {key + KEPT: marks[key] for key in keys if marks.get(key, OUT) != OUT}
     return {**marks, **kept, **dict.fromkeys(keys, OUT)}
+
+
+def with_rows_left_out(marks: Marks) -> dict[str, str]:
+    """Turn the answer that a negative row lowers no line into the row's own mark, where it can be taken back."""
+    chosen = dict(marks)
+    for key, answer in marks.items():
+        if key.startswith(LOWERS) and answer in {OUT, COST_OUT}:
+            del chosen[key]
+            chosen[key.removeprefix(LOWERS)] = answer
+    return chosen
 
 
 def is_unticked(row: int, marks: Marks) -> bool:

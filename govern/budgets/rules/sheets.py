@@ -28,10 +28,11 @@ from govern.budgets.rules.columns import (
     known_headings,
     label_of,
 )
-from govern.budgets.rules.deductions import subtract, with_sign
+from govern.budgets.rules.deductions import Netting, ask_which_line, name_of, with_sign
 from govern.budgets.rules.groups import BETWEEN, join_title
 from govern.budgets.rules.levels import propose_level, with_titles_of_level
 from govern.budgets.rules.limits import kind_of
+from govern.budgets.rules.lowered import Deduction
 from govern.budgets.rules.marks import Marks, Question, ask
 from govern.budgets.rules.paths import find_paths
 from govern.budgets.rules.sheet_files import MOST_LINES, Rows, Setting, find_large_unit
@@ -54,7 +55,10 @@ ACCEPT = "accept"
 
 @dataclass(frozen=True, slots=True)
 class SheetLine:
-    """A line as the sheet has it, with its group in ``title``. ``shares``: minor units by the role of the payer."""
+    """A line as the sheet has it, with its group in ``title``. ``shares``: minor units by the role of the payer.
+
+    ``deductions``: the negative rows that have lowered them, each with that role.
+    """
 
     row: int
     code: str
@@ -62,6 +66,7 @@ class SheetLine:
     cost: str
     shares: Mapping[str, int]
     is_evened: bool = False
+    deductions: tuple[tuple[str, Deduction], ...] = ()
 
 
 @dataclass(slots=True)
@@ -139,6 +144,11 @@ class Reading:
         return digest([self.totals.ours, compared])
 
     @property
+    def has_unplaced_row(self) -> bool:
+        """Return whether nobody has said yet which line a negative row lowers."""
+        return any(question.key.startswith(marks.LOWERS) and not question.answer for question in self.questions)
+
+    @property
     def is_stopped(self) -> bool:
         is_unaccepted = bool(self.differences) and self.marks.get(ACCEPT) != self.acceptance
         return bool(self.faults) or is_unaccepted or not all(question.answer for question in self.questions)
@@ -146,7 +156,7 @@ class Reading:
 
 def read_budget(rows: Rows, setting: Setting, chosen: Marks | None = None) -> Reading:
     """Read the lines, and check them against every sum of the sheet. ``chosen``: the treasurer's marks and answers."""
-    chosen = chosen or {}
+    chosen = marks.with_rows_left_out(chosen or {})
     known = known_headings(setting.payers)
     place = find_headings([cells for _row, cells in rows], known, setting.year)
     if place is None:
@@ -234,8 +244,11 @@ def _column_faults(columns: Sequence[Column]) -> Iterator[str]:
 
 def _take_lines(reading: Reading, reader: RowReader, chosen: Marks) -> None:
     """Fill in the lines and the income of a reading. Raise InputError where they cannot be part of a budget."""
-    costs = _net_lines(reading.table, marks.COST, reader.shared)
-    earned = [line for table in reading.tables for line in _net_lines(table, marks.INCOME, _with_own_rest)]
+    currency = reader.setting.currency
+    costs = _net_lines(reading, reading.table, marks.COST, reader.shared, currency)
+    earned = []
+    for table in reading.tables:
+        earned += _net_lines(reading, table, marks.INCOME, _with_own_rest, currency)
     if not costs:
         raise InputError(_("No cost lines were found in the sheet."))
     if len(costs) + len(earned) > MOST_LINES:
@@ -247,8 +260,8 @@ def _take_lines(reading: Reading, reader: RowReader, chosen: Marks) -> None:
         reading.earned = list(_rounded(earned, {line.row: () for line in earned}))
 
 
-def _net_lines(table: Table, side: str, share: Callable[[Item], Item]) -> list[Item]:
-    """Return the lines of a side with everybody's share, less the rows that are subtracted."""
+def _net_lines(reading: Reading, table: Table, side: str, share: Callable[[Item], Item], currency: str) -> list[Item]:
+    """Return the lines of a side with everybody's share, less the negative rows that a person has placed."""
     lines: list[Item] = []
     deductions: list[Item] = []
     faults = []
@@ -266,9 +279,28 @@ def _net_lines(table: Table, side: str, share: Callable[[Item], Item]) -> list[I
             lines.append(shared)
     if faults:
         raise InputError(faults)
-    lines, bearers = subtract(lines, deductions)
-    table.bearers |= bearers
-    return lines
+    netting = Netting(lines)
+    for deduction in deductions:
+        _place_row(reading, table, netting, deduction, currency)
+    return list(netting.lines.values())
+
+
+def _place_row(reading: Reading, table: Table, netting: Netting, deduction: Item, currency: str) -> None:
+    """Ask which line a negative row lowers, and subtract it there once that is answered."""
+    ways = {"+".join(map(str, way)): way for way in netting.list_ways(deduction)}
+    options = {value: netting.describe(way, currency) for value, way in ways.items()}
+    if table is reading.beside:
+        key = marks.key_of_income(deduction.row)
+        out = marks.OUT
+    else:
+        key = marks.key_of_row(deduction.row)
+        out = marks.COST_OUT if reading.beside else marks.OUT
+    options[out] = _("None: leave the row out")
+    question = ask_which_line(key, deduction, options, currency, reading.marks)
+    reading.questions.append(question)
+    if way := ways.get(question.answer):
+        netting.subtract(deduction, way)
+        table.bearers[deduction.row] = [name_of(netting.lines[row]) for row in way]
 
 
 def _with_own_rest(income: Item) -> Item:
@@ -327,4 +359,5 @@ def _rounded(lines: Sequence[Item], paths: Mapping[int, Sequence[str]]) -> Itera
             cost=line.cost or kind_of_group,
             shares=shares,
             is_evened=whole != to_minor(line.total),
+            deductions=line.deductions,
         )

@@ -7,6 +7,7 @@ from itertools import accumulate, pairwise
 
 from govern.budgets.rules import marks
 from govern.budgets.rules.columns import TOTAL, Label
+from govern.budgets.rules.lowered import Deduction
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 
@@ -37,6 +38,7 @@ class Item:
 
     ``mark``: what the treasurer says it is. ``unread``: words that stand in the place of its amount.
     ``is_unticked``: it is left out of the budget, whatever it is. ``is_outdented``: its name is left of the titles.
+    ``deductions``: the negative rows that have been taken off it, each with the payer whose share it lowered.
     """
 
     row: int
@@ -50,6 +52,7 @@ class Item:
     unread: str = ""
     is_unticked: bool = False
     is_outdented: bool = False
+    deductions: tuple[tuple[str, Deduction], ...] = ()
 
     @property
     def total(self) -> int:
