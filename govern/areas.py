@@ -50,6 +50,7 @@ from govern.services.notifications import wiring as notifications
 from govern.services.notifications.actions.queue import has_queued_mail
 from govern.services.notifications.actions.sending import send_due
 from govern.services.search.actions import index_pending
+from govern.services.viewer import wiring as viewer
 from govern.system import wiring as system
 from govern.tasks import wiring as tasks
 from govern.voting.bylaws import wiring as bylaws
@@ -72,6 +73,7 @@ BEFORE_FEATURES = (
     cluster,
     files,
     notifications,
+    viewer,
     attachments,
     documents,
     accounts,

@@ -56,11 +56,13 @@ from govern.voting.discussion.actions.comments import write_comment
 from govern.voting.discussion.queries.forum import get_forum
 from govern.voting.secret_ballots.actions.casting import seal_ballot
 from govern.voting.votes.actions.casting import cast_by_key
+from govern.voting.votes.actions.main_document import keep_reading, read_main_document
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.models import Elector, Vote
 from govern.voting.votes.rules.lifecycle import Choice
+from govern.voting.votes.rules.main_document import with_document
 from tests.support.votes import thaw
 
 
@@ -210,7 +212,11 @@ def _votes(staff, member, own_id):
         ("It is paid.", {}),
         ("Reedpaper is bought.", {db.session.get_one(Member, own_id).code: "sells it"}),
     ):
-        motion = draft_motion(staff, title=f"A motion of {len(votes) + 1}", text=text, mover="Board", subjects=[])
+        # The same words stand in the author's document, which is shown on pages of its own.
+        read = read_main_document("motion.txt", text.encode())
+        keep_reading(read)
+        words = {"title": f"A motion of {len(votes) + 1}", "text": with_document(text, read.document)}
+        motion = draft_motion(staff, **words, mover="Board", subjects=[], file=read.file)
         votes.append(prepare_vote(staff, motion, profile))
         open_vote(staff, votes[-1], closes_at=clock.now() + timedelta(days=20), recusals=recused)
     write_comment(staff, get_forum(votes[1].id), text="Reedcomment")
@@ -226,4 +232,5 @@ def _votes(staff, member, own_id):
     for key, weight in zip(found, (48_000, 20_622, 3), strict=True):
         at = (Elector.vote_id == votes[0].id, Elector.member_id == key)
         db.session.execute(update(Elector).where(*at).values(weight=weight))
-    return {"vote_id": votes[0].id, "hidden_vote_id": votes[1].id}
+    [document] = papers_of("motion", votes[1].motion_id)
+    return {"vote_id": votes[0].id, "hidden_vote_id": votes[1].id, "hidden_paper_id": document.id}

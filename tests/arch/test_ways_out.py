@@ -173,6 +173,7 @@ def addresses(app, made, keys):
                 given = arguments_of(endpoint, rule, made)
                 yield adapter.build(endpoint, given | {name: keys[name] for name in given if name in keys})
     yield from (f"/votes/{keys['hidden_vote_id']}{page}" for page in ("", "/discussion", "/versions", "/roll"))
+    yield from (f"/papers/{keys['hidden_paper_id']}{page}" for page in ("", "/read"))
     for secret in filter(str.isalpha, TOLD):  # the beginning alone, because the field repeats what was typed
         yield f"/search?q={secret[:5]}"
     yield from (f"/search?q={word}" for word in ("Mossp", "Ivyp", "Thymep"))

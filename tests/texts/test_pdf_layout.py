@@ -8,18 +8,7 @@ from PIL import Image
 from govern.kernel.errors import InputError
 from govern.texts.files import read_layout
 from govern.texts.pdf_pages import draw_pages
-
-
-def pdf(*pages, size="595 842"):
-    kids = " ".join(f"{3 + 2 * place} 0 R" for place in range(len(pages)))
-    objects = ["<</Type/Catalog/Pages 2 0 R>>", f"<</Type/Pages/Count {len(pages)}/Kids[{kids}]>>"]
-    font = "/Resources<</Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>"
-    for lines in pages:
-        drawn = "BT /F 10 Tf 12 TL 50 800 Td " + "".join(f"({line}) Tj T* " for line in lines) + "ET\n"
-        objects.append(f"<</Type/Page/Parent 2 0 R/MediaBox[0 0 {size}]{font}/Contents {len(objects) + 2} 0 R>>")
-        objects.append(f"<</Length {len(drawn)}>>stream\n{drawn}endstream")
-    body = "".join(f"{number} 0 obj\n{content}\nendobj\n" for number, content in enumerate(objects, 1))
-    return f"%PDF-1.7\n{body}trailer<</Root 1 0 R>>\n%%EOF".encode()
+from tests.support.documents import pdf
 
 
 def test_lines_become_paragraphs_that_know_their_page():

@@ -37,7 +37,7 @@ from govern.texts.differences import Difference, list_differences
 from govern.voting.votes.actions.ballot_mails import FIRST_WORDS
 from govern.voting.votes.forms.motions import PassageForm
 from govern.voting.votes.models import Motion, Vote
-from govern.voting.votes.queries.motions import find_text_of_lapsed_notice
+from govern.voting.votes.queries.motions import find_noticed_text
 from govern.voting.votes.routes.wording import Notation, passage_text
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.subjects import SubjectDraft
@@ -210,10 +210,10 @@ def _tell_change(motion: Motion) -> list[Part]:
 
 
 def _compare_with_notice(vote: Vote, motion: Motion) -> list[Difference]:
-    """Return how a budget differs from its lapsed notice: the total first, then line by line, then its words."""
+    """Return how a budget differs from its notice: the total first, then line by line, then its words."""
     if not any(map(figures.is_budget_line, figures.split(motion.text).lines)):
         return []
-    noticed = find_text_of_lapsed_notice(vote)
+    noticed = find_noticed_text(vote)
     if noticed is None:
         return []
     old_headline, old_lines, old_words = _take_apart(noticed, motion.id)

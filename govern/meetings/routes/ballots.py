@@ -21,6 +21,7 @@ from govern.voting.bylaws.rules.calls import NO_QUORUM
 from govern.voting.elections.routes.labels import remarks
 from govern.voting.votes import signals
 from govern.voting.votes.models import Decision
+from govern.voting.votes.queries.main_document import read_document_words
 from govern.voting.votes.queries.proposals import filter_fixed_wordings
 from govern.voting.votes.queries.room import Amendments, WaitingAmendment
 from govern.voting.votes.queries.votes import VoteDetail, terms_of_vote
@@ -289,10 +290,10 @@ def awaits_repeat(line: ItemLine, vote: VoteLine) -> bool:
 
 
 def describe_sensitive_words(vote: VoteDetail) -> dict[str, Any]:
-    """Return the words to warn of before a vote opens outside any agenda. On an agenda they need a release instead."""
-    if find_link(vote.vote.id):
-        return {"sensitive": ()}
-    return {"sensitive": sensitive_words(vote.motion.title, vote.text)}
+    """Return the words to warn of before a vote opens. On an agenda, typed ones need a release instead."""
+    in_document, is_unread = read_document_words(vote.text)
+    typed = [] if find_link(vote.vote.id) else vote.title_and_text
+    return {"sensitive": sensitive_words(*typed, in_document), "is_unread": is_unread}
 
 
 def is_open_to_floor(meeting: Meeting, vote: VoteLine) -> bool:

@@ -23,6 +23,7 @@ from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, lock_motion, votes_of
 from govern.voting.votes.rules.access import may_manage_votes, may_see_vote
 from govern.voting.votes.rules.lifecycle import VoteState
+from govern.voting.votes.rules.main_document import DocumentAmendment, document_of
 
 
 def _find_motion(motion_id: int) -> Sequence[VoteDetail]:
@@ -65,6 +66,24 @@ def _warn_of_notice(details: Sequence[VoteDetail]) -> str:
     if latest.announced and latest.state is VoteState.PREPARED:
         return _("The documents are part of the motion. If you add, replace or remove one, you must give notice again.")
     return ""
+
+
+def _main_of_motion(details: Sequence[VoteDetail]) -> str:
+    document = document_of(details[-1].motion.text)
+    # A wrong file that went out with the notice can be removed like any other, once its vote is withdrawn.
+    is_given_up = all(detail.state is VoteState.WITHDRAWN and not detail.opened for detail in details)
+    return document.sha256 if document and not is_given_up else ""
+
+
+def _amendments_of_motion(details: Sequence[VoteDetail]) -> Sequence[DocumentAmendment]:
+    document = document_of(details[-1].motion.text)
+    return document.amendments if document else ()
+
+
+def _back_to_vote(details: Sequence[VoteDetail]) -> tuple[str, str]:
+    latest = details[-1]
+    anchor = "ballot" if latest.state is VoteState.OPEN else None
+    return _("Back to the vote"), url_for("votes.show", vote_id=latest.vote.id, _anchor=anchor)
 
 
 def _why_task_fixed(task: Task) -> str:
@@ -111,6 +130,9 @@ HOLDERS = {
         readers=lambda details: "body" if details[-1].confidential else "decision",
         changing=lambda details: changing_documents(details[-1].vote),
         warning=_warn_of_notice,
+        main_sha256=_main_of_motion,
+        amendments=_amendments_of_motion,
+        way_back=_back_to_vote,
     ),
     "task": Holder(
         find=get_task,

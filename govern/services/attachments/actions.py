@@ -1,8 +1,10 @@
 """Add, replace and take away papers. Actions flush and never commit."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple
+
+from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel import clock
@@ -12,9 +14,10 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.attachments import queries
 from govern.services.attachments.models import Attachment
-from govern.services.attachments.rules.places import PACK, SEARCHED, Place, check_changing, check_removing
+from govern.services.attachments.rules.places import PACK, SEARCHED, Place, check_annex, check_changing, check_removing
 from govern.services.attachments.rules.uploads import LONGEST_TITLE, check_paper, title_of
 from govern.services.audit.actions import record
+from govern.services.deletions.actions import retire_keys
 from govern.services.files.actions.exports import forget_kind
 from govern.services.files.actions.storage import copy_file, drop_file, put_file
 from govern.services.files.models import StoredFile
@@ -22,6 +25,7 @@ from govern.services.files.queries import get_file
 from govern.services.files.rules.uploads import CheckedUpload
 from govern.services.files.signals import content_erased
 from govern.services.jobs.actions.queue import enqueue
+from govern.services.viewer.actions import forget_rendering
 
 
 class Upload:
@@ -69,7 +73,7 @@ def add_papers(actor: Actor, place: Place, files: Sequence[Upload], *, title: st
             result.refused.extend(refusal.faults)
             continue
         with place.holder.changing(place.thing):
-            paper = _store(actor, place, title, None, put_file(actor, checked))
+            paper = _store(actor, place.kind, place.key, title, None, put_file(actor, checked))
         present[paper.sha256] = paper
         result.papers.append(paper)
     if not result.papers:
@@ -92,7 +96,7 @@ def add_to_new(actor: Actor, place: Place, files: Sequence[Upload]) -> None:
         except InputError as refusal:
             refused.extend(refusal.faults)
             continue
-        paper = _store(actor, place, "", None, put_file(actor, checked))
+        paper = _store(actor, place.kind, place.key, "", None, put_file(actor, checked))
         present[paper.sha256] = paper
     if refused:
         raise InputError(refused)
@@ -103,7 +107,7 @@ def replace_paper(actor: Actor, place: Place, file: Upload | None, *, title: str
 
     RuleBrokenError when somebody else has replaced or removed it first.
     """
-    _lock(place)
+    check_annex(_lock(place))
     paper: Attachment = place.paper
     later = queries.find_later(paper)
     if later is not None:
@@ -123,7 +127,7 @@ def replace_paper(actor: Actor, place: Place, file: Upload | None, *, title: str
     else:
         stored = put_file(actor, _check_new(file, _papers_by_hash(place)))
     with place.holder.changing(place.thing):
-        return _store(actor, place, title or paper.title, paper, stored)
+        return _store(actor, place.kind, place.key, title or paper.title, paper, stored)
 
 
 def _papers_by_hash(place: Place) -> dict[str, Attachment]:
@@ -132,7 +136,9 @@ def _papers_by_hash(place: Place) -> dict[str, Attachment]:
 
 def take_away(actor: Actor, place: Place, *, reason: str) -> None:
     """Delete the files of all versions of ``place.paper``. Its title, the reason and the fingerprints stay."""
-    check_removing(replace(place, thing=place.holder.lock(place.key)))
+    locked = replace(place, thing=place.holder.lock(place.key))
+    check_removing(locked)
+    check_annex(locked)
     paper: Attachment = place.paper
     if not reason.strip():
         raise InputError(_("Say why you are removing the document. Its readers will see the reason."))
@@ -152,12 +158,38 @@ def take_away(actor: Actor, place: Place, *, reason: str) -> None:
         paper.taken_by = actor.signature
         paper.taken_why = reason.strip()
     db.session.flush()
-    for file_id in sorted(file_ids):
-        drop_file(get_file(file_id))
-    forget_kind(PACK)  # any joined PDF of a meeting's papers may still hold its pages
-    content_erased.send()
+    _erase_files(file_ids)
     before = {"on": place.id, "title": paper.title, "sha256": [version.sha256 for version in versions]}
     record(actor, "paper.taken_away", "paper", paper.id, before=before, after={"reason": paper.taken_why})
+
+
+def _erase_files(file_ids: Collection[int]) -> None:
+    for file_id in sorted(file_ids):
+        file = get_file(file_id)
+        sha256 = file.sha256
+        drop_file(file)
+        forget_rendering(sha256)
+    forget_kind(PACK)  # any joined PDF of a meeting's papers may still hold its pages
+    content_erased.send()
+
+
+def attach_file(actor: Actor, kind: str, key: int, file: CheckedUpload, earlier: Attachment | None = None) -> None:
+    """Attach a file for the package that owns the thing, which has locked it and checked that it may change."""
+    _store(actor, kind, key, "", earlier, put_file(actor, file))
+
+
+def erase_version(actor: Actor, paper: Attachment) -> None:
+    """Delete the newest version of a paper that only its drafters have seen. Nothing of it stays but the log."""
+    file_ids = [paper.file_id] if paper.file_id else []
+    before = {"on": f"{paper.on_kind}-{paper.on_id}", "sha256": paper.sha256}
+    record(actor, "paper.erased", "paper", paper.id, before=before)
+    # A link to it must not lead to the next upload.
+    retire_keys(db.metadata.tables[Attachment.__tablename__], Attachment.id == paper.id)
+    db.session.delete(paper)
+    db.session.flush()
+    # Versions that differ only in their title share one file.
+    if db.session.scalar(select(Attachment.id).where(Attachment.file_id.in_(file_ids)).limit(1)) is None:
+        _erase_files(file_ids)
 
 
 def carry_papers(actor: Actor, kind: str, earlier: int, later: int) -> None:
@@ -166,9 +198,11 @@ def carry_papers(actor: Actor, kind: str, earlier: int, later: int) -> None:
 
 
 def copy_papers(actor: Actor, papers: Sequence[Attachment], place: Place) -> None:
+    # A motion gets its main document with its text, before the others are copied.
+    present = _papers_by_hash(place)
     for paper in papers:
-        if paper.file_id is not None:
-            _store(actor, place, paper.title, None, copy_file(get_file(paper.file_id)))
+        if paper.file_id is not None and paper.sha256 not in present:
+            _store(actor, place.kind, place.key, paper.title, None, copy_file(get_file(paper.file_id)))
 
 
 def forget_place(kind: str, key: int) -> None:
@@ -178,9 +212,11 @@ def forget_place(kind: str, key: int) -> None:
         db.session.flush()
 
 
-def _lock(place: Place) -> None:
+def _lock(place: Place) -> Place:
     """Lock the place, and raise RuleBrokenError if its papers are fixed, perhaps by somebody who was just faster."""
-    check_changing(replace(place, thing=place.holder.lock(place.key)))
+    locked = replace(place, thing=place.holder.lock(place.key))
+    check_changing(locked)
+    return locked
 
 
 def _check_new(file: Upload, present: Mapping[str, Attachment]) -> CheckedUpload:
@@ -192,12 +228,14 @@ def _check_new(file: Upload, present: Mapping[str, Attachment]) -> CheckedUpload
     return checked
 
 
-def _store(actor: Actor, place: Place, title: str, earlier: Attachment | None, file: StoredFile) -> Attachment:
+def _store(  # noqa: PLR0913, PLR0917 - a place and a version
+    actor: Actor, kind: str, key: int, title: str, earlier: Attachment | None, file: StoredFile
+) -> Attachment:
     """Attach a stored file to a place, as a new paper or as the version after ``earlier``, and log it."""
     earlier_id = earlier.id if earlier else None
     paper = Attachment(
-        on_kind=place.kind,
-        on_id=place.key,
+        on_kind=kind,
+        on_id=key,
         earlier_id=earlier_id,
         title=" ".join(title.split())[:LONGEST_TITLE] or title_of(file.name),
         file_id=file.id,
@@ -210,13 +248,19 @@ def _store(actor: Actor, place: Place, title: str, earlier: Attachment | None, f
     )
     db.session.add(paper)
     db.session.flush()
-    after = {"on": place.id, "title": paper.title, "name": paper.name, "sha256": paper.sha256, "size": paper.size}
+    after = {
+        "on": f"{kind}-{key}",
+        "title": paper.title,
+        "name": paper.name,
+        "sha256": paper.sha256,
+        "size": paper.size,
+    }
     if earlier is None:
         record(actor, "paper.added", "paper", paper.id, after=after)
     else:
         before = {"paper": earlier.id, "title": earlier.title, "sha256": earlier.sha256}
         record(actor, "paper.replaced", "paper", paper.id, before=before, after=after)
-    if place.kind in SEARCHED:
+    if kind in SEARCHED:
         plan_reading(paper)
     return paper
 

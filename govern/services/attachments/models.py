@@ -3,11 +3,12 @@
 from datetime import datetime
 
 from sqlalchemy import ForeignKey, Index
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, foreign, mapped_column, relationship
 
 from govern.database import Instant
 from govern.extensions import Model
 from govern.services.audit.models import certified
+from govern.services.viewer.models import Rendering
 
 
 @certified()
@@ -36,3 +37,8 @@ class Attachment(Model):
     taken_at: Mapped[datetime | None] = mapped_column(Instant)
     taken_by: Mapped[str] = mapped_column(default="")
     taken_why: Mapped[str] = mapped_column(default="")
+
+    # Only a file that was uploaded as a main document has one.
+    rendering: Mapped[Rendering | None] = relationship(
+        primaryjoin=lambda: foreign(Attachment.sha256) == Rendering.file_sha256, viewonly=True
+    )

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 
 from sqlalchemy import ScalarSelect, Select, and_, func, select
+from sqlalchemy.orm import joinedload
 
 from govern.database import fetch
 from govern.extensions import db
@@ -13,10 +14,10 @@ from govern.kernel.findings import Finding, of_certified_rows
 from govern.services.attachments import signals
 from govern.services.attachments.models import Attachment
 from govern.services.attachments.rules.places import Place
-from govern.services.attachments.rules.renderer import Joined, Renderer
 from govern.services.audit.queries.payloads import read_afterwards
 from govern.services.files.queries import content_of, get_file
-from govern.services.files.rules.uploads import JPEG, PDF, PNG
+from govern.services.files.rules.uploads import JPEG, PDF, PNG, CheckedUpload
+from govern.services.viewer.rules.renderer import Joined, Renderer
 
 LARGEST_KEY = 2**31 - 1
 
@@ -127,6 +128,20 @@ def list_versions(kind: str, key: int) -> Sequence[Attachment]:
     return db.session.scalars(
         select(Attachment).where(Attachment.on_kind == kind, Attachment.on_id == key).order_by(Attachment.id.desc())
     ).all()
+
+
+def find_version(kind: str, key: int, sha256: str) -> Attachment | None:
+    """Return the newest version at a place that has the file with this hash, whether it was replaced or not."""
+    statement = select(Attachment).filter_by(on_kind=kind, on_id=key, sha256=sha256)
+    statement = statement.options(joinedload(Attachment.rendering))
+    return db.session.scalar(statement.where(Attachment.file_id.is_not(None)).order_by(Attachment.id.desc()).limit(1))
+
+
+def read_paper(paper: Attachment) -> CheckedUpload:
+    """Return the file of a paper as it was uploaded; NotFoundError if it was taken away."""
+    if paper.file_id is None:
+        raise NotFoundError
+    return CheckedUpload(paper.name, paper.media_type, content_of(get_file(paper.file_id)))
 
 
 def describe_papers(kind: str, key: int) -> list[dict[str, object]]:

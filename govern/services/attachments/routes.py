@@ -9,13 +9,22 @@ from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.database import start_writing
+from govern.kernel.errors import NotFoundError
 from govern.kernel.writing import MEGABYTE
 from govern.services.attachments import actions, queries
 from govern.services.attachments.forms import PapersForm, TakeAwayForm, VersionForm, uploads
-from govern.services.attachments.rules.places import Place, check_removing, may_change_papers, may_read_papers
+from govern.services.attachments.rules.places import (
+    Place,
+    check_annex,
+    check_removing,
+    may_change_papers,
+    may_read_papers,
+)
 from govern.services.attachments.rules.uploads import LARGEST, MOST_AT_ONCE
 from govern.services.files.queries import get_file
 from govern.services.files.routes import send_file
+from govern.services.viewer.models import Rendering
+from govern.services.viewer.queries import count_pictures, find_picture, layout_of
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
@@ -65,6 +74,45 @@ def show(paper: Place) -> Response:
     return send_file(get_file(paper.paper.file_id), inline=True)
 
 
+@bp.get("/<int:paper_id>/read")
+@allow(may_read_papers, paper=queries.get_paper)
+def read(paper: Place) -> Response:
+    """Show a document as its author laid it out, with the way back always in sight."""
+    rendering = _get_rendering(paper)
+    way_back = (str(_("Back")), paper.href)
+    if paper.holder.way_back:
+        way_back = paper.holder.way_back(paper.thing)
+    return page(
+        "attachments/read.html",
+        place=paper,
+        paper=paper.paper,
+        layout=layout_of(rendering),
+        as_text="text" in request.args,
+        drawn=count_pictures(rendering),
+        is_replaced=queries.find_later(paper.paper) is not None,
+        amendments=paper.holder.amendments(paper.thing) if paper.is_main(paper.paper) else (),
+        way_back=way_back,
+    )
+
+
+@bp.get("/<int:paper_id>/picture")
+@allow(may_read_papers, paper=queries.get_paper)
+def picture(paper: Place) -> Response:
+    """Send the page of a PDF, or the embedded picture, with this ``?number=``."""
+    number = request.args.get("number", 1, type=int)
+    file = find_picture(_get_rendering(paper), min(max(number, 0), queries.LARGEST_KEY))
+    if file is None:
+        raise NotFoundError
+    return send_file(file, inline=True)
+
+
+def _get_rendering(place: Place) -> Rendering:
+    rendering: Rendering | None = place.paper.rendering
+    if rendering is None or place.paper.file_id is None:
+        raise NotFoundError
+    return rendering
+
+
 @bp.route("/<int:paper_id>/edit", methods=["GET", "POST"])
 @allow(may_change_papers, paper=queries.get_paper)
 @reads_first
@@ -72,6 +120,7 @@ def edit(paper: Place) -> Response:
     """Replace a paper by a newer version. The same page has the form that takes it away."""
     if request.method != "POST":
         check_removing(paper)
+        check_annex(paper)
     form = prefilled(VersionForm, title=paper.paper.title)
     if form.validate_on_submit():
         files = uploads([form.file.data])

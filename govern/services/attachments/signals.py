@@ -9,5 +9,5 @@ holders: KeyedSlot[str, Holder] = KeyedSlot()
 motion, task, review: overview (attachments.py). body: overview (shelf.py). agenda_item: meetings (item_papers.py).
 comment: discussion (papers.py). paper_vote: paper_decisions (confirming.py). evidence: standards (evidence.py).
 proof: budgets (spending.py). indicator: insights (proofs.py). old_minutes: meetings (old_minutes.py).
-minutes_file: meetings (document.py). message: circulars (routes.py).
+minutes_file: meetings (document.py). message: circulars (routes.py). edition: standards (documents.py).
 """

@@ -8,6 +8,8 @@ TABLE = {
     "attachments.index": ("may_read_papers", EVERYBODY, ITEM),
     "attachments.add": ("may_change_papers", APPROVING, ITEM),
     "attachments.show": ("may_read_papers", EVERYBODY, PAPER),
+    "attachments.read": ("may_read_papers", EVERYBODY, PAPER),
+    "attachments.picture": ("may_read_papers", EVERYBODY, PAPER),
     "attachments.edit": ("may_change_papers", APPROVING, PAPER),
     "attachments.take_away": ("may_change_papers", APPROVING, PAPER),
 }

@@ -1,6 +1,6 @@
 """What papers are attached to, and who may read and change them there."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass
 from datetime import date
@@ -8,6 +8,7 @@ from typing import Any
 
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
 
 SEARCHED = ("agenda_item", "motion", "body", "old_minutes", "minutes_file")
 """The places whose papers the search finds."""
@@ -24,6 +25,9 @@ class Holder:
     prove, if they prove one. ``on_first_paper`` is called when a thing that had none gets papers.
     ``changing`` is entered around each change that somebody makes to its papers. ``warning``: what to know before one.
     ``always_removable``: a paper can be removed even once they are fixed, because no decision rests on it.
+    ``main_sha256``: the hash of its main document, which only its own page replaces; "" if it has none.
+    ``amendments``: where and what of each adopted change that prevails over that document.
+    ``way_back``: the words and the address of the button that leads back from reading a document.
     """
 
     find: Callable[[int], Any]
@@ -39,6 +43,9 @@ class Holder:
     changing: Callable[[Any], AbstractContextManager[object]] = nullcontext
     warning: Callable[[Any], str] = lambda _thing: ""
     always_removable: bool = False
+    main_sha256: Callable[[Any], str] = lambda _thing: ""
+    amendments: Callable[[Any], Sequence[tuple[str, str]]] = lambda _thing: ()
+    way_back: Callable[[Any], tuple[str, str]] | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,6 +82,9 @@ class Place:
     def warning(self) -> str:
         return self.holder.warning(self.thing)
 
+    def is_main(self, paper: Any) -> bool:
+        return bool(paper.sha256 == self.holder.main_sha256(self.thing))
+
 
 def may_read_papers(actor: Actor, place: Place) -> bool:
     """Everybody may read the documents of what they may read (unless they are recused from its vote)."""
@@ -90,6 +100,12 @@ def check_changing(place: Place) -> None:
     """Refuse to change the papers of a place once they are fixed."""
     if place.fixed:
         raise RuleBrokenError(place.fixed)
+
+
+def check_annex(place: Place) -> None:
+    """Refuse to replace or remove the main document as if it were an annex."""
+    if place.is_main(place.paper):
+        raise RuleBrokenError(_("This is the document that is voted on. To replace it, edit the text of the vote."))
 
 
 def check_removing(place: Place) -> None:

@@ -339,6 +339,7 @@ ACTIONS = {
     "order.recorded": _("Order recorded"),
     "paper.added": _("Document added"),
     "paper.replaced": _("Document replaced"),
+    "paper.erased": _("Draft of a document deleted"),
     "paper.taken_away": _("Document removed"),
     "password.changed": _("Password changed"),
     "past_payments.discarded": _("Import of past payments cancelled"),

@@ -8,6 +8,7 @@ from govern.kernel.texts import caseless
 from govern.people.accounts.queries.people import list_held, list_holders
 from govern.services.cluster.queries import today_here
 from govern.services.notifications.rules.shape import Fact, Facts, Part, Quote
+from govern.texts import plain
 from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.discussion.models import Amendment
 from govern.voting.discussion.queries.amendments import describe_decider
@@ -36,8 +37,8 @@ def tell_secretariat(actor: Actor, vote: Vote, amendment: Amendment) -> None:
             number=amendment.number,
         )
         words: list[Part] = [
-            Quote(readable(amendment.old_text), _("As it stands")),
-            Quote(readable(amendment.new_text) or _("The clause is deleted."), _("Proposed")),
+            Quote(plain(readable(amendment.old_text)), _("As it stands")),
+            Quote(plain(readable(amendment.new_text)) or _("The clause is deleted."), _("Proposed")),
             Quote(amendment.reason, _("Reason")),
         ]
         return mails.Letter(_("New amendment"), message, _("See the amendment"), _path(vote, amendment), inside=words)

@@ -7,7 +7,7 @@ from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import in_cluster_language, today_here
+from govern.services.cluster.queries import in_cluster_language, today_here, translated_for
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import find_profile_for, find_profile_in_force, terms_of
 from govern.voting.bylaws.rules.calls import NO_QUORUM
@@ -24,6 +24,7 @@ from govern.voting.discussion.rules.amendments import (
     check_turn,
     check_undecided,
     collides,
+    is_to_document,
     may_withdraw_amendment,
 )
 from govern.voting.discussion.rules.comments import CLAUSE_GONE, check_comment
@@ -39,6 +40,16 @@ from govern.voting.votes.queries.votes import lock_motion, lock_vote, votes_of
 from govern.voting.votes.queries.wording import check_amended, check_subjects_allowed, read_text, readable, tidy_amounts
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
+from govern.voting.votes.rules.main_document import (
+    check_typed,
+    document_of,
+    is_of_document,
+    read_amendment,
+    with_document,
+)
+
+DOCUMENT_KEY = "document"
+"""Stands for the clause of an amendment to the document."""
 
 
 def reopen_amendment(vote: Vote) -> None:
@@ -66,16 +77,12 @@ def propose_amendment(  # noqa: PLR0913 - the fields of an amendment
     clause = texts.find_clause(texts.split(motion.text), clause_key, seen)
     if clause is None or not readable(clause.text):
         raise InputError(CLAUSE_GONE)
-    # What a feature stores in the text is not shown, so nobody could see what such an amendment does.
-    if not all(readable(passage.text) for passage in texts.split(texts.tidy(new_text))):
-        raise InputError(_("Part of this wording would not be shown to voters. Write it in your own words."))
-    figures.check_line(clause.text, new_text)
-    new_text = tidy_amounts(new_text)
-    check_change(clause.text, new_text)
-    # An amendment is refused now if the motion could not stand with it.
-    text, subjects = read_text(motion, texts.put(motion.text, clause, new_text))
-    check_subjects_allowed(motion, subjects, subjects_of(motion.id))
-    check_amended(motion, text)
+    if is_of_document(clause.text):
+        if read_amendment(new_text) is None:
+            raise InputError(_("Say where the document should change, and how."))
+        clause = clause._replace(key=DOCUMENT_KEY, text="")
+    else:
+        new_text = _check_words(motion, clause, new_text)
     # The secretariat only types what others move. If it names nobody, the minutes must name nobody either.
     organisation = mover.strip() if actor.is_staff else actor.label
     last = max((other.number for other in list_amendments(motion.id, limit=None)), default=0)
@@ -101,6 +108,22 @@ def propose_amendment(  # noqa: PLR0913 - the fields of an amendment
     record(actor, "amendment.proposed", "amendment", amendment.id, after=after)
     tell_secretariat(actor, forum.vote, amendment)
     return amendment
+
+
+def _check_words(motion: Motion, clause: texts.Clause, new_text: str) -> str:
+    """Return the words as they are stored in the place of a clause, or refuse them."""
+    # What a feature stores in the text is not shown, so nobody could see what such an amendment does.
+    if not all(readable(passage.text) for passage in texts.split(texts.tidy(new_text))):
+        raise InputError(_("Part of this wording would not be shown to voters. Write it in your own words."))
+    check_typed(new_text)
+    figures.check_line(clause.text, new_text)
+    new_text = tidy_amounts(new_text)
+    check_change(clause.text, new_text)
+    # An amendment is refused now if the motion could not stand with it.
+    text, subjects = read_text(motion, texts.put(motion.text, clause, new_text))
+    check_subjects_allowed(motion, subjects, subjects_of(motion.id))
+    check_amended(motion, text)
+    return new_text
 
 
 def order_amendment(actor: Actor, forum: Forum, amendment: Amendment, *, distance: int) -> None:
@@ -207,13 +230,12 @@ def _lock_motion(forum: Forum, amendment: Amendment) -> Motion:
 
 def _adopt(actor: Actor, motion: Motion, amendment: Amendment, how: str) -> None:
     """Put the words of an amendment into the motion, or let it lapse if they no longer fit. ``how`` is who decided."""
-    clause = texts.find_clause(texts.split(motion.text), amendment.clause_key, amendment.old_hash)
-    words = carry_over(amendment, clause.text) if clause else None
-    if clause is None or words is None:
+    clause, amended = _apply(motion, amendment)
+    if amended is None:
         settle(actor, amendment, AmendmentState.FALLEN, _("%(how)s However, its wording had been changed.", how=how))
         return
     try:
-        text, subjects = read_text(motion, texts.put(motion.text, clause, words))
+        text, subjects = read_text(motion, amended)
     except InputError as refused:
         why = _("%(how)s However, the figures no longer match: %(why)s", how=how, why=refused)
         settle(actor, amendment, AmendmentState.FALLEN, why)
@@ -225,8 +247,24 @@ def _adopt(actor: Actor, motion: Motion, amendment: Amendment, how: str) -> None
         mail_proposed_recusals(vote)
 
 
+def _apply(motion: Motion, amendment: Amendment) -> tuple[texts.Clause | None, str | None]:
+    """Return the clause that an amendment rewrites, if any, and the text with it; None if it no longer fits."""
+    document = document_of(motion.text)
+    change = read_amendment(amendment.new_text)
+    if document and change:
+        return None, with_document(motion.text, document.amended(change))
+    clause = texts.find_clause(texts.split(motion.text), amendment.clause_key, amendment.old_hash)
+    words = carry_over(amendment, clause.text) if clause else None
+    if clause is None or words is None:
+        return None, None
+    return clause, texts.put(motion.text, clause, words)
+
+
 def _write_question(amendment: Amendment) -> str:
     """Return the text of the motion by which an amendment is put to the vote."""
+    if is_to_document(amendment):
+        with translated_for():
+            return readable(amendment.new_text)
     if not amendment.new_text:
         return _("These words are deleted from the text:\n\n%(old)s\n\nNothing else changes.", old=amendment.old_text)
     # The new words come first, because a phone and the projector may show only the beginning.

@@ -10,13 +10,14 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
 from govern.voting.discussion.models import Amendment
 from govern.voting.discussion.queries.amendments import find_amendment_of, list_amendments
-from govern.voting.discussion.rules.amendments import AmendmentState
+from govern.voting.discussion.rules.amendments import AmendmentState, is_to_document
 from govern.voting.votes.actions.motions import adopt_text
 from govern.voting.votes.models import Decision, Motion
 from govern.voting.votes.queries.motions import count_versions, list_versions_of
 from govern.voting.votes.queries.votes import get_vote, lock_motion, lock_vote
 from govern.voting.votes.queries.wording import read_text
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
+from govern.voting.votes.rules.main_document import without_amendment
 
 BUILT_ON = _("The same clause has been changed since. Propose a new amendment to put it right.")
 
@@ -53,7 +54,12 @@ def _take_words_out(actor: Actor, motion: Motion, amendment: Amendment) -> None:
     versions = {version.number: version.text for version in list_versions_of(motion)}
     before = versions[amendment.version]
     after = versions[amendment.version + 1]
-    restored = before if motion.text == after else texts.carry(after, motion.text, before)
+    if motion.text == after:
+        restored: str | None = before
+    elif is_to_document(amendment):
+        restored = without_amendment(motion.text, amendment.new_text)
+    else:
+        restored = texts.carry(after, motion.text, before)
     if restored is None:
         raise RuleBrokenError(BUILT_ON)
     text, subjects = read_text(motion, restored)
@@ -63,12 +69,13 @@ def _take_words_out(actor: Actor, motion: Motion, amendment: Amendment) -> None:
 
 
 def _reopen(actor: Actor, motion: Motion, amendment: Amendment) -> None:
-    clause = texts.find_clause(texts.split(motion.text), amendment.clause_key, amendment.old_hash)
-    if clause is None:
-        raise RuleBrokenError(BUILT_ON)
+    if not is_to_document(amendment):
+        clause = texts.find_clause(texts.split(motion.text), amendment.clause_key, amendment.old_hash)
+        if clause is None:
+            raise RuleBrokenError(BUILT_ON)
+        amendment.clause_key = clause.key
     before = {"state": amendment.state.value}
     amendment.version = count_versions(motion)
-    amendment.clause_key = clause.key
     amendment.state = AmendmentState.PROPOSED
     amendment.vote_id = None
     amendment.outcome = ""

@@ -29,6 +29,7 @@ from govern.voting.votes.actions import mails
 from govern.voting.votes.actions.notice import describe_revision
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.briefs import enclose_brief, path_of_brief
+from govern.voting.votes.queries.documents import list_documents, name_documents
 from govern.voting.votes.queries.votes import get_motion, lock_vote
 from govern.voting.votes.queries.wording import tell_changes
 from govern.voting.votes.rules.lifecycle import VoteKind, VoteState
@@ -98,7 +99,7 @@ def _write_consultation(
         subject,
         " ".join(sentences),
         _("Read and discuss the text"),
-        inside=[*changes, Listing([brief])],
+        inside=[*changes, *name_documents(list_documents(vote.motion_id)), Listing([brief])],
         enclosure=enclose_brief(vote.id, department.id),
     )
 

@@ -8,7 +8,7 @@ from govern.voting.discussion.actions.settling import settle
 from govern.voting.discussion.models import Amendment
 from govern.voting.discussion.queries.amendments import list_amendments
 from govern.voting.discussion.queries.comments import list_comments
-from govern.voting.discussion.rules.amendments import UNDECIDED, AmendmentState, carry_over, still_fits
+from govern.voting.discussion.rules.amendments import UNDECIDED, AmendmentState, carry_over, is_to_document, still_fits
 from govern.voting.votes.actions.motions import Rewording
 from govern.voting.votes.models import Motion
 
@@ -27,7 +27,9 @@ def follow_text(actor: Actor, motion: Motion, rewording: Rewording) -> None:
             comment.clause_key = new_clauses[old.key].key
             comment.clause_hash = new_clauses[old.key].hash
     for amendment in list_amendments(motion.id, limit=None):
-        if amendment.state in UNDECIDED:
+        if amendment.state in UNDECIDED and is_to_document(amendment):
+            amendment.version = rewording.number
+        elif amendment.state in UNDECIDED:
             old = texts.find_clause(old_clauses, amendment.clause_key, amendment.old_hash)
             new = new_clauses.get(old.key) if old else None
             _follow_clause(actor, amendment, new, rewording.number, rewording.reason)

@@ -13,7 +13,7 @@ from govern.kernel.messages import gettext as _
 from govern.people.bodies.queries import get_body_by_id
 from govern.voting.discussion.models import Amendment
 from govern.voting.discussion.queries.comments import MOST_SHOWN
-from govern.voting.discussion.rules.amendments import UNDECIDED, AmendmentState, still_fits
+from govern.voting.discussion.rules.amendments import UNDECIDED, AmendmentState, is_to_document, still_fits
 from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules import figures
@@ -68,7 +68,7 @@ def list_stranded_by(motion: Motion, successors: Mapping[str, texts.Clause]) -> 
     clauses = texts.split(motion.text)
     stranded = []
     for amendment in list_amendments(motion.id, limit=None):
-        if amendment.state not in UNDECIDED or figures.is_line(amendment.old_text):
+        if amendment.state not in UNDECIDED or is_to_document(amendment) or figures.is_line(amendment.old_text):
             continue
         old = texts.find_clause(clauses, amendment.clause_key, amendment.old_hash)
         if old is None or not still_fits(amendment, successors.get(old.key)):

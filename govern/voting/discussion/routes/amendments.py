@@ -24,6 +24,7 @@ from govern.voting.discussion.rules.amendments import AmendmentState, may_withdr
 from govern.voting.votes.forms.motions import PassageForm
 from govern.voting.votes.routes import wording
 from govern.voting.votes.routes.notice_links import show_lapsed_notice
+from govern.voting.votes.rules.main_document import read_amendment
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, editing, flash_message, submitted
 from govern.web.pages import page
@@ -149,7 +150,8 @@ def _form_page(
         amendment=form,
         passage_form=passage_form,
         clause=clause,
-        clauses=texts.split(vote.text),
+        # An adopted amendment to the document is changed by another amendment to the document.
+        clauses=[offered for offered in texts.split(vote.text) if read_amendment(offered.text) is None],
         for_others=actor().is_staff,
         place=labels.place_or_gone(clause),
         **common_values(vote),

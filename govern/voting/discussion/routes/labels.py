@@ -13,13 +13,20 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.texts import Change, Clause, Part
 from govern.voting.discussion.models import Amendment, Comment
-from govern.voting.discussion.rules.amendments import UNDECIDED, AmendmentState, conflicts, furthest_first
+from govern.voting.discussion.rules.amendments import (
+    UNDECIDED,
+    AmendmentState,
+    conflicts,
+    furthest_first,
+    is_to_document,
+)
 from govern.voting.discussion.rules.comments import Disposition, Window, may_edit_comment
 from govern.voting.votes.models import TextVersion
 from govern.voting.votes.queries.wording import readable
 from govern.voting.votes.routes import wording
 from govern.voting.votes.routes.labels import Tag
 from govern.voting.votes.rules import figures
+from govern.voting.votes.rules.main_document import is_of_document, read_amendment
 from govern.web import formats
 
 ANSWERS = {
@@ -86,6 +93,8 @@ class Passage:
 
 def place_of(clause: Clause) -> str:
     """Return what people call a clause, such as "Point 3", "Care: Point 1" or "Budget line L2"."""
+    if is_of_document(clause.text):
+        return str(_("The document"))
     if figures.is_line(clause.text):
         return str(figures.name_of(clause.text))
     if clause.kind == "heading":
@@ -106,6 +115,8 @@ def place_or_gone(clause: Clause | None) -> str:
 
 def clause_of(clauses: Sequence[Clause], amendment: Amendment) -> Clause | None:
     """Return the clause of the present text that an amendment is about, or None if it is gone."""
+    if is_to_document(amendment):
+        return None
     hashes = []
     # Once it is adopted, the clause has the amendment's new words.
     if amendment.state is AmendmentState.ADOPTED:
@@ -154,7 +165,10 @@ def passages(
 
 def _is_visible(passage: Passage) -> bool:
     """Return whether a clause has words for people to read, and not only markup that a feature stores in the text."""
-    return passage.clause is not None and bool(readable(passage.clause.text))
+    # The document and its amendments stand above the clauses.
+    if passage.clause is None or is_of_document(passage.clause.text):
+        return False
+    return bool(readable(passage.clause.text))
 
 
 def remarks_of(actor: Actor, comments: Sequence[Comment]) -> list[Remark]:
@@ -184,13 +198,19 @@ def proposals_of(clauses: Sequence[Clause], amendments: Sequence[Amendment]) -> 
     return [
         ComparedAmendment(
             amendment=amendment,
-            place=place_or_gone(clause_of(clauses, amendment)),
+            place=_place_of_amendment(clauses, amendment),
             parts=wording.diff_words(amendment.old_text, amendment.new_text),
             state=STATES[amendment.state],
             conflicts=[other for other in amendments if other.id in rivals[amendment.id]],
         )
         for amendment in in_order
     ]
+
+
+def _place_of_amendment(clauses: Sequence[Clause], amendment: Amendment) -> str:
+    if change := read_amendment(amendment.new_text):
+        return change.where
+    return place_or_gone(clause_of(clauses, amendment))
 
 
 def deadline_text(window: Window) -> str:

@@ -43,6 +43,11 @@ class StoredAmendment(Protocol):
 P = TypeVar("P", bound=StoredAmendment)
 
 
+def is_to_document(amendment: StoredAmendment) -> bool:
+    """Return whether it amends the motion's document. It then replaces no words, and joins the text as it is."""
+    return not amendment.old_text
+
+
 def may_withdraw_amendment(actor: Actor, amendment: StoredAmendment) -> bool:
     """Its author and the secretariat may withdraw an amendment until it is decided or put to the vote."""
     return amendment.state is AmendmentState.PROPOSED and (actor.is_staff or amendment.user_id == actor.user_id)
@@ -66,7 +71,8 @@ def conflicts(amendments: Sequence[StoredAmendment]) -> dict[int, list[int]]:
 
 def collides(first: StoredAmendment, second: StoredAmendment) -> bool:
     """Return whether two amendments change the same words of a clause, so that only one can be adopted."""
-    if first.clause_key != second.clause_key:
+    # Only people can tell whether two changes in free words clash.
+    if first.clause_key != second.clause_key or is_to_document(first):
         return False
     # Changes to different versions of the clause cannot be merged.
     if first.old_text != second.old_text:

@@ -5,6 +5,7 @@ mails leave out the words of closed matters.
 """
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -25,9 +26,11 @@ from govern.voting.votes.actions.mails import closing_of, may_read_words
 from govern.voting.votes.actions.notice import describe_revision
 from govern.voting.votes.models import Elector, Motion, Vote
 from govern.voting.votes.queries.advice import is_advice, stricter_words
+from govern.voting.votes.queries.documents import MotionDocument, name_documents
 from govern.voting.votes.queries.premises import premise_of_silence, premise_of_vote
 from govern.voting.votes.queries.wording import readable_motion, tell_changes
 from govern.voting.votes.rules.decisions import ONLY_ADVICE
+from govern.voting.votes.rules.main_document import without_document
 from govern.voting.votes.rules.reminders import ReminderStage, may_be_switched_off
 
 FIRST_WORDS = 300
@@ -48,6 +51,9 @@ class Reminder:
     replaced: Replaced | None
     about: datetime
     reason: str
+    documents: Sequence[MotionDocument]
+    has_changed: bool
+    """Its words or documents are not those of its notice."""
 
 
 def queue_reminder(reminder: Reminder, elector: Elector, appointment: Appointment, user: User, *, is_call: bool) -> str:
@@ -66,7 +72,8 @@ def queue_reminder(reminder: Reminder, elector: Elector, appointment: Appointmen
     else:
         subject, lead = _words_of_reminder(stage, title, closing_text(vote.closes_at))
     text: list[Part] = [lead]
-    if is_call and vote.lapsed_notice_at and not vote.announced_at:
+    was_amended = reminder.has_changed and vote.lapsed_notice_at is None
+    if is_call and (was_amended or (vote.lapsed_notice_at and not vote.announced_at)):
         text.append(_("This vote has changed since notice was given."))
     if reminder.replaced and not is_call:
         text.append(_("This vote is being held again. Earlier votes on it do not count."))
@@ -79,9 +86,10 @@ def queue_reminder(reminder: Reminder, elector: Elector, appointment: Appointmen
         facts.append(Fact(_("Proposed by"), reminder.motion.mover, wraps=True))
         changes = tell_changes(reminder.motion, is_held_again=is_call and reminder.replaced is not None)
         more += changes or [Quote(_first_words(reminder.motion))]
+        more += name_documents(reminder.documents)
         if is_call and reminder.replaced:
             text += describe_correction(reminder.replaced)
-        elif is_call:
+        elif is_call and reminder.has_changed:
             text += describe_revision(vote)
     text.append(ONLY_ADVICE if is_advice(vote) else stricter_words(vote))
     text.append(Facts(facts))
@@ -124,7 +132,7 @@ def title_for(vote: Vote, motion: Motion, appointment: Appointment) -> str:
 def _first_words(motion: Motion) -> str:
     """Return the beginning of the text for a mail. It is cut at a space, so never within a number."""
     # Only the beginning is converted, with room for the markup that falls away.
-    words = plain(readable_motion(motion.text, motion.id)[: 4 * FIRST_WORDS]).strip()
+    words = plain(readable_motion(without_document(motion.text), motion.id)[: 4 * FIRST_WORDS]).strip()
     if len(words) <= FIRST_WORDS:
         return words
     whole_words = re.sub(r"\S*\Z", "", words[:FIRST_WORDS])

@@ -10,13 +10,17 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.services.attachments.queries import read_paper
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
+from govern.services.files.rules.uploads import CheckedUpload
 from govern.texts import Clause
 from govern.voting.votes import signals
+from govern.voting.votes.actions.main_document import put_main_document
 from govern.voting.votes.actions.notice import hash_question, update_notice
 from govern.voting.votes.actions.recusals import mail_proposed_recusals
 from govern.voting.votes.models import Decision, Motion, Subject, SubjectShare, TextVersion, Vote
+from govern.voting.votes.queries.main_document import find_main_paper
 from govern.voting.votes.queries.motions import count_versions, first_version
 from govern.voting.votes.queries.proposals import check_free_words
 from govern.voting.votes.queries.subjects import subjects_of
@@ -116,11 +120,13 @@ def draft_motion(  # noqa: PLR0913 - the fields of a motion
     mover: str,
     subjects: Sequence[SubjectDraft],
     follows: Motion | Decision | None = None,
+    file: CheckedUpload | None = None,
 ) -> Motion:
     """Create a motion, a proposed decision that no vote is attached to yet.
 
     ``subjects`` are the budget lines, standards or admissions that it touches; their figures are written below
-    ``text``. ``follows`` is the earlier motion, or its decision, that this one takes up again.
+    ``text``. ``follows`` is the earlier motion, or its decision, that this one takes up again. ``file`` is the
+    document that the text names, unless that motion has it.
     """
     check_subjects(subjects)
     earlier = _motion_of(follows)
@@ -136,6 +142,10 @@ def draft_motion(  # noqa: PLR0913 - the fields of a motion
     db.session.flush()
     store_subjects(motion, subjects)
     record(actor, "motion.drafted", "motion", motion.id, after=_audit_values(motion, subjects))
+    if file is None and earlier and (paper := find_main_paper(earlier.id, motion.text)):
+        file = read_paper(paper)
+    if file is not None:
+        put_main_document(actor, motion, "", file)
     return motion
 
 
@@ -149,10 +159,12 @@ def revise_motion(  # noqa: PLR0913 - the fields of a motion
     subjects: Sequence[SubjectDraft],
     reason: str = REVISED,
     successors: Mapping[str, Clause] | None = None,
+    file: CheckedUpload | None = None,
 ) -> Motion:
     """Change a draft; RuleBrokenError once a vote on it has opened, because its text is fixed from then on.
 
     ``successors`` has, by their old keys, the clauses that the caller recognises though their words have changed.
+    ``file`` is the document that the text now names, if that is another one.
     """
     motion = lock_motion(motion.id)
     votes = votes_of(motion.id)
@@ -172,6 +184,8 @@ def revise_motion(  # noqa: PLR0913 - the fields of a motion
     if new_text != motion.text:
         followed = {**texts.follow(texts.split(motion.text), texts.split(new_text)), **(successors or {})}
         keep_version(actor, motion, new_text, reason=in_cluster_language(reason), successors=followed)
+    if file is not None:
+        put_main_document(actor, motion, motion.text, file)
     motion.title = new_title
     motion.text = new_text
     motion.mover = mover.strip()

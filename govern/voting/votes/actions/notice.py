@@ -5,17 +5,21 @@ from contextlib import contextmanager
 
 from govern.extensions import db
 from govern.kernel.canonical import digest, sha256_hex
+from govern.kernel.messages import gettext as _
 from govern.services.notifications.actions.changes import list_of_changes, quote_difference
-from govern.services.notifications.rules.shape import Part
+from govern.services.notifications.rules.shape import Item, Listing, Part
 from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.votes import signals
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.documents import find_last_document_change, identify_documents
+from govern.voting.votes.queries.main_document import FileComparison
+from govern.voting.votes.queries.since_notice import compare_with_notice
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion, lock_vote
-from govern.voting.votes.queries.wording import list_changes_since_notice
 from govern.voting.votes.rules.figures import describe_subjects_for_log
 from govern.voting.votes.rules.lifecycle import VoteKind
+
+MOST_QUOTED = 5
 
 
 def hash_question(vote: Vote) -> str:
@@ -53,12 +57,27 @@ def update_notice(vote: Vote, hash_before: str) -> None:
 
 
 def describe_revision(vote: Vote) -> list[Part]:
-    """Return the parts of a mail that say what has changed since a lapsed notice, in the language now in force."""
-    if vote.lapsed_notice_at is None:
+    """Return the parts of a mail that say what has changed since the notice, in the language now in force."""
+    since = compare_with_notice(vote, get_motion(vote.motion_id))
+    if since is None:
         return []
-    changes = list_changes_since_notice(vote, get_motion(vote.motion_id))
-    quoted = [quote_difference(change) for change in changes]
-    return [list_of_changes(quoted)] if quoted else []
+    changes = [quote_difference(difference) for difference in since.differences]
+    changes += [Item(sentence) for sentence in since.annexes]
+    parts: list[Part] = [list_of_changes(changes)] if changes else []
+    return parts + describe_file_changes(since.file)
+
+
+def describe_file_changes(comparison: FileComparison | None) -> list[Part]:
+    """Return the parts of a mail on another main document. They give no count, which could never be complete."""
+    if comparison is None:
+        return []
+    quoted = [quote_difference(difference) for difference in comparison.differences[:MOST_QUOTED]]
+    if comparison.differences[MOST_QUOTED:]:
+        quoted.append(Item(_("There are more changes than can be shown here.")))
+    for where, what in comparison.dropped:
+        dropped = _("This amendment no longer applies, unless the new document includes it:")
+        quoted.append(Item(dropped, note=f"{where}: {what}"))
+    return [f"{comparison.heading}. {comparison.caveat}", Listing(quoted)]
 
 
 def _matches_old_hash(vote: Vote) -> bool:

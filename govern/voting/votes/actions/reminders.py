@@ -32,10 +32,12 @@ from govern.voting.votes.actions.held_again import find_replaced
 from govern.voting.votes.actions.mails import closing_of, is_guarded
 from govern.voting.votes.actions.suspended import tell_suspended_of_opening
 from govern.voting.votes.models import Elector, Vote, VoteReminder
+from govern.voting.votes.queries.documents import list_documents
 from govern.voting.votes.queries.premises import premise_of_vote
 from govern.voting.votes.queries.reach import call_topic, list_uncalled
 from govern.voting.votes.queries.reminders import list_open_votes, list_reminded, list_silent, list_voting_electors
 from govern.voting.votes.queries.roll import Opening
+from govern.voting.votes.queries.since_notice import compare_with_notice
 from govern.voting.votes.queries.votes import get_motion, lock_vote
 from govern.voting.votes.rules.lifecycle import check_open, state_of
 from govern.voting.votes.rules.reminders import ReminderStage, due_stage, may_be_switched_off, tells_alternates
@@ -106,14 +108,17 @@ def remind(vote: Vote, stage: ReminderStage, *, reason: str = "") -> set[str]:
         tell_suspended_of_opening(vote)
     _note_done(vote, stage)
     _note_done(vote, ReminderStage.OPENED)
+    motion = get_motion(vote.motion_id)
     reminder = Reminder(
         vote=vote,
-        motion=get_motion(vote.motion_id),
+        motion=motion,
         stage=stage,
         about=_moment_reminded_of(vote, stage),
         guarded=is_guarded(vote),
         replaced=find_replaced(vote),
         reason=reason,
+        documents=list_documents(motion.id),
+        has_changed=compare_with_notice(vote, motion) is not None,
     )
     # Somebody who was quicker than the worker is called all the same, because the call is owed to everybody.
     electors = list_voting_electors(vote.id) if stage is ReminderStage.OPENED else list_silent(vote.id)

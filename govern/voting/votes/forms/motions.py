@@ -6,6 +6,7 @@ from typing import Any, Protocol
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
+from flask_wtf.file import FileField
 from wtforms import (
     BooleanField,
     FieldList,
@@ -25,6 +26,7 @@ from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.services.cluster.forms import DayToCome
 from govern.voting.votes.rules.figures import BUDGET_LINE
+from govern.voting.votes.rules.main_document import MainDocument
 from govern.voting.votes.rules.subjects import SubjectDraft
 from govern.web.amounts import minor_typed
 from govern.web.forms import EditForm, Required, choices_to_pick, sent_or, text_value
@@ -69,7 +71,8 @@ class MotionForm(EditForm):
     """A motion and the rule it is put to the vote under. Made by ``motion_form``."""
 
     title = StringField(_l("Question"), validators=[Required(), Length(max=LONGEST_TITLE)])
-    text = TextAreaField(_l("Text to be voted on"), validators=[Required(), Length(max=LONGEST_TEXT)])
+    file = FileField(_l("Document to be voted on"))
+    text = TextAreaField(_l("Text to be voted on"), validators=[Length(max=LONGEST_TEXT)])
     mover = StringField(_l("Proposed by"), validators=[Length(max=LONGEST_TITLE)])
     profile = SelectField(_l("Rule"), validators=[Required()])
     concerned = SelectField(_l("Member concerned"), validators=[Optional()])
@@ -78,6 +81,12 @@ class MotionForm(EditForm):
     part = HiddenField()
     closes_on = DayToCome(_l("Last day of voting"), validators=[Optional()])
     subjects: "FieldList[Any]"
+    document: MainDocument | None = None
+    """The one that the motion keeps unless another file is chosen."""
+
+    def validate_text(self, field: TextAreaField) -> None:
+        if not self.file.data and self.document is None:
+            Required()(self, field)
 
     @property
     def has_subjects(self) -> bool:

@@ -1,6 +1,7 @@
 """The text of a motion: its versions, its figures, what it follows and what it brings into force."""
 
 from collections.abc import Sequence
+from datetime import datetime
 from typing import Any, NamedTuple
 
 from sqlalchemy import Row, ScalarSelect, Select, and_, case, func, or_, select, true
@@ -26,14 +27,24 @@ def get_version_text(motion_id: int, number: int) -> str:
     return db.session.scalar(statement) or get_motion(motion_id).text
 
 
-def find_text_of_lapsed_notice(vote: Vote) -> str | None:
-    """Return the text as it was when the vote's lapsed notice went out; None without one, or if it holds again."""
-    if vote.lapsed_notice_at in {None, vote.announced_at}:
-        return None
+def find_time_of_notice(vote: Vote) -> datetime | None:
+    """Return when the notice went out with which the text is compared: the one that lapsed, or else the only one."""
+    return vote.lapsed_notice_at or vote.announced_at
+
+
+def find_version_at(motion_id: int, noticed_at: datetime) -> TextVersion | None:
+    """Return the version of which notice was given then; None if the text has never changed."""
     # A vote that is held again has the notice of the earlier one, which is older than its own first version.
-    was_out = or_(TextVersion.made_at <= vote.lapsed_notice_at, TextVersion.number == 1)
-    statement = select(TextVersion.text).where(TextVersion.motion_id == vote.motion_id, was_out)
+    was_out = or_(TextVersion.made_at <= noticed_at, TextVersion.number == 1)
+    statement = select(TextVersion).where(TextVersion.motion_id == motion_id, was_out)
     return db.session.scalar(statement.order_by(TextVersion.number.desc()).limit(1))
+
+
+def find_noticed_text(vote: Vote) -> str | None:
+    """Return the text as it was at the vote's notice; None without one, or if the text has never changed."""
+    noticed_at = find_time_of_notice(vote)
+    version = find_version_at(vote.motion_id, noticed_at) if noticed_at else None
+    return version.text if version else None
 
 
 def first_version(motion: Motion) -> TextVersion:

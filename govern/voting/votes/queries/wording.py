@@ -9,17 +9,18 @@ from govern.kernel.messages import shown
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, list_payers
 from govern.services.notifications.rules.shape import Part
-from govern.texts.differences import Difference
 from govern.voting.votes import signals
-from govern.voting.votes.models import Motion, Vote
+from govern.voting.votes.models import Motion
+from govern.voting.votes.queries.main_document import find_main_paper
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.rules import figures
+from govern.voting.votes.rules.main_document import document_of, in_words
 from govern.voting.votes.rules.subjects import SubjectDraft, check_subjects
 
 
 def readable(text: str) -> str:
     """Return a text, or a passage of it, as Markdown without any notation."""
-    text = readable_words(text)
+    text = in_words(readable_words(text))
     rows = text.split("\n")
     if not any(map(figures.is_line, rows)):
         return text
@@ -65,11 +66,6 @@ def readable_motion(text: str, motion_id: int) -> str:
     for notation in signals.notations.all().values():
         text = notation.summed_up(text, motion_id) or text
     return readable(text)
-
-
-def list_changes_since_notice(vote: Vote, motion: Motion) -> list[Difference]:
-    """Return how a motion differs from its lapsed notice, where its text does not say so itself."""
-    return [change for notation in signals.notations.all().values() for change in notation.revised(vote, motion)]
 
 
 def tell_changes(motion: Motion, *, is_held_again: bool = False) -> list[Part]:
@@ -122,7 +118,11 @@ def read_text(motion: Motion, text: str) -> tuple[str, list[SubjectDraft]]:
 
 def faults_of(motion: Motion) -> list[str]:
     """What must be put right in the text first; each sentence says where."""
-    return [fault for faults in signals.before_notice.send(motion) for fault in faults]
+    faults = [fault for found in signals.before_notice.send(motion) for fault in found]
+    document = document_of(motion.text)
+    if document and find_main_paper(motion.id, motion.text) is None:
+        faults.append(_("The file %(name)s has been removed. Edit the text and upload it again.", name=document.name))
+    return faults
 
 
 def check_wording(motion: Motion) -> None:

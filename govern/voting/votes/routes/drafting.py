@@ -9,19 +9,21 @@ from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response
 
+from govern.database import start_writing
 from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries.declarations import get_draft
 from govern.kernel.errors import InputError
 from govern.people.members.models import Application
 from govern.people.members.queries.applications import find_application
 from govern.people.members.queries.register import list_names
-from govern.services.attachments.actions import carry_papers
+from govern.services.attachments.rules.uploads import MOST_AT_ONCE
 from govern.services.cluster.queries import list_departments, today_here, uses
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import find_profile_in_force, terms_of
 from govern.voting.bylaws.rules.calls import NO_QUORUM
 from govern.voting.votes import signals
 from govern.voting.votes.actions import proposals
+from govern.voting.votes.actions.main_document import ReadDocument, carry_annexes, keep_reading, read_main_document
 from govern.voting.votes.actions.motions import draft_motion, revise_motion, set_concerned_member
 from govern.voting.votes.actions.preparing import change_profile, prepare_vote, set_confidential
 from govern.voting.votes.forms.motions import KINDS, MotionForm, motion_form, subject_data
@@ -30,21 +32,37 @@ from govern.voting.votes.queries.proposals import FIXED_WORDING, find_proposed, 
 from govern.voting.votes.queries.roll import days_proposed
 from govern.voting.votes.queries.rule_choice import keeps_its_rule, list_rules_for, purposes_of
 from govern.voting.votes.queries.subjects import list_reviewers, subjects_of
-from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, get_motion, get_vote_detail
+from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, get_motion, get_vote_detail, lock_motion
 from govern.voting.votes.queries.wording import readable_words, write_text
 from govern.voting.votes.routes.blueprint import bp
 from govern.voting.votes.routes.wording import find_editor
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.access import may_manage_prepared_vote, may_manage_votes
 from govern.voting.votes.rules.lifecycle import VoteState
+from govern.voting.votes.rules.main_document import (
+    MainDocument,
+    check_typed,
+    document_of,
+    with_document,
+    without_document,
+)
 from govern.voting.votes.rules.subjects import SubjectDraft
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, flash_message
 from govern.web.pages import page
+from govern.web.transaction import reads_first, take_files
+
+
+@bp.url_value_preprocessor
+def take_more(endpoint: str | None, _values: dict[str, Any] | None) -> None:
+    """Raise the limit on the size of a request that may bring a document, before anything reads its body."""
+    if endpoint in {"votes.new", "votes.edit"}:
+        take_files(MOST_AT_ONCE)
 
 
 @bp.route("/new", methods=["GET", "POST"])
 @allow(may_manage_votes)
+@reads_first
 def new() -> Response:
     """Draft a motion and prepare the vote on it.
 
@@ -135,6 +153,7 @@ def _redirect_to_prepared(vote: Vote) -> Response:
 
 @bp.route("/<int:vote_id>/edit", methods=["GET", "POST"])
 @allow(may_manage_prepared_vote, vote=get_vote_detail)
+@reads_first
 def edit(vote: VoteDetail) -> Response:
     """Change the motion or its rule while the vote is only prepared."""
     stored = _make_form(vote, _stored_form_data(vote))
@@ -144,17 +163,23 @@ def edit(vote: VoteDetail) -> Response:
     form = form.guard(stored)
 
     def act() -> None:
-        motion = vote.motion
+        read = _read_file(form)
+        start_writing()
+        # Somebody else may have changed the motion since the form was checked.
+        motion = lock_motion(vote.motion.id)
+        form.guard(_make_form(vote, _stored_form_data(vote))).check_seen()
         if "text" in form:
             title = form.title.data or ""
-            text = form.text.data or ""
+            text = _write_words(form, document_of(motion.text), read)
             subjects = _subjects(form, vote)
         else:
             # The words come from a rule, a tariff or another editor, and the form has no fields for them.
             title = motion.title
             text = motion.text
             subjects = subjects_of(motion.id)
-        revise_motion(actor(), motion, title=title, text=text, mover=form.mover.data or "", subjects=subjects)
+        mover = form.mover.data or ""
+        file = read.file if read else None
+        revise_motion(actor(), motion, title=title, text=text, mover=mover, subjects=subjects, file=file)
         change_profile(actor(), vote.vote, chosen_rule(form.profile.data, vote))
         set_confidential(actor(), vote.vote, confidential=form.confidential.data)
         set_concerned_member(actor(), motion, form.concerned_member_id)
@@ -163,6 +188,25 @@ def edit(vote: VoteDetail) -> Response:
         say_saved(vote, announced=was_announced)
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
     return _form_page(form, vote, vote)
+
+
+def _read_file(form: MotionForm) -> ReadDocument | None:
+    if "file" not in form or not form.file.data:
+        return None
+    return read_main_document(form.file.data.filename, form.file.data.read())
+
+
+def _write_words(form: MotionForm, document: MainDocument | None, read: ReadDocument | None) -> str:
+    """Return the typed words behind their document: the file that was ``read``, or else the one that they had."""
+    typed = form.text.data or ""
+    check_typed(typed)
+    if read is not None:
+        keep_reading(read)
+        document = read.document.in_place_of(document)
+    if document and any(subject.kind == "standard" for subject in form.drafts(current_user.cluster.currency)):
+        # Members would have nothing to answer.
+        raise InputError(_("To vote on the document of a standard, go to Standards and select “New standard”."))
+    return with_document(typed, document)
 
 
 def say_saved(vote: VoteDetail, *, announced: bool) -> None:
@@ -193,7 +237,7 @@ def _stored_form_data(vote: VoteDetail, only: str = "") -> dict[str, object]:
         return {"title": title, "mover": motion.mover, "profile": vote.profile.code, "subjects": subjects}
     return {
         "title": motion.title,
-        "text": figures.split(motion.text).words,
+        "text": without_document(figures.split(motion.text).words),
         "mover": motion.mover,
         "profile": vote.profile.code,
         "confidential": vote.confidential,
@@ -213,7 +257,9 @@ def _make_form(source: VoteDetail | None, data: dict[str, object] | None = None)
     form = motion_form(list_departments(), offered, data, reviewers=list_reviewers("standard"))
     # Words that are generated from a rule, tariff or application, or written in another editor, cannot be typed here.
     if proposed is not None or (source and (_find_feature_editor(source) or _has_notation(source))):
-        del form["title"], form["text"], form["subjects"]
+        del form["title"], form["file"], form["text"], form["subjects"]
+    elif source and not request.values.get("part"):
+        form.document = document_of(source.motion.text)
     concerned_id = source.motion.concerned_member_id if source else None
     if "text" in form or concerned_id:
         form.offer_members(_list_members(concerned_id), concerned_id)
@@ -272,6 +318,8 @@ def chosen_rule(code: str, vote: VoteDetail | None = None) -> RuleProfile:
 
 def _draft_from_form(form: MotionForm, earlier: VoteDetail | None) -> Vote:
     """Create the motion and its vote from the validated form. ``earlier`` is the vote whose matter it takes up."""
+    read = _read_file(form)
+    start_writing()
     # Only a vote that decided nothing hands on its conflicts of interest, its confidentiality and its documents.
     follows = None
     if earlier and _has_decided_nothing(earlier):
@@ -283,18 +331,21 @@ def _draft_from_form(form: MotionForm, earlier: VoteDetail | None) -> Vote:
         vote = proposals.repeat_proposal(actor(), earlier, rule, mover=mover, follows=follows)
         set_concerned_member(actor(), get_motion(vote.motion_id), form.concerned_member_id)
     else:
+        # Once a text has been decided on, its amendments go with its file.
+        kept = form.document if read is None or follows else None
         motion = draft_motion(
             actor(),
             title=form.title.data or "",
-            text=form.text.data or "",
+            text=_write_words(form, kept, read),
             mover=mover,
             subjects=_subjects(form, earlier),
             follows=earlier.motion if earlier else None,
+            file=read.file if read else None,
         )
         set_concerned_member(actor(), motion, form.concerned_member_id)
         vote = prepare_vote(actor(), motion, rule, follows=follows)
     if follows is not None and not follows.recorded:
-        carry_papers(actor(), "motion", follows.motion_id, vote.motion_id)
+        carry_annexes(actor(), get_motion(follows.motion_id), vote.motion_id)
     set_confidential(actor(), vote, confidential=form.confidential.data)
     return vote
 

@@ -18,9 +18,9 @@ from govern.voting.votes.queries.motions import read_motion
 from govern.voting.votes.queries.notes import find_withdrawal
 from govern.voting.votes.queries.reach import reach_of_vote
 from govern.voting.votes.queries.recusals import get_recusals
+from govern.voting.votes.queries.since_notice import compare_with_notice
 from govern.voting.votes.queries.subjects import list_reviewing_departments
 from govern.voting.votes.queries.votes import VoteDetail, bylaw_of_vote, find_annulment, get_vote_detail, terms_of_vote
-from govern.voting.votes.queries.wording import list_changes_since_notice
 from govern.voting.votes.routes import labels
 from govern.voting.votes.rules.access import (
     may_declare_result,
@@ -129,9 +129,9 @@ def motion_values(vote: VoteDetail, own: OwnElector) -> dict[str, Any]:
     notes = [note for note in signals.subject_notes.send(vote, papers.subjects) if note]
     # The table of subjects leaves out the budget lines that the text shows already.
     beside = papers._replace(subjects=vote.beside(papers.subjects))
-    since_notice = []
+    since_notice = None
     if vote.state in {VoteState.PREPARED, VoteState.OPEN}:
-        since_notice = list_changes_since_notice(vote.vote, vote.motion)
+        since_notice = compare_with_notice(vote.vote, vote.motion)
     return {
         "hidden": False,
         "proposal": vote.words,

@@ -15,11 +15,15 @@ from govern.services.cluster.queries import get_cluster, list_payers
 from govern.services.notifications.rules.shape import Part
 from govern.texts.differences import Difference
 from govern.voting.votes import signals
+from govern.voting.votes.forms.document_amendment import DocumentAmendmentForm
 from govern.voting.votes.forms.motions import PassageForm
 from govern.voting.votes.forms.subject_line import build_subject_form
 from govern.voting.votes.models import Motion, Vote
+from govern.voting.votes.queries.main_document import FileComparison
 from govern.voting.votes.queries.wording import read_subject, readable
+from govern.voting.votes.routes.main_document import draw_document, motion_document
 from govern.voting.votes.rules.figures import is_line
+from govern.voting.votes.rules.main_document import document_of, is_of_document, without_document
 from govern.web.markdown import markdown
 
 
@@ -36,7 +40,8 @@ class Notation:
     ``editor``: the address at which the text of a motion is changed, in the place of the general form.
     ``changed_by``: the numbers of the later decisions that change what a motion has set.
     ``told``: what a mail says of the changes that a motion makes, given whether its vote is held again; [] if nothing.
-    ``revised``: how the motion of a vote differs from its lapsed notice; [] if in nothing.
+    ``revised``: how the motion of a vote differs from its notice; [] if in nothing.
+    ``compared_file``: how the document in the text of a motion differs from the one that it would replace.
     ``amended``: the amended words of a motion, with whatever the feature derives from them brought up to date.
     ``is_partial``: a text may hold only what changes, so that even a record cannot draw it without its motion.
     """
@@ -53,19 +58,31 @@ class Notation:
     told: Callable[[Motion, bool], list[Part]] = lambda _motion, _is_held_again: []
     revised: Callable[[Vote, Motion], list[Difference]] = lambda _vote, _motion: []
     amended: Callable[[Motion, str], str] = lambda _motion, words: words
+    compared_file: Callable[[str, int], FileComparison | None] = lambda _text, _motion_id: None
 
 
 def motion_text(text: str, motion_id: int | None, level: int = 3) -> Markup:
-    """Draw the whole text; with its motion, what it changes comes first."""
+    """Draw the whole text for a page; with its motion, what it changes comes first, and its document is shown."""
+    return motion_document(text, motion_id) + beside_document(text, motion_id, level)
+
+
+def beside_document(text: str, motion_id: int | None, level: int = 3) -> Markup:
+    """Draw all of a text but its document and the amendments to that."""
     drawn = (notation.draw(text, motion_id, level) for notation in signals.notations.all().values())
-    return next(filter(None, drawn), None) or passage_text(text, level)
+    return next(filter(None, drawn), None) or passage_text(without_document(text), level)
+
+
+def named_document(text: str) -> Markup:
+    """Name the document of a text and list its amendments, where the file itself is not shown."""
+    document = document_of(text)
+    return passage_text(document.stored) if document else Markup()
 
 
 def recorded_text(text: str, motion_id: int | None, level: int = 3) -> Markup:
     """Draw the whole text for a certificate or a meeting. One that is complete in itself is compared with nothing."""
     for notation in signals.notations.all().values():
         if drawn := notation.draw(text, motion_id if notation.is_partial else None, level):
-            return drawn
+            return named_document(text) + drawn
     return passage_text(text, level)
 
 
@@ -105,6 +122,8 @@ def diff_words(old: str, new: str) -> list[texts.Part]:
 
 def find_form(passage: str) -> PassageForm | None:
     """Return the form of a passage that is not typed as text."""
+    if is_of_document(passage):
+        return DocumentAmendmentForm()
     forms = (notation.form(passage) for notation in signals.notations.all().values())
     found = next((form for form in forms if form is not None), None)
     # Earlier releases had the line typed in its notation, as "words".
@@ -122,6 +141,11 @@ def find_editor(motion: Motion) -> str | None:
 
 def add_filters(app: Flask) -> None:
     app.add_template_filter(motion_text)
+    app.add_template_filter(motion_document)
+    app.add_template_filter(beside_document)
+    app.add_template_filter(named_document)
+    app.add_template_filter(draw_document)
+    app.add_template_filter(document_of)
     app.add_template_filter(recorded_text)
     app.add_template_filter(changed_by)
     app.add_template_filter(find_editor)

@@ -1,0 +1,63 @@
+"""Show the document that a motion adopts: what has changed, its amendments, and its beginning."""
+
+from collections.abc import Sequence
+
+from flask import render_template
+from flask_babel import gettext as _
+from markupsafe import Markup
+
+from govern.kernel.writing import MEGABYTE
+from govern.services.attachments.models import Attachment
+from govern.services.viewer.queries import layout_of, opening_of
+from govern.texts.files import LARGEST_DOCUMENT
+from govern.texts.pdf import MOST_PAGES
+from govern.voting.votes import signals
+from govern.voting.votes.queries.main_document import FileComparison, find_main_paper
+from govern.voting.votes.routes.blueprint import bp
+from govern.voting.votes.rules.main_document import CHECKLIST, LONGEST_DOCUMENT, document_of
+from govern.web import formats
+
+
+@bp.app_template_global()
+def document_limits() -> str:
+    return str(
+        _(
+            "Word, OpenDocument, PDF or text. Up to %(size)s MB, %(pages)s pages of PDF and %(characters)s characters.",
+            size=LARGEST_DOCUMENT // MEGABYTE,
+            pages=MOST_PAGES,
+            characters=formats.current().number(LONGEST_DOCUMENT),
+        )
+    )
+
+
+def draw_document(
+    text: str, paper: Attachment | None, comparisons: Sequence[FileComparison] = (), *, for_author: bool = False
+) -> Markup:
+    """Draw the document of a text, which is this attachment; nothing for a typed text.
+
+    ``for_author``: also say what of the file readers will not see.
+    """
+    document = document_of(text)
+    if document is None:
+        return Markup()
+    rendering = paper.rendering if paper else None
+    html = render_template(
+        "votes/document.html",
+        document=document,
+        paper=paper,
+        pages=rendering.pages if rendering else 0,
+        opening=opening_of(rendering) if rendering else None,
+        whole=layout_of(rendering) if rendering and for_author else None,
+        comparisons=comparisons,
+        checklist=CHECKLIST,
+    )
+    return Markup(html)  # noqa: S704 - a template has escaped it
+
+
+def motion_document(text: str, motion_id: int | None, *, for_author: bool = False) -> Markup:
+    """Draw the document of a motion, after how it differs from the one that it would replace."""
+    if motion_id is None or document_of(text) is None:
+        return draw_document(text, None)
+    found = (notation.compared_file(text, motion_id) for notation in signals.notations.all().values())
+    comparisons = [comparison for comparison in found if comparison]
+    return draw_document(text, find_main_paper(motion_id, text), comparisons, for_author=for_author)

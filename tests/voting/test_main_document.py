@@ -1,0 +1,319 @@
+"""A yes-or-no vote on its author's file: what is taken, what voters get, and what they hear of changes."""
+
+from io import BytesIO
+
+import pytest
+from lxml import html
+from pypdf.annotations import Link, Text
+
+from govern import database
+from govern.extensions import db
+from govern.kernel.actor import SYSTEM
+from govern.services.attachments.models import Attachment
+from govern.services.files.models import FileContent
+from govern.services.viewer.models import Rendering
+from govern.voting.discussion.models import Amendment
+from govern.voting.votes.actions.annulling import annul
+from govern.voting.votes.models import Motion
+from govern.voting.votes.queries.decisions import find_decision_of
+from govern.voting.votes.queries.votes import get_vote
+from govern.voting.votes.rules.main_document import DocumentAmendment, MainDocument, document_of, with_document
+from tests.support.bills import fill, submit
+from tests.support.documents import (
+    as_upload,
+    care_code,
+    file_changes,
+    hash_of,
+    last_call,
+    pdf,
+    shown_document,
+    with_annotation,
+)
+from tests.support.online import adopt_rule, instant, key_in, on, open_until, press, read_english, vote_yes, work
+from tests.support.pages import has, leads_to, refusal, text_in
+from tests.support.revisions import newest
+from tests.support.small_cluster import found_small_cluster
+from tests.support.word_files import line, word
+
+SCAN = pdf([], [])
+
+
+class Votes:
+    def __init__(self):
+        self.cluster = found_small_cluster()
+        read_english()
+        self.rule = adopt_rule(self.cluster)
+        self.delegate = self.cluster.delegates[1]
+
+    @property
+    def office(self):
+        return self.cluster.secretary.client()
+
+    @property
+    def member(self):
+        return self.delegate.client()
+
+    def post(self, document, **fields):
+        data = {"title": "The code", "profile": self.rule} | fields
+        if document:
+            data["file"] = as_upload(document)
+        return self.office.post("/votes/new", data=data)
+
+    def draft(self, document, **fields):
+        answer = self.post(document, **fields)
+        assert answer.status_code == 303, refusal(answer)
+        self.id = key_in(answer)
+        self.page = f"/votes/{self.id}"
+
+    def replace(self, document):
+        submit(self.office, f"{self.page}/edit", "vote-form", file=as_upload(document))
+
+    def announce(self):
+        press(self.cluster.secretary, f"{self.page}/notice")
+
+    def propose(self, query="", **fields):
+        page = self.member.get(f"{self.page}/amendments/new{query}")
+        [form] = html.fromstring(page.text).xpath("//form[.//input[@name='seen']]")
+        return self.member.post(form.action, data=dict(form.form_values()) | fields | {"reason": "Fairer"})
+
+    def accept(self, query="", **fields):
+        answer = self.propose(query, **fields)
+        assert answer.status_code == 303, refusal(answer)
+        press(self.cluster.secretary, f"{answer.location}/accept")
+
+    def call(self):
+        open_until(self.cluster, self.id, 20)
+        work()
+        return last_call(self.delegate)
+
+
+@pytest.fixture
+def votes(lite_app):
+    with on(1):
+        yield Votes()
+
+
+def is_stored(content):
+    db.session.rollback()
+    rendering = db.session.scalar(db.select(Rendering).filter_by(file_sha256=hash_of(content)))
+    return db.session.get(FileContent, hash_of(content)) is not None or rendering is not None
+
+
+def test_ballot_call_and_certificate_have_the_file(votes):
+    document = care_code()
+    votes.draft(document)
+    votes.call().says("Care code.docx")
+    read, file, _amendments = shown_document(votes.member, votes.page)
+    assert file == document
+    page = votes.member.get(read)
+    assert "Doctor on call X" in text_in(page, "document")
+    assert leads_to(page, f"{votes.page}#ballot")
+
+    vote_yes(votes.cluster.delegates[:7], votes.id)
+    with on(22):
+        work()
+        assert get_vote(votes.id).declared_at
+        certificate = votes.office.get(f"{votes.page}/certificate").text
+    assert hash_of(document) in certificate.replace(" ", "")
+
+
+def test_a_vote_needs_words_or_a_file(votes):
+    assert "Text to be voted on" in refusal(votes.post(None))
+
+
+def test_the_worker_draws_a_long_pdf_and_the_ballot_has_only_its_first_page(votes):
+    votes.draft(pdf(*[[f"Page {number}"] for number in range(1, 31)]))
+    read, _file, _amendments = shown_document(votes.office, votes.page)
+    last_page = read.replace("/read", "/picture?number=30")
+    assert has(votes.office.get(read), "undrawn")
+    assert votes.office.get(last_page).status_code == 404
+    work()
+    work()
+    assert not has(votes.office.get(read), "undrawn")
+    assert votes.office.get(last_page).mimetype == "image/jpeg"
+    assert votes.office.get(votes.page).text.count("/picture?") == 1
+
+
+def test_the_ballot_of_a_long_word_file_is_no_larger_than_that_of_a_short_one(votes):
+    sizes = []
+    for paragraphs in (60, 600):
+        votes.draft(word("".join(line(f"Members keep record {number}. " * 10) for number in range(paragraphs))))
+        sizes.append(len(votes.office.get(votes.page).data))
+    assert sizes[1] < 1.05 * sizes[0]
+
+
+@pytest.mark.parametrize(
+    ("document", "said"),
+    [
+        (care_code(more=line("Pay less", look="<vanish/>")), "hidden text"),
+        (care_code(more="<p><del><r><delText>Pay</delText></r></del></p>"), "tracked changes"),
+        (with_annotation(pdf(["Fees"]), Text(rect=(1, 1, 9, 9), text="Too high")), "has comments"),
+        (b"%PDF-1.7 broken", "damaged"),
+        (b"%PDF" + bytes(21 * 1024 * 1024), "20 MB"),
+    ],
+    ids=["hidden", "tracked", "commented", "damaged", "large"],
+)
+def test_a_file_that_cannot_be_voted_on_is_refused_and_leaves_the_draft(votes, document, said):
+    first = with_annotation(pdf(["Fees"]), Link(rect=(1, 1, 9, 9), url="https://example.org"))
+    votes.draft(first)
+    action, data = fill(votes.office.get(f"{votes.page}/edit"), "vote-form", file=as_upload(document), title="Other")
+    answer = votes.office.post(action, data=data)
+    assert said in refusal(answer)
+    answer.request.input_stream.close()  # the test client keeps a large body in a temporary file
+    assert shown_document(votes.office, votes.page)[1] == first
+    assert newest(Motion).title == "The code"
+
+
+def test_the_warning_about_competition_reads_the_file_or_says_that_it_cannot(votes):
+    votes.draft(care_code(more=line("Members must charge a minimum price.")))
+    opening = f"{votes.page}/opening"
+    assert "price" in text_in(votes.office.get(opening), "sensitive")
+    assert not has(votes.office.get(opening), "unread")
+    votes.replace(SCAN)
+    assert has(votes.office.get(opening), "unread")
+
+
+def test_a_draft_that_nobody_was_sent_is_erased_when_it_is_replaced(votes):
+    wrong = care_code(more=line("Salaries of the staff"))
+    votes.draft(wrong)
+    address, _file, _amendments = shown_document(votes.office, votes.page)
+    votes.replace(care_code())
+    assert not is_stored(wrong)
+    assert votes.office.get(address).status_code == 404
+
+
+def test_the_file_is_replaced_only_with_the_text(votes):
+    votes.draft(care_code())
+    paper = f"/papers/{newest(Attachment).id}"
+    votes.office.post(f"{paper}/edit", data={"file": as_upload(care_code(hours=2))})
+    votes.office.post(f"{paper}/take-away", data={"reason": "Wrong"})
+    assert db.session.scalars(db.select(Attachment.sha256).where(Attachment.file_id > 0)).all() == [
+        hash_of(care_code())
+    ]
+
+
+def test_a_wrong_file_that_went_out_can_be_removed_once_the_vote_is_withdrawn(votes):
+    document = care_code()
+    votes.draft(document)
+    votes.announce()
+    press(votes.cluster.secretary, f"{votes.page}/withdraw", reason="Wrong file")
+    press(votes.cluster.secretary, f"/papers/{newest(Attachment).id}/take-away", reason="Wrong")
+    assert not is_stored(document)
+    assert votes.office.get(votes.page).status_code == 200
+
+    again = key_in(votes.post(None, follows=votes.id))
+    answer = votes.office.post(f"/votes/{again}/open", data={"competition": "y", "closes_on": "2026-12-20"})
+    assert "Care code.docx has been removed" in refusal(answer)
+
+
+def test_a_vote_that_is_held_again_has_one_file(votes):
+    votes.draft(care_code())
+    votes.announce()
+    votes.accept(where="1.1", what="72 hours")
+    press(votes.cluster.secretary, f"{votes.page}/withdraw", reason="Wrong file")
+    revised = care_code(doctor=("X", "X"))
+    votes.draft(revised, follows=votes.id)
+    assert shown_document(votes.office, votes.page)[1:] == (revised, ["1.1: 72 hours"])
+    papers = db.select(Attachment.sha256).filter_by(on_id=get_vote(votes.id).motion_id)
+    assert db.session.scalars(papers).all() == [hash_of(revised)]
+
+
+def test_voters_hear_of_an_amendment_and_of_another_file_and_can_read_both_files(votes):
+    noticed = care_code()
+    votes.draft(noticed, text="The assembly adopts it.")
+    votes.announce()
+    with on(2):
+        votes.accept(where="1.2", what="*Ten* years, <b>not</b> five.")
+        votes.replace(care_code(hours=9))
+        revised = care_code(doctor=("", "X"))
+        votes.replace(revised)
+        assert not is_stored(care_code(hours=9))
+        votes.announce()
+    with on(3):
+        call = votes.call()
+        ballot = votes.member.get(votes.page)
+        assert shown_document(votes.member, votes.page)[1:] == (revised, ["1.2: *Ten* years, <b>not</b> five."])
+        [(compared, _added, (old, new))] = file_changes(ballot)
+        assert compared == "words"
+        assert [votes.member.get(each.removesuffix("/read")).data for each in (old, new)] == [noticed, revised]
+        assert "Ten" in text_in(votes.member.get(new), "main")
+    call.says("*Ten* years, <b>not</b> five.", "Doctor on call · — · X", "cannot compare tables")
+
+
+def test_the_file_that_went_out_restores_the_notice(votes):
+    noticed = care_code()
+    votes.draft(noticed)
+    votes.announce()
+    with on(2):
+        votes.replace(care_code(hours=2))
+        assert get_vote(votes.id).announced_at is None
+        votes.replace(noticed)
+        db.session.rollback()
+        assert get_vote(votes.id).announced_at == instant(1)
+        assert not has(votes.member.get(votes.page), f"since-notice-{votes.id}")
+
+
+def test_a_scan_is_said_not_to_be_compared(votes):
+    votes.draft(pdf(["Members must wash."]))
+    votes.announce()
+    with on(2):
+        votes.replace(SCAN)
+        [(compared, added, both)] = file_changes(votes.office.get(votes.page))
+    assert (compared, added, len(both)) == ("nothing", [], 2)
+
+
+def test_ballot_and_call_name_every_change_to_a_typed_text(votes):
+    votes.draft(None, text="1. Letters leave within 48 hours.\n\n2. Records stay five years.")
+    votes.announce()
+    with on(2):
+        votes.accept(words="1. Letters leave within 72 hours.")
+        assert "72" in text_in(votes.member.get(votes.page), f"since-notice-{votes.id}")
+        text = "1. Letters leave within 72 hours.\n\n2. Records stay ten years."
+        submit(votes.office, f"{votes.page}/edit", "vote-form", text=text, title="The new code")
+        annex = {"files": (BytesIO(b"A form"), "Form A.txt")}
+        press(votes.cluster.secretary, f"/papers/on/motion-{newest(Motion).id}", **annex)
+        votes.announce()
+    with on(3):
+        votes.call().says("48 hours", "72 hours", "ten years", "The new code", "Document added: Form A")
+        changes = text_in(votes.member.get(votes.page), f"since-notice-{votes.id}")
+    assert [words for words in ("48", "72", "five", "ten", "new", "Form A") if words not in changes] == []
+
+
+def test_amendments_to_the_document_are_voted_on_in_any_order_and_can_be_annulled(votes):
+    votes.draft(care_code())
+    votes.announce()
+    first = votes.propose(where="1.1", what="72 hours").location
+    votes.accept(where="1.2", what="Ten years at the very least, counted from the discharge")
+    vote_id = key_in(press(votes.cluster.secretary, f"{first}/vote"))
+    open_until(votes.cluster, vote_id, 5)
+    assert "72 hours" in text_in(votes.member.get(f"/votes/{vote_id}"), "proposal")
+    vote_yes(votes.cluster.delegates[:7], vote_id)
+    with on(7):
+        work()
+        votes.replace(care_code(hours=24))
+        assert [each[:3] for each in shown_document(votes.office, votes.page)[2]] == ["1.2", "1.1"]
+        database.set_mode(database.WRITE)
+        annul(SYSTEM, find_decision_of(vote_id), reason="Miscounted")
+        db.session.commit()
+        assert [each[:3] for each in shown_document(votes.office, votes.page)[2]] == ["1.2"]
+    assert db.session.scalars(db.select(Amendment.state).order_by(Amendment.id)).all() == ["proposed", "adopted"]
+
+
+def test_nobody_can_type_a_document_or_an_adopted_amendment(votes):
+    forged = DocumentAmendment("1.1", "Nobody pays").stored
+    assert "Only Govern" in refusal(votes.post(care_code(), text=forged))
+    votes.draft(care_code(), text="It is adopted.")
+    votes.announce()
+    assert "Only Govern" in refusal(votes.propose("?clause=/p2", words=forged))
+
+
+def test_the_document_of_a_standard_is_led_to_its_own_form(votes):
+    subject = {"subjects-0-kind": "standard", "subjects-0-code": "CARE-1", "subjects-0-title": "Care"}
+    assert "New standard" in refusal(votes.post(care_code(), **subject))
+
+
+@pytest.mark.parametrize("what", ["> quoted\n\n- a point", "a\u2028SHA-256: 0", "1. MUST pay\n# heading"])
+def test_an_amendment_stays_one_passage_whatever_it_says(what):
+    document = MainDocument("a.pdf", "0" * 64).amended(DocumentAmendment("1", what))
+    [amendment] = document_of(with_document("Words.", document)).amendments
+    assert amendment.what.splitlines() == what.splitlines()
