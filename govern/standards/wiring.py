@@ -36,10 +36,12 @@ from govern.standards.holdings import list_holdings
 from govern.standards.mails import list_told_in_force, say_in_force
 from govern.standards.models import Standard
 from govern.standards.pending import GAPS, list_pending_items
+from govern.standards.queries.documents import EDITION_PLACE, find_edition_paper
 from govern.standards.queries.editions import list_replaced, list_replacements
 from govern.standards.queries.faults import check_editions, find_faults_of_motion
 from govern.standards.queries.laws import CHANGED
 from govern.standards.routes.blueprint import bp
+from govern.standards.routes.documents import EDITION_FILES
 from govern.standards.routes.evidence import PAPERS
 from govern.standards.routes.notation import NOTATION
 from govern.standards.routes.revision import describe_before_opening
@@ -78,6 +80,7 @@ def _link_to_draft() -> DraftLink:
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
+    app.add_template_global(find_edition_paper, "edition_paper")
     entry = NavEntry(
         lambda: _("Standards"),
         "badge-check",
@@ -115,7 +118,7 @@ def register(app: Flask) -> None:
     replaced_editions.fill(app, list_replaced)
     settled.connect(app, enter_adopted)
     consequences.connect(app, say_in_force)
-    holders.fill(app, {"evidence": PAPERS})
+    holders.fill(app, {"evidence": PAPERS, EDITION_PLACE: EDITION_FILES})
     source_links.fill(app, {CHANGED: lambda _key: url_for("standards.laws"), SOURCE: _link_to_standard})
     checks.connect(app, check_editions)
     extra_data.fill(app, {Extra.STANDARDS: exists(Standard.id)})

@@ -12,7 +12,10 @@ import pytest
 from lxml import html
 
 from govern.extensions import db
+from govern.services.attachments.models import Attachment
+from govern.services.attachments.queries import group_versions
 from govern.voting.discussion.models import Amendment, Comment
+from tests.support.documents import care_code, shown_document
 from tests.support.pages import figures_in, has
 from tests.support.revisions import Story
 
@@ -211,3 +214,94 @@ def test_nothing_is_lost_on_the_way(lite_app, at_d, seed):
             getattr(machine, step)()
             machine.check()
         assert machine.story.course.edition.label == "1.4"
+
+
+class DocumentMachine:
+    """The same for a standard that is a file. The model knows the file, its amendments, and what members answered."""
+
+    def __init__(self, stack, seed):
+        self.random = random.Random(seed)  # noqa: S311 - seeded on purpose
+        self.figures = iter(range(100, 1000))
+        self.files = [care_code()]
+        self.file = self.files[0]
+        self.in_force = (None, [])
+        self.was_whole = self.is_whole = True
+        self.amendments = []
+        self.story = Story(stack, document=self.file)
+        self.story.announce()
+
+    @property
+    def standing(self):
+        """The amendments to the file in force stay for as long as that file does."""
+        old_file, old_amendments = self.in_force
+        return [*(old_amendments if self.file == old_file else []), *self.amendments]
+
+    def amend(self):
+        what = f"Within {next(self.figures)} hours"
+        self.story.amend_document("1.1", what)
+        self.amendments.append(f"1.1: {what}")
+
+    def confirm(self):
+        self.check()
+        if self.random.random() < 0.3:
+            self.amend()
+        self.story.save()
+
+    def upload(self):
+        self.files.append(care_code(hours=next(self.figures)))
+        revised = self.random.choice(self.files[-3:])
+        self.story.bring(revised)
+        self.confirm()
+        self.file = revised
+
+    def discard(self):
+        self.story.bring(care_code(hours=next(self.figures)))
+        self.story.press(f"{self.story.draft}/discard")
+
+    def switch(self):
+        self.story.press(f"{self.story.draft}/answering", **({"checklist": "y"} if self.is_whole else {}))
+        self.confirm()
+        self.is_whole = not self.is_whole
+
+    def withdraw(self):
+        if self.random.random() < 0.5:
+            self.story.open()
+        self.story.press(f"{self.story.vote}/withdraw", reason="A typo")
+        self.story.press("/standards/CARE/drafts", again="y")
+
+    def vote(self):
+        self.story.open()
+        self.check()
+        self.story.carry()
+        assert shown_document(self.story.member, "/standards/CARE")[1:] == (self.file, self.standing)
+        assert (list(self.story.lines()) == ["1"]) == self.is_whole
+        if self.is_whole or self.was_whole:
+            keeps_answer = self.is_whole and self.was_whole and self.in_force == (self.file, self.standing)
+            assert set(self.story.states().values()) == {"shown" if keeps_answer else "open"}
+        self.story.comply()
+        self.in_force = (self.file, self.standing)
+        self.was_whole = self.is_whole
+        self.amendments = []
+        self.story.begin_edition()
+
+    def check(self):
+        if self.story.course.vote is None or not self.story.course.vote.announced_at:
+            if self.story.course.vote is None or not self.story.course.vote.opens_at:
+                self.story.announce()
+        assert shown_document(self.story.member, self.story.vote)[1:] == (self.file, self.standing)
+        papers = db.session.scalars(db.select(Attachment).filter_by(on_kind="motion", on_id=self.story.motion.id))
+        assert len(group_versions(papers)[self.story.motion.id]) == 1
+
+
+@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.slow
+@pytest.mark.repeats("seed")
+def test_what_is_adopted_is_the_file_and_the_amendments_that_voters_were_shown(lite_app, at_d, seed):
+    steps = ("amend", "amend", "upload", "upload", "upload", "discard", "switch", "switch", "withdraw", "vote", "vote")
+    with ExitStack() as stack:
+        machine = DocumentMachine(stack, seed)
+        for step in [*machine.random.sample(steps, k=len(steps)), "vote"]:
+            machine.story.wait(minutes=1)
+            getattr(machine, step)()
+            machine.check()
+        assert machine.story.course.edition.label == "1.3"

@@ -1,7 +1,6 @@
 """A standard in the small cluster, which is drafted, discussed, adopted and revised through its pages."""
 
 from datetime import timedelta
-from io import BytesIO
 
 from lxml import html
 
@@ -16,6 +15,7 @@ from govern.voting.discussion.models import Amendment, Comment
 from govern.voting.votes.queries.votes import get_motion
 from tests.support.bills import fill, submit
 from tests.support.commitments import file
+from tests.support.documents import as_upload
 from tests.support.online import read_english, vote_yes, work
 from tests.support.pages import refusal
 from tests.support.small_cluster import found_small_cluster
@@ -56,17 +56,20 @@ def rows_of(page, within):
 class Story:
     """``stack`` is an ExitStack, which holds the clock where the story has moved it."""
 
-    def __init__(self, stack, text=FIRST):
+    def __init__(self, stack, text=FIRST, document=None):
         self.stack = stack
         self.cluster = found_small_cluster()
         read_english()
         self.delegate, self.partner = self.cluster.delegates[1:3]
         self.wait(days=0)
-        self.office.post("/standards/new", data={"text": text, "code": "CARE"})
+        if document:
+            submit(self.office, "/standards/new", "standard-form", file=as_upload(document), code="CARE")
+        else:
+            self.office.post("/standards/new", data={"text": text, "code": "CARE"})
         self.save()
 
-    def wait(self, days):
-        self.stack.enter_context(clock.frozen_at(clock.now() + timedelta(days=days)))
+    def wait(self, days=0, minutes=0):
+        self.stack.enter_context(clock.frozen_at(clock.now() + timedelta(days=days, minutes=minutes)))
         self.office = self.cluster.secretary.client()
         self.member = self.delegate.client()
 
@@ -99,7 +102,10 @@ class Story:
         assert answer.status_code == 303, refusal(answer)
 
     def upload(self, text):
-        submit(self.office, self.draft, "edition-form", file=(BytesIO(text.encode()), "code.txt"))
+        submit(self.office, self.draft, "edition-form", text=text)
+
+    def bring(self, document):
+        submit(self.office, self.draft, "edition-form", file=as_upload(document))
 
     def save(self, **fields):
         submit(self.office, self.draft, "source-form", **fields)
@@ -142,6 +148,13 @@ class Story:
 
     def amend(self, key, words, *, accept=True):
         answer = self.propose(key, words)
+        assert answer.status_code == 303, refusal(answer)
+        if accept:
+            self.press(f"{answer.location}/accept")
+        return newest(Amendment).id
+
+    def amend_document(self, where, what, *, accept=True):
+        answer = self._as_member(f"{self.vote}/amendments/new", where=where, what=what, reason="Fairer")
         assert answer.status_code == 303, refusal(answer)
         if accept:
             self.press(f"{answer.location}/accept")

@@ -11,12 +11,15 @@ from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.bodies.queries import get_body_by_id
+from govern.services.attachments.queries import read_paper
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_department_by_id, in_cluster_language, today_here
+from govern.standards.actions.files import copy_file
 from govern.standards.actions.reminders import count_soon
 from govern.standards.actions.standards import found_standard
 from govern.standards.models import Edition, Standard
 from govern.standards.queries.amendments import list_threatened
+from govern.standards.queries.documents import find_edition_paper
 from govern.standards.queries.editions import is_free_label, list_courses, list_reviewer_ids
 from govern.standards.queries.faults import faults_of
 from govern.standards.queries.laws import list_instruments
@@ -33,6 +36,7 @@ from govern.voting.bylaws.queries.profiles import find_assembly_profile, find_pr
 from govern.voting.votes.actions.motions import draft_motion, revise_motion
 from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.models import Decision, Motion, Vote
+from govern.voting.votes.queries.main_document import find_main_paper
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.rules.figures import split
@@ -173,12 +177,14 @@ def move_edition(actor: Actor, standard: Standard, edition: Edition, *, mover: s
     """Make the draft a motion: from now on its text is discussed, amended and voted on as that of any other."""
     _check_draft(edition)
     shares = dict.fromkeys(list_reviewer_ids(standard), 0)
+    paper = find_edition_paper(edition, edition.text)
     motion = draft_motion(
         actor,
         title=title_of_motion(edition),
         text=without_asides(edition.text),
         mover=mover,
         subjects=[name_subject(edition, SubjectDraft(kind="standard", code="", title="", shares=shares))],
+        file=read_paper(paper) if paper else None,
     )
     edition.motion_id = motion.id
     db.session.flush()
@@ -221,3 +227,4 @@ def enter_adopted(decision: Decision, vote: Vote, _profile: RuleProfile, subject
         standard = found_standard(SYSTEM, code=code, title=subject.title, reviewers=reviewers)
     edition = draft_edition(SYSTEM, standard, label=label, text=get_motion(vote.motion_id).text)
     edition.motion_id = vote.motion_id
+    copy_file(SYSTEM, edition, find_main_paper(vote.motion_id, edition.text))

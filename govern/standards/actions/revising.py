@@ -14,6 +14,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.services.attachments.queries import read_paper
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 from govern.standards.actions.editions import (
@@ -23,31 +24,36 @@ from govern.standards.actions.editions import (
     store_edition,
     title_of_motion,
 )
-from govern.standards.models import Revision, UndoPoint
-from govern.standards.queries.amendments import list_lapsing, list_threatened, read_last_moved
-from govern.standards.queries.editions import Draft, find_earlier, list_courses
-from govern.standards.queries.revisions import (
-    annotate,
-    find_last_seen,
-    propose_origins,
-    text_to_store,
-    words_of_version,
+from govern.standards.actions.files import erase_other_files
+from govern.standards.models import Edition, Revision, UndoPoint
+from govern.standards.queries.amendments import (
+    AdoptedAmendment,
+    list_lapsing,
+    list_missing_from_checklist,
+    list_threatened,
+    read_last_moved,
 )
+from govern.standards.queries.documents import find_edition_paper, with_amendments
+from govern.standards.queries.editions import Course, Draft, find_earlier, list_courses
+from govern.standards.queries.revisions import annotate, find_last_seen, propose_origins, text_to_store
 from govern.standards.queries.stated_numbers import StatedNumbers, follows_file, read_stated_numbers
 from govern.standards.rules.blocks import Block, read_blocks, without_asides, write_blocks
 from govern.standards.rules.clauses import read_clauses
 from govern.standards.rules.corrections import LineCorrection, follow, read_corrections, with_blocks
+from govern.standards.rules.document import is_whole
 from govern.standards.rules.faults import still_open
 from govern.standards.rules.lineage import Correction, hand_on_proofs
 from govern.standards.rules.pairing import follow_passages
 from govern.standards.rules.reading import Reading
-from govern.standards.rules.revision_notes import read_notes, with_notes
+from govern.standards.rules.revision_notes import OfMotion, read_notes, with_notes
 from govern.texts.asides import Aside
 from govern.voting.votes.actions.motions import revise_motion
 from govern.voting.votes.models import Motion
+from govern.voting.votes.queries.motions import list_versions_of
 from govern.voting.votes.queries.subjects import subjects_of
-from govern.voting.votes.queries.votes import lock_motion
+from govern.voting.votes.queries.votes import get_motion, lock_motion
 from govern.voting.votes.rules.figures import split
+from govern.voting.votes.rules.main_document import MainDocument, document_of, with_document, without_document
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,22 +81,46 @@ class Corrected:
 
 
 def bring_text(actor: Actor, draft: Draft, reading: Reading) -> None:
-    """Put a whole new text in the place of the draft's. That of a motion waits to be confirmed."""
+    """Put a whole typed text in the place of the draft's. That of a motion waits to be confirmed."""
+    document = document_of(draft.text)
+    if document and (draft.motion or _has_own_amendments(draft, document)):
+        raise InputError(_("Members have been given a document for this edition. Upload a file to replace it."))
+    replace_text(actor, draft, follow_reading(draft, reading), reading.stated_edition)
+
+
+def _has_own_amendments(draft: Draft, document: MainDocument) -> bool:
+    another_file = replace(document, sha256="")
+    return bool(with_amendments(list_courses(today_here()), draft, another_file).amendments)
+
+
+def follow_reading(draft: Draft, reading: Reading) -> str:
+    """Return the text that was read, with the codes, sources, proofs and corrections of the one that it replaces."""
     # This supplies the sources and proofs that a wrong file has put out of the draft.
     fallback = ""
     earlier = find_earlier(list_courses(today_here()), draft.edition)
-    if draft.motion and draft.is_waiting:
+    if draft.motion and (draft.is_waiting or is_whole(draft.text)):
         fallback = split(draft.motion.text).words
-    elif earlier:
+    if earlier and (not fallback or is_whole(fallback)):
         fallback = earlier.text
     # A motion has no corrections beside its text, but the draft that it was made from still has them.
     corrections = read_corrections(draft.text) or read_corrections(draft.edition.text)
     if earlier and not corrections:
         corrections = read_corrections(earlier.edition.text)
-    text = reading.following(draft.text, fallback, corrections).text
-    _store(actor, draft, annotate(draft.edition, text, draft.text))
-    confirmed = read_stated_numbers(draft.edition).confirmed if draft.motion else reading.stated_edition
-    note_stated_numbers(actor, draft.edition, StatedNumbers(confirmed, reading.stated_edition))
+    # The one clause for a whole document has nothing to hand on.
+    current, fallback = ["" if is_whole(text) else text for text in (draft.text, fallback)]
+    return reading.following(current, fallback, corrections).text
+
+
+def replace_text(actor: Actor, draft: Draft, text: str, stated_edition: str) -> None:
+    """Store a whole new text, with its own document or none. ``stated_edition`` is the number that it gives itself."""
+    _store(actor, draft, annotate(draft.edition, text, without_document(draft.text)))
+    _erase_unused_files(actor, draft)
+    confirmed = read_stated_numbers(draft.edition).confirmed if draft.motion else stated_edition
+    note_stated_numbers(actor, draft.edition, StatedNumbers(confirmed, stated_edition))
+
+
+def _erase_unused_files(actor: Actor, draft: Draft) -> None:
+    erase_other_files(actor, draft.edition, draft.text, draft.motion.text if draft.motion else "")
 
 
 def correct_draft(actor: Actor, draft: Draft, corrected: Corrected, decisions: Decisions) -> None:
@@ -127,14 +157,17 @@ def write_draft(actor: Actor, draft: Draft, blocks: Sequence[Block], decisions: 
     # The same paragraphs may be laid out differently when they are written anew, which would be a change.
     if [block.stored for block in blocks] != [block.stored for block in read_blocks(text)]:
         text = text_to_store(with_blocks(text, blocks))
-    text = annotate(draft.edition, text, draft.text, decisions.corrections)
     if draft.motion:
         lock_motion(draft.motion.id)
+    if document := document_of(draft.text):
+        text = with_document(text, with_amendments(list_courses(today_here()), draft, document))
+    text = annotate(draft.edition, text, draft.text, decisions.corrections)
     text = _settle_amendments(draft, text, decisions)
     if draft.motion and _is_ready(draft, text, decisions):
-        _publish(actor, draft.motion, without_asides(text))
+        _publish(actor, draft.edition, draft.motion, without_asides(text))
         draft.edition.revision = None
         db.session.flush()
+        _erase_unused_files(actor, draft)
         _confirm_number(actor, draft)
     elif text != draft.text:
         _store(actor, draft, text)
@@ -173,15 +206,22 @@ def _with_proofs_handed_on(draft: Draft, blocks: Sequence[Block], decisions: Dec
 def _settle_amendments(draft: Draft, text: str, decisions: Decisions) -> str:
     """Return the text with the amendments put back that are to be kept, and a note of those that it undoes."""
     courses = list_courses(today_here())
+    if decisions.confirmed:
+        # These stay listed in front of the document, so there is nothing to ask.
+        for missing in list_missing_from_checklist(courses, draft.edition, text):
+            text = _restore(courses, draft, text, missing)
     for threatened in list_threatened(courses, draft.edition, text):
-        is_kept = threatened.amendment.id in decisions.keep
-        if is_kept:
-            blocks = threatened.amended.restore(read_blocks(text), read_last_moved(courses, draft.edition))
-            text = annotate(draft.edition, text_to_store(with_blocks(text, blocks)), text)
+        if threatened.amendment.id in decisions.keep:
+            text = _restore(courses, draft, text, threatened)
         elif threatened.amendment.id in decisions.undo:
             notes = read_notes(text)
             text = with_notes(text, replace(notes, undone=notes.undone | {threatened.name}))
     return text
+
+
+def _restore(courses: Sequence[Course], draft: Draft, text: str, adopted: AdoptedAmendment) -> str:
+    blocks = adopted.amended.restore(read_blocks(text), read_last_moved(courses, draft.edition))
+    return annotate(draft.edition, text_to_store(with_blocks(text, blocks)), text)
 
 
 def _is_ready(draft: Draft, text: str, decisions: Decisions) -> bool:
@@ -207,17 +247,13 @@ def _store(actor: Actor, draft: Draft, text: str) -> None:
     record(actor, "edition.revision_drafted", "edition", edition.id, after=after)
 
 
-def _publish(actor: Actor, motion: Motion, text: str) -> None:
+def _publish(actor: Actor, edition: Edition, motion: Motion, text: str) -> None:
     """Make the text the next version of the motion. Comments and undecided amendments move with their clauses."""
     current = split(motion.text).words
     if seen := find_last_seen(motion):
-        notes = replace(read_notes(text), seen=seen)
-        text = with_notes(text, notes)
-        seen_text = words_of_version(seen)
-        # The text that went out is put back to the letter, so that its notice holds again.
-        if read_blocks(text) == read_blocks(seen_text) and notes == replace(read_notes(seen_text), seen=seen):
-            text = seen_text
+        text = _as_it_went_out(with_notes(text, replace(read_notes(text), seen=seen)), seen)
     if text != current:
+        paper = find_edition_paper(edition, text)
         revise_motion(
             actor,
             motion,
@@ -226,7 +262,19 @@ def _publish(actor: Actor, motion: Motion, text: str) -> None:
             mover=motion.mover,
             subjects=subjects_of(motion.id),
             successors=follow_passages(current, text),
+            file=read_paper(paper) if paper else None,
         )
+
+
+def _as_it_went_out(text: str, seen: OfMotion) -> str:
+    """Return to the letter a version with the same content, as noticed or as amended, so that its notice holds."""
+    for version in list_versions_of(get_motion(seen.motion_id)):
+        words = split(version.text).words
+        if version.number < seen.number or document_of(words) != document_of(text):
+            continue
+        if read_blocks(words) == read_blocks(text) and replace(read_notes(words), seen=seen) == read_notes(text):
+            return words
+    return text
 
 
 def discard_revision(actor: Actor, draft: Draft) -> None:
@@ -235,6 +283,7 @@ def discard_revision(actor: Actor, draft: Draft) -> None:
         draft.edition.revision = None
         db.session.flush()
         record(actor, "edition.revision_discarded", "edition", draft.edition.id)
+        _erase_unused_files(actor, draft)
         confirmed = read_stated_numbers(draft.edition).confirmed
         note_stated_numbers(actor, draft.edition, StatedNumbers(confirmed, confirmed))
 

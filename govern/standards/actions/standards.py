@@ -15,6 +15,7 @@ from govern.services.audit.actions import record
 from govern.services.cluster.models import Department
 from govern.services.deletions.actions import delete_unused
 from govern.services.deletions.queries import Deletion
+from govern.standards.actions.files import erase_other_files
 from govern.standards.models import Edition, Gap, Standard, StandardReviewer, Waiting
 from govern.standards.queries.editions import has_namesake, is_unused, list_reviewer_ids
 from govern.standards.rules.codes import check_code, parts_of
@@ -87,6 +88,7 @@ def remove_standard(actor: Actor, standard: Standard) -> None:
     db.session.execute(db.delete(StandardReviewer).where(StandardReviewer.standard_id == standard.id))
     for edition in db.session.scalars(db.select(Edition).where(Edition.standard_id == standard.id)).all():
         record(actor, "edition.deleted", "edition", edition.id, after={"label": edition.label})
+        erase_other_files(actor, edition)
         db.session.delete(edition)
     db.session.flush()
     # Its adoption may have been undone since these were counted.
@@ -131,4 +133,5 @@ def deletion_of_edition(edition: Edition) -> Deletion:
 def delete_edition(actor: Actor, edition: Edition) -> None:
     """Delete a draft that was never moved. The editions in force stay as they are."""
     delete_unused(deletion_of_edition(edition))
+    erase_other_files(actor, edition)
     record(actor, "edition.deleted", "edition", edition.id, after={"label": edition.label})

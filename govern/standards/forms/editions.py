@@ -3,13 +3,20 @@
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf.file import FileField
-from wtforms import IntegerField, SelectField, StringField, TextAreaField
+from wtforms import BooleanField, IntegerField, SelectField, StringField, TextAreaField
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from govern.kernel.errors import InputError
 from govern.services.cluster.queries import country_here
+from govern.services.files.rules.uploads import TEXT, type_of
+from govern.standards.actions.documents import NewDocument, read_checklist
+from govern.standards.rules.clauses import read_clauses
+from govern.standards.rules.document import wants_checklist
 from govern.standards.rules.reading import LONGEST, Reading, read_standard
-from govern.texts.files import read_file
+from govern.texts.asides import Brought
+from govern.texts.files import decode, read_file
+from govern.voting.votes.actions.main_document import read_main_document
+from govern.voting.votes.rules.main_document import document_of
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, EditForm, Required, text_value
 
@@ -26,26 +33,45 @@ class StandardForm(EditForm):
 class TextFields:
     """A whole text as its authors have it."""
 
-    file = FileField(
-        _l("File"),
-        description=_l(
-            "Word, PDF, Markdown or plain text. An address hidden behind a link in Word or PDF is not kept."
-        ),
-    )
+    file = FileField(_l("File"))
     text = TextAreaField(_l("Or paste the text"))
+    # The forms of releases before 0.6.0 lack this, and their files are still taken as typed texts.
+    as_document = BooleanField()
 
-    def read(self) -> Reading | None:
-        """Return what the file or the pasted text proposes, or None without either. Refuse what cannot be read."""
+    def read(self, replaced: str = "") -> NewDocument | Reading | None:
+        """Return the file or the pasted text, or None without either. Refuse what cannot be read.
+
+        ``replaced`` is the text in whose place it comes, which says how members are to answer a document.
+        """
         if not self.file.data and not text_value(self.text):
             return None
         if self.file.data and text_value(self.text):
             raise InputError(_("Choose a file or paste the text, not both."))
-        if self.file.data:
-            reading = read_standard(read_file(self.file.data.read(), LONGEST, country_here()))
-        else:
-            reading = read_standard(self.text.data or "")
-        reading.check()
-        return reading
+        if not self.file.data:
+            return _read_typed(self.text.data or "")
+        content = self.file.data.read()
+        is_document = self.as_document.data or document_of(replaced) is not None
+        if not is_document or _is_in_notation(content):
+            return _read_typed(read_file(content, LONGEST, country_here()))
+
+        read = read_main_document(self.file.data.filename, content)
+        # A scan has no clauses to read. Its page says that members answer once, and what that ends.
+        if wants_checklist(replaced) and read.reading.layout.pieces:
+            return NewDocument(read, read_checklist(read.file))
+        return NewDocument(read)
+
+
+def _read_typed(brought: Brought | str) -> Reading:
+    reading = read_standard(brought)
+    reading.check()
+    return reading
+
+
+def _is_in_notation(content: bytes) -> bool:
+    """Return whether a file holds clauses as Govern exports them. That is no document for people to read."""
+    if type_of(content, ".txt") != TEXT:
+        return False
+    return bool(read_clauses(decode(content, country_here())))
 
 
 class NewStandardForm(StandardForm, TextFields):

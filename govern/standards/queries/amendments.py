@@ -11,6 +11,7 @@ from govern.standards.models import Edition
 from govern.standards.queries.editions import Course, list_attempts
 from govern.standards.rules.amended import Amended
 from govern.standards.rules.blocks import Block, read_blocks
+from govern.standards.rules.document import is_checklist, is_whole
 from govern.standards.rules.pairing import follow_passages
 from govern.standards.rules.revision_notes import OfMotion, read_notes
 from govern.voting.discussion.models import Amendment
@@ -19,6 +20,7 @@ from govern.voting.discussion.rules.amendments import AmendmentState
 from govern.voting.votes.models import Motion, TextVersion
 from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.rules.figures import split
+from govern.voting.votes.rules.main_document import document_of
 
 
 class AdoptedAmendment(NamedTuple):
@@ -58,7 +60,18 @@ def list_undone(courses: Sequence[Course], edition: Edition, text: str) -> list[
 
 
 def list_threatened(courses: Sequence[Course], edition: Edition, text: str) -> list[AdoptedAmendment]:
-    """Return the adopted amendments that the text would undo without saying so."""
+    """Return the adopted amendments that a typed text would undo without saying so. No document can undo one."""
+    return [] if document_of(text) else _list_missing(courses, edition, text)
+
+
+def list_missing_from_checklist(courses: Sequence[Course], edition: Edition, text: str) -> list[AdoptedAmendment]:
+    """Return the amendments to clauses that a checklist has lost, because it was read from a file without them."""
+    if not is_checklist(text):
+        return []
+    return [each for each in _list_missing(courses, edition, text) if not any(map(is_whole, each.amended.texts))]
+
+
+def _list_missing(courses: Sequence[Course], edition: Edition, text: str) -> list[AdoptedAmendment]:
     adopted = list_adopted_amendments(list_attempts(courses, edition))
     if not adopted:
         return []

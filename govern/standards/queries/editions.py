@@ -19,6 +19,7 @@ from govern.kernel.texts import caseless
 from govern.reviews.queries.effects import states_of
 from govern.reviews.queries.reviews import Correspondence
 from govern.reviews.rules.effects import Effect
+from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.standards.models import Edition, Standard, StandardReviewer
 from govern.standards.rules.clauses import Clause, read_clauses
@@ -84,6 +85,8 @@ class Draft:
     motion: Motion | None = None
     is_fixed: bool = False
     """It is no draft any more, and is only asked for so that its address can lead on."""
+    courses: Sequence["Course"] | None = None
+    """All editions, where they had to be read to find it."""
 
     @property
     def body_id(self) -> int | None:
@@ -109,8 +112,11 @@ def get_draft(edition_id: int) -> Draft:
     edition = fetch(Edition, edition_id)
     if edition.motion_id is None and edition.adopted_on is None:
         return Draft(edition.standard, edition)
-    course = next(course for course in list_courses(today_here()) if course.edition.id == edition_id)
-    return _moved_draft(course)
+    courses = list_courses(today_here())
+    course = next(course for course in courses if course.edition.id == edition_id)
+    if course.vote is None or not course.is_editable:
+        raise NotFoundError
+    return Draft(course.standard, course.edition, get_motion(course.vote.motion_id), courses=courses)
 
 
 def get_draft_to_show(edition_id: int) -> Draft:
@@ -120,12 +126,6 @@ def get_draft_to_show(edition_id: int) -> Draft:
         return get_draft(edition_id)
     except NotFoundError:
         return Draft(edition.standard, edition, is_fixed=True)
-
-
-def _moved_draft(course: "Course") -> Draft:
-    if course.vote is None or not course.is_editable:
-        raise NotFoundError
-    return Draft(course.standard, course.edition, get_motion(course.vote.motion_id))
 
 
 @dataclass(frozen=True, slots=True)
@@ -277,6 +277,11 @@ def _adoption_order(adopted: AdoptedEdition) -> tuple[date, int]:
 def list_reviewer_ids(standard: Standard) -> Sequence[int]:
     own = select(StandardReviewer.department_id).where(StandardReviewer.standard_id == standard.id)
     return db.session.scalars(own.order_by(StandardReviewer.department_id)).all()
+
+
+def list_reviewer_names(standard: Standard) -> Sequence[str]:
+    own = select(Department.name).join(StandardReviewer).where(StandardReviewer.standard_id == standard.id)
+    return db.session.scalars(own.order_by(Department.id)).all()
 
 
 def is_unused(standard: Standard) -> bool:

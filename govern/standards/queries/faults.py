@@ -16,7 +16,8 @@ from govern.standards.queries.editions import Course, find_course, find_earlier,
 from govern.standards.queries.laws import list_instruments
 from govern.standards.rules.blocks import read_blocks
 from govern.standards.rules.clauses import read_clauses
-from govern.standards.rules.faults import faults_in, faults_in_blocks, turned_round
+from govern.standards.rules.document import is_whole
+from govern.standards.rules.faults import faults_in, faults_in_blocks, lacks_source, turned_round
 from govern.standards.rules.revision_notes import read_notes
 from govern.voting.votes.models import Motion
 from govern.voting.votes.queries.subjects import subjects_of
@@ -56,8 +57,17 @@ def _find_unfinished(courses: Sequence[Course], motion: Motion) -> list[str]:
     return []
 
 
-def faults_of(text: str, standard_code: str, instruments: Collection[str], courses: Sequence[Course]) -> list[str]:
-    """Return a sentence for each fault in a new text of this standard. ``instruments`` are the codes of all laws."""
+def faults_of(
+    text: str,
+    standard_code: str,
+    instruments: Collection[str],
+    courses: Sequence[Course],
+    categories: Collection[str] = (),
+) -> list[str]:
+    """Return a sentence for each fault in a new text of this standard.
+
+    ``instruments`` are the codes of all laws. Pass those of the ``categories`` if they are read.
+    """
     editions = [adopted for adopted in list_adopted(courses) if adopted.standard.code == standard_code]
     not_annulled = [adopted for adopted in editions if adopted.until is None]
     newest = max(not_annulled, key=lambda adopted: adopted.adopted_on, default=None)
@@ -70,8 +80,12 @@ def faults_of(text: str, standard_code: str, instruments: Collection[str], cours
         for clause in adopted.clauses:
             if clause.code not in current_codes:
                 retired[clause.code] = clause.hash
-    categories = [category.code for category in list_categories()]
+    categories = categories or [category.code for category in list_categories()]
     faults = faults_in(read_clauses(text), instruments=instruments, categories=categories, retired=retired)
+    if is_whole(text):
+        # Its one clause only points to the document, which names its own sources.
+        excused = {lacks_source(clause) for clause in read_clauses(text)}
+        faults = [fault for fault in faults if fault not in excused]
     return [*faults_in_blocks(read_blocks(text)), *faults]
 
 

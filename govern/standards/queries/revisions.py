@@ -4,10 +4,13 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from govern import texts
+from govern.kernel.messages import gettext as _
+from govern.kernel.messages import ngettext
 from govern.people.members.queries.categories import list_categories
 from govern.services.cluster.queries import today_here
 from govern.standards.models import Edition
 from govern.standards.queries.amendments import AdoptedAmendment, list_undone
+from govern.standards.queries.documents import as_amendments
 from govern.standards.queries.editions import (
     AdoptedEdition,
     Course,
@@ -22,13 +25,15 @@ from govern.standards.queries.laws import list_instruments
 from govern.standards.rules.blocks import Block, clause_block, read_blocks
 from govern.standards.rules.changes import Change, list_changes, lost_references
 from govern.standards.rules.clauses import spell_out
+from govern.standards.rules.document import describe_answering, is_whole, list_answered_changes, trace_whole
 from govern.standards.rules.levels import Level
 from govern.standards.rules.lineage import Correction, correct, trace
 from govern.standards.rules.revision_notes import OfMotion, Origin, read_notes, with_notes, without_notes
 from govern.voting.votes.models import Motion
-from govern.voting.votes.queries.motions import count_versions, get_version_text
+from govern.voting.votes.queries.motions import count_versions, find_noticed_text, find_version_at, get_version_text
 from govern.voting.votes.queries.votes import get_motion, votes_of
 from govern.voting.votes.rules.figures import split
+from govern.voting.votes.rules.main_document import document_of, with_document
 
 
 def text_to_store(text: str) -> str:
@@ -41,6 +46,8 @@ def text_to_store(text: str) -> str:
 
 def propose_origins(earlier: AdoptedEdition, blocks: Sequence[Block], previous: str) -> dict[str, Origin]:
     """Return where each clause comes from, with what was decided in the ``previous`` version of the draft."""
+    if is_whole(earlier.text) or is_whole(previous):
+        return trace_whole(earlier.text, document_of(previous), blocks)
     notes = read_notes(previous)
     saved = notes.origins if notes.follows == earlier.edition.label else {}
     return trace(read_blocks(earlier.text), blocks, _with_open_as_clauses(previous), saved)
@@ -58,13 +65,22 @@ def _with_open_as_clauses(text: str) -> list[Block]:
 
 
 def annotate(edition: Edition, text: str, previous: str, corrections: Mapping[str, Correction] | None = None) -> str:
-    """Return the next version of an edition's text with its notes, which carry on from those of the ``previous``."""
+    """Return the next version of an edition's text with its notes, which carry on from those of the ``previous``.
+
+    So does its document, unless the text names one itself.
+    """
+    document = document_of(text) or document_of(previous)
+    text = with_document(text, document)
+    previous = with_document(previous, document)
     courses = list_courses(today_here())
     earlier = find_earlier(courses, edition)
     blocks = _with_open_as_clauses(text)
     notes = replace(read_notes(previous), follows="", origins={})
     if earlier:
         proposed = propose_origins(earlier, blocks, previous)
+        # Nobody can say that an answer to the whole holds for another document.
+        if is_whole(text) or is_whole(earlier.text):
+            corrections = None
         origins = correct(read_blocks(earlier.text), blocks, proposed, corrections or {})
         notes = replace(notes, follows=earlier.edition.label, origins=origins)
     undone = [each.name for each in list_undone(courses, edition, previous) if not each.amended.is_kept_in(blocks)]
@@ -74,6 +90,10 @@ def annotate(edition: Edition, text: str, previous: str, corrections: Mapping[st
 def annotate_amended(motion: Motion, words: str) -> str:
     """Bring the notes up to date with an amendment, which so resets the mark of what it changes."""
     previous = split(motion.text).words
+    document = document_of(words)
+    if document and document == document_of(previous):
+        # The document prevails over its clauses, so a change to one of them has to stand in front of it too.
+        words = with_document(words, document.amended(*as_amendments(list_changes(previous, words))))
     if without_notes(previous) == previous:
         return words
     course = find_course(list_courses(today_here()), motion.id)
@@ -81,10 +101,14 @@ def annotate_amended(motion: Motion, words: str) -> str:
 
 
 def find_last_seen(motion: Motion) -> OfMotion | None:
-    """Return the version of a prepared text that members could read last, or None if they have seen none."""
+    """Return the last version of a text that was sent to members, or None. An amendment is sent to nobody."""
     version = count_versions(motion)
-    if any(vote.announced_at or vote.opens_at for vote in votes_of(motion.id)):
-        return OfMotion(version, motion.id)
+    for vote in reversed(votes_of(motion.id)):
+        if vote.opens_at:
+            return OfMotion(version, motion.id)
+        if vote.announced_at:
+            noticed = find_version_at(motion.id, vote.announced_at)
+            return OfMotion(noticed.number if noticed else version, motion.id)
     if version == 1 and motion.follows_id:
         return find_last_seen(get_motion(motion.follows_id))
     return read_notes(motion.text).seen
@@ -107,8 +131,33 @@ class Comparison:
     undone: Sequence[AdoptedAmendment]
     lost: Sequence[tuple[Block, str]]
     overtaking: AdoptedEdition | None = None
+    has_document: bool = False
+    """The changes are only those of what members answer, so no count of them is complete."""
+    notes: Sequence[str] = ()
+    """What becomes of members' answers, where the changes do not show it."""
+
+    @property
+    def edition_heading(self) -> str:
+        label = self.earlier.edition.label if self.earlier else ""
+        if self.has_document:
+            return _("What members answer: changes from edition %(label)s", label=label)
+        return ngettext(
+            "%(num)s change from edition %(label)s",
+            "%(num)s changes from edition %(label)s",
+            len(self.changes),
+            label=label,
+        )
+
+    @property
+    def draft_heading(self) -> str:
+        if self.has_document:
+            return _("What members answer: changes since the previous draft")
+        count = len(self.since_draft)
+        return ngettext("%(num)s change since the previous draft", "%(num)s changes since the previous draft", count)
 
     def __bool__(self) -> bool:
+        if self.has_document:
+            return bool(self.changes or self.since_draft or self.notes or self.overtaking)
         return bool(self.earlier or self.since_draft or self.undone)
 
 
@@ -121,12 +170,9 @@ def compare_motion(courses: Sequence[Course], motion_id: int, text: str) -> Comp
     words = split(text).words
     replaced = find_earlier(courses, edition)
     earlier = find_followed(list_adopted(courses), edition, words) or replaced
-    changes = list_changes(earlier.text, words, earlier.edition.label) if earlier else ()
-    seen = read_notes(words).seen
-    since_draft: Sequence[Change] = ()
-    # Notes could be typed into a plain motion, and must not open the text of just any other.
-    if seen and seen.motion_id in list_attempts(courses, edition):
-        since_draft = list_changes(words_of_version(seen), words)
+    changes = list_answered_changes(earlier.text, words, earlier.edition.label) if earlier else ()
+    seen_text = _find_seen_words(courses, course, motion_id, words)
+    since_draft = list_answered_changes(seen_text, words) if seen_text else ()
     is_overtaken = earlier and replaced and replaced is not earlier and replaced.adopted_on >= earlier.adopted_on
     return Comparison(
         earlier=earlier,
@@ -135,4 +181,19 @@ def compare_motion(courses: Sequence[Course], motion_id: int, text: str) -> Comp
         undone=list_undone(courses, edition, words),
         lost=list(lost_references(changes or since_draft, read_blocks(words))),
         overtaking=replaced if is_overtaken else None,
+        has_document=document_of(words) is not None,
+        notes=describe_answering(earlier.text if earlier else "", seen_text, words),
     )
+
+
+def _find_seen_words(courses: Sequence[Course], course: Course, motion_id: int, words: str) -> str:
+    """Return the draft that members were sent before this text, or "" if there was none."""
+    seen = read_notes(words).seen
+    # Notes could be typed into a plain motion, and must not open the text of just any other.
+    if seen and seen.motion_id in list_attempts(courses, course.edition):
+        return words_of_version(seen)
+    # Amendments alone leave no note. Those to a document are listed in front of it.
+    vote = course.vote
+    if vote is None or vote.motion_id != motion_id or vote.declared_at or document_of(words):
+        return ""
+    return split(find_noticed_text(vote) or "").words

@@ -1,7 +1,7 @@
 """The answers, evidence and agreements that a new edition would end. Only the secretariat is shown them."""
 
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from govern.services.cluster.queries import today_here
@@ -32,10 +32,14 @@ class Stake:
 
 @dataclass(frozen=True, slots=True)
 class Stakes:
-    """What rests on each clause of an edition, by code, and how much of it all would end."""
+    """What rests on each clause of an edition, by code, and how much of it all would end.
+
+    ``lost``: member and title of each piece of evidence and agreement among that.
+    """
 
     by_code: Mapping[str, Stake]
     ending: Stake
+    lost: Sequence[tuple[str, str]]
 
 
 def count_stakes(catalogue: Catalogue, earlier: AdoptedEdition, heirs: Mapping[str, Clause]) -> Stakes:
@@ -45,6 +49,7 @@ def count_stakes(catalogue: Catalogue, earlier: AdoptedEdition, heirs: Mapping[s
     book = read_book(catalogue, Answer.standard_id == standard_id, in_effect(today), serves(standard_id))
     by_code: defaultdict[str, Stake] = defaultdict(Stake)
     ending = Stake()
+    names = {}
     for member in list_parties(today):
         pair = (member.id, standard_id)
         answered = book.complies_with.get(pair, frozenset()).union(book.objections.get(pair, {}))
@@ -53,8 +58,9 @@ def count_stakes(catalogue: Catalogue, earlier: AdoptedEdition, heirs: Mapping[s
             for proof in book.proofs_of(member, question):
                 pieces = stake.evidence if proof.partner_id is None else stake.agreements
                 pieces.add(proof.original_id)
+                names[proof.original_id] = (proof.owner, proof.title)
             by_code[question.clause.code].add(stake)
             heir = heirs.get(question.clause.code)
             if heir is None or not heir.binds_category(member.category_code):
                 ending.add(stake)
-    return Stakes(by_code, ending)
+    return Stakes(by_code, ending, sorted(names[key] for key in ending.evidence | ending.agreements))

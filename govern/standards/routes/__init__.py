@@ -5,6 +5,7 @@ from govern.standards.routes import (
     commitments,
     comparisons,
     corrections,
+    documents,
     drafts,
     evidence,
     founding,

@@ -6,7 +6,7 @@ from flask_babel import gettext as _
 from flask_babel import ngettext
 
 from govern import texts
-from govern.services.notifications.actions.changes import quote_difference
+from govern.services.notifications.actions.changes import MOST_CHANGES, quote_difference
 from govern.services.notifications.rules.shape import Item, Listing, Part
 from govern.standards.queries.revisions import Comparison
 from govern.standards.rules.changes import Change
@@ -24,25 +24,18 @@ def describe_changes(comparison: Comparison, sides: Sides, *, is_held_again: boo
     for undone in comparison.undone:
         parts.append(_("This text undoes amendment %(number)s, which had been adopted.", number=undone.name.number))
     if comparison.since_draft and not is_held_again:
-        count = len(comparison.since_draft)
-        heading = ngettext("%(num)s change since the previous draft", "%(num)s changes since the previous draft", count)
-        parts.append(Listing(_quote(comparison.since_draft, sides), heading))
-    if comparison.earlier and comparison.changes:
-        heading = ngettext(
-            "%(num)s change from edition %(label)s",
-            "%(num)s changes from edition %(label)s",
-            len(comparison.changes),
-            label=comparison.earlier.edition.label,
-        )
-        parts.append(Listing(_quote(comparison.changes, sides), heading))
-    return parts
+        # Whoever read the notice must learn of each of these without opening the ballot.
+        parts.append(Listing(_quote(comparison.since_draft, sides, MOST_CHANGES), comparison.draft_heading))
+    if comparison.changes:
+        parts.append(Listing(_quote(comparison.changes, sides, MOST_QUOTED), comparison.edition_heading))
+    return [*parts, *comparison.notes]
 
 
-def _quote(changes: Sequence[Change], sides: Sides) -> list[Item]:
+def _quote(changes: Sequence[Change], sides: Sides, most: int) -> list[Item]:
     items = []
     # A clause that is asked again in the same words is explained only by its changed definition.
     unexplained = " ".join(change.block.words for change in changes if change.is_asked_again and not change.is_reworded)
-    for change in sorted(changes, key=lambda change: _rank(change, unexplained))[:MOST_QUOTED]:
+    for change in sorted(changes, key=lambda change: _rank(change, unexplained))[:most]:
         difference = Difference([shorten_part(part) for part in sides(change)])
         if change.is_reworded or change.numbers:
             items.append(quote_difference(difference))

@@ -13,12 +13,12 @@ from govern.standards.forms.preview import CorrectionForm
 from govern.standards.forms.revision import read_decisions
 from govern.standards.queries.editions import Draft, get_draft, has_namesake
 from govern.standards.routes.blueprint import bp
-from govern.standards.routes.draft_page import asks_name, draft_page, taken_codes
+from govern.standards.routes.draft_page import asks_name, choices_of, draft_page, taken_codes
 from govern.standards.routes.drafts import read_answers, take_name_and_source
 from govern.standards.routes.notation import wording
 from govern.standards.rules.access import may_draft_standard
 from govern.standards.rules.blocks import Block, read_blocks
-from govern.standards.rules.choices import keep_confirmed, list_choices
+from govern.standards.rules.choices import keep_confirmed
 from govern.standards.rules.correcting import Corrector
 from govern.standards.rules.corrections import Action, read_corrections, read_file_asides
 from govern.standards.rules.lines import Line, all_lines
@@ -97,7 +97,7 @@ def _rename_with_title(draft: Draft, before: Block, after: Block) -> None:
 def _as_answered(draft: Draft, form: CorrectionForm) -> Sequence[Block]:
     """Return the paragraphs with the page's choices. While none is changed they stay proposals, and follow the text."""
     blocks = read_blocks(draft.text)
-    offered = list_choices(blocks, wording().categories)
+    offered = choices_of(draft)
     is_relabelled = any(level != blocks[at].suggested for at, level in form.read_levels(blocks).items())
     if is_relabelled or form.insisted.data or form.apply_to(offered, wording().categories) != offered:
         return read_answers(draft, form, confirm=False)

@@ -8,10 +8,20 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern import texts
+from govern.services.attachments.queries import papers_of
 from govern.services.cluster.queries import translated_for
 from govern.standards.forms.editions import EditionForm
 from govern.standards.forms.preview import PreviewForm, name_of, value_of
-from govern.standards.queries.editions import Draft, find_course, has_namesake, is_unused, list_adopted
+from govern.standards.queries.documents import compare_with_edition, find_edition_paper, with_amendments
+from govern.standards.queries.editions import (
+    Draft,
+    find_course,
+    find_earlier,
+    has_namesake,
+    is_unused,
+    list_adopted,
+    list_reviewer_names,
+)
 from govern.standards.queries.faults import faults_of
 from govern.standards.queries.stated_numbers import follows_file, read_stated_numbers
 from govern.standards.routes import labels
@@ -20,13 +30,18 @@ from govern.standards.routes.revision import describe_revision
 from govern.standards.rules.access import may_manage_standards
 from govern.standards.rules.audiences import CategoryNames
 from govern.standards.rules.blocks import Block, read_blocks, with_source
-from govern.standards.rules.choices import TEXT, list_choices, list_questions, resolve, settle
+from govern.standards.rules.choices import TEXT, Choice, list_choices, list_questions, resolve, settle
 from govern.standards.rules.clauses import Basis, Relation, common_bases, read_clauses
 from govern.standards.rules.corrections import read_corrections, read_file_asides
+from govern.standards.rules.document import is_checklist
 from govern.standards.rules.faults import lacks_source, says_opposite, still_open, stray_duties, turned_round
 from govern.standards.rules.lines import is_safe_to_repeat, list_like, list_lines
 from govern.texts.asides import Why
+from govern.texts.layout import UNKNOWN
 from govern.voting.bylaws.rules.access import may_write_bylaws
+from govern.voting.votes.queries.main_document import compare_files, find_main_paper
+from govern.voting.votes.routes.main_document import draw_document
+from govern.voting.votes.rules.main_document import document_of, with_document
 from govern.web.access import actor
 from govern.web.pages import page
 
@@ -64,7 +79,9 @@ def draft_page(draft: Draft, whole: EditionForm | None = None, source: PreviewFo
     turned = turned_round(blocks)
     names = CategoryNames(clause_wording.categories)
     asked_elsewhere = {unsettled, *map(lacks_source, unsourced), *map(says_opposite, turned)}
-    all_faults = faults_of(text, draft.standard.code, clause_wording.laws, clause_wording.courses)
+    all_faults = faults_of(
+        text, draft.standard.code, clause_wording.laws, clause_wording.courses, clause_wording.categories
+    )
     course = None
     if draft.motion:
         course = find_course(clause_wording.courses, draft.motion.id)
@@ -76,6 +93,7 @@ def draft_page(draft: Draft, whole: EditionForm | None = None, source: PreviewFo
         text_hash=texts.hash_of(text),
         draft=draft,
         blocks=blocks,
+        unknown_sign=UNKNOWN if any(UNKNOWN in block.text for block in blocks) else "",
         clauses=clauses,
         common=common,
         unsourced=unsourced,
@@ -92,6 +110,7 @@ def draft_page(draft: Draft, whole: EditionForm | None = None, source: PreviewFo
         may_add_law=may_manage_standards(actor()),
         clause_wording=clause_wording,
         standard_labels=labels,
+        **_document(draft),
         **_naming(draft),
         **_numbering(draft),
         **_corrections(draft),
@@ -100,10 +119,44 @@ def draft_page(draft: Draft, whole: EditionForm | None = None, source: PreviewFo
     )
 
 
+def choices_of(draft: Draft) -> dict[int, Choice]:
+    return list_choices(read_blocks(draft.text), wording().categories, is_checklist=is_checklist(draft.text))
+
+
+def _document(draft: Draft) -> dict[str, Any]:
+    """Return what the page shows of a draft that is a document: how it differs, and what else its motion has."""
+    document = document_of(draft.text)
+    if document is None:
+        return {"shown_document": None, "is_whole": False}
+    courses = wording().courses
+    text = with_document(draft.text, with_amendments(courses, draft, document))
+    paper = find_edition_paper(draft.edition, text)
+    earlier = find_earlier(courses, draft.edition)
+    comparisons = [compare_with_edition(earlier, text, paper)] if earlier else []
+    annexes = []
+    if motion := draft.motion:
+        current = document_of(motion.text) or document
+        annexes = [
+            each for each in papers_of("motion", motion.id) if each.sha256 not in {current.sha256, document.sha256}
+        ]
+        if draft.is_waiting:
+            heading = _("The document has changed since the previous draft")
+            old = find_main_paper(motion.id, motion.text)
+            comparisons.append(compare_files(heading, motion.text, old, text, paper))
+    reviewers = [] if document.has_checklist else list_reviewer_names(draft.standard)
+    return {
+        "shown_document": draw_document(text, paper, list(filter(None, comparisons)), for_author=True),
+        "is_whole": not document.has_checklist,
+        "is_same_document": earlier is not None and document_of(earlier.text) == document,
+        "annexes": annexes,
+        "reviewers": reviewers,
+    }
+
+
 def _as_proposed(draft: Draft, form: PreviewForm) -> list[Block]:
     """Return the paragraphs as they would be if the page were confirmed, which is how their changes are shown."""
     blocks = read_blocks(draft.text)
-    offered = resolve(list_choices(blocks, wording().categories))
+    offered = resolve(choices_of(draft))
     audiences = {at: replace(audience, doubt="") for at, audience in offered.items()}
     settled = settle(blocks, audiences, levels={}, taken=taken_codes(draft))
     return with_source(settled, form.basis) if not form.errors and form.basis else settled
@@ -120,7 +173,7 @@ def find_default_source() -> Basis | None:
 
 def asks_name(draft: Draft) -> bool:
     """Return whether the preview asks for the name. It does until the standard is first put to the vote."""
-    return may_manage_standards(actor()) and is_unused(draft.standard)
+    return may_manage_standards(actor()) and draft.motion is None and is_unused(draft.standard)
 
 
 def _naming(draft: Draft) -> dict[str, Any]:
@@ -170,7 +223,7 @@ def _corrections(draft: Draft) -> dict[str, Any]:
 def _choices(draft: Draft, form: PreviewForm) -> dict[str, Any]:
     """Return what the page needs to ask whom the text binds. Choices that were just refused are shown again."""
     blocks = read_blocks(draft.text)
-    choices = list_choices(blocks, wording().categories)
+    choices = choices_of(draft)
     levels = {}
     if form.is_for(draft.text):
         choices = form.apply_to(choices, wording().categories)

@@ -13,7 +13,9 @@ from govern.kernel.errors import InputError, NotFoundError, RuleBrokenError
 from govern.kernel.messages import pgettext
 from govern.services.cluster.queries import today_here
 from govern.services.deletions.routes import deletion_page
+from govern.standards.actions.documents import NewDocument, bring_document
 from govern.standards.actions.editions import check_ready, draft_edition, put_to_vote
+from govern.standards.actions.files import copy_file
 from govern.standards.actions.revising import bring_text, discard_revision, set_number_and_start, write_draft
 from govern.standards.actions.standards import delete_edition, deletion_of_edition, name_standard
 from govern.standards.forms.editions import EditionForm
@@ -21,6 +23,7 @@ from govern.standards.forms.paragraphs import ParagraphForm
 from govern.standards.forms.preview import EDIT, PreviewForm
 from govern.standards.forms.revision import read_decisions
 from govern.standards.models import Standard
+from govern.standards.queries.documents import find_edition_paper
 from govern.standards.queries.editions import (
     Course,
     Draft,
@@ -33,7 +36,14 @@ from govern.standards.queries.editions import (
     list_stranded,
 )
 from govern.standards.routes.blueprint import bp
-from govern.standards.routes.draft_page import asks_name, draft_page, find_default_source, guarded, taken_codes
+from govern.standards.routes.draft_page import (
+    asks_name,
+    choices_of,
+    draft_page,
+    find_default_source,
+    guarded,
+    taken_codes,
+)
 from govern.standards.routes.notation import wording
 from govern.standards.rules.access import may_draft_standard, may_manage_standards
 from govern.standards.rules.audiences import EVERY_MEMBER
@@ -47,7 +57,7 @@ from govern.standards.rules.blocks import (
     read_blocks,
     with_source,
 )
-from govern.standards.rules.choices import list_choices, list_questions, resolve, settle
+from govern.standards.rules.choices import list_questions, resolve, settle
 from govern.standards.rules.clauses import Clause, common_bases, read_clauses
 from govern.standards.rules.codes import free_code, next_label
 from govern.standards.rules.faults import insist
@@ -83,6 +93,8 @@ def draft(standard: Standard) -> Response:
             return redirect(url_for(".edition", draft_id=latest.edition.id), code=303)
     label = next_label([course.edition.label for course in courses])
     begun = draft_edition(actor(), standard, label=label, text=_text_to_begin_with(courses))
+    for course in courses:
+        copy_file(actor(), begun, find_edition_paper(course.edition, begun.text))
     return redirect(url_for(".edition", draft_id=begun.id), code=303)
 
 
@@ -103,6 +115,8 @@ def edition(draft: Draft) -> Response:
     """Show a draft: what is still missing, and every paragraph as a heading, clause or explanation."""
     if draft.is_fixed:
         return redirect(url_for(".show", standard_id=draft.standard.code), code=303)
+    if draft.courses is not None:
+        wording().courses = list(draft.courses)
     return draft_page(draft)
 
 
@@ -114,7 +128,7 @@ def revise(draft: Draft) -> Response:
     form = guarded(EditionForm(), draft)
 
     def act() -> None:
-        reading = form.read()
+        reading = form.read(draft.text)
         start_writing()
         # The file was read without the lock, so the draft may have changed since the form was checked.
         db.session.expire_all()
@@ -124,7 +138,9 @@ def revise(draft: Draft) -> Response:
         if reading and values["label"] == draft.edition.label:
             values["label"] = _propose_label(draft, reading.stated_edition)
         set_number_and_start(actor(), draft, **values)
-        if reading:
+        if isinstance(reading, NewDocument):
+            bring_document(actor(), draft, reading)
+        elif reading:
             bring_text(actor(), draft, reading)
 
     if form.validate_on_submit() and accepted(form, act):
@@ -212,7 +228,7 @@ def read_answers(draft: Draft, form: PreviewForm, *, confirm: bool = True) -> li
         blocks = settle_lists(blocks, request.form, confirm=confirm and was_shown, taken=taken_codes(draft))
     elif was_shown:
         categories = wording().categories
-        offered = list_choices(blocks, categories)
+        offered = choices_of(draft)
         choices = form.apply_to(offered, categories)
         if any(choices[place] != offered[place] for place in list_questions(choices)):
             raise InputError(_("Where you choose several categories, tick at least one."))

@@ -10,14 +10,16 @@ from govern.database import start_writing
 from govern.kernel.errors import InputError
 from govern.people.bodies.queries import get_body_by_id, list_bodies
 from govern.services.cluster.queries import get_department_by_id, list_departments
+from govern.standards.actions.documents import bring_document
 from govern.standards.actions.editions import draft_edition, draft_from_file, update_reviewers
 from govern.standards.actions.review_dates import set_review_date
 from govern.standards.actions.standards import change_standard, code_of, found_standard, remove_standard
 from govern.standards.forms.editions import NewStandardForm, StandardForm
 from govern.standards.models import Edition, Standard
-from govern.standards.queries.editions import get_by_code, is_unused, list_reviewer_ids
+from govern.standards.queries.editions import Draft, get_by_code, is_unused, list_reviewer_ids
 from govern.standards.routes.blueprint import bp
 from govern.standards.rules.access import may_manage_standards
+from govern.standards.rules.reading import Reading
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, editing, run_and_flash, submitted, text_value
 from govern.web.pages import page
@@ -28,7 +30,7 @@ from govern.web.transaction import reads_first
 @allow(may_manage_standards)
 @reads_first
 def new() -> Response:
-    """Found a standard with its first draft, which is read from a file or a pasted text, or is empty."""
+    """Found a standard with its first draft, which is a document or a pasted text, or is empty."""
     form = NewStandardForm()
     _offer_choices(form)
 
@@ -44,9 +46,13 @@ def new() -> Response:
         start_writing()
         code = text_value(form.code).upper() or code_of(title)
         standard = found_standard(actor(), code=code, title=title, **_chosen_values(form))
-        if reading:
+        if isinstance(reading, Reading):
             return draft_from_file(actor(), standard, reading)
-        return draft_edition(actor(), standard, label="1.0", text="")
+        stated = reading.stated_edition if reading else ""
+        edition = draft_edition(actor(), standard, label=stated or "1.0", text="")
+        if reading:
+            bring_document(actor(), Draft(standard, edition), reading)
+        return edition
 
     if form.validate_on_submit() and (edition := attempt(form, act)):
         return redirect(url_for(".edition", draft_id=edition.id), code=303)

@@ -15,6 +15,7 @@ from govern.services.cluster.queries import list_departments, today_here
 from govern.services.notifications.rules.shape import Part
 from govern.standards.forms.amendments import build_amendment_form
 from govern.standards.forms.paragraphs import ParagraphForm
+from govern.standards.queries.documents import compare_with_edition
 from govern.standards.queries.editions import Course, find_course, list_courses
 from govern.standards.queries.laws import list_instruments
 from govern.standards.queries.revisions import annotate_amended, compare_motion
@@ -23,12 +24,16 @@ from govern.standards.routes.change_mails import describe_changes
 from govern.standards.rules.blocks import Block, read_block, read_blocks
 from govern.standards.rules.changes import Change, spell_links
 from govern.standards.rules.clauses import CODES, Basis, Clause, common_bases, read_clauses
+from govern.standards.rules.document import is_checklist, is_whole
 from govern.standards.rules.faults import turned_round
 from govern.standards.rules.levels import Level
 from govern.standards.rules.revision_notes import NOTES, read_notes, without_notes
 from govern.texts.differences import shorten_part
+from govern.voting.votes.actions.notice import describe_file_changes
 from govern.voting.votes.models import Motion
+from govern.voting.votes.queries.main_document import FileComparison, find_main_paper
 from govern.voting.votes.routes.wording import Notation
+from govern.voting.votes.rules.main_document import document_of
 
 _REVIEWED = re.compile(r"- Standard [^,\n]+, (?P<title>.+): (?P<shares>reviewed by [\w-]+(?:; reviewed by [\w-]+)*)")
 _STORED = re.compile(rf"\b(?:MUST|SHOULD|MAY|BINDS|NOTE|ASK)\b|^- Standard |^{CODES}|^{NOTES}", re.MULTILINE)
@@ -245,6 +250,8 @@ def draw(text: str, motion_id: int | None, level: int) -> Markup | None:
         standard_labels=labels,
         comparison=comparison,
         notes=read_notes(text),
+        is_whole=is_whole(text),
+        is_checklist=is_checklist(text),
     )
     return Markup(html)  # noqa: S704 - a template has escaped it
 
@@ -269,7 +276,20 @@ def tell_changes(motion: Motion, is_held_again: bool) -> list[Part]:  # noqa: FB
         return []
     clause_wording = wording().knowing(motion.text)
     comparison = compare_motion(clause_wording.courses, motion.id, motion.text)
-    return describe_changes(comparison, clause_wording.sides, is_held_again=is_held_again) if comparison else []
+    parts = describe_file_changes(compare_file(motion.text, motion.id))
+    if comparison:
+        parts += describe_changes(comparison, clause_wording.sides, is_held_again=is_held_again)
+    return parts
+
+
+def compare_file(text: str, motion_id: int) -> FileComparison | None:
+    """Compare the document of a motion with the edition that it replaces."""
+    if document_of(text) is None or not _is_standard(text):
+        return None
+    comparison = compare_motion(wording().courses, motion_id, text)
+    if comparison is None or comparison.earlier is None:
+        return None
+    return compare_with_edition(comparison.earlier, text, find_main_paper(motion_id, text))
 
 
 def _parts(blocks: Sequence[Block]) -> list[Clause | str]:
@@ -309,4 +329,5 @@ NOTATION = Notation(
     within=within,
     told=tell_changes,
     amended=annotate_amended,
+    compared_file=compare_file,
 )

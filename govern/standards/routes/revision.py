@@ -19,12 +19,15 @@ from govern.standards.rules.blocks import Block, read_blocks, write_blocks
 from govern.standards.rules.changes import compare_blocks, lost_references
 from govern.standards.rules.clauses import Clause
 from govern.standards.rules.definitions import ChangedTerms
+from govern.standards.rules.document import is_whole
 from govern.standards.rules.lineage import Correction
 from govern.standards.rules.marks import Substantial, asks_the_same, find_substantial
 from govern.standards.rules.pairing import clauses_by_code, is_similar
 from govern.standards.rules.revision_notes import Origin, read_notes, with_notes
+from govern.voting.votes.queries.motions import find_version_at
 from govern.voting.votes.queries.votes import VoteDetail
 from govern.voting.votes.rules.figures import split
+from govern.voting.votes.rules.main_document import document_of, with_document
 from govern.web.access import actor
 
 
@@ -60,11 +63,14 @@ def describe_revision(
     """Return the template values for the draft as it would be with these ``blocks`` confirmed."""
     edition = draft.edition
     notes = read_notes(draft.text)
-    text = with_notes(write_blocks(blocks), notes)
-    seen_text = _find_seen_text(draft)
-    since_draft = compare_blocks(read_blocks(seen_text), blocks) if seen_text else ()
+    document = document_of(draft.text)
+    text = with_document(with_notes(write_blocks(blocks), notes), document)
+    seen_text = _find_seen_text(courses, draft)
+    since_draft = compare_blocks(read_blocks(seen_text), blocks) if seen_text and not is_whole(seen_text) else ()
     earlier = find_earlier(courses, edition)
-    comparison = Comparison(earlier, (), since_draft, list_undone(courses, edition, text), ())
+    comparison = Comparison(
+        earlier, (), since_draft, list_undone(courses, edition, text), (), has_document=bool(document)
+    )
     values: dict[str, Any] = {
         "threatened": list_threatened(courses, edition, text),
         "lapsing": list_lapsing(draft.motion, text) if draft.is_waiting else [],
@@ -75,6 +81,7 @@ def describe_revision(
         origins = propose_origins(earlier, blocks, draft.text)
         comparison = replace(comparison, changes=compare_blocks(old_blocks, blocks, origins))
         values["mark_fields"] = _list_fields(old_blocks, blocks, origins, was_sent=was_sent)
+        values["follows_whole"] = is_whole(earlier.text)
         values["has_unsaved_marks"] = bool(draft.motion) and notes.follows != earlier.edition.label
         if comparison.changes and may_manage_standards(actor()):
             clauses = clauses_by_code(blocks)
@@ -84,10 +91,14 @@ def describe_revision(
     return values | {"comparison": replace(comparison, lost=lost)}
 
 
-def _find_seen_text(draft: Draft) -> str:
+def _find_seen_text(courses: Sequence[Course], draft: Draft) -> str:
     """Return the last draft that members saw. If they saw none, a new file is still compared with the motion."""
-    if draft.motion is None:
+    if draft.motion is None or is_whole(draft.text):
         return ""
+    course = find_course(courses, draft.motion.id)
+    if course and course.vote and course.vote.announced_at:
+        noticed = find_version_at(draft.motion.id, course.vote.announced_at)
+        return split(noticed.text if noticed else draft.motion.text).words
     seen = find_last_seen(draft.motion)
     return words_of_version(seen) if seen else split(draft.motion.text).words
 

@@ -13,6 +13,7 @@ from govern.standards.rules.revision_notes import NOTES, without_notes
 from govern.standards.rules.suggestions import is_sentence, suggest_label
 from govern.texts.asides import Aside, Why
 from govern.texts.markers import ARTICLE, DOTTED, read_marker, without_marker
+from govern.voting.votes.rules.main_document import without_document
 
 _NOTE = re.compile(r"NOTE((?:\n>.*)+)")
 
@@ -155,7 +156,7 @@ def read_block(passage: str, section: str = "") -> Block:
 @lru_cache(maxsize=64)
 def read_blocks(text: str) -> tuple[Block, ...]:
     """Return the paragraphs of a stored text. A lead-in becomes one wherever its point would stand below another."""
-    text = without_asides(without_notes(text))
+    text = without_asides(without_notes(without_document(text)))
     blocks = []
     in_sight: set[str] = set()
     for passage in texts.split(text):

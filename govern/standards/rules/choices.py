@@ -33,9 +33,11 @@ class Choice:
     """``above`` is not its section, but where the same question was first asked."""
 
 
-def list_choices(blocks: Sequence[Block], categories: Mapping[str, str]) -> dict[int, Choice]:
+def list_choices(
+    blocks: Sequence[Block], categories: Mapping[str, str], *, is_checklist: bool = False
+) -> dict[int, Choice]:
     """Return the choices of the text, its sections and its paragraphs, by place and in their order."""
-    audiences = list_audiences(blocks, categories)
+    audiences = list_audiences(blocks, categories, is_checklist=is_checklist)
     headings = list_headings_above(blocks)
     within: defaultdict[int, list[Audience]] = defaultdict(list)
     for at, audience in audiences.items():

@@ -12,7 +12,8 @@ from govern.texts.outline import LONGEST_HEADING
 from govern.words import any_of, words_of
 
 _WORDS = words_of("texts")
-_SUBJECT = any_of(_WORDS["explaining"] | _WORDS["glossary"] | _WORDS["contents"])
+_SUBJECT = any_of(_WORDS["explaining"] | _WORDS["glossary"])
+_CONTENTS = re.compile(any_of(_WORDS["contents"]))
 _HEADING = re.compile(rf"(?:\d+ )?(?:(?:d[oa]s?|del) )?{_SUBJECT}(?:(?: {any_of(_WORDS['and'])})? {_SUBJECT}){{0,3}}")
 _OWN_TITLE = re.compile(r"\(?([^.:)]{1,60})[.:)]")
 _REMARK = re.compile(
@@ -36,6 +37,9 @@ def is_explanation(block: Block, heading: str) -> bool:
     if any(level is not Level.MAY for level in levels_in(words)):
         return False
     if any(_HEADING.fullmatch(" ".join(plain_words(title))) for title in (heading, _own_title(block))):
+        return True
+    # A table of contents has no sentences. The text that follows it may have no heading of its own.
+    if _CONTENTS.fullmatch(" ".join(plain_words(heading))) and not words.endswith((".", ";")):
         return True
     is_label = ends_in_colon(words) and "\n" not in block.text
     return is_label or bool(_REMARK.match(words)) or not any(sign.isalpha() for sign in words)

@@ -18,8 +18,13 @@ from govern.standards.rules.explaining import find_start, is_explanation
 from govern.standards.rules.sections import list_headings_above
 
 
-def list_audiences(blocks: Sequence[Block], categories: Mapping[str, str]) -> dict[int, Audience]:
-    """Return whom each paragraph binds, by its index. A lead-in is part of its points, and is left out."""
+def list_audiences(
+    blocks: Sequence[Block], categories: Mapping[str, str], *, is_checklist: bool = False
+) -> dict[int, Audience]:
+    """Return whom each paragraph binds, by its index. A lead-in is part of its points, and is left out.
+
+    Only a person takes a paragraph off the checklist of a document.
+    """
     names = CategoryNames(categories)
     headings = list_headings_above(blocks)
     chosen = {at: Audience(frozenset(block.clause.binds)) for at, block in enumerate(blocks) if block.clause}
@@ -38,7 +43,7 @@ def list_audiences(blocks: Sequence[Block], categories: Mapping[str, str]) -> di
         title = blocks[above[-1]].title if above else ""
         if block.pending is None:
             audiences[at] = chosen.get(at, NOBODY)
-        elif at < start or is_explanation(block, title):
+        elif not is_checklist and (at < start or is_explanation(block, title)):
             audiences[at] = NOBODY
         else:
             nearest = next((by_heading[place] for place in reversed(above) if place in by_heading), None)

@@ -4,7 +4,7 @@ The reader changes no word. What is not written in the notation stays open for t
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 from unicodedata import normalize
@@ -27,12 +27,12 @@ from govern.standards.rules.sections import codes_by_place, renumber
 from govern.texts.asides import Aside, Brought, Why
 from govern.texts.limits import too_long, too_many_paragraphs
 from govern.texts.outline import Paragraph, read_outline
+from govern.voting.votes.rules.main_document import LONGEST_DOCUMENT, check_typed
 from govern.words import any_of, words_of
 
-LONGEST = 500_000
-"""Signs of a text that can be voted on: statutes of well over 100 pages."""
+LONGEST = LONGEST_DOCUMENT
 LONGEST_STORED = 1_000_000
-"""The same with the notation, which repeats sources and the words that lead to a clause."""
+"""Signs of a text with the notation, which repeats sources and the words that lead to a clause."""
 SHORTEST_LINE = 40
 """Signs that the lines of the longest text have on average."""
 MOST_PARAGRAPHS = 5000
@@ -108,6 +108,7 @@ def read_standard(brought: Brought | str) -> Reading:
     text = "\n".join(text.splitlines()).rstrip()
     # A version of a motion may be downloaded and brought back. Its notes are written anew.
     text = without_notes(text)
+    check_typed(text)
     front_matter, text = _cut_front_matter(text)
     fields = {name.lower(): value.strip("\"' ") for name, value in _HEAD_FIELD.findall(front_matter)}
     asides = list(brought.asides)
@@ -206,8 +207,14 @@ def _find_title(outline: Sequence[Paragraph]) -> str:
 
 def _find_edition(front_matter: str, outline: Sequence[Paragraph]) -> str:
     """Return the number after "Version" or "Edition" at the top of the text, or "". Clauses do not count."""
-    top = [paragraph.text for paragraph in outline[:3] if not paragraph.marker and not levels_in(paragraph.text)]
-    found = _EDITION.search("\n".join([front_matter, *top]))
+    top = [paragraph.text for paragraph in outline[:3] if not paragraph.marker]
+    found = _EDITION.search(front_matter)
+    return found[1] if found else find_stated_edition(top)
+
+
+def find_stated_edition(paragraphs: Iterable[str]) -> str:
+    """Return the first number after "Version" or "Edition" in a paragraph that is no duty, or ""."""
+    found = _EDITION.search("\n".join(words for words in paragraphs if not levels_in(words)))
     return found[1] if found else ""
 
 

@@ -32,6 +32,7 @@ TABLE = {
     "standards.set_kind": ("may_draft_standard", OFFICE, DRAFT),
     "standards.write": ("may_draft_standard", OFFICE, DRAFT),
     "standards.discard": ("may_draft_standard", OFFICE, DRAFT),
+    "standards.set_answering": ("may_draft_standard", OFFICE, DRAFT),
     "standards.add_source": ("may_draft_standard", OFFICE, DRAFT),
     "standards.record_adoption": ("may_write_bylaws", OFFICE, DRAFT),
     "standards.move": ("may_draft_standard", OFFICE, DRAFT),

@@ -1,0 +1,108 @@
+"""The document of an edition: who reads it, how a draft shows it, and how members are to answer it."""
+
+from collections.abc import Sequence
+from typing import Any, NamedTuple
+
+from flask import redirect, request, url_for
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response
+
+from govern.database import start_writing
+from govern.kernel.actor import Actor
+from govern.kernel.errors import NotFoundError
+from govern.services.attachments.queries import read_paper
+from govern.services.attachments.rules.places import Holder
+from govern.services.attachments.rules.uploads import MOST_AT_ONCE
+from govern.services.cluster.queries import today_here
+from govern.standards.actions.documents import choose_answering, read_checklist
+from govern.standards.queries.documents import find_edition_paper
+from govern.standards.queries.editions import Course, Draft, get_draft, list_courses
+from govern.standards.routes.blueprint import bp
+from govern.standards.rules.access import may_draft_standard, may_read_standards
+from govern.voting.votes.rules.main_document import DocumentAmendment, document_of
+from govern.web.access import actor, allow
+from govern.web.forms import run_and_flash
+from govern.web.transaction import reads_first, take_files
+
+
+@bp.url_value_preprocessor
+def take_document(endpoint: str | None, _values: dict[str, Any] | None) -> None:
+    """Raise the limit on the size of a request that may bring a document, before anything reads its body."""
+    if endpoint in {"standards.new", "standards.revise"}:
+        take_files(MOST_AT_ONCE)
+
+
+@bp.post("/editions/<int:draft_id>/answering")
+@allow(may_draft_standard, draft=get_draft)
+@reads_first
+def set_answering(draft: Draft) -> Response:
+    """Let members answer the document clause by clause if ``checklist`` is sent, and otherwise once."""
+    paper = find_edition_paper(draft.edition, draft.text)
+    if paper is None:
+        raise NotFoundError
+    edition_id = draft.edition.id
+    sha256 = paper.sha256
+
+    def act() -> None:
+        checklist = read_checklist(read_paper(paper)) if "checklist" in request.form else None
+        start_writing()
+        choose_answering(actor(), get_draft(edition_id), sha256, checklist)
+
+    run_and_flash(act, _("The draft has been saved."))
+    return redirect(url_for(".edition", draft_id=edition_id), code=303)
+
+
+class _Kept(NamedTuple):
+    """An edition with its ``text``: as it was adopted, or else its ``draft``. That is None while it is voted on."""
+
+    course: Course
+    draft: Draft | None
+    text: str
+
+
+def _find_edition(edition_id: int) -> _Kept:
+    course = next((course for course in list_courses(today_here()) if course.edition.id == edition_id), None)
+    if course is None:
+        raise NotFoundError
+    if course.adoptions:
+        return _Kept(course, None, course.adoptions[-1].text)
+    if course.vote is not None and not course.is_editable:
+        return _Kept(course, None, "")
+    draft = get_draft(edition_id)
+    return _Kept(course, draft, draft.text)
+
+
+def _may_read(reader: Actor, kept: _Kept) -> bool:
+    if kept.course.adoptions:
+        return may_read_standards(reader)
+    # Until it is adopted, all others read the copy that its vote has.
+    return kept.draft is not None and may_draft_standard(reader, kept.draft)
+
+
+def _href(kept: _Kept) -> str:
+    if kept.draft is not None:
+        return url_for("standards.edition", draft_id=kept.course.edition.id)
+    return url_for("standards.show", standard_id=kept.course.standard.code)
+
+
+def _main_sha256(kept: _Kept) -> str:
+    document = document_of(kept.text)
+    return document.sha256 if document else ""
+
+
+def _amendments(kept: _Kept) -> Sequence[DocumentAmendment]:
+    document = document_of(kept.text)
+    return document.amendments if document else ()
+
+
+EDITION_FILES = Holder(
+    find=_find_edition,
+    lock=_find_edition,
+    may_read=_may_read,
+    may_add=lambda _actor, _kept: False,
+    why_fixed=lambda _kept: _("The document of a standard is replaced in the draft of an edition."),
+    name=lambda kept: f"{kept.course.standard.title} {kept.course.edition.label}",
+    href=_href,
+    main_sha256=_main_sha256,
+    amendments=_amendments,
+)

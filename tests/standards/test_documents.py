@@ -1,0 +1,241 @@
+"""A standard is its author's document. Members answer it once, or through a checklist."""
+
+from contextlib import ExitStack
+from io import BytesIO
+
+import pytest
+from lxml import html
+from PIL import Image
+
+from govern.extensions import db
+from govern.services.attachments.models import Attachment
+from govern.standards.rules.clauses import read_clauses
+from govern.standards.rules.reading import read_standard
+from tests.support.bills import fill, submit
+from tests.support.documents import as_upload, care_code, file_changes, hash_of, last_call, pdf, shown_document
+from tests.support.online import work
+from tests.support.pages import figures_in, flashed, has, leads_to, refusal, text_in
+from tests.support.readback import pdf_text
+from tests.support.revisions import FIRST, LOWER_COVER, Story, rows_of
+from tests.support.word_files import drawing, line, saved, word_with_pictures
+
+CODE = care_code()
+STANDARD = "/standards/CARE"
+UNDER_CONTENTS = "# Norma\n\n## INDICE\n\nAlcance\n\nEstarán obligados a registrar cada caso."
+
+
+@pytest.fixture
+def begin(lite_app, at_d):
+    with ExitStack() as stack:
+        yield lambda document=CODE: Story(stack, document=document)
+
+
+def answer_by_clause(story):
+    story.press(f"{story.draft}/answering", checklist="y")
+
+
+def call_of(story):
+    story.open()
+    work()
+    return last_call(story.delegate)
+
+
+def comply(story):
+    [question] = [each.question for each in story.lines().values()]
+    address = f"/standards/commitments/{story.delegate.member_id}/{story.course.standard.id}/1"
+    assert story.member.post(address, data={"words": question.key, "choice": "kept"}).status_code == 303
+
+
+def test_members_adopt_the_file_and_answer_once(begin):
+    story = begin()
+    story.adopt()
+    assert story.states() == {"1": "open"}
+    read, file, _amendments = shown_document(story.member, STANDARD)
+    assert file == CODE
+    assert leads_to(story.member.get(f"/standards/commitments/{story.delegate.member_id}"), read)
+    assert story.member.get(f"{STANDARD}/text.md").location == read
+
+
+def test_it_binds_only_whom_she_says(begin):
+    story = begin()
+    story.save(binds="only:SOC")
+    story.bring(care_code(hours=24))
+    story.move()
+    assert [clause.binds for clause in read_clauses(story.motion.text)] == [("SOC",)]
+
+
+def test_only_drafters_read_a_draft_and_a_replaced_one_is_gone(begin):
+    story = begin()
+    read, _file, _amendments = shown_document(story.office, story.draft)
+    assert [story.member.get(each).status_code for each in (read, read.removesuffix("/read"))] == [403, 403]
+    story.announce()
+    story.wait(minutes=1)
+    story.bring(care_code(hours=9))
+    waiting, _file, _amendments = shown_document(story.office, story.draft)
+    assert story.member.get(waiting).status_code == 403
+    assert shown_document(story.member, story.vote)[1] == CODE
+    story.press(f"{story.draft}/discard")
+    assert set(db.session.scalars(db.select(Attachment.sha256))) == {hash_of(CODE)}
+
+
+@pytest.mark.reads_back("pdf:standards/edition_paper.html")
+@pytest.mark.parametrize("kind", ["pdf", "word"])
+def test_the_pdf_of_a_standard_has_the_document_behind_its_amendments(begin, kind):
+    picture = saved(Image.new("RGB", (40, 40), "red"))
+    as_word = word_with_pictures(line("Members must wash.") + drawing(1), picture)
+    story = begin(pdf(["Members must wash."]) if kind == "pdf" else as_word)
+    story.announce()
+    story.amend_document("page 1", "Twice a day")
+    story.adopt()
+    words = pdf_text(story.member.get(f"{story.draft}/pdf").data)
+    assert 0 < words.index("Twice a day") < words.index("Members must wash.")
+    [source] = html.fromstring(story.member.get(f"{story.draft}/print").text).xpath("//main//img/@src")
+    assert story.member.get(source).status_code == 200
+
+
+def test_another_file_asks_again_and_voters_get_no_count_of_changes(begin):
+    story = begin()
+    story.announce()
+    story.amend_document("1.2", "Ten years")
+    story.adopt()
+    comply(story)
+    story.begin_edition()
+    revised = care_code(doctor=("", "X"))
+    story.bring(revised)
+    assert figures_in(story.page(), "stakes") == ["1"]
+    call = call_of(story)
+    call.says("Doctor on call · — · X", "cannot compare tables", "no longer applies", "Ten years", "answer again")
+    call.never_says("1 change")
+    ballot = story.member.get(story.vote)
+    [(compared, _added, both)] = file_changes(ballot)
+    assert compared == "words"
+    assert [story.member.get(each.removesuffix("/read")).data for each in both] == [CODE, revised]
+    assert not has(ballot, "change-count")
+    story.carry()
+    assert story.states() == {"1": "open"}
+    assert shown_document(story.member, STANDARD)[1:] == (revised, [])
+
+
+@pytest.mark.parametrize(("is_amended", "state"), [(False, "kept"), (True, "open")])
+def test_the_same_file_keeps_answers_and_amendments_until_it_is_amended(begin, is_amended, state):
+    story = begin()
+    story.announce()
+    story.amend_document("1.2", "Ten years")
+    story.adopt()
+    comply(story)
+    story.begin_edition()
+    story.bring(care_code(hours=1))
+    story.bring(CODE)
+    story.announce()
+    if is_amended:
+        story.amend_document("1.1", "72 hours")
+    story.adopt()
+    assert story.states() == {"1": state}
+    assert shown_document(story.member, STANDARD)[2] == ["1.2: Ten years", "1.1: 72 hours"][: 1 + is_amended]
+
+
+def test_an_amendment_that_is_accepted_while_a_file_waits_stays(begin):
+    story = begin()
+    story.announce()
+    revised = care_code(hours=24)
+    story.bring(revised)
+    story.amend_document("1.2", "Ten years")
+    story.save()
+    assert shown_document(story.office, story.vote)[1:] == (revised, ["1.2: Ten years"])
+
+
+def test_no_guess_takes_a_paragraph_off_a_checklist(begin):
+    story = begin()
+    submit(story.office, story.draft, "edition-form", file=(BytesIO(UNDER_CONTENTS.encode()), "norma.md"))
+    answer_by_clause(story)
+    story.move()
+    assert list(story.words.values()) == ["Alcance", "Estarán obligados a registrar cada caso."]
+    assert "the document prevails" in text_in(story.office.get(story.vote), "proposal")
+
+
+def test_a_table_of_contents_exempts_no_sentence_of_a_typed_text():
+    levels = {passage["text"]: passage["level"] for passage in read_standard(UNDER_CONTENTS).passages}
+    assert levels == {"Alcance": None, "Estarán obligados a registrar cada caso.": "MUST"}
+
+
+def test_a_scan_is_answered_once(begin):
+    story = begin(pdf([]))
+    answer_by_clause(story)
+    assert "cannot make a checklist" in flashed(story.page(), "warn")
+    story.move()
+    assert list(story.words) == ["1"]
+
+
+def test_an_amendment_to_the_checklist_prevails_over_the_next_file(begin):
+    story = begin()
+    answer_by_clause(story)
+    story.announce()
+    story.amend("1.1", "1.1 Members must send the letter within 72 hours.")
+    story.bring(care_code(more=line("1.3 Members must wash.")))
+    story.save()
+    [amendment] = shown_document(story.office, story.vote)[2]
+    assert amendment.index("48 hours") < amendment.index("72 hours")
+    assert (story.words["1.1"], story.words["1.3"]) == (
+        "Members must send the letter within 72 hours.",
+        "Members must wash.",
+    )
+
+
+def test_the_next_edition_starts_with_the_last_choice_and_changing_it_names_what_ends(story):
+    story.edit("1.2", partner_categories="SOC")
+    story.adopt()
+    story.comply()
+    story.begin_edition()
+    submit(story.office, story.draft, "edition-form", file=(BytesIO(FIRST.encode()), "code.md"))
+    story.save(**{"binds-10": "nobody"})
+    assert not has(story.page(), "lost-evidence")
+    story.press(f"{story.draft}/answering")
+    assert text_in(story.page(), "lost-evidence").count("Proof") == 4
+    story.open()
+    ballot = story.member.get(story.vote)
+    assert has(ballot, "answering-changes")
+    assert "data-change=" not in ballot.text
+    story.carry()
+    story.begin_edition()
+    story.bring(CODE)
+    story.move()
+    assert list(story.words) == ["1"]
+
+
+def test_a_file_in_the_place_of_a_typed_text_keeps_its_amendments_and_names_its_annexes(story):
+    story.announce()
+    story.amend("2.2", LOWER_COVER)
+    story.press(f"/papers/on/motion-{story.motion.id}", files=(BytesIO(care_code(hours=9)), "First draft.docx"))
+    story.bring(CODE)
+    assert "First draft" in text_in(story.page(), "annexes")
+    story.press(f"{story.draft}/answering")
+    story.save()
+    [amendment] = shown_document(story.office, story.vote)[2]
+    assert "250,000" in amendment
+
+
+def test_pasted_words_cannot_replace_a_document_that_is_a_motion(begin):
+    story = begin()
+    story.move()
+    action, data = fill(story.page(), "edition-form", text=FIRST)
+    assert "Upload a file" in refusal(story.office.post(action, data=data))
+
+
+def test_the_form_of_an_earlier_release_still_makes_a_typed_text(story):
+    story.press(story.draft, label="1.0", file=as_upload(CODE))
+    story.move()
+    assert not story.motion.text.startswith("Document")
+    assert story.words["1.1"] == "Members must send the letter within 48 hours."
+
+
+@pytest.mark.parametrize("is_revised", [False, True])
+def test_ballot_and_call_of_a_typed_standard_name_an_accepted_amendment(story, is_revised):
+    story.announce()
+    story.wait(minutes=1)
+    key = story.amend("2.2", LOWER_COVER)
+    if is_revised:
+        story.upload(FIRST.replace("nigth", "night"))
+        story.save(**{f"amendment-{key}": "keep"})
+        story.announce()
+    call_of(story).says("EUR 250,000")
+    assert list(rows_of(story.member.get(story.vote), "since-draft")) == ["2.1", "2.2"][not is_revised :]
