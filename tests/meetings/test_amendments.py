@@ -10,12 +10,18 @@ from govern.overview.queries.register_check import check_register
 from govern.overview.rules.verification.bundle import verify
 from govern.overview.rules.verification.decision import check_decision
 from govern.overview.rules.verification.report import Report
+from govern.voting.discussion.actions.comments import write_comment
 from govern.voting.discussion.models import Amendment
+from govern.voting.discussion.queries.forum import get_forum
+from govern.voting.votes.actions.main_document import keep_reading, read_main_document
+from govern.voting.votes.actions.motions import revise_motion
 from govern.voting.votes.queries.checks import check_numbers
 from govern.voting.votes.queries.recounts import check_results
 from govern.voting.votes.queries.votes import get_vote_detail
+from govern.voting.votes.rules.main_document import with_document
 from tests.support.assembly import NAMES, Assembly
 from tests.support.meetings import mails
+from tests.support.pages import text_in
 
 pytestmark = pytest.mark.slow
 MOVE = "The office moves to the harbour.\n\nThe move may cost 20,000.\n\nIt happens in May."
@@ -124,3 +130,17 @@ def test_the_minutes_do_not_name_the_typist_as_the_mover(hall, mover):
     hall.count(3, AMEND, 6, 1)
     assert get_vote_detail(hall.votes(3)[0].id).motion.mover == mover
     assert ("Proposed by" in hall.read("~/minutes")) == bool(mover)
+
+
+def test_the_room_is_warned_of_words_in_the_document_and_of_unanswered_comments(hall):
+    read = read_main_document("move.txt", b"Members charge a minimum price.")
+    keep_reading(read)
+    motion = get_forum(hall.move).motion
+    text = with_document(motion.text, read.document)
+    with hall.at():
+        write_comment(hall.house["hana"], get_forum(hall.move), text="Too far from the station")
+        revise_motion(hall.house["staff"], motion, title=motion.title, text=text, mover="", subjects=[], file=read.file)
+    db.session.commit()
+    step = hall.press(hall.block(3), "Put to the vote")
+    assert "price" in text_in(step, "sensitive")
+    assert "Too far from the station" in text_in(step, "unanswered")

@@ -144,6 +144,14 @@ def test_an_amendment_that_is_accepted_while_a_file_waits_stays(begin):
     assert shown_document(story.office, story.vote)[1:] == (revised, ["1.2: Ten years"])
 
 
+def test_a_file_does_not_replace_one_that_its_sender_has_not_seen(begin):
+    story = begin()
+    action, data = fill(story.page(), "edition-form", file=as_upload(care_code(hours=2)))
+    story.bring(care_code(hours=24))
+    assert story.office.post(action, data=data).status_code == 422
+    assert shown_document(story.office, story.draft)[1] == care_code(hours=24)
+
+
 def test_no_guess_takes_a_paragraph_off_a_checklist(begin):
     story = begin()
     submit(story.office, story.draft, "edition-form", file=(BytesIO(UNDER_CONTENTS.encode()), "norma.md"))

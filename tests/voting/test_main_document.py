@@ -210,12 +210,16 @@ def test_a_vote_that_is_held_again_has_one_file(votes):
     votes.draft(care_code())
     votes.announce()
     votes.accept(where="1.1", what="72 hours")
+    votes.call()
     press(votes.cluster.secretary, f"{votes.page}/withdraw", reason="Wrong file")
     revised = care_code(doctor=("X", "X"))
     votes.draft(revised, follows=votes.id)
     assert shown_document(votes.office, votes.page)[1:] == (revised, ["1.1: 72 hours"])
     papers = db.select(Attachment.sha256).filter_by(on_id=get_vote(votes.id).motion_id)
     assert db.session.scalars(papers).all() == [hash_of(revised)]
+    call = votes.call()
+    call.says("Doctor on call · X · X", "cannot compare tables")
+    call.never_says("SHA-256", "has not changed")
 
 
 def test_voters_hear_of_an_amendment_and_of_another_file_and_can_read_both_files(votes):

@@ -25,12 +25,13 @@ from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import find_profile_for, get_profile, terms_of
 from govern.voting.secret_ballots.queries.boxes import key_ring_of
+from govern.voting.votes import signals
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.confirmed_words import list_confirmed_words
-from govern.voting.votes.queries.main_document import read_document_words
 from govern.voting.votes.queries.recusals import get_recusals, list_entered_recusals
 from govern.voting.votes.queries.votes import bylaw_of_vote, get_vote, terms_of_vote
 from govern.voting.votes.routes.labels import as_advice
+from govern.voting.votes.routes.page_parts import values_of_parts
 from govern.voting.votes.rules.lifecycle import Room, VoteKind
 from govern.voting.votes.rules.recusals import ProposedRecusal
 from govern.web.access import actor
@@ -62,8 +63,6 @@ def show_opening(line: ItemLine, chosen: VoteLine | None, tried: OpeningForm | N
         attending = list_with_movements(line.item.meeting_id, Attendance.presence == Presence.ONLINE)
         online = [person.name for person in attending if person.here and vote_now(line.item.meeting, person)]
     floor = describe_floor(line.item, chosen)
-    # A long document is only warned of: a release is for words that the room has before it.
-    in_document, is_unread = read_document_words(chosen.detail.text)
     form.demands_seen.data = str(len(floor.demands))
     form.words_seen.data = _mark_words(chosen, has_floor=floor.nominees is not None)
     return show_block(
@@ -76,9 +75,8 @@ def show_opening(line: ItemLine, chosen: VoteLine | None, tried: OpeningForm | N
         options=chosen.options,
         floor=floor,
         online=online,
-        sensitive=sensitive_words(in_document),
-        is_unread=is_unread,
         is_advice=not bylaw_of_vote(chosen.detail).terms.binding and not chosen.vote.amends_id,
+        **values_of_parts(signals.opening_parts.all(), chosen.detail),
     )
 
 

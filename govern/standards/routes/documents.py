@@ -18,7 +18,7 @@ from govern.standards.actions.documents import choose_answering, read_checklist
 from govern.standards.queries.documents import find_edition_paper
 from govern.standards.queries.editions import Course, Draft, get_draft, list_courses
 from govern.standards.routes.blueprint import bp
-from govern.standards.rules.access import may_draft_standard, may_read_standards
+from govern.standards.rules.access import may_draft_standard, may_manage_standards, may_read_standards
 from govern.voting.votes.rules.main_document import DocumentAmendment, document_of
 from govern.web.access import actor, allow
 from govern.web.forms import run_and_flash
@@ -76,7 +76,9 @@ def _may_read(reader: Actor, kept: _Kept) -> bool:
     if kept.course.adoptions:
         return may_read_standards(reader)
     # Until it is adopted, all others read the copy that its vote has.
-    return kept.draft is not None and may_draft_standard(reader, kept.draft)
+    if kept.draft is None:
+        return may_manage_standards(reader)
+    return may_draft_standard(reader, kept.draft)
 
 
 def _href(kept: _Kept) -> str:

@@ -50,6 +50,8 @@ def guarded(form: EditionForm, draft: Draft) -> EditionForm:
     """Make the form notice if somebody else changes the draft between its being shown and sent."""
     stored = EditionForm(None, obj=draft.edition)
     whole = "\n\n".join(map(wording().markdown, read_blocks(draft.text)))
+    if document := document_of(draft.text):
+        whole = f"{document.name} (SHA-256: {document.sha256})\n\n{whole}"
     return form.guard([stored.label, stored.from_on, stored.months], {_("Text"): whole})
 
 

@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from flask_babel import _
 
+from govern.kernel import messages
 from govern.services.cluster.queries import translated_for
 from govern.services.notifications.actions.changes import list_of_changes, quote_difference
 from govern.services.notifications.rules.shape import Item, Part, Quote
@@ -13,14 +14,17 @@ from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.bylaws.rules.calls import NO_QUORUM
 from govern.voting.votes import signals
 from govern.voting.votes.actions.mails import is_guarded
+from govern.voting.votes.actions.notice import describe_file_changes
 from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.attempts import find_earlier_attempt
 from govern.voting.votes.queries.calls import find_call
 from govern.voting.votes.queries.decisions import find_decision_of
 from govern.voting.votes.queries.documents import identify_documents
+from govern.voting.votes.queries.main_document import FileComparison, compare_files, find_main_paper
 from govern.voting.votes.queries.notes import find_withdrawal
 from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.queries.wording import readable_motion
+from govern.voting.votes.rules.main_document import without_document
 
 
 class Replaced(NamedTuple):
@@ -34,6 +38,7 @@ class Replaced(NamedTuple):
     has_other_options: bool
     was_more_guarded: bool
     """The earlier words were kept from some who may read the new ones, so they must not be quoted."""
+    file: FileComparison | None
 
 
 def find_replaced(vote: Vote) -> Replaced | None:
@@ -58,6 +63,15 @@ def find_replaced(vote: Vote) -> Replaced | None:
         has_other_documents=identify_documents(vote.motion_id) != identify_documents(earlier.motion_id),
         has_other_options=kind is not None and not kind.repeats(kind.get(vote), earlier.id),
         was_more_guarded=is_guarded(earlier) and not is_guarded(vote),
+        file=_compare_files(get_motion(earlier.motion_id), get_motion(vote.motion_id)),
+    )
+
+
+def _compare_files(earlier: Motion, later: Motion) -> FileComparison | None:
+    old = find_main_paper(earlier.id, earlier.text)
+    new = find_main_paper(later.id, later.text)
+    return compare_files(
+        messages.gettext("The document has changed since the previous draft"), earlier.text, old, later.text, new
     )
 
 
@@ -67,7 +81,8 @@ def _compare(earlier: Motion, later: Motion) -> list[Difference]:
         old_words = plain(readable_motion(earlier.text, earlier.id))
         new_words = plain(readable_motion(later.text, later.id))
     # A change that the words do not show, such as the address behind a link, is quoted as it was typed.
-    in_text = list_differences(old_words, new_words) or list_differences(earlier.text, later.text)
+    as_typed = (without_document(earlier.text), without_document(later.text))
+    in_text = list_differences(old_words, new_words) or list_differences(*as_typed)
     return list_differences(earlier.shown_title, later.shown_title) + in_text
 
 
@@ -86,6 +101,6 @@ def describe_correction(replaced: Replaced) -> list[Part]:
     parts: list[Part] = [Quote(replaced.reason, _("Reason")), list_of_changes(changes)]
     if replaced.lacked_quorum:
         parts.insert(0, _("Too few voted last time."))
-    if not replaced.differences:
+    if not replaced.differences and replaced.file is None:
         parts.append(_("The wording has not changed."))
-    return parts
+    return parts + describe_file_changes(replaced.file)
