@@ -101,10 +101,12 @@ class _Document:
         for root in sorted(roots, key=lambda root: root not in self.parts["document"]):
             self.has_unseen |= remove_unseen(root, self.looks, self.asides)
             strip_copies(root)
+        had_unseen = self.has_unseen
         body = self._blocks(self.parts["document"][0])
         blocks = [*self._margin("header"), *body, *self._notes(), *self._margin("footer")]
         layout = make_layout(blocks, has_unseen=self.has_unseen)
-        return Reading(layout, self.album.pictures if self.album else (), tuple(self.asides))
+        pictures = self.album.pictures if self.album else ()
+        return Reading(layout, pictures, tuple(self.asides), only_margins_unseen=self.has_unseen and not had_unseen)
 
     def _margin(self, role: str) -> list[Block]:
         switched_off = self._switched_off(role)

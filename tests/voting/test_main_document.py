@@ -12,6 +12,7 @@ from govern.kernel.actor import SYSTEM
 from govern.services.attachments.models import Attachment
 from govern.services.files.models import FileContent
 from govern.services.viewer.models import Rendering
+from govern.texts.files import read_layout
 from govern.voting.discussion.models import Amendment
 from govern.voting.votes.actions.annulling import annul
 from govern.voting.votes.models import Motion
@@ -145,7 +146,7 @@ def test_the_ballot_of_a_long_word_file_is_no_larger_than_that_of_a_short_one(vo
 @pytest.mark.parametrize(
     ("document", "said"),
     [
-        (care_code(more=line("Pay less", look="<vanish/>")), "hidden text"),
+        (care_code(more=line("Pay less", look="<vanish/>")), "“Pay less”"),
         (care_code(more="<p><del><r><delText>Pay</delText></r></del></p>"), "tracked changes"),
         (with_annotation(pdf(["Fees"]), Text(rect=(1, 1, 9, 9), text="Too high")), "has comments"),
         (b"%PDF-1.7 broken", "damaged"),
@@ -162,6 +163,14 @@ def test_a_file_that_cannot_be_voted_on_is_refused_and_leaves_the_draft(votes, d
     answer.request.input_stream.close()  # the test client keeps a large body in a temporary file
     assert shown_document(votes.office, votes.page)[1] == first
     assert newest(Motion).title == "The code"
+
+
+def test_a_header_that_is_switched_off_keeps_no_file_from_the_vote(votes):
+    body = line("Members must wash.") + '<sectPr><headerReference type="even" id="r1"/></sectPr>'
+    document = word(body, '<Relationship Id="r1" Target="header1.xml"/>', header1=line("Old template"))
+    assert read_layout(document).has_unseen
+    votes.draft(document)
+    assert "Old template" not in votes.office.get(shown_document(votes.office, votes.page)[0]).text
 
 
 def test_the_warning_about_competition_reads_the_file_or_says_that_it_cannot(votes):

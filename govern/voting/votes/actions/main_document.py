@@ -1,6 +1,7 @@
 """Take the author's file, and keep it among the attachments of the motion that adopts it."""
 
 from io import BytesIO
+from textwrap import shorten
 from typing import NamedTuple
 
 from govern.kernel.actor import Actor
@@ -13,6 +14,7 @@ from govern.services.attachments.queries import find_place, get_papers, papers_o
 from govern.services.cluster.queries import country_here
 from govern.services.files.rules.uploads import DOCX, ODT, PDF, TEXT, CheckedUpload
 from govern.services.viewer.actions import keep_rendering
+from govern.texts.asides import Why
 from govern.texts.files import read_document
 from govern.texts.pdf_pages import draw_pages
 from govern.texts.reading import Reading
@@ -46,21 +48,31 @@ def read_main_document(name: str, content: bytes) -> ReadDocument:
     file = Upload(name, content).checked()
     if file.media_type not in {PDF, DOCX, ODT, TEXT}:
         raise InputError(_("Choose a Word, OpenDocument, PDF or text file."))
-    # Voters get the file itself, so they would read in it what Govern does not show.
-    if reading.layout.has_unseen:
-        raise InputError(
-            _(
-                "%(name)s has comments, tracked changes or hidden text. Accept or reject the changes, delete the "
-                "comments and the hidden text, and upload it again. Or save it as a PDF without them.",
-                name=file.name,
-            )
-        )
+    _check_nothing_unseen(file.name, reading)
     if file.media_type != PDF:
         return ReadDocument(file, reading)
     if _has_comments(content):
         raise InputError(_("%(name)s has comments. Delete them and upload it again.", name=file.name))
     first_pages = range(1, min(reading.layout.pages, PAGES_AT_ONCE) + 1)
     return ReadDocument(file, reading._replace(pictures=draw_pages(content, first_pages)))
+
+
+def _check_nothing_unseen(name: str, reading: Reading) -> None:
+    """Refuse a file in which voters, who get it whole, would read what Govern does not show."""
+    # Many templates keep a header that is switched off. It says nothing in the text, and its author cannot find it.
+    if not reading.layout.has_unseen or reading.only_margins_unseen:
+        return
+    faults = [
+        _(
+            "%(name)s has comments, tracked changes or hidden text. Accept or reject the changes, delete the "
+            "comments and the hidden text, and upload it again. Or save it as a PDF without them.",
+            name=name,
+        )
+    ]
+    unseen = [words for why, words in reading.asides if why in {Why.COMMENT, Why.DELETED, Why.INSERTED}]
+    if unseen:
+        faults.append(_("For example: “%(words)s”", words=shorten(max(unseen, key=len), 100, placeholder=" …")))
+    raise InputError(faults)
 
 
 def _has_comments(pdf: bytes) -> bool:
