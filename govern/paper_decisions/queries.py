@@ -21,6 +21,8 @@ from govern.voting.bylaws.actions.paper_votes import MINUTES
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.votes.models import Decision, Motion, PaperDecision, RegisterAct
 from govern.voting.votes.queries.lists import is_outside_body
+from govern.voting.votes.queries.main_document import find_main_paper
+from govern.voting.votes.rules.main_document import document_of
 
 _WAITS = PaperVote.settled_at.is_(None)
 _later = Attachment.__table__.alias()
@@ -32,6 +34,18 @@ _HAS_MINUTES = exists().where(
 )
 LACKS_MINUTES = _WAITS & ~PaperVote.earlier & ~_HAS_MINUTES
 READY_TO_CONFIRM = _WAITS & (PaperVote.earlier | _HAS_MINUTES)
+
+
+def find_entry_document(entry: PaperDecision) -> Attachment | None:
+    """Return the file that an entry adopts: that of its motion or, until it is confirmed, that of its draft."""
+    if document_of(entry.text) is None:
+        return None
+    if entry.paper_vote.confirmed:
+        return find_main_paper(entry.motion_id or 0, entry.text)
+    kind = draft_kinds.find(entry.draft_kind)
+    if kind is None or entry.paper_vote.settled_at is not None:
+        return None
+    return kind.find_document(entry.draft_id, entry.text)
 
 
 def get_draft_kind(name: str) -> DraftKind:

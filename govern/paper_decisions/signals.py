@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from govern.hooks import KeyedSlot, Signal
 from govern.kernel.actor import Actor
+from govern.services.attachments.models import Attachment
 from govern.voting.bylaws.models import PaperVote, RuleProfile
 from govern.voting.votes.models import Decision, Motion, PaperDecision, Vote
 from govern.voting.votes.rules.subjects import SubjectDraft
@@ -37,6 +38,8 @@ class DraftKind:
     decided_now: Callable[[Decision, Vote, RuleProfile, Sequence[SubjectDraft]], None] = lambda *_declared: None
     """Hears of a decision that is not an earlier one, as it would of a declared vote."""
     outcome: str = "adopted"
+    find_document: Callable[[int, str], Attachment | None] = lambda _draft_id, _text: None
+    """Returns the file that this text of a draft adopts, for the second person to read."""
 
 
 draft_kinds: KeyedSlot[str, DraftKind] = KeyedSlot()

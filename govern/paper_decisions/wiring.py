@@ -6,6 +6,7 @@ from govern.paper_decisions.actions.meetings import close_record
 from govern.paper_decisions.handlers.tariffs import TARIFF_DRAFT
 from govern.paper_decisions.handlers.voting_rules import VOTING_RULE
 from govern.paper_decisions.pending import DECISIONS_TO_CONFIRM, MINUTES_TO_ADD
+from govern.paper_decisions.queries import find_entry_document
 from govern.paper_decisions.routes.blueprint import bp, meetings_bp
 from govern.paper_decisions.routes.confirming import MINUTES
 from govern.paper_decisions.routes.questions import ask_about_record, ask_about_undo
@@ -20,6 +21,7 @@ from govern.voting.votes.signals import closed_to_others
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
+    app.add_template_global(find_entry_document)
     app.register_blueprint(meetings_bp)
     holders.fill(app, {"paper_vote": MINUTES})
     draft_kinds.fill(app, {"rule": VOTING_RULE, "tariff": TARIFF_DRAFT})

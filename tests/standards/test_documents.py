@@ -7,8 +7,13 @@ import pytest
 from lxml import html
 from PIL import Image
 
+from govern import database
 from govern.extensions import db
+from govern.paper_decisions.actions.entering import enter_decision
+from govern.paper_decisions.rules import NewDecision
+from govern.people.accounts.queries.signed_in import find_actor
 from govern.services.attachments.models import Attachment
+from govern.services.cluster.queries import today_here
 from govern.standards.rules.clauses import read_clauses
 from govern.standards.rules.reading import read_standard
 from tests.support.bills import fill, submit
@@ -62,6 +67,29 @@ def test_it_binds_only_whom_she_says(begin):
     story.bring(care_code(hours=24))
     story.move()
     assert [clause.binds for clause in read_clauses(story.motion.text)] == [("SOC",)]
+
+
+def test_the_second_person_reads_a_document_that_was_adopted_on_paper(begin):
+    story = begin()
+    chair = story.cluster.chair.client()
+    read, _file, _amendments = shown_document(story.office, story.draft)
+    assert chair.get(read).status_code == 403
+    entry = NewDecision(
+        story.cluster.assembly_id, today_here(), "3", draft_kind="standard", draft_id=story.course.edition.id
+    )
+    database.set_mode(database.WRITE)
+    paper_vote = enter_decision(find_actor(story.cluster.secretary.id, "staff"), entry)
+    page = f"/votes/on-paper/{paper_vote.id}"
+    assert leads_to(chair.get(page), read)
+    assert chair.get(read).status_code == 200
+    assert story.member.get(read).status_code == 403
+
+
+def test_a_ministry_can_print_a_word_file(begin):
+    story = begin()
+    story.open()
+    brief = story.office.get(f"/reviews{story.vote}/departments/{story.cluster.ministry_id}/pdf")
+    assert "Doctor on call" in pdf_text(brief.data)
 
 
 def test_only_drafters_read_a_draft_and_a_replaced_one_is_gone(begin):
@@ -166,6 +194,16 @@ def test_a_table_of_contents_exempts_no_sentence_of_a_typed_text():
     assert levels == {"Alcance": None, "Estarán obligados a registrar cada caso.": "MUST"}
 
 
+def test_a_name_that_was_just_typed_stays_and_a_table_on_the_checklist_has_no_signs(begin):
+    story = begin()
+    story.press(f"{story.draft}/answering", checklist="y", title="Care of guests")
+    assert story.course.standard.title == "Care of guests"
+    story.adopt()
+    listed = text_in(story.member.get("/standards/"), "main")
+    assert "Doctor on call · X" in listed
+    assert "|" not in listed
+
+
 def test_a_scan_is_answered_once(begin):
     story = begin(pdf([]))
     answer_by_clause(story)
@@ -180,6 +218,7 @@ def test_an_amendment_to_the_checklist_prevails_over_the_next_file(begin):
     story.announce()
     story.amend("1.1", "1.1 Members must send the letter within 72 hours.")
     story.bring(care_code(more=line("1.3 Members must wash.")))
+    assert "72" in text_in(story.page(), "put-back")
     story.save()
     [amendment] = shown_document(story.office, story.vote)[2]
     assert amendment.index("48 hours") < amendment.index("72 hours")
@@ -187,6 +226,15 @@ def test_an_amendment_to_the_checklist_prevails_over_the_next_file(begin):
         "Members must send the letter within 72 hours.",
         "Members must wash.",
     )
+
+
+def test_she_is_asked_to_check_the_checklist_after_an_amendment_in_free_words(begin):
+    story = begin()
+    answer_by_clause(story)
+    story.announce()
+    assert not has(story.office.get(f"{story.vote}/opening"), "check-checklist")
+    story.amend_document("1.2", "Delete it")
+    assert has(story.office.get(f"{story.vote}/opening"), "check-checklist")
 
 
 def test_the_next_edition_starts_with_the_last_choice_and_changing_it_names_what_ends(story):

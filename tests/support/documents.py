@@ -70,7 +70,7 @@ def shown_document(client, address):
     """The address at which the document of a page is read, the file that is offered, and the listed amendments."""
     [shown] = html.fromstring(client.get(address).text).xpath("//*[@data-document]")
     read, file = shown.xpath("./p[@class='row']//a/@href")
-    amendments = [_words(item) for item in shown.xpath(".//*[@data-amendments]//li")]
+    amendments = [_words(item) for item in shown.xpath(".//*[@data-amendments]//li/p[1]")]
     return read, client.get(file).data, amendments
 
 

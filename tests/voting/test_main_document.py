@@ -10,6 +10,7 @@ from govern import database
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
 from govern.services.attachments.models import Attachment
+from govern.services.cluster.queries import in_cluster_language
 from govern.services.files.models import FileContent
 from govern.services.viewer.models import Rendering
 from govern.texts.files import read_layout
@@ -17,8 +18,15 @@ from govern.voting.discussion.models import Amendment
 from govern.voting.votes.actions.annulling import annul
 from govern.voting.votes.models import Motion
 from govern.voting.votes.queries.decisions import find_decision_of
-from govern.voting.votes.queries.votes import get_vote
-from govern.voting.votes.rules.main_document import DocumentAmendment, MainDocument, document_of, with_document
+from govern.voting.votes.queries.votes import get_motion, get_vote
+from govern.voting.votes.rules.main_document import (
+    TO_EARLIER_FILE,
+    DocumentAmendment,
+    MainDocument,
+    document_of,
+    in_words,
+    with_document,
+)
 from tests.support.bills import fill, submit
 from tests.support.documents import (
     as_upload,
@@ -32,6 +40,7 @@ from tests.support.documents import (
 )
 from tests.support.online import adopt_rule, instant, key_in, on, open_until, press, read_english, vote_yes, work
 from tests.support.pages import has, leads_to, refusal, text_in
+from tests.support.readback import pdf_text
 from tests.support.revisions import newest
 from tests.support.small_cluster import found_small_cluster
 from tests.support.word_files import line, word
@@ -100,7 +109,7 @@ def is_stored(content):
     return db.session.get(FileContent, hash_of(content)) is not None or rendering is not None
 
 
-def test_ballot_call_and_certificate_have_the_file(votes):
+def test_ballot_call_dossier_and_certificate_have_the_file(votes):
     document = care_code()
     votes.draft(document)
     votes.call().says("Care code.docx")
@@ -114,6 +123,8 @@ def test_ballot_call_and_certificate_have_the_file(votes):
     with on(22):
         work()
         assert get_vote(votes.id).declared_at
+        dossier = votes.member.get(f"/decisions/{find_decision_of(votes.id).number}/dossier.pdf")
+        assert "Doctor on call" in pdf_text(dossier.data)
         certificate = votes.office.get(f"{votes.page}/certificate").text
     assert hash_of(document) in certificate.replace(" ", "")
 
@@ -266,11 +277,12 @@ def test_the_file_that_went_out_restores_the_notice(votes):
         assert not has(votes.member.get(votes.page), f"since-notice-{votes.id}")
 
 
-def test_a_scan_is_said_not_to_be_compared(votes):
+@pytest.mark.parametrize("other", [SCAN, care_code()], ids=["scan", "word"])
+def test_another_kind_of_file_is_said_not_to_be_compared(votes, other):
     votes.draft(pdf(["Members must wash."]))
     votes.announce()
     with on(2):
-        votes.replace(SCAN)
+        votes.replace(other)
         [(compared, added, both)] = file_changes(votes.office.get(votes.page))
     assert (compared, added, len(both)) == ("nothing", [], 2)
 
@@ -299,7 +311,9 @@ def test_amendments_to_the_document_are_voted_on_in_any_order_and_can_be_annulle
     votes.accept(where="1.2", what="Ten years at the very least, counted from the discharge")
     vote_id = key_in(press(votes.cluster.secretary, f"{first}/vote"))
     open_until(votes.cluster, vote_id, 5)
-    assert "72 hours" in text_in(votes.member.get(f"/votes/{vote_id}"), "proposal")
+    ballot = votes.member.get(f"/votes/{vote_id}")
+    assert "72 hours" in text_in(ballot, "proposal")
+    assert leads_to(ballot, votes.page, within="amended")
     vote_yes(votes.cluster.delegates[:7], vote_id)
     with on(7):
         work()
@@ -310,6 +324,24 @@ def test_amendments_to_the_document_are_voted_on_in_any_order_and_can_be_annulle
         db.session.commit()
         assert [each[:3] for each in shown_document(votes.office, votes.page)[2]] == ["1.2"]
     assert db.session.scalars(db.select(Amendment.state).order_by(Amendment.id)).all() == ["proposed", "adopted"]
+
+
+def test_an_amendment_says_when_it_was_made_to_another_file(votes):
+    votes.draft(care_code())
+    votes.announce()
+    votes.accept(where="1.1", what="72 hours")
+    undecided = votes.propose(where="1.2", what="Ten years").location
+    assert "data-to-earlier-file" not in votes.member.get(votes.page).text
+    with on(2):
+        votes.replace(care_code(hours=36))
+        step = f"/votes/{key_in(press(votes.cluster.secretary, f'{undecided}/vote'))}"
+        answer = votes.office.post(f"{step}/open", data={"competition": "y", "closes_on": "2026-12-20"})
+        assert "notice of its vote again" in refusal(answer)
+        assert in_cluster_language(TO_EARLIER_FILE) in text_in(votes.office.get(step), "proposal")
+        votes.announce()
+        votes.accept(where="1.3", what="Wash")
+        assert votes.member.get(votes.page).text.count("data-to-earlier-file") == 1
+        assert in_words(get_motion(get_vote(votes.id).motion_id).text).count(str(TO_EARLIER_FILE)) == 1
 
 
 def test_nobody_can_type_a_document_or_an_adopted_amendment(votes):

@@ -23,7 +23,7 @@ from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, lock_motion, votes_of
 from govern.voting.votes.rules.access import may_manage_votes, may_see_vote
 from govern.voting.votes.rules.lifecycle import VoteState
-from govern.voting.votes.rules.main_document import DocumentAmendment, document_of
+from govern.voting.votes.rules.main_document import document_of
 
 
 def _find_motion(motion_id: int) -> Sequence[VoteDetail]:
@@ -75,9 +75,9 @@ def _main_of_motion(details: Sequence[VoteDetail]) -> str:
     return document.sha256 if document and not is_given_up else ""
 
 
-def _amendments_of_motion(details: Sequence[VoteDetail]) -> Sequence[DocumentAmendment]:
+def _amendments_of_motion(details: Sequence[VoteDetail]) -> Sequence[tuple[str, str, str]]:
     document = document_of(details[-1].motion.text)
-    return document.amendments if document else ()
+    return document.listed if document else ()
 
 
 def _back_to_vote(details: Sequence[VoteDetail]) -> tuple[str, str]:

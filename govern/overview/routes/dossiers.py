@@ -25,8 +25,9 @@ from govern.reviews.queries.wording import name_reservation, write_out_letters
 from govern.reviews.routes.reservations import show_reservations
 from govern.reviews.rules.access import may_read_reviews
 from govern.reviews.rules.clock import ReviewState
+from govern.services.attachments.models import Attachment
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
-from govern.services.files.routes import send_pdf, why_no_pdf
+from govern.services.files.routes import send_made_pdf, why_no_pdf
 from govern.tasks.rules import is_overdue
 from govern.voting.bylaws.queries.profiles import noun_of
 from govern.voting.elections.queries.contests import get_contest, lot_of
@@ -37,10 +38,12 @@ from govern.voting.votes.models import Elector
 from govern.voting.votes.queries.certificates import translate_sentences
 from govern.voting.votes.queries.decisions import get_decision, list_entries_behind
 from govern.voting.votes.queries.dossiers import RollEntry
+from govern.voting.votes.queries.main_document import find_main_paper
 from govern.voting.votes.queries.reach import reach_of_vote
 from govern.voting.votes.queries.register import ActLine, find_later_edition
 from govern.voting.votes.queries.votes import VoteDetail
 from govern.voting.votes.routes.labels import VOTED, why_no_vote
+from govern.voting.votes.routes.printed_document import PrintedDocument, for_printing, render_with_document
 from govern.voting.votes.routes.results import glance_at, own_vote
 from govern.voting.votes.rules.access import is_closed_to, may_read_why_no_vote, may_see_roll
 from govern.voting.votes.rules.decisions import may_manage_register
@@ -49,7 +52,7 @@ from govern.voting.votes.rules.results import steps_of
 from govern.voting.votes.signals import before_vote
 from govern.web.access import actor, allow
 from govern.web.pages import page
-from govern.web.pdf import Document, PdfMissingError, render, render_document, render_print
+from govern.web.pdf import PdfMissingError, render_document, render_print
 
 PAPER = "overview/dossier.html"
 ON_PAPER = 1000
@@ -150,15 +153,28 @@ def decision(decision: DeclaredVote) -> Response:
 @bp.get("/decisions/<number:decision_id>/dossier")
 @allow(may_read_dossier, decision=get_decision_head)
 def dossier(decision: DeclaredVote) -> Response:
-    return make_response(render_print(PAPER, notice=why_no_pdf(), **_on_paper(decision, actor())))
+    values = _on_paper(decision, actor())
+    printed = for_printing(_find_document(values["dossier"]))
+    return make_response(render_print(PAPER, notice=why_no_pdf(), printed=printed, **values))
 
 
 @bp.get("/decisions/<number:decision_id>/dossier.pdf")
 @allow(may_read_dossier, decision=get_decision_head)
 def dossier_pdf(decision: DeclaredVote) -> Response:
     number = decision_of(decision.detail).number
-    paper = Document(render_document(PAPER, **_on_paper(decision, actor())))
-    return send_pdf(paper, f"decision-{number}", url_for("overview.dossier", decision_id=number))
+    values = _on_paper(decision, actor())
+    paper = _find_document(values["dossier"])
+
+    def write_html(printed: PrintedDocument | None) -> str:
+        return render_document(PAPER, printed=printed, **values)
+
+    instead = url_for("overview.dossier", decision_id=number)
+    return send_made_pdf(lambda: render_with_document(paper, write_html), f"decision-{number}", instead)
+
+
+def _find_document(dossier: Dossier) -> Attachment | None:
+    """Return the file that was voted on, unless the text is kept from this reader."""
+    return None if dossier.hidden else find_main_paper(dossier.detail.motion.id, dossier.detail.text)
 
 
 class DossierPrinter:
@@ -172,9 +188,13 @@ class DossierPrinter:
         if self.missing:
             return None
         declared = get_decision_head(decision_of(detail).number)
-        html = render_document(PAPER, **_on_paper(declared, CLERK, official=True))
+        values = _on_paper(declared, CLERK, official=True)
+
+        def write_html(printed: PrintedDocument | None) -> str:
+            return render_document(PAPER, printed=printed, **values)
+
         try:
-            return render(Document(html))
+            return render_with_document(_find_document(values["dossier"]), write_html)
         except PdfMissingError as missing:
             self.missing = str(missing)
             return None

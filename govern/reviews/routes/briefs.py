@@ -30,9 +30,11 @@ from govern.services.files.rules.uploads import PDF
 from govern.services.notifications.rules.mail import Enclosure
 from govern.services.viewer.rules.renderer import Renderer
 from govern.voting.votes.queries.briefs import read_brief_key
+from govern.voting.votes.queries.main_document import find_main_paper
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail
 from govern.voting.votes.routes.labels import tag_of
+from govern.voting.votes.routes.printed_document import for_pdf, for_printing
 from govern.voting.votes.rules.access import may_see_vote
 from govern.web.access import actor, allow
 from govern.web.pdf import Attachment, Document, PdfMissingError, render, render_document, render_print
@@ -53,7 +55,9 @@ def brief(vote: VoteDetail, department: Department) -> Response:
     except PdfMissingError:
         notice = gettext("This server cannot create PDF files. Print this page instead.")
         named = [PackPaper(paper, None) for paper in papers_of("motion", vote.motion.id)]
-        return make_response(render_print(TEMPLATE, notice=notice, papers=named, **_context(vote, department)))
+        printed = for_printing(find_main_paper(vote.motion.id, vote.text))
+        html = render_print(TEMPLATE, notice=notice, papers=named, printed=printed, **_context(vote, department))
+        return make_response(html)
 
 
 def make_brief(vote: VoteDetail, department: Department) -> bytes:
@@ -74,7 +78,10 @@ def make_brief(vote: VoteDetail, department: Department) -> bytes:
                     paper.name, content_of(get_file(paper.file_id)), paper.title, "Supplement"
                 )
                 bytes_left -= paper.size
-    html = render_document(TEMPLATE, papers=papers, inside=inside, **_context(vote, department))
+    # A PDF is among the joined papers. A Word file is printed as voters saw it, and travels inside too.
+    main = find_main_paper(vote.motion.id, vote.text)
+    printed = for_pdf(main) if main and main.media_type != PDF else None
+    html = render_document(TEMPLATE, papers=papers, inside=inside, printed=printed, **_context(vote, department))
     frame = render(Document(html, list(inside.values())))
     if not any(paper.joined for paper in papers):
         return frame

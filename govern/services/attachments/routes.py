@@ -13,6 +13,7 @@ from govern.kernel.errors import NotFoundError
 from govern.kernel.writing import MEGABYTE
 from govern.services.attachments import actions, queries
 from govern.services.attachments.forms import PapersForm, TakeAwayForm, VersionForm, uploads
+from govern.services.attachments.models import Attachment
 from govern.services.attachments.rules.places import (
     Place,
     check_annex,
@@ -190,3 +191,12 @@ def may_add_papers(kind: str, key: int) -> bool:
     """Tell whether the reader may add papers to this place now, for templates whose view does not know."""
     place = queries.find_place(kind, key)
     return place.holder.may_add(actor(), place.thing) and not place.fixed
+
+
+@bp.app_template_global()
+def may_read_paper(paper: Attachment) -> bool:
+    """Tell whether the reader may open this paper, for a page that more people may read."""
+    try:
+        return may_read_papers(actor(), queries.find_place(paper.on_kind, paper.on_id))
+    except NotFoundError:  # the decision that it belongs to was undone
+        return False

@@ -18,12 +18,11 @@ from govern.standards.rules.blocks import write_blocks
 from govern.standards.rules.document import WHOLE_WORDS, whole_blocks
 from govern.standards.rules.reading import LONGEST, Reading, find_stated_edition, read_standard
 from govern.texts.files import read_file
-from govern.texts.layout import paragraphs_in
 from govern.voting.votes.actions.main_document import ReadDocument, keep_reading
 from govern.voting.votes.rules.main_document import MainDocument, document_of, with_document
 
 FIRST_PARAGRAPHS = 8
-"""Among these a document may give its title and its number."""
+"""Among these a document may give its number."""
 
 
 class NewDocument(NamedTuple):
@@ -34,10 +33,8 @@ class NewDocument(NamedTuple):
 
     @property
     def title(self) -> str:
-        """Propose its first heading, or else the name of its file."""
-        top = list(paragraphs_in(self.read.reading.layout.blocks))[:FIRST_PARAGRAPHS]
-        headings = (paragraph.words for paragraph in top if paragraph.rank and not paragraph.marker)
-        return next(filter(None, headings), title_of(self.read.file.name))
+        """Propose the name of the file. A first heading is more often the organisation, or a chapter."""
+        return title_of(self.read.file.name)
 
     @property
     def stated_edition(self) -> str:

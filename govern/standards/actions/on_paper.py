@@ -8,10 +8,12 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.paper_decisions.signals import DraftKind, Wording
+from govern.services.attachments.models import Attachment
 from govern.services.cluster.queries import today_here
 from govern.standards.actions.editions import check_ready, move_edition, title_of_motion
 from govern.standards.actions.reminders import count_soon
 from govern.standards.models import Answer, Edition, EvidenceClause
+from govern.standards.queries.documents import find_edition_paper
 from govern.standards.queries.editions import list_courses
 from govern.standards.rules.blocks import without_asides
 from govern.standards.signals import edition_cited
@@ -61,6 +63,17 @@ def _undo(_actor: Actor, entry: PaperDecision) -> None:
     count_soon(f"undone:{entry.id}")
 
 
+def _find_document(edition_id: int, text: str) -> Attachment | None:
+    edition = db.session.get(Edition, edition_id)
+    return find_edition_paper(edition, text) if edition else None
+
+
 EDITION_DRAFT = DraftKind(
-    purpose="standard", describe=_describe, check=_check, adopt=_adopt, check_undo=_check_undo, undo=_undo
+    purpose="standard",
+    describe=_describe,
+    check=_check,
+    adopt=_adopt,
+    check_undo=_check_undo,
+    undo=_undo,
+    find_document=_find_document,
 )

@@ -46,10 +46,10 @@ def compare_with_edition(earlier: AdoptedEdition, text: str, paper: Attachment |
     return compare_files(heading, earlier.text, find_edition_paper(earlier.edition, earlier.text), text, paper)
 
 
-def as_amendments(changes: Iterable[Change]) -> list[DocumentAmendment]:
-    """Return changes to clauses as amendments that prevail over a document."""
+def as_amendments(changes: Iterable[Change], sha256: str = "") -> list[DocumentAmendment]:
+    """Return changes to clauses as amendments that prevail over a document. ``sha256``: of the file, if any."""
     return [
-        DocumentAmendment(in_cluster_language(where), in_cluster_language(what))
+        DocumentAmendment(in_cluster_language(where), in_cluster_language(what), sha256)
         for where, what in word_changes(changes)
     ]
 

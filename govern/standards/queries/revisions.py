@@ -93,7 +93,7 @@ def annotate_amended(motion: Motion, words: str) -> str:
     document = document_of(words)
     if document and document == document_of(previous):
         # The document prevails over its clauses, so a change to one of them has to stand in front of it too.
-        words = with_document(words, document.amended(*as_amendments(list_changes(previous, words))))
+        words = with_document(words, document.amended(*as_amendments(list_changes(previous, words), document.sha256)))
     if without_notes(previous) == previous:
         return words
     course = find_course(list_courses(today_here()), motion.id)

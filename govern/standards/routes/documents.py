@@ -5,9 +5,11 @@ from typing import Any, NamedTuple
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
+from sqlalchemy import select
 from werkzeug.wrappers import Response
 
 from govern.database import start_writing
+from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
 from govern.services.attachments.queries import read_paper
@@ -15,14 +17,21 @@ from govern.services.attachments.rules.places import Holder
 from govern.services.attachments.rules.uploads import MOST_AT_ONCE
 from govern.services.cluster.queries import today_here
 from govern.standards.actions.documents import choose_answering, read_checklist
+from govern.standards.actions.standards import name_standard
+from govern.standards.models import Edition
 from govern.standards.queries.documents import find_edition_paper
 from govern.standards.queries.editions import Course, Draft, get_draft, list_courses
 from govern.standards.routes.blueprint import bp
+from govern.standards.routes.draft_page import asks_name
 from govern.standards.rules.access import may_draft_standard, may_manage_standards, may_read_standards
-from govern.voting.votes.rules.main_document import DocumentAmendment, document_of
+from govern.voting.bylaws.rules.access import may_read_paper_vote
+from govern.voting.votes.models import PaperDecision
+from govern.voting.votes.rules.main_document import document_of
 from govern.web.access import actor, allow
 from govern.web.forms import run_and_flash
 from govern.web.transaction import reads_first, take_files
+
+LONGEST_NAME = 200
 
 
 @bp.url_value_preprocessor
@@ -46,7 +55,11 @@ def set_answering(draft: Draft) -> Response:
     def act() -> None:
         checklist = read_checklist(read_paper(paper)) if "checklist" in request.form else None
         start_writing()
-        choose_answering(actor(), get_draft(edition_id), sha256, checklist)
+        current = get_draft(edition_id)
+        # The button sends the form of the page, so that a name which was just typed is not lost.
+        if request.form.get("title", "").strip() not in {"", current.standard.title} and asks_name(current):
+            name_standard(actor(), current.standard, request.form["title"][:LONGEST_NAME])
+        choose_answering(actor(), current, sha256, checklist)
 
     run_and_flash(act, _("The draft has been saved."))
     return redirect(url_for(".edition", draft_id=edition_id), code=303)
@@ -78,7 +91,14 @@ def _may_read(reader: Actor, kept: _Kept) -> bool:
     # Until it is adopted, all others read the copy that its vote has.
     if kept.draft is None:
         return may_manage_standards(reader)
-    return may_draft_standard(reader, kept.draft)
+    return may_draft_standard(reader, kept.draft) or _has_to_confirm(reader, kept.course.edition)
+
+
+def _has_to_confirm(reader: Actor, edition: Edition) -> bool:
+    """Return whether the reader may check an entry that says that the edition was adopted on paper."""
+    entries = db.session.scalars(select(PaperDecision).filter_by(draft_kind="standard", draft_id=edition.id))
+    waiting = [entry.paper_vote for entry in entries if entry.paper_vote.settled_at is None]
+    return any(may_read_paper_vote(reader, paper_vote) for paper_vote in waiting)
 
 
 def _href(kept: _Kept) -> str:
@@ -92,9 +112,9 @@ def _main_sha256(kept: _Kept) -> str:
     return document.sha256 if document else ""
 
 
-def _amendments(kept: _Kept) -> Sequence[DocumentAmendment]:
+def _amendments(kept: _Kept) -> Sequence[tuple[str, str, str]]:
     document = document_of(kept.text)
-    return document.amendments if document else ()
+    return document.listed if document else ()
 
 
 EDITION_FILES = Holder(

@@ -23,7 +23,7 @@ from govern.standards.routes import labels
 from govern.standards.routes.change_mails import describe_changes
 from govern.standards.rules.blocks import Block, read_block, read_blocks
 from govern.standards.rules.changes import Change, spell_links
-from govern.standards.rules.clauses import CODES, Basis, Clause, common_bases, read_clauses
+from govern.standards.rules.clauses import CODES, Basis, Clause, common_bases, read_clauses, without_table_signs
 from govern.standards.rules.document import is_checklist, is_whole
 from govern.standards.rules.faults import turned_round
 from govern.standards.rules.levels import Level
@@ -37,8 +37,6 @@ from govern.voting.votes.rules.main_document import document_of
 
 _REVIEWED = re.compile(r"- Standard [^,\n]+, (?P<title>.+): (?P<shares>reviewed by [\w-]+(?:; reviewed by [\w-]+)*)")
 _STORED = re.compile(rf"\b(?:MUST|SHOULD|MAY|BINDS|NOTE|ASK)\b|^- Standard |^{CODES}|^{NOTES}", re.MULTILINE)
-_TABLE_RULE = re.compile(r"^[ \t]*\|[-:| \t]*$\n?", re.MULTILINE)
-_TABLE_ROW = re.compile(r"^[ \t]*\|(.*)$", re.MULTILINE)
 WORDS_AROUND_CHANGE = 15
 
 
@@ -161,8 +159,7 @@ class Wording:
         if block.clause and block.clause.written:
             written = spell_links(block.text).removeprefix(f"{block.clause.code} ")
             block = replace(block, clause=block.clause.worded(written, spell_links(block.lead)))
-        words = _TABLE_RULE.sub("", spell_links(self.markdown(block, without)))
-        return texts.plain(_TABLE_ROW.sub(_join_cells, words))
+        return texts.plain(without_table_signs(spell_links(self.markdown(block, without))))
 
     def passage(self, passage: str) -> str:
         """Return a stored passage as Markdown for people."""
@@ -174,10 +171,6 @@ class Wording:
         if passage.startswith(CODES):
             return ""
         return self.markdown(read_block(passage))
-
-
-def _join_cells(row: re.Match[str]) -> str:
-    return " · ".join(cell.strip() for cell in row[1].removesuffix("|").split("|"))
 
 
 def wording() -> Wording:

@@ -1,6 +1,5 @@
 """Which standards are in force, and what each of their clauses says."""
 
-from collections.abc import Sequence
 from datetime import date
 
 from flask import redirect, request, url_for
@@ -11,21 +10,11 @@ from govern.kernel.errors import NotFoundError
 from govern.people.members.queries.categories import list_categories
 from govern.reviews.queries.letters import list_reservations
 from govern.reviews.routes.reservations import show_reservations
-from govern.services.attachments.models import Attachment
-from govern.services.attachments.queries import find_place
-from govern.services.attachments.rules.places import may_read_papers
 from govern.services.cluster.queries import today_here
 from govern.standards.models import Standard
 from govern.standards.queries.commitments import find_party
 from govern.standards.queries.documents import find_edition_paper, list_annexes
-from govern.standards.queries.editions import (
-    AdoptedEdition,
-    get_by_code,
-    in_force,
-    list_courses,
-    list_stranded,
-    list_suspended,
-)
+from govern.standards.queries.editions import get_by_code, in_force, list_courses, list_stranded, list_suspended
 from govern.standards.queries.history import history_of, list_proposed
 from govern.standards.queries.laws import list_instruments
 from govern.standards.routes import labels
@@ -109,20 +98,12 @@ def show(standard: Standard) -> Response:
         courses=[course for course in courses if drafts or course.adoptions or course.is_ahead],
         now=now[0] if now else None,
         paper=find_edition_paper(now[0].edition, now[0].text) if now else None,
-        annexes=_list_annexes(now[0]) if now else (),
+        annexes=list_annexes(now[0]) if now else (),
         latest=courses[-1] if courses else None,
         is_stranded=bool(list_stranded(courses)),
         may_change=may_manage_standards(actor()),
         standard_labels=labels,
     )
-
-
-def _list_annexes(adopted: AdoptedEdition) -> Sequence[Attachment]:
-    """Return the documents that were adopted with the text, if the reader may open them."""
-    annexes = list_annexes(adopted)
-    if annexes and may_read_papers(actor(), find_place("motion", annexes[0].on_id)):
-        return annexes
-    return []
 
 
 @bp.get("/<string:standard_id>/text.md")

@@ -7,7 +7,13 @@ from typing import Any
 from govern.services.cluster.queries import has_data, today_here
 from govern.services.cluster.rules.settings import Extra
 from govern.standards.forms.revision import read_correction
-from govern.standards.queries.amendments import list_adopted_amendments, list_lapsing, list_threatened, list_undone
+from govern.standards.queries.amendments import (
+    list_adopted_amendments,
+    list_lapsing,
+    list_missing_from_checklist,
+    list_threatened,
+    list_undone,
+)
 from govern.standards.queries.editions import Course, Draft, find_course, find_earlier
 from govern.standards.queries.questions import get_catalogue
 from govern.standards.queries.revisions import Comparison, find_last_seen, propose_origins, words_of_version
@@ -19,11 +25,12 @@ from govern.standards.rules.blocks import Block, read_blocks, write_blocks
 from govern.standards.rules.changes import compare_blocks, lost_references
 from govern.standards.rules.clauses import Clause
 from govern.standards.rules.definitions import ChangedTerms
-from govern.standards.rules.document import is_whole
+from govern.standards.rules.document import is_checklist, is_whole
 from govern.standards.rules.lineage import Correction
 from govern.standards.rules.marks import Substantial, asks_the_same, find_substantial
 from govern.standards.rules.pairing import clauses_by_code, is_similar
 from govern.standards.rules.revision_notes import Origin, read_notes, with_notes
+from govern.voting.discussion.rules.amendments import is_to_document
 from govern.voting.votes.queries.motions import find_version_at
 from govern.voting.votes.queries.votes import VoteDetail
 from govern.voting.votes.rules.figures import split
@@ -73,6 +80,7 @@ def describe_revision(
     )
     values: dict[str, Any] = {
         "threatened": list_threatened(courses, edition, text),
+        "put_back": list_missing_from_checklist(courses, edition, text),
         "lapsing": list_lapsing(draft.motion, text) if draft.is_waiting else [],
         "confirmed_blocks": blocks,
     }
@@ -132,13 +140,19 @@ def _list_fields(
 
 def describe_before_opening(vote: VoteDetail) -> dict[str, Any]:
     """Return what the pages that open a vote ask to be checked in a standard."""
-    values: dict[str, Any] = {"marks_href": _find_marks_to_check(vote), "other_number": ""}
+    values: dict[str, Any] = {"marks_href": _find_marks_to_check(vote), "other_number": "", "checklist_href": None}
     course = find_course(wording().courses, vote.motion.id) if has_data(Extra.STANDARDS) else None
     if course and course.is_editable:
+        if is_checklist(vote.motion.text) and _has_amendment_in_free_words(vote):
+            values["checklist_href"] = editor(vote.motion)
         stated = read_stated_numbers(course.edition).confirmed
         if stated != course.edition.label:
             values |= {"other_number": stated, "edition": course.edition}
     return values
+
+
+def _has_amendment_in_free_words(vote: VoteDetail) -> bool:
+    return any(is_to_document(adopted.amendment) for adopted in list_adopted_amendments([vote.motion.id]))
 
 
 def _find_marks_to_check(vote: VoteDetail) -> str | None:

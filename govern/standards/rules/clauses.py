@@ -103,7 +103,7 @@ class Clause:
     @property
     def quotation(self) -> str:
         """Its words as people read them: after its lead-in, and with a line for each point."""
-        own_lines = without_marker(texts.plain(self.written).strip()) or self.words
+        own_lines = without_marker(texts.plain(without_table_signs(self.written)).strip()) or self.words
         return f"{self.lead_words} {own_lines}".strip()
 
     @property
@@ -153,6 +153,19 @@ _QUOTED = re.compile(
 )
 _BECAUSE = ", because "
 _FIELD = re.compile(rf"^\s*(?P<name>{PARTNER}|{AGREEMENT}|{PROOF}|{JUDGED}|{WHY}|{CONFIRMED}):\s*", re.MULTILINE)
+
+
+_TABLE_RULE = re.compile(r"^[ \t]*\|[-:| \t]*$\n?", re.MULTILINE)
+_TABLE_ROW = re.compile(r"^[ \t]*\|(.*)$", re.MULTILINE)
+
+
+def without_table_signs(words: str) -> str:
+    """Return Markdown with a plain line for each row of a table. An empty cell keeps its place."""
+    return _TABLE_ROW.sub(_join_cells, _TABLE_RULE.sub("", words))
+
+
+def _join_cells(row: re.Match[str]) -> str:
+    return " · ".join(cell.strip() for cell in row[1].removesuffix("|").split("|"))
 
 
 @lru_cache(maxsize=256)

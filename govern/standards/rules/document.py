@@ -17,7 +17,7 @@ from govern.standards.rules.revision_notes import Mark, Origin, read_notes
 from govern.voting.votes.rules.main_document import MainDocument, document_of
 
 WHOLE_CODE = "1"
-WHOLE_WORDS = _("Members comply with the whole of this standard.")
+WHOLE_WORDS = _("Members must comply with the whole of this standard.")
 
 
 def is_whole(text: str) -> bool:

@@ -13,7 +13,7 @@ from govern.voting.discussion.handlers import AMENDMENTS
 from govern.voting.discussion.pending import list_pending_items
 from govern.voting.discussion.queries.checks import check_comments
 from govern.voting.discussion.queries.exports import export_discussion
-from govern.voting.discussion.queries.forum import check_discussed
+from govern.voting.discussion.queries.forum import check_amended_document, check_discussed
 from govern.voting.discussion.routes.blueprint import bp
 from govern.voting.discussion.routes.papers import PAPERS
 from govern.voting.discussion.routes.summaries import describe_discussion, describe_unanswered
@@ -44,7 +44,7 @@ def register(app: Flask) -> None:
     reworded.connect(app, follow_text)
     withdrawn.connect(app, reopen_amendment)
     withdrawn_by_hand.connect(app, tell_departments_of_withdrawal)
-    before_opening.connect(app, check_discussed)
+    before_opening.connect(app, check_discussed, check_amended_document)
     amendments.fill(app, AMENDMENTS)
     amendment_decided.connect(app, settle_by_vote)
     annulled.connect(app, undo_amendment)

@@ -26,7 +26,7 @@ class Holder:
     ``changing`` is entered around each change that somebody makes to its papers. ``warning``: what to know before one.
     ``always_removable``: a paper can be removed even once they are fixed, because no decision rests on it.
     ``main_sha256``: the hash of its main document, which only its own page replaces; "" if it has none.
-    ``amendments``: where and what of each adopted change that prevails over that document.
+    ``amendments``: where, what and any caution of each adopted change that prevails over that document.
     ``way_back``: the words and the address of the button that leads back from reading a document.
     """
 
@@ -44,7 +44,7 @@ class Holder:
     warning: Callable[[Any], str] = lambda _thing: ""
     always_removable: bool = False
     main_sha256: Callable[[Any], str] = lambda _thing: ""
-    amendments: Callable[[Any], Sequence[tuple[str, str]]] = lambda _thing: ()
+    amendments: Callable[[Any], Sequence[tuple[str, str, str]]] = lambda _thing: ()
     way_back: Callable[[Any], tuple[str, str]] | None = None
 
 

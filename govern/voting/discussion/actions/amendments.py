@@ -24,7 +24,6 @@ from govern.voting.discussion.rules.amendments import (
     check_turn,
     check_undecided,
     collides,
-    is_to_document,
     may_withdraw_amendment,
 )
 from govern.voting.discussion.rules.comments import CLAUSE_GONE, check_comment
@@ -77,9 +76,12 @@ def propose_amendment(  # noqa: PLR0913 - the fields of an amendment
     clause = texts.find_clause(texts.split(motion.text), clause_key, seen)
     if clause is None or not readable(clause.text):
         raise InputError(CLAUSE_GONE)
-    if is_of_document(clause.text):
-        if read_amendment(new_text) is None:
+    document = document_of(motion.text)
+    if document and is_of_document(clause.text):
+        change = read_amendment(new_text)
+        if change is None:
             raise InputError(_("Say where the document should change, and how."))
+        new_text = change._replace(sha256=document.sha256).stored
         clause = clause._replace(key=DOCUMENT_KEY, text="")
     else:
         new_text = _check_words(motion, clause, new_text)
@@ -170,7 +172,7 @@ def put_amendment_to_vote(actor: Actor, forum: Forum, amendment: Amendment) -> V
     title = in_cluster_language(
         _("Amendment %(number)s to %(title)s", number=str(amendment.number), title=motion.title)
     )
-    question = in_cluster_language(_write_question(amendment))
+    question = in_cluster_language(_write_question(amendment, motion))
     drafted = draft_motion(actor, title=title[:200], text=question, mover=amendment.organisation, subjects=[])
     # A second try keeps the conflicts of interest and the secrecy of the first.
     earlier = find_last_try(amendment)
@@ -260,11 +262,13 @@ def _apply(motion: Motion, amendment: Amendment) -> tuple[texts.Clause | None, s
     return clause, texts.put(motion.text, clause, words)
 
 
-def _write_question(amendment: Amendment) -> str:
+def _write_question(amendment: Amendment, motion: Motion) -> str:
     """Return the text of the motion by which an amendment is put to the vote."""
-    if is_to_document(amendment):
+    document = document_of(motion.text)
+    change = read_amendment(amendment.new_text)
+    if document and change:
         with translated_for():
-            return readable(amendment.new_text)
+            return f"{readable(amendment.new_text)}\n\n{document.caution_for(change)}"
     if not amendment.new_text:
         return _("These words are deleted from the text:\n\n%(old)s\n\nNothing else changes.", old=amendment.old_text)
     # The new words come first, because a phone and the projector may show only the beginning.

@@ -8,6 +8,8 @@ from govern.database import Folded
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
 from govern.kernel.texts import caseless
 from govern.people.bodies.queries import get_body_by_id
 from govern.people.bodies.rules import BodyKind
@@ -25,6 +27,7 @@ from govern.voting.votes.queries.motions import votes_taken_up
 from govern.voting.votes.queries.roll import Opening
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, terms_of_vote
 from govern.voting.votes.rules.lifecycle import VoteKind
+from govern.voting.votes.rules.main_document import document_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,6 +110,17 @@ def check_discussed(vote: Vote, planned: Opening) -> None:
     undecided = select(func.count()).where(Amendment.motion_id == vote.motion_id, Amendment.state.in_(UNDECIDED))
     amendments = db.session.execute(undecided).scalar_one()
     check_ready(open_until=open_until, unanswered_departments=sorted(departments), undecided=amendments)
+
+
+def check_amended_document(vote: Vote, planned: Opening) -> None:
+    """Refuse an online vote on an amendment while voters cannot read the document, which is being revised."""
+    if vote.amends_id is None or planned.room is not None:
+        return
+    amended = get_vote_detail(vote.amends_id)
+    if amended.differs_from_notice and document_of(amended.text):
+        raise RuleBrokenError(
+            _("Voters cannot read the document that this would amend. Give notice of its vote again first.")
+        )
 
 
 def list_concerned(motion_id: int) -> list[tuple[int, str, list[str]]]:

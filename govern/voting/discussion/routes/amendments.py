@@ -20,7 +20,7 @@ from govern.voting.discussion.rules.access import (
     may_order_amendments,
     may_read_discussion,
 )
-from govern.voting.discussion.rules.amendments import AmendmentState, may_withdraw_amendment
+from govern.voting.discussion.rules.amendments import AmendmentState, is_to_document, may_withdraw_amendment
 from govern.voting.votes.forms.motions import PassageForm
 from govern.voting.votes.routes import wording
 from govern.voting.votes.routes.notice_links import show_lapsed_notice
@@ -100,7 +100,9 @@ def order_amendment(vote: Forum, number: int) -> Response:
 def accept_amendment(vote: Forum, number: int) -> Response:
     amendment = get_amendment(vote.motion.id, number)
     actions.accept_amendment(actor(), vote, amendment)
-    if amendment.state is AmendmentState.ADOPTED:  # else its page says why it has lapsed
+    if amendment.state is AmendmentState.ADOPTED and is_to_document(amendment):
+        flash_message(_("The amendment now stands in front of the document."))
+    elif amendment.state is AmendmentState.ADOPTED:  # else its page says why it has lapsed
         flash_message(_("The text has been changed. Other amendments to the same wording have lapsed."))
     return _redirect_to_amendment(vote, amendment)
 

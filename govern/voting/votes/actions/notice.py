@@ -61,7 +61,7 @@ def describe_revision(vote: Vote) -> list[Part]:
     since = compare_with_notice(vote, get_motion(vote.motion_id))
     if since is None:
         return []
-    changes = [quote_difference(difference) for difference in since.differences]
+    changes = [quote_difference(difference) for difference in (*since.amendments, *since.differences)]
     changes += [Item(sentence) for sentence in since.annexes]
     parts: list[Part] = [list_of_changes(changes)] if changes else []
     return parts + describe_file_changes(since.file)
@@ -74,7 +74,7 @@ def describe_file_changes(comparison: FileComparison | None) -> list[Part]:
     quoted = [quote_difference(difference) for difference in comparison.differences[:MOST_QUOTED]]
     if comparison.differences[MOST_QUOTED:]:
         quoted.append(Item(_("There are more changes than can be shown here.")))
-    for where, what in comparison.dropped:
+    for where, what, _sha256 in comparison.dropped:
         dropped = _("This amendment no longer applies, unless the new document includes it:")
         quoted.append(Item(dropped, note=f"{where}: {what}"))
     return [f"{comparison.heading}. {comparison.caveat}", Listing(quoted)]

@@ -89,5 +89,8 @@ def compare_files(
     # Against a scan, every word of the other would seem to be new or deleted.
     if not (old_rendering and new_rendering and has_words(old_rendering) and has_words(new_rendering)):
         return FileComparison(heading, old, new, dropped=dropped)
+    # A PDF and a Word file are read so differently that each line of a table would seem to have changed.
+    if bool(old_rendering.pages) != bool(new_rendering.pages):
+        return FileComparison(heading, old, new, dropped=dropped)
     differences = compare_renderings(old_rendering, new_rendering)
     return FileComparison(heading, old, new, differences, is_compared=True, dropped=dropped)

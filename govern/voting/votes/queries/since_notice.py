@@ -24,12 +24,16 @@ from govern.voting.votes.rules.main_document import document_of, in_words, witho
 
 @dataclass(frozen=True, slots=True)
 class SinceNotice:
-    """``annexes``: a sentence for each that was added, replaced or removed. ``file``: another main document."""
+    """``annexes``: a sentence for each that was added, replaced or removed. ``file``: another main document.
+
+    ``amendments``: those adopted to the document. A page lists them in front of it in any case.
+    """
 
     noticed_at: datetime
     differences: Sequence[Difference]
     annexes: Sequence[str]
     file: FileComparison | None
+    amendments: Sequence[Difference]
 
 
 def compare_with_notice(vote: Vote, motion: Motion) -> SinceNotice | None:
@@ -39,6 +43,7 @@ def compare_with_notice(vote: Vote, motion: Motion) -> SinceNotice | None:
         return None
     differences: list[Difference] = []
     annexes: list[str] = []
+    amendments: list[Difference] = []
     file = None
     # An amendment changes only the text. All else lets the notice lapse.
     if noticed_at != vote.announced_at:
@@ -46,14 +51,15 @@ def compare_with_notice(vote: Vote, motion: Motion) -> SinceNotice | None:
         annexes += _describe_annexes(motion, noticed_at)
     noticed = find_noticed_text(vote)
     if noticed is not None and noticed != motion.text:
-        differences += _compare_amendments(noticed, motion.text)
+        amendments += [Difference([("added", words)]) for words in _list_other_amendments(motion.text, noticed)]
+        differences += [Difference([("removed", words)]) for words in _list_other_amendments(noticed, motion.text)]
         differences += _compare_words(vote, motion, noticed)
         old = find_main_paper(motion.id, noticed)
         new = find_main_paper(motion.id, motion.text)
         file = compare_files(_("The document has changed since the notice"), noticed, old, motion.text, new)
-    if not (differences or annexes or file):
+    if not (differences or annexes or file or amendments):
         return None
-    return SinceNotice(noticed_at, differences, annexes, file)
+    return SinceNotice(noticed_at, differences, annexes, file, amendments)
 
 
 def _compare_words(vote: Vote, motion: Motion, noticed: str) -> list[Difference]:
@@ -68,18 +74,14 @@ def _compare_words(vote: Vote, motion: Motion, noticed: str) -> list[Difference]
     return list_differences(texts.plain(old), texts.plain(new)) or list_differences(old, new)
 
 
-def _compare_amendments(noticed: str, text: str) -> Iterator[Difference]:
-    old = _list_amendments(noticed)
-    new = _list_amendments(text)
-    yield from (Difference([("removed", words)]) for words in old if words not in new)
-    yield from (Difference([("added", words)]) for words in new if words not in old)
-
-
-def _list_amendments(text: str) -> list[str]:
+def _list_other_amendments(text: str, compared: str) -> list[str]:
+    """Return in words the amendments to the document of a text that the ``compared`` one lacks."""
     document = document_of(text)
     if document is None:
         return []
-    return [texts.plain(in_words(amendment.stored)) for amendment in document.amendments]
+    other = document_of(compared)
+    known = other.amendments if other else ()
+    return [texts.plain(in_words(each.stored)) for each in document.amendments if each not in known]
 
 
 def _compare_titles(motion: Motion, noticed_at: datetime) -> list[Difference]:

@@ -5,6 +5,7 @@
     It prevails over the checklist of clauses below.
 
     Amendment that prevails over the document, at: section 4.2
+    Made to the file with SHA-256: 5f0c1e77…
     > 72 hours instead of 48.
 
 That marks one of the motion's attachments as the main one. So another file, or an amendment, is another version of the
@@ -13,6 +14,7 @@ text: it is announced, compared, fingerprinted and frozen as every other word is
 
 import re
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import NamedTuple
 
 from govern.kernel.errors import InputError
@@ -21,28 +23,39 @@ from govern.kernel.messages import gettext as _
 LONGEST_DOCUMENT = 500_000
 """Characters of a text that can be voted on: statutes of well over 100 pages."""
 CHECKLIST = _("The clauses are only a checklist. Where they differ from the document, the document prevails.")
+TO_EARLIER_FILE = _("It was written for an earlier version of the document, whose numbering and wording may differ.")
 _NAMED = "Document voted on:"
 _CHECKLIST = "It prevails over the checklist of clauses below."
 _AMENDED = "Amendment that prevails over the document, at:"
+_MADE_TO = "Made to the file with SHA-256:"
 _FILE = re.compile(
     rf"^{_NAMED} (?P<name>.+)\nSHA-256: (?P<sha256>[0-9a-f]{{64}})(?P<checklist>\n{re.escape(_CHECKLIST)})?$",
     re.MULTILINE,
 )
-_AMENDMENT = re.compile(rf"^{_AMENDED} (?P<where>.+)(?P<what>(?:\n>.*)+)", re.MULTILINE)
+_AMENDMENT = re.compile(
+    rf"^{_AMENDED} (?P<where>.+)(?:\n{_MADE_TO} (?P<sha256>[0-9a-f]{{64}}))?(?P<what>(?:\n>.*)+)", re.MULTILINE
+)
 _PUNCTUATION = re.compile(r"[!-/:-@\[-`{-~]")
 
 
 class DocumentAmendment(NamedTuple):
-    """A change to the document in free words: ``where`` in one line, and ``what``."""
+    """A change to the document in free words: ``where`` in one line, and ``what``.
+
+    ``sha256``: of the file that its mover had before them; "" if that was a typed text.
+    """
 
     where: str
     what: str
+    sha256: str = ""
 
     @property
     def stored(self) -> str:
         where = " ".join(self.where.split())
-        quoted = [f"> {line}".rstrip() for line in self.what.strip().splitlines()]
-        return "\n".join([f"{_AMENDED} {where}", *quoted])
+        lines = [f"{_AMENDED} {where}"]
+        if self.sha256:
+            lines.append(f"{_MADE_TO} {self.sha256}")
+        lines += [f"> {line}".rstrip() for line in self.what.strip().splitlines()]
+        return "\n".join(lines)
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,6 +73,14 @@ class MainDocument:
         if self.has_checklist:
             lines.append(_CHECKLIST)
         return "\n\n".join(["\n".join(lines), *(amendment.stored for amendment in self.amendments)])
+
+    @property
+    def listed(self) -> list[tuple[str, str, str]]:
+        """Where and what of each amendment, and a caution if it was made to another file."""
+        return [(each.where, each.what, self.caution_for(each)) for each in self.amendments]
+
+    def caution_for(self, amendment: DocumentAmendment) -> str:
+        return "" if amendment.sha256 == self.sha256 else TO_EARLIER_FILE
 
     def amended(self, *amendments: DocumentAmendment) -> "MainDocument":
         return replace(self, amendments=(*self.amendments, *amendments))
@@ -90,7 +111,7 @@ def _split(text: str) -> tuple[MainDocument | None, str]:
 
 
 def _as_amendment(found: re.Match[str]) -> DocumentAmendment:
-    return DocumentAmendment(found["where"], re.sub(r"(?m)^> ?", "", found["what"].strip()))
+    return DocumentAmendment(found["where"], re.sub(r"(?m)^> ?", "", found["what"].strip()), found["sha256"] or "")
 
 
 def document_of(text: str) -> MainDocument | None:
@@ -141,7 +162,7 @@ def check_typed(words: str) -> None:
 
 def in_words(text: str) -> str:
     """Return a text with these passages as Markdown in the reader's language, and all others untouched."""
-    return _AMENDMENT.sub(_amendment_in_words, _FILE.sub(_file_in_words, text))
+    return _AMENDMENT.sub(partial(_amendment_in_words, document_of(text)), _FILE.sub(_file_in_words, text))
 
 
 def _file_in_words(found: re.Match[str]) -> str:
@@ -151,10 +172,12 @@ def _file_in_words(found: re.Match[str]) -> str:
     return " ".join(sentences)
 
 
-def _amendment_in_words(found: re.Match[str]) -> str:
-    where, what = _as_amendment(found)
-    heading = _("Amendment that prevails over the document (%(where)s):", where=_as_text(where))
-    lines = [_as_text(line.strip()) for line in what.splitlines() if line.strip()]
+def _amendment_in_words(document: MainDocument | None, found: re.Match[str]) -> str:
+    amendment = _as_amendment(found)
+    heading = _("Amendment that prevails over the document (%(where)s):", where=_as_text(amendment.where))
+    lines = [_as_text(line.strip()) for line in amendment.what.splitlines() if line.strip()]
+    if document and (caution := document.caution_for(amendment)):
+        lines.append(str(caution))
     return "\n".join([str(heading), *lines])
 
 
