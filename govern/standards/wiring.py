@@ -36,7 +36,7 @@ from govern.standards.holdings import list_holdings
 from govern.standards.mails import list_told_in_force, say_in_force
 from govern.standards.models import Standard
 from govern.standards.pending import GAPS, list_pending_items
-from govern.standards.queries.documents import EDITION_PLACE, find_edition_paper
+from govern.standards.queries.documents import EDITION_PLACE, find_edition_paper, is_replaced_by_vote
 from govern.standards.queries.editions import list_replaced, list_replacements
 from govern.standards.queries.faults import check_editions, find_faults_of_motion
 from govern.standards.queries.laws import CHANGED
@@ -52,6 +52,7 @@ from govern.voting.votes.routes.page_parts import DraftLink, PagePart
 from govern.voting.votes.signals import (
     annulled,
     before_notice,
+    compared_paper,
     draft_links,
     notations,
     opening_parts,
@@ -110,6 +111,7 @@ def register(app: Flask) -> None:
     review_changed.connect(app, follow_review)
     replacements.connect(app, list_replacements)
     told_in_force.connect(app, list_told_in_force)
+    compared_paper.connect(app, is_replaced_by_vote)
     before_notice.connect(app, find_faults_of_motion)
     draft_kinds.fill(app, {"standard": EDITION_DRAFT})
     draft_links.connect(app, _link_to_draft)

@@ -17,7 +17,17 @@ from govern.services.cluster.queries import today_here
 from govern.standards.rules.clauses import read_clauses
 from govern.standards.rules.reading import read_standard
 from tests.support.bills import fill, submit
-from tests.support.documents import as_upload, care_code, file_changes, hash_of, last_call, pdf, shown_document
+from tests.support.documents import (
+    as_upload,
+    care_code,
+    file_changes,
+    follow_link,
+    hash_of,
+    last_call,
+    open_papers,
+    pdf,
+    shown_document,
+)
 from tests.support.online import work
 from tests.support.pages import figures_in, flashed, has, leads_to, refusal, text_in
 from tests.support.readback import pdf_text
@@ -139,6 +149,7 @@ def test_another_file_asks_again_and_voters_get_no_count_of_changes(begin):
     assert compared == "words"
     assert [story.member.get(each.removesuffix("/read")).data for each in both] == [CODE, revised]
     assert not has(ballot, "change-count")
+    assert open_papers(follow_link(call), story.vote) == [f"{story.vote}#ballot"] * 3
     story.carry()
     assert story.states() == {"1": "open"}
     assert shown_document(story.member, STANDARD)[1:] == (revised, [])

@@ -3,7 +3,9 @@
 from functools import cache
 from hashlib import sha256
 from io import BytesIO
+from urllib.parse import urlsplit
 
+from flask import current_app
 from lxml import html
 from pypdf import PdfWriter
 
@@ -62,6 +64,26 @@ def last_call(person):
     return [mail for mail in Mailbox().take(to=person.email) if "ballot-link" in mail.text][-1]
 
 
+def follow_link(call):
+    """A browser that has come in by the link in this email."""
+    browser = current_app.test_client()
+    assert browser.post(urlsplit(call.button).path).status_code == 303
+    return browser
+
+
+def open_papers(browser, ballot):
+    """Open each document and picture that a ballot offers, and return the ways back from those that are pages."""
+    addresses = html.fromstring(browser.get(ballot).text).xpath("//main//@href | //main//@src")
+    ways_back = []
+    for address in addresses:
+        if address.startswith("/papers/") and "/on/" not in address:
+            answer = browser.get(address)
+            assert answer.status_code == 200, address
+            if answer.mimetype == "text/html":
+                ways_back.append(html.fromstring(answer.text).get_element_by_id("way-back").get("href"))
+    return ways_back
+
+
 def _words(element):
     return " ".join(element.text_content().split())
 
@@ -71,7 +93,7 @@ def shown_document(client, address):
     [shown] = html.fromstring(client.get(address).text).xpath("//*[@data-document]")
     read, file = shown.xpath("./p[@class='row']//a/@href")
     amendments = [_words(item) for item in shown.xpath(".//*[@data-amendments]//li/p[1]")]
-    return read, client.get(file).data, amendments
+    return urlsplit(read).path, client.get(file).data, amendments
 
 
 def file_changes(page):
@@ -80,5 +102,5 @@ def file_changes(page):
     for comparison in html.fromstring(page.text).xpath("//*[@data-file-changes]"):
         [compared] = comparison.xpath(".//@data-compared")
         added = [words.strip() for words in comparison.xpath(".//ins/span[1]/following-sibling::text()[1]")]
-        found.append((compared, added, comparison.xpath(".//a/@href")))
+        found.append((compared, added, [urlsplit(link).path for link in comparison.xpath(".//a/@href")]))
     return found

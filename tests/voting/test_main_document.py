@@ -32,14 +32,16 @@ from tests.support.documents import (
     as_upload,
     care_code,
     file_changes,
+    follow_link,
     hash_of,
     last_call,
+    open_papers,
     pdf,
     shown_document,
     with_annotation,
 )
 from tests.support.online import adopt_rule, instant, key_in, on, open_until, press, read_english, vote_yes, work
-from tests.support.pages import has, leads_to, refusal, text_in
+from tests.support.pages import has, refusal, text_in
 from tests.support.readback import pdf_text
 from tests.support.revisions import newest
 from tests.support.small_cluster import found_small_cluster
@@ -117,7 +119,6 @@ def test_ballot_call_dossier_and_certificate_have_the_file(votes):
     assert file == document
     page = votes.member.get(read)
     assert "Doctor on call X" in text_in(page, "document")
-    assert leads_to(page, f"{votes.page}#ballot")
 
     vote_yes(votes.cluster.delegates[:7], votes.id)
     with on(22):
@@ -127,6 +128,21 @@ def test_ballot_call_dossier_and_certificate_have_the_file(votes):
         assert "Doctor on call" in pdf_text(dossier.data)
         certificate = votes.office.get(f"{votes.page}/certificate").text
     assert hash_of(document) in certificate.replace(" ", "")
+
+
+def test_the_mailed_link_opens_the_documents_of_its_vote_and_no_others(votes):
+    votes.draft(care_code())
+    votes.announce()
+    other, _file, _amendments = shown_document(votes.member, votes.page)
+    votes.draft(pdf(["Members must wash."]))
+    press(votes.cluster.secretary, f"/papers/on/motion-{newest(Motion).id}", files=(BytesIO(b"A form"), "Form.txt"))
+    browser = follow_link(votes.call())
+    assert open_papers(browser, votes.page) == [f"{votes.page}#ballot"]
+    own, _file, _amendments = shown_document(browser, votes.page)
+    assert "/sign-in" in browser.get(other).location
+    with on(1, hour=11):
+        press(votes.cluster.secretary, f"{votes.page}/withdraw", reason="A typo")
+        assert "/sign-in" in browser.get(own).location
 
 
 def test_a_vote_needs_words_or_a_file(votes):
@@ -313,7 +329,11 @@ def test_amendments_to_the_document_are_voted_on_in_any_order_and_can_be_annulle
     open_until(votes.cluster, vote_id, 5)
     ballot = votes.member.get(f"/votes/{vote_id}")
     assert "72 hours" in text_in(ballot, "proposal")
-    assert leads_to(ballot, votes.page, within="amended")
+    work()
+    browser = follow_link(last_call(votes.delegate))
+    assert open_papers(browser, f"/votes/{vote_id}") == [f"/votes/{vote_id}#ballot"]
+    action, data = fill(votes.office.get(f"{votes.page}/edit"), "vote-form", file=as_upload(care_code(hours=24)))
+    assert "Wait for its result" in refusal(votes.office.post(action, data=data))
     vote_yes(votes.cluster.delegates[:7], vote_id)
     with on(7):
         work()

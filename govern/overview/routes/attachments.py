@@ -21,6 +21,7 @@ from govern.tasks.rules import TaskState
 from govern.voting.votes.actions.notice import changing_documents
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, lock_motion, votes_of
+from govern.voting.votes.routes.main_document import find_way_back
 from govern.voting.votes.rules.access import may_manage_votes, may_see_vote
 from govern.voting.votes.rules.lifecycle import VoteState
 from govern.voting.votes.rules.main_document import document_of
@@ -80,12 +81,6 @@ def _amendments_of_motion(details: Sequence[VoteDetail]) -> Sequence[tuple[str, 
     return document.listed if document else ()
 
 
-def _back_to_vote(details: Sequence[VoteDetail]) -> tuple[str, str]:
-    latest = details[-1]
-    anchor = "ballot" if latest.state is VoteState.OPEN else None
-    return _("Back to the vote"), url_for("votes.show", vote_id=latest.vote.id, _anchor=anchor)
-
-
 def _why_task_fixed(task: Task) -> str:
     if task.state in {TaskState.CANCELLED, TaskState.DECLINED}:
         return _("This task is no longer open. Reopen it to add documents.")
@@ -132,7 +127,7 @@ HOLDERS = {
         warning=_warn_of_notice,
         main_sha256=_main_of_motion,
         amendments=_amendments_of_motion,
-        way_back=_back_to_vote,
+        way_back=lambda _details: find_way_back(),
     ),
     "task": Holder(
         find=get_task,

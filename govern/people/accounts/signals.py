@@ -28,6 +28,8 @@ class VoteLinks:
     find_voter: Callable[[int, SignInLink], Appointment | None]
     """The appointment by which the person of a link may still vote."""
     mail_new: Callable[[int, Appointment], None]
+    offers_paper: Callable[[int, int], bool]
+    """Whether its ballot offers this paper, which the link then opens too."""
 
 
 vote_links: Slot[VoteLinks] = Slot()

@@ -80,9 +80,7 @@ def show(paper: Place) -> Response:
 def read(paper: Place) -> Response:
     """Show a document as its author laid it out, with the way back always in sight."""
     rendering = _get_rendering(paper)
-    way_back = (str(_("Back")), paper.href)
-    if paper.holder.way_back:
-        way_back = paper.holder.way_back(paper.thing)
+    way_back = paper.holder.way_back(paper.thing) or (_("Back"), paper.href)
     return page(
         "attachments/read.html",
         place=paper,

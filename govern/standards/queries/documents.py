@@ -9,10 +9,20 @@ from govern.extensions import db
 from govern.kernel.messages import gettext as _
 from govern.services.attachments.models import Attachment
 from govern.services.attachments.queries import find_version, papers_of
-from govern.services.cluster.queries import in_cluster_language
+from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.standards.models import Edition
 from govern.standards.queries.amendments import list_adopted_amendments
-from govern.standards.queries.editions import AdoptedEdition, Course, Draft, find_earlier, list_attempts
+from govern.standards.queries.editions import (
+    AdoptedEdition,
+    Course,
+    Draft,
+    find_course,
+    find_earlier,
+    find_followed,
+    list_adopted,
+    list_attempts,
+    list_courses,
+)
 from govern.standards.rules.changes import Change
 from govern.standards.rules.document import word_changes
 from govern.standards.rules.revision_notes import read_notes
@@ -44,6 +54,18 @@ def compare_with_edition(earlier: AdoptedEdition, text: str, paper: Attachment |
     """Compare the document of a text, which is this attachment, with the edition that it would replace."""
     heading = _("The document has changed from edition %(label)s", label=earlier.edition.label)
     return compare_files(heading, earlier.text, find_edition_paper(earlier.edition, earlier.text), text, paper)
+
+
+def is_replaced_by_vote(vote: Vote, paper: Attachment) -> bool:
+    """Return whether a paper is the file of the edition with which the ballot compares its document."""
+    if paper.on_kind != EDITION_PLACE:
+        return False
+    courses = list_courses(today_here())
+    course = find_course(courses, vote.motion_id)
+    if course is None:
+        return False
+    earlier = find_followed(list_adopted(courses), course.edition, vote.text) or find_earlier(courses, course.edition)
+    return earlier is not None and earlier.edition.id == paper.on_id
 
 
 def as_amendments(changes: Iterable[Change], sha256: str = "") -> list[DocumentAmendment]:

@@ -26,6 +26,7 @@ from govern.standards.routes.draft_page import asks_name
 from govern.standards.rules.access import may_draft_standard, may_manage_standards, may_read_standards
 from govern.voting.bylaws.rules.access import may_read_paper_vote
 from govern.voting.votes.models import PaperDecision
+from govern.voting.votes.routes.main_document import find_way_back
 from govern.voting.votes.rules.main_document import document_of
 from govern.web.access import actor, allow
 from govern.web.forms import run_and_flash
@@ -127,4 +128,5 @@ EDITION_FILES = Holder(
     href=_href,
     main_sha256=_main_sha256,
     amendments=_amendments,
+    way_back=lambda _kept: find_way_back(),
 )

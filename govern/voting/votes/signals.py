@@ -11,6 +11,7 @@ from sqlalchemy import ColumnElement, Row, SQLColumnExpression, Subquery
 from govern.hooks import KeyedSlot, Signal, Slot
 from govern.kernel.actor import Actor
 from govern.people.accounts.models import Appointment, User
+from govern.services.attachments.models import Attachment
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Decision, Motion, Proxy, RecusalContest, Vote
 from govern.voting.votes.rules.lifecycle import VoteKind
@@ -109,6 +110,8 @@ opening_parts: KeyedSlot[str, PagePart] = KeyedSlot()
 """What is shown above the form that opens a vote, by the feature's name."""
 subject_notes: Signal[[VoteDetail, Sequence[SubjectLine]], str] = Signal()
 """Asks for a sentence on what a motion touches, shown under its text, "" for none."""
+compared_paper: Signal[[Vote, Attachment], bool] = Signal()
+"""Asks whether this paper of a feature is the document that the vote would replace."""
 notations: KeyedSlot[str, Notation] = KeyedSlot()
 """How passages that a feature stores in its own way are shown and edited, by the feature's name."""
 unreachable_departments: Slot[Callable[[int], Sequence[str]]] = Slot()

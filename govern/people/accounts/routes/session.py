@@ -19,7 +19,7 @@ from govern.people.accounts.queries.sessions import get_session
 from govern.people.accounts.queries.signed_in import SignedIn, load_signed_in
 from govern.people.accounts.routes.devices import remember, remote_address
 from govern.people.accounts.rules.browsers import browser_name, local_path
-from govern.people.accounts.rules.sign_in import SECOND_STEP_LIFETIME, vote_in
+from govern.people.accounts.rules.sign_in import SECOND_STEP_LIFETIME, paper_in, vote_in
 from govern.people.accounts.signals import vote_links
 from govern.services.cluster.queries import get_cluster
 from govern.web.access import View
@@ -93,14 +93,22 @@ def let_in(
 
 
 def reaches(path: str) -> bool:
-    """Return whether this session may open the path. The link in a mail about a vote opens only that vote's pages."""
+    """Return whether this session may open the path. A mailed link opens only its vote's pages and papers."""
     return not is_limited() or _linked_page(path) is not None
 
 
 def _linked_page(path: str) -> str | None:
     """Return where the link led by which this session reaches the path; None if there was none."""
     pages: list[str] = session.get(ONLY, [])
-    return next((page for page in pages if path == page or path.startswith(f"{page}/")), None)
+    return next((page for page in pages if _belongs_to(path, page)), None)
+
+
+def _belongs_to(path: str, page: str) -> bool:
+    if path == page or path.startswith(f"{page}/"):
+        return True
+    vote_id = vote_in(page)
+    paper_id = paper_in(path)
+    return vote_id is not None and paper_id is not None and vote_links.get().offers_paper(vote_id, paper_id)
 
 
 def outlasts_vote(view: View) -> View:

@@ -44,6 +44,12 @@ def vote_in(path: str) -> int | None:
     return int(found[1]) if found else None
 
 
+def paper_in(path: str) -> int | None:
+    """Return the key of the paper that this address sends or shows; None for any other page."""
+    found = re.fullmatch(r"/papers/([0-9]{1,9})(?:/read|/picture)?", path)
+    return int(found[1]) if found else None
+
+
 def is_fresh(method: str, signed_in_at: datetime, now: datetime) -> bool:
     """Return whether the person signed in recently enough to change how they sign in.
 

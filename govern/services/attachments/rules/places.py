@@ -27,7 +27,7 @@ class Holder:
     ``always_removable``: a paper can be removed even once they are fixed, because no decision rests on it.
     ``main_sha256``: the hash of its main document, which only its own page replaces; "" if it has none.
     ``amendments``: where, what and any caution of each adopted change that prevails over that document.
-    ``way_back``: the words and the address of the button that leads back from reading a document.
+    ``way_back``: the words and the address of the button that leads back from reading a document, if not to ``href``.
     """
 
     find: Callable[[int], Any]
@@ -45,7 +45,7 @@ class Holder:
     always_removable: bool = False
     main_sha256: Callable[[Any], str] = lambda _thing: ""
     amendments: Callable[[Any], Sequence[tuple[str, str, str]]] = lambda _thing: ()
-    way_back: Callable[[Any], tuple[str, str]] | None = None
+    way_back: Callable[[Any], tuple[str, str] | None] = lambda _thing: None
 
 
 @dataclass(frozen=True, slots=True)

@@ -24,7 +24,13 @@ from govern.voting.votes.actions.ballot_mails import title_for
 from govern.voting.votes.actions.mails import list_invited_for
 from govern.voting.votes.models import Elector, Vote
 from govern.voting.votes.queries.attempts import follow_to_open_attempt
-from govern.voting.votes.queries.links import has_ended_since, is_link_current, list_open_vote_ids, may_still_vote
+from govern.voting.votes.queries.links import (
+    has_ended_since,
+    is_link_current,
+    list_open_vote_ids,
+    may_still_vote,
+    offers_paper,
+)
 from govern.voting.votes.queries.premises import premise_of_being_open
 from govern.voting.votes.queries.reminders import list_silent
 from govern.voting.votes.queries.votes import get_motion, get_vote
@@ -103,4 +109,5 @@ VOTE_LINKS = VoteLinks(
     follow=follow_to_open_attempt,
     find_voter=find_voting_appointment,
     mail_new=mail_new_link,
+    offers_paper=offers_paper,
 )

@@ -4,7 +4,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from govern.extensions import db
+from govern.kernel import clock
 from govern.kernel.canonical import digest, sha256_hex
+from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.notifications.actions.changes import list_of_changes, quote_difference
 from govern.services.notifications.rules.shape import Item, Listing, Part
@@ -17,7 +19,8 @@ from govern.voting.votes.queries.since_notice import compare_with_notice
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion, lock_vote
 from govern.voting.votes.rules.figures import describe_subjects_for_log
-from govern.voting.votes.rules.lifecycle import VoteKind
+from govern.voting.votes.rules.lifecycle import VoteKind, VoteState, state_of
+from govern.voting.votes.rules.main_document import document_of
 
 MOST_QUOTED = 5
 
@@ -49,11 +52,21 @@ def update_notice(vote: Vote, hash_before: str) -> None:
     if hash_now == hash_before:
         return
     if vote.announced_at is not None:
+        _check_not_being_amended(vote)
         vote.lapsed_notice_at = vote.announced_at
         vote.lapsed_notice_of = hash_before
         vote.announced_at = None
     elif vote.lapsed_notice_of == hash_now or _matches_old_hash(vote):
         vote.announced_at = vote.lapsed_notice_at
+
+
+def _check_not_being_amended(vote: Vote) -> None:
+    """Refuse to take a document from voters who need it for an open ballot on an amendment."""
+    if document_of(get_motion(vote.motion_id).text) is None:
+        return
+    steps = db.session.scalars(db.select(Vote).where(Vote.amends_id == vote.id))
+    if any(state_of(step, clock.now()) is VoteState.OPEN for step in steps):
+        raise RuleBrokenError(_("There is an open vote on an amendment to this document. Wait for its result."))
 
 
 def describe_revision(vote: Vote) -> list[Part]:

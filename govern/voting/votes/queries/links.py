@@ -11,7 +11,9 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.models import SignInLink
 from govern.people.accounts.queries.signed_in import find_actor
+from govern.services.attachments.models import Attachment
 from govern.services.audit.models import AuditEntry
+from govern.voting.votes import signals
 from govern.voting.votes.models import Proxy, Vote
 from govern.voting.votes.queries.ballots import find_own_elector
 from govern.voting.votes.queries.reminders import list_open_votes
@@ -30,6 +32,18 @@ CASTINGS = (
 
 def list_open_vote_ids() -> Sequence[int]:
     return [vote.id for vote in list_open_votes()]
+
+
+def offers_paper(vote_id: int, paper_id: int) -> bool:
+    """Tell whether a ballot offers this paper: its motion's, the amended motion's, or one to compare with."""
+    vote = db.session.get(Vote, vote_id)
+    paper = db.session.get(Attachment, paper_id)
+    if vote is None or paper is None:
+        return False
+    if paper.on_kind != "motion":
+        return any(signals.compared_paper.send(vote, paper))
+    amended = db.session.get(Vote, vote.amends_id) if vote.amends_id else None
+    return paper.on_id == vote.motion_id or (amended is not None and paper.on_id == amended.motion_id)
 
 
 def is_link_current(vote_id: int, link: SignInLink) -> bool:
