@@ -176,10 +176,11 @@ def test_the_ballot_of_a_long_word_file_is_no_larger_than_that_of_a_short_one(vo
         (care_code(more=line("Pay less", look="<vanish/>")), "“Pay less”"),
         (care_code(more="<p><del><r><delText>Pay</delText></r></del></p>"), "tracked changes"),
         (with_annotation(pdf(["Fees"]), Text(rect=(1, 1, 9, 9), text="Too high")), "has comments"),
+        (b"\x89PNG\r\n\x1a\n", "Choose a Word"),
         (b"%PDF-1.7 broken", "damaged"),
         (b"%PDF" + bytes(21 * 1024 * 1024), "20 MB"),
     ],
-    ids=["hidden", "tracked", "commented", "damaged", "large"],
+    ids=["hidden", "tracked", "commented", "photo", "damaged", "large"],
 )
 def test_a_file_that_cannot_be_voted_on_is_refused_and_leaves_the_draft(votes, document, said):
     first = with_annotation(pdf(["Fees"]), Link(rect=(1, 1, 9, 9), url="https://example.org"))
@@ -318,6 +319,17 @@ def test_ballot_and_call_name_every_change_to_a_typed_text(votes):
         votes.call().says("48 hours", "72 hours", "ten years", "The new code", "Document added: Form A")
         changes = text_in(votes.member.get(votes.page), f"since-notice-{votes.id}")
     assert [words for words in ("48", "72", "five", "ten", "new", "Form A") if words not in changes] == []
+
+
+def test_words_that_were_closed_to_others_are_not_quoted_once_the_vote_is_opened_up(votes):
+    votes.draft(None, text="The director earns 90,000.", confidential="y")
+    votes.announce()
+    with on(2):
+        submit(votes.office, f"{votes.page}/edit", "vote-form", text="The contract is approved.", confidential="")
+        votes.announce()
+        votes.call().never_says("90,000")
+        assert not get_vote(votes.id).confidential
+        assert "90,000" not in votes.member.get(votes.page).text
 
 
 def test_amendments_to_the_document_are_voted_on_in_any_order_and_can_be_annulled(votes):

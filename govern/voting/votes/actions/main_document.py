@@ -12,7 +12,7 @@ from govern.services.attachments.actions import Upload, attach_file, copy_papers
 from govern.services.attachments.models import Attachment
 from govern.services.attachments.queries import find_place, get_papers, papers_of
 from govern.services.cluster.queries import country_here
-from govern.services.files.rules.uploads import DOCX, ODT, PDF, TEXT, CheckedUpload
+from govern.services.files.rules.uploads import DOCX, ODT, PDF, TEXT, CheckedUpload, type_of
 from govern.services.viewer.actions import keep_rendering
 from govern.texts.asides import Why
 from govern.texts.files import read_document
@@ -44,10 +44,11 @@ class ReadDocument(NamedTuple):
 
 def read_main_document(name: str, content: bytes) -> ReadDocument:
     """Read a file, or refuse it with the way on. This is slow, so it comes before the write lock."""
+    # For a file of no known type, such as an old Word file, the reader has better advice.
+    if type_of(content, name) not in {PDF, DOCX, ODT, TEXT, None}:
+        raise InputError(_("Choose a Word, OpenDocument, PDF or text file."))
     reading = read_document(content, LONGEST_DOCUMENT, country_here())
     file = Upload(name, content).checked()
-    if file.media_type not in {PDF, DOCX, ODT, TEXT}:
-        raise InputError(_("Choose a Word, OpenDocument, PDF or text file."))
     _check_nothing_unseen(file.name, reading)
     if file.media_type != PDF:
         return ReadDocument(file, reading)

@@ -59,7 +59,22 @@ def compare_with_notice(vote: Vote, motion: Motion) -> SinceNotice | None:
         file = compare_files(_("The document has changed since the notice"), noticed, old, motion.text, new)
     if not (differences or annexes or file or amendments):
         return None
+    if _had_other_readers(vote, noticed_at):
+        return None
     return SinceNotice(noticed_at, differences, annexes, file, amendments)
+
+
+def _had_other_readers(vote: Vote, noticed_at: datetime) -> bool:
+    """Return whether the notice may have been closed to some who read the vote now. Its words must not be quoted."""
+    # A closed vote gets other readers with another body, and an open one has had others if it was closed.
+    action = "vote.rule_changed" if vote.confidential else "vote.readers_changed"
+    statement = select(AuditEntry.id).where(
+        AuditEntry.action == action,
+        AuditEntry.object_kind == "vote",
+        AuditEntry.object_id == str(vote.id),
+        AuditEntry.at > noticed_at,
+    )
+    return db.session.scalar(statement.limit(1)) is not None
 
 
 def _compare_words(vote: Vote, motion: Motion, noticed: str) -> list[Difference]:
