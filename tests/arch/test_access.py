@@ -106,6 +106,7 @@ WHY_OBJECTLESS = {
     "no case of the story has a file; tests/conduct opens it": {"conduct.file"},
     "no minutes of the story are a PDF; tests/meetings opens it": {"meetings.document_page"},
     "no motion of the story is a document; test_main_document opens these": {"attachments.read", "attachments.picture"},
+    "no standard of the story is a document; tests/standards opens it": {"standards.set_answering"},
     "the story restricts nobody; test_membership opens these": {"members.lift"},
     "the story pays nothing back and writes nothing off; test_accounts opens it": {"dues.reverse_movement"},
     "the story corrects no tariff; test_second_person opens these": {"dues.agree_correction", "dues.refuse_correction"},

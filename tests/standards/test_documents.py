@@ -14,6 +14,7 @@ from govern.paper_decisions.rules import NewDecision
 from govern.people.accounts.queries.signed_in import find_actor
 from govern.services.attachments.models import Attachment
 from govern.services.cluster.queries import today_here
+from govern.standards.queries.editions import list_reviewer_ids
 from govern.standards.rules.clauses import read_clauses
 from govern.standards.rules.reading import read_standard
 from tests.support.bills import fill, submit
@@ -149,6 +150,9 @@ def test_another_file_asks_again_and_voters_get_no_count_of_changes(begin):
     assert compared == "words"
     assert [story.member.get(each.removesuffix("/read")).data for each in both] == [CODE, revised]
     assert not has(ballot, "change-count")
+    brief = pdf_text(story.office.get(f"/reviews{story.vote}/departments/{story.cluster.ministry_id}/pdf").data)
+    assert "Doctor on call · — · X" in brief
+    assert "Ten years" in brief
     assert open_papers(follow_link(call), story.vote) == [f"{story.vote}#ballot"] * 3
     story.carry()
     assert story.states() == {"1": "open"}
@@ -205,11 +209,16 @@ def test_a_table_of_contents_exempts_no_sentence_of_a_typed_text():
     assert levels == {"Alcance": None, "Estarán obligados a registrar cada caso.": "MUST"}
 
 
-def test_a_name_that_was_just_typed_stays_and_a_table_on_the_checklist_has_no_signs(begin):
+def test_what_was_just_chosen_stays_and_a_table_on_the_checklist_has_no_signs(begin):
     story = begin()
-    story.press(f"{story.draft}/answering", checklist="y", title="Care of guests")
-    assert story.course.standard.title == "Care of guests"
+    chosen = {"title": "Care of guests", "binds": "only:SOC", "reviewers": story.cluster.ministry_id}
+    _action, data = fill(story.page(), "source-form", checklist="y", **chosen)
+    story.office.post(f"{story.draft}/answering", data=data)
+    standard = story.course.standard
+    assert (standard.title, list_reviewer_ids(standard)) == ("Care of guests", [story.cluster.ministry_id])
+    story.press("/standards/CARE/edit", title="Care of guests")
     story.adopt()
+    assert {clause.binds for clause in read_clauses(story.motion.text)} == {("SOC",)}
     listed = text_in(story.member.get("/standards/"), "main")
     assert "Doctor on call · X" in listed
     assert "|" not in listed

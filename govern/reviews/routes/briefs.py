@@ -34,6 +34,7 @@ from govern.voting.votes.queries.main_document import find_main_paper
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail
 from govern.voting.votes.routes.labels import tag_of
+from govern.voting.votes.routes.main_document import list_file_comparisons
 from govern.voting.votes.routes.printed_document import for_pdf, for_printing
 from govern.voting.votes.rules.access import may_see_vote
 from govern.web.access import actor, allow
@@ -98,6 +99,7 @@ def _context(vote: VoteDetail, department: Department) -> dict[str, Any]:
         "sender": replace(sender_on(today_here()), iban=""),  # it asks for no payment
         "address": address,
         "vote": vote,
+        "comparisons": list_file_comparisons(vote.text, vote.motion.id),
         "today": today_here(),
         "state": state,
         "waiting": _list_waiting(vote, department),

@@ -6,16 +6,17 @@ from typing import NamedTuple
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.members.queries.categories import list_categories
 from govern.services.attachments.rules.uploads import title_of
 from govern.services.cluster.queries import country_here, in_cluster_language, today_here
 from govern.services.files.rules.uploads import CheckedUpload
 from govern.standards.actions.files import keep_file
 from govern.standards.actions.revising import follow_reading, replace_text
 from govern.standards.queries.documents import with_amendments
-from govern.standards.queries.editions import Draft, find_earlier, list_courses
+from govern.standards.queries.editions import Draft, find_earlier, list_adopted, list_courses
 from govern.standards.queries.stated_numbers import read_stated_numbers
 from govern.standards.rules.blocks import write_blocks
-from govern.standards.rules.document import WHOLE_WORDS, whole_blocks
+from govern.standards.rules.document import WHOLE_WORDS, whole_blocks, with_audience_of_whole
 from govern.standards.rules.reading import LONGEST, Reading, find_stated_edition, read_standard
 from govern.texts.files import read_file
 from govern.voting.votes.actions.main_document import ReadDocument, keep_reading
@@ -79,7 +80,11 @@ def _write(draft: Draft, document: MainDocument, checklist: Reading | None) -> s
     courses = list_courses(today_here())
     document = with_amendments(courses, draft, replace(document, has_checklist=checklist is not None))
     if checklist is not None:
-        return with_document(follow_reading(draft, checklist), document)
+        categories = {category.code: category.name for category in list_categories()}
+        editions = [adopted for adopted in list_adopted(courses) if adopted.standard.id == draft.standard.id]
+        taken = {clause.code for adopted in editions for clause in adopted.clauses}
+        text = with_audience_of_whole(follow_reading(draft, checklist), draft.text, categories, taken)
+        return with_document(text, document)
     earlier = find_earlier(courses, draft.edition)
     before = [draft.text, draft.motion.text if draft.motion else "", earlier.text if earlier else ""]
     return with_document(write_blocks(whole_blocks(in_cluster_language(WHOLE_WORDS), *before)), document)

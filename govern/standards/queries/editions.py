@@ -19,7 +19,6 @@ from govern.kernel.texts import caseless
 from govern.reviews.queries.effects import states_of
 from govern.reviews.queries.reviews import Correspondence
 from govern.reviews.rules.effects import Effect
-from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.standards.models import Edition, Standard, StandardReviewer
 from govern.standards.rules.clauses import Clause, read_clauses
@@ -277,11 +276,6 @@ def _adoption_order(adopted: AdoptedEdition) -> tuple[date, int]:
 def list_reviewer_ids(standard: Standard) -> Sequence[int]:
     own = select(StandardReviewer.department_id).where(StandardReviewer.standard_id == standard.id)
     return db.session.scalars(own.order_by(StandardReviewer.department_id)).all()
-
-
-def list_reviewer_names(standard: Standard) -> Sequence[str]:
-    own = select(Department.name).join(StandardReviewer).where(StandardReviewer.standard_id == standard.id)
-    return db.session.scalars(own.order_by(Department.id)).all()
 
 
 def is_unused(standard: Standard) -> bool:

@@ -17,12 +17,11 @@ from govern.services.attachments.rules.places import Holder
 from govern.services.attachments.rules.uploads import MOST_AT_ONCE
 from govern.services.cluster.queries import today_here
 from govern.standards.actions.documents import choose_answering, read_checklist
-from govern.standards.actions.standards import name_standard
 from govern.standards.models import Edition
 from govern.standards.queries.documents import find_edition_paper
 from govern.standards.queries.editions import Course, Draft, get_draft, list_courses
 from govern.standards.routes.blueprint import bp
-from govern.standards.routes.draft_page import asks_name
+from govern.standards.routes.drafts import save_choices
 from govern.standards.rules.access import may_draft_standard, may_manage_standards, may_read_standards
 from govern.voting.bylaws.rules.access import may_read_paper_vote
 from govern.voting.votes.models import PaperDecision
@@ -31,8 +30,6 @@ from govern.voting.votes.rules.main_document import document_of
 from govern.web.access import actor, allow
 from govern.web.forms import run_and_flash
 from govern.web.transaction import reads_first, take_files
-
-LONGEST_NAME = 200
 
 
 @bp.url_value_preprocessor
@@ -57,9 +54,8 @@ def set_answering(draft: Draft) -> Response:
         checklist = read_checklist(read_paper(paper)) if "checklist" in request.form else None
         start_writing()
         current = get_draft(edition_id)
-        # The button sends the form of the page, so that a name which was just typed is not lost.
-        if request.form.get("title", "").strip() not in {"", current.standard.title} and asks_name(current):
-            name_standard(actor(), current.standard, request.form["title"][:LONGEST_NAME])
+        # The button sends the form of the page, so that what was just chosen there is not lost.
+        save_choices(current)
         choose_answering(actor(), current, sha256, checklist)
 
     run_and_flash(act, _("The draft has been saved."))

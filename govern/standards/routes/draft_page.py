@@ -9,7 +9,7 @@ from werkzeug.wrappers import Response
 
 from govern import texts
 from govern.services.attachments.queries import papers_of
-from govern.services.cluster.queries import translated_for
+from govern.services.cluster.queries import list_departments, translated_for
 from govern.standards.forms.editions import EditionForm
 from govern.standards.forms.preview import PreviewForm, name_of, value_of
 from govern.standards.queries.documents import compare_with_edition, find_edition_paper, with_amendments
@@ -20,7 +20,7 @@ from govern.standards.queries.editions import (
     has_namesake,
     is_unused,
     list_adopted,
-    list_reviewer_names,
+    list_reviewer_ids,
 )
 from govern.standards.queries.faults import faults_of
 from govern.standards.queries.stated_numbers import follows_file, read_stated_numbers
@@ -145,13 +145,14 @@ def _document(draft: Draft) -> dict[str, Any]:
             heading = _("The document has changed since the previous draft")
             old = find_main_paper(motion.id, motion.text)
             comparisons.append(compare_files(heading, motion.text, old, text, paper))
-    reviewers = [] if document.has_checklist else list_reviewer_names(draft.standard)
+    asks_reviewers = may_manage_standards(actor()) and draft.motion is None and not document.has_checklist
     return {
         "shown_document": draw_document(text, paper, list(filter(None, comparisons)), for_author=True),
         "is_whole": not document.has_checklist,
         "is_same_document": earlier is not None and document_of(earlier.text) == document,
         "annexes": annexes,
-        "reviewers": reviewers,
+        "departments": list_departments() if asks_reviewers else (),
+        "reviewer_ids": list_reviewer_ids(draft.standard) if asks_reviewers else (),
     }
 
 

@@ -11,13 +11,14 @@ from govern.database import start_writing
 from govern.extensions import db
 from govern.kernel.errors import InputError, NotFoundError, RuleBrokenError
 from govern.kernel.messages import pgettext
-from govern.services.cluster.queries import today_here
+from govern.people.bodies.queries import get_body_by_id
+from govern.services.cluster.queries import list_departments, today_here
 from govern.services.deletions.routes import deletion_page
 from govern.standards.actions.documents import NewDocument, bring_document
-from govern.standards.actions.editions import check_ready, draft_edition, put_to_vote
+from govern.standards.actions.editions import check_ready, draft_edition, put_to_vote, update_reviewers
 from govern.standards.actions.files import copy_file
 from govern.standards.actions.revising import bring_text, discard_revision, set_number_and_start, write_draft
-from govern.standards.actions.standards import delete_edition, deletion_of_edition, name_standard
+from govern.standards.actions.standards import change_standard, delete_edition, deletion_of_edition, name_standard
 from govern.standards.forms.editions import EditionForm
 from govern.standards.forms.paragraphs import ParagraphForm
 from govern.standards.forms.preview import EDIT, PreviewForm
@@ -33,6 +34,7 @@ from govern.standards.queries.editions import (
     is_free_label,
     list_adopted,
     list_courses,
+    list_reviewer_ids,
     list_stranded,
 )
 from govern.standards.routes.blueprint import bp
@@ -196,8 +198,29 @@ def _save_preview(
 ) -> None:
     """Store the paragraphs, with the name and source that the preview sent."""
     blocks = take_name_and_source(draft, form, blocks, confirm=confirm, for_vote=for_vote)
+    _take_reviewers(draft)
     decisions = read_decisions(blocks, confirmed=confirm) if form.is_for(draft.text) else None
     write_draft(actor(), draft, blocks, decisions)
+
+
+def save_choices(draft: Draft) -> None:
+    """Store what was chosen on the page of a draft, if that was sent, without confirming anything."""
+    form = _source_form()
+    if form.shown.data and form.validate():
+        _save_preview(draft, form, read_answers(draft, form, confirm=False), confirm=False)
+
+
+def _take_reviewers(draft: Draft) -> None:
+    """Store the departments that are ticked, if the page had their boxes. Browsers send nothing for an empty one."""
+    if "asks_reviewers" not in request.form or not may_manage_standards(actor()) or draft.motion:
+        return
+    standard = draft.standard
+    ticked = set(request.form.getlist("reviewers", type=int))
+    reviewers = [department for department in list_departments() if department.id in ticked]
+    if {department.id for department in reviewers} != set(list_reviewer_ids(standard)):
+        body = get_body_by_id(standard.body_id) if standard.body_id else None
+        change_standard(actor(), standard, title=standard.title, body=body, reviewers=reviewers)
+        update_reviewers(actor(), standard)
 
 
 def take_name_and_source(

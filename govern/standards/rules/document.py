@@ -4,15 +4,19 @@ Members answer it once, as a *whole*: its text has one ordinary clause. Or they 
 were read from the file. Either way the document is what binds, and adopted amendments prevail over it.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from govern.kernel.messages import gettext as _
+from govern.standards.rules.audiences import EVERY_MEMBER, UNSAID, Audience
 from govern.standards.rules.blocks import Block, clause_block, read_blocks
 from govern.standards.rules.changes import Change, list_changes
+from govern.standards.rules.choices import settle
 from govern.standards.rules.clauses import Clause, read_clauses
+from govern.standards.rules.corrections import with_blocks
 from govern.standards.rules.levels import Level
 from govern.standards.rules.marks import asks_the_same
 from govern.standards.rules.pairing import clauses_by_code
+from govern.standards.rules.proposals import list_audiences
 from govern.standards.rules.revision_notes import Mark, Origin, read_notes
 from govern.voting.votes.rules.main_document import MainDocument, document_of
 
@@ -43,6 +47,18 @@ def whole_blocks(words: str, *earlier_texts: str) -> Sequence[Block]:
         if is_whole(text) and read_clauses(text):
             return read_blocks(text)
     return [clause_block(Clause(WHOLE_CODE, Level.AS_WORDED, "").worded(words))]
+
+
+def with_audience_of_whole(checklist: str, replaced: str, categories: Mapping[str, str], taken: set[str]) -> str:
+    """Let each new paragraph that names no category apply to those to whom the whole did, if that was not everybody."""
+    whole = read_clauses(replaced) if is_whole(replaced) else ()
+    if not whole or not whole[0].binds:
+        return checklist
+    blocks = read_blocks(checklist)
+    proposed = list_audiences(blocks, categories, is_checklist=True)
+    general = [at for at, audience in proposed.items() if blocks[at].pending and audience in {EVERY_MEMBER, UNSAID}]
+    audiences = dict.fromkeys(general, Audience(frozenset(whole[0].binds)))
+    return with_blocks(checklist, settle(blocks, audiences, levels={}, taken=taken))
 
 
 def trace_whole(earlier_text: str, document: MainDocument | None, blocks: Sequence[Block]) -> dict[str, Origin]:

@@ -84,10 +84,14 @@ def amended_document(vote: Vote) -> Markup:
     return draw_document(motion.text, paper)
 
 
+def list_file_comparisons(text: str, motion_id: int) -> list[FileComparison]:
+    found = (notation.compared_file(text, motion_id) for notation in signals.notations.all().values())
+    return [comparison for comparison in found if comparison]
+
+
 def motion_document(text: str, motion_id: int | None, *, for_author: bool = False) -> Markup:
     """Draw the document of a motion, after how it differs from the one that it would replace."""
     if motion_id is None or document_of(text) is None:
         return draw_document(text, None)
-    found = (notation.compared_file(text, motion_id) for notation in signals.notations.all().values())
-    comparisons = [comparison for comparison in found if comparison]
+    comparisons = list_file_comparisons(text, motion_id)
     return draw_document(text, find_main_paper(motion_id, text), comparisons, for_author=for_author)
