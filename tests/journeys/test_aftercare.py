@@ -36,8 +36,9 @@ def add_people(house):
 
 def adopt_standard(house, ada):
     page = ada.goto("/standards/new")
+    page.get_by_text("I have no file").click()
     page.locator("main [name=text]").fill(STANDARD)
-    ada.press("Show the clauses")
+    ada.press("Continue")
     page.get_by_label("Applies to: A hospital").select_option(label="Hospitals")
     page.get_by_role("button", name="Edit").last.click()
     page.get_by_text("Agreement with another member").click()

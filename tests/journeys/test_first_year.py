@@ -114,9 +114,9 @@ def begin_to_govern(ada):
 
     ada.press("Standards", role="link")
     ada.press("New standard", role="link")
-    ada.type_in(text=STANDARD)
-    ada.press("Show the clauses")
-    ada.press("Confirm and put to the vote")
+    ada.page.set_input_files("[name=file]", {"name": "Care Standard.txt", "mimeType": "", "buffer": STANDARD.encode()})
+    ada.press("Continue")
+    ada.press("Put to the vote")
     confirm_and(ada, "Open the vote now")
 
     ada.press("Budget", role="link", exact=True)

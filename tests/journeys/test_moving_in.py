@@ -169,7 +169,7 @@ def bring_what_is_in_force(ada):
         ada.follow("Standards in force")
         title = text.split()[1]
         ada.upload({f"{title}.md": text})
-        ada.press("Show the clauses")
+        ada.press("Continue")
         ada.press("adopted on paper")
         ada.name_decision(number, "2019-05-14")
         ada.follow("Continue moving in")
@@ -301,8 +301,8 @@ def begin_to_govern(ada):
     ada.press("Standards", role="link", exact=True)
     ada.follow("New standard")
     ada.upload({"Care.md": STANDARDS["1/2019"]})
-    ada.press("Show the clauses")
-    ada.press("Confirm and put to the vote")
+    ada.press("Continue")
+    ada.press("Put to the vote")
     ada.tick("[name=competition]")
     ada.press("Open the vote now")
 

@@ -204,7 +204,7 @@ def a_standard_and_a_budget_are_revised_during_the_discussion(years):
     for vote in (standard, budget):
         years.confirm(f"/votes/{vote}/notice")
     years.go_to("2027-04-07")
-    upload_edition(years, draft, hours=48)
+    paste_edition(years, draft, hours=48)
     submit(years.office, draft, "source-form")
     send_sheet(years, f"/budgets/2027/draft?motion={get_vote(budget).motion_id}", 2027, fairs=30_000)
     for vote in (standard, budget):
@@ -228,7 +228,7 @@ def dues_are_billed_while_two_members_still_owe(years):
 def a_second_edition_and_the_next_sheet_are_adopted(years):
     cluster = years.cluster
     draft = years.send("/standards/ALTAS", action="/standards/ALTAS/drafts").location
-    upload_edition(years, draft, hours=24)
+    paste_edition(years, draft, hours=24)
     standard = move_edition(years, draft)
     budget = key_in(send_sheet(years, "/budgets/2028/draft", 2028, fairs=45_000))
     for vote in (standard, budget):
@@ -361,8 +361,8 @@ def result_mail(years):
     return years.mails("results", to=years.cluster.delegates[9].email)[0]
 
 
-def upload_edition(years, draft, *, hours):
-    submit(years.office, draft, "edition-form", file=(BytesIO(STANDARD.format(hours=hours).encode()), "norma.txt"))
+def paste_edition(years, draft, *, hours):
+    submit(years.office, draft, "edition-form", text=STANDARD.format(hours=hours))
 
 
 def move_edition(years, draft):

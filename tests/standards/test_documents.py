@@ -6,6 +6,7 @@ from io import BytesIO
 import pytest
 from lxml import html
 from PIL import Image
+from pypdf import PdfReader
 
 from govern import database
 from govern.extensions import db
@@ -132,6 +133,14 @@ def test_the_pdf_of_a_standard_has_the_document_behind_its_amendments(begin, kin
     assert story.member.get(source).status_code == 200
 
 
+def test_a_word_file_that_is_too_long_to_print_is_inside_the_pdf(begin):
+    document = care_code(more=line("Members must wash.") * 1000)
+    story = begin(document)
+    story.adopt()
+    made = PdfReader(BytesIO(story.member.get(f"{story.draft}/pdf").data))
+    assert (len(made.pages), made.attachments["Care code.docx"]) == (1, [document])
+
+
 def test_another_file_asks_again_and_voters_get_no_count_of_changes(begin):
     story = begin()
     story.announce()
@@ -197,7 +206,7 @@ def test_a_file_does_not_replace_one_that_its_sender_has_not_seen(begin):
 
 def test_no_guess_takes_a_paragraph_off_a_checklist(begin):
     story = begin()
-    submit(story.office, story.draft, "edition-form", file=(BytesIO(UNDER_CONTENTS.encode()), "norma.md"))
+    submit(story.office, story.draft, "edition-form", file=(BytesIO(UNDER_CONTENTS.encode()), "norma.txt"))
     answer_by_clause(story)
     story.move()
     assert list(story.words.values()) == ["Alcance", "Estarán obligados a registrar cada caso."]
@@ -262,7 +271,7 @@ def test_the_next_edition_starts_with_the_last_choice_and_changing_it_names_what
     story.adopt()
     story.comply()
     story.begin_edition()
-    submit(story.office, story.draft, "edition-form", file=(BytesIO(FIRST.encode()), "code.md"))
+    submit(story.office, story.draft, "edition-form", file=(BytesIO(FIRST.encode()), "code.txt"))
     story.save(**{"binds-10": "nobody"})
     assert not has(story.page(), "lost-evidence")
     story.press(f"{story.draft}/answering")

@@ -15,20 +15,26 @@ from govern.services.viewer.handlers import render_joined
 from govern.services.viewer.queries import count_pictures, layout_of, list_pictures
 from govern.services.viewer.rules.pictures import as_data_url
 from govern.services.viewer.rules.renderer import Joined
-from govern.texts.layout import Layout
-from govern.web.pdf import Document
+from govern.texts.layout import Layout, paragraphs_in
+from govern.web import pdf
 
 JOINED_ID = "authors-document"
+MOST_PARAGRAPHS = 1000
+"""Of a Word file that is laid out in a PDF, with the cells of its tables. Many more take longer than a PDF may."""
 
 
 class PrintedDocument(NamedTuple):
-    """``pictures``: the address of each page or embedded picture. ``joined``: the pages of a PDF, in their place."""
+    """``pictures``: the address of each page or embedded picture. ``joined``: the pages of a PDF, in their place.
+
+    ``is_too_long``: it is not printed, and travels inside the PDF as a file.
+    """
 
     title: str
     layout: Layout
     pictures: list[str]
     joined: Joined | None = None
     joined_id: str = JOINED_ID
+    is_too_long: bool = False
 
 
 def for_printing(paper: Attachment | None) -> PrintedDocument | None:
@@ -44,9 +50,12 @@ def for_pdf(paper: Attachment | None, joined: Joined | None = None) -> PrintedDo
     """Return a document for a PDF, which fetches nothing."""
     if paper is None or paper.rendering is None:
         return None
+    layout = layout_of(paper.rendering)
+    if not layout.pages and len(list(paragraphs_in(layout.blocks))) > MOST_PARAGRAPHS:
+        return PrintedDocument(paper.title, layout, [], is_too_long=True)
     files = [] if joined else list_pictures(paper.rendering)
     pictures = [as_data_url(content_of(file)) for file in files]
-    return PrintedDocument(paper.title, layout_of(paper.rendering), pictures, joined)
+    return PrintedDocument(paper.title, layout, pictures, joined)
 
 
 def render_with_document(paper: Attachment | None, write_html: Callable[[PrintedDocument | None], str]) -> bytes:
@@ -55,7 +64,11 @@ def render_with_document(paper: Attachment | None, write_html: Callable[[Printed
     if paper and paper.rendering and paper.rendering.pages:
         files[JOINED_ID] = read_paper(paper).content
 
-    def make_frame(joinable: Mapping[str, Joined]) -> Document:
-        return Document(write_html(for_pdf(paper, joinable.get(JOINED_ID))))
+    def make_frame(joinable: Mapping[str, Joined]) -> pdf.Document:
+        printed = for_pdf(paper, joinable.get(JOINED_ID))
+        inside = []
+        if paper and printed and printed.is_too_long:
+            inside.append(pdf.Attachment(paper.name, read_paper(paper).content, paper.title, "Supplement"))
+        return pdf.Document(write_html(printed), inside)
 
     return render_joined(files, make_frame)
