@@ -6,6 +6,7 @@ and a *source*: an article of an *instrument*, such as a law or a licence regula
 A member *commits* itself to a *question*, which is what a clause asks, whatever its code. It complies, *dissents*, or
 *requests* an exception or an exemption. The *notes* of a revised text say which earlier clause each one was, and its
 *mark* whether the question goes on or must be answered again. A *revision* waits beside a motion until it is confirmed.
+An edition can be its author's *document*, which members answer as a *whole* or through a *checklist* of clauses.
 A *correction* puts right how a line of a file was read; a draft keeps its corrections beside its text.
 *Evidence* covers a period. A *checker* who is no competitor accepts evidence and grants requests.
 

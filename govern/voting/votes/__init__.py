@@ -8,6 +8,8 @@ papers. A *ballot* is named and may be replaced until the closing. A *confidenti
 stays with its body; others see only the number of its decision. ``queries.access.barred_for`` says who may not read
 what, and ``queries.counting`` counts.
 
+A motion can adopt a file, its *main document*: see ``rules.main_document``. Its other papers are *annexes*.
+
 A vote *in the room* is opened during a meeting and closes when the chair says so. A *voice* is an elector with a vote
 that is present, itself or by proxy; voices make the quorum, whether they vote or not. Ballots cast on phones count, and
 a raised hand is recorded for the others. In all other votes, whoever has not voted is reminded before the closing.
