@@ -292,7 +292,9 @@ def awaits_repeat(line: ItemLine, vote: VoteLine) -> bool:
 def describe_sensitive_words(vote: VoteDetail) -> dict[str, Any]:
     """Return the words to warn of before a vote opens. On an agenda, typed ones need a release instead."""
     in_document, is_unread = read_document_words(vote.text)
-    typed = [] if find_link(vote.vote.id) else vote.title_and_text
+    typed = vote.title_and_text
+    if sensitive_words(*typed) and find_link(vote.vote.id):
+        typed = []
     return {"sensitive": sensitive_words(*typed, in_document), "is_unread": is_unread}
 
 

@@ -28,7 +28,6 @@ def describe_discussion(dossier: DossierContents) -> dict[str, Any]:
 
 def describe_unanswered(vote: VoteDetail) -> dict[str, Any]:
     """Return the template values for the comments that have no answer as the vote is about to open."""
-    return {
-        "unanswered": list_unanswered(vote.motion.id),
-        "department_waits": bool(list_unanswered_of_departments(vote.motion.id)),
-    }
+    unanswered = list_unanswered(vote.motion.id)
+    department_waits = bool(unanswered and list_unanswered_of_departments(vote.motion.id))
+    return {"unanswered": unanswered, "department_waits": department_waits}
