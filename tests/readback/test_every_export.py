@@ -14,12 +14,13 @@ import pytest
 
 from govern.services.documents.routes.copies import send_copy
 from govern.services.files.actions.exports import start_export
-from govern.services.files.routes import send_pdf
+from govern.services.files.routes import send_made_pdf, send_pdf
 from tests.support.readback import claimed
 
 SIGNS_OF_A_FILE = re.compile(r"Content-Disposition|\b(mimetype|content_type) ?=[^=]")
 WHY_NO_EXPORT = {
     "a file that somebody uploaded, as it came": (
+        "attachments.picture",
         "attachments.show",
         "cluster.logo_file",
         "conduct.file",
@@ -72,7 +73,8 @@ def _read(function):
 def sends_a_file(function, seen):
     function = inspect.unwrap(function)
     # PDFs are found by their templates, in a test of their own.
-    if function in seen or function in {send_pdf, send_copy} or not function.__module__.startswith("govern."):
+    is_pdf = function in {send_pdf, send_made_pdf, send_copy}
+    if is_pdf or function in seen or not function.__module__.startswith("govern."):
         return False
     seen.add(function)
     answers_with_a_file, called = _read(function)
