@@ -62,6 +62,8 @@ def show_opening(line: ItemLine, chosen: VoteLine | None, tried: OpeningForm | N
     if chosen.vote.kind is VoteKind.OPTIONS:
         attending = list_with_movements(line.item.meeting_id, Attendance.presence == Presence.ONLINE)
         online = [person.name for person in attending if person.here and vote_now(line.item.meeting, person)]
+    # The warnings are about a motion's document, comments and amendments. An election has none of them.
+    warnings = signals.opening_parts.all() if chosen.vote.kind is VoteKind.MOTION else {}
     floor = describe_floor(line.item, chosen)
     form.demands_seen.data = str(len(floor.demands))
     form.words_seen.data = _mark_words(chosen, has_floor=floor.nominees is not None)
@@ -76,7 +78,7 @@ def show_opening(line: ItemLine, chosen: VoteLine | None, tried: OpeningForm | N
         floor=floor,
         online=online,
         is_advice=not bylaw_of_vote(chosen.detail).terms.binding and not chosen.vote.amends_id,
-        **values_of_parts(signals.opening_parts.all(), chosen.detail),
+        **values_of_parts(warnings, chosen.detail),
     )
 
 
