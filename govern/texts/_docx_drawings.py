@@ -11,8 +11,26 @@ DRAWINGS = {"drawing", "pict", "object", "contentPart"}
 UNITS_IN_PIXEL = 9525
 UNITS_IN_DEGREE = 60_000
 _PICTURES = {"pic", "imagedata"}
-_SHAPES = {"wsp", "shape", "oval", "roundrect", "polyline", "graphicFrame"}
+_COVER = "cover"
+_SHAPES = {"wsp", "shape", "oval", "roundrect", "polyline", "graphicFrame", _COVER}
 _PLAIN_SHAPES = {"line", "rect", "straightConnector1"}
+
+
+def mark_covers(root: Element) -> None:
+    """Mark each rectangle that lies in front in a picture's paragraph. It may hide or stress part of the picture."""
+    pictured = {next(picture.iterancestors("p"), None) for picture in root.iter(*_PICTURES)}
+    for shape in list(root.iter("wsp", "rect")):
+        paragraph = next(shape.iterancestors("p"), None)
+        if paragraph is not None and paragraph in pictured and _is_rectangle_in_front(shape):
+            shape.tag = _COVER
+
+
+def _is_rectangle_in_front(shape: Element) -> bool:
+    if shape.tag == "rect":
+        return "z-index:-" not in shape.get("style", "") and not read_attribute(shape, name="hr")
+    anchor = next(shape.iterancestors("anchor"), None)
+    is_behind = read_attribute(anchor, name="behindDoc") not in {"", *OFF}
+    return read_attribute(shape, "spPr/prstGeom", "prst") == "rect" and not is_behind
 
 
 def list_parts(drawing: Element) -> list[Element]:
@@ -36,6 +54,8 @@ def _find_parts(parent: Element) -> Iterator[Element]:
 
 def _is_decoration(shape: Element) -> bool:
     """Return whether a shape without words is only a rule or a band of colour. An arrow says something."""
+    if shape.tag == _COVER:
+        return False
     if any(read_attribute(end, name="type") not in {"", "none"} for end in shape.iter("headEnd", "tailEnd")):
         return False
     return read_attribute(shape, "spPr/prstGeom", "prst") in _PLAIN_SHAPES

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from itertools import groupby
 from pathlib import PurePosixPath
 
-from govern.texts._docx_drawings import DRAWINGS, describe, find_placing, is_equation, list_parts
+from govern.texts._docx_drawings import DRAWINGS, describe, find_placing, is_equation, list_parts, mark_covers
 from govern.texts._pictures import Album
 from govern.texts._signs import LOWERED, RAISED, is_figure, read_signs
 from govern.texts.asides import Aside, Why
@@ -101,6 +101,7 @@ class _Document:
         for root in sorted(roots, key=lambda root: root not in self.parts["document"]):
             self.has_unseen |= remove_unseen(root, self.looks, self.asides)
             strip_copies(root)
+            mark_covers(root)
         had_unseen = self.has_unseen
         body = self._blocks(self.parts["document"][0])
         blocks = [*self._margin("header"), *body, *self._notes(), *self._margin("footer")]

@@ -73,6 +73,7 @@ def read_open_document(content: bytes, longest: int, album: Album | None = None)
             has_unseen |= remove_unseen(page, pages.styles, beside.asides)
             for role, blocks in margins.items():
                 blocks.extend(pages.blocks(margin for margin in page if margin.tag.startswith(role)))
+        _mark_covers(body)
         blocks = make_margin("header", margins["header"]) + text.blocks(body)
         blocks += make_box("notes", text.notes) + make_margin("footer", margins["footer"])
         layout = make_layout(blocks, has_unseen=has_unseen)
@@ -255,10 +256,20 @@ class _Part:
         return tuple(cells)
 
 
+def _mark_covers(body: Element) -> None:
+    """Turn each rectangle in a picture's paragraph into a drawn shape, because it may cover part of the picture."""
+    pictured = {next(picture.iterancestors("p"), None) for picture in body.iter("image")}
+    for shape in list(body.iter("rect", "custom-shape")):
+        paragraph = next(shape.iterancestors("p"), None)
+        if paragraph is not None and paragraph in pictured:
+            shape.tag = "polygon"
+
+
 def _is_picture(element: Element) -> bool:
     if element.tag in _DRAWN:
         has_words = any("".join(paragraph.itertext()).strip() for paragraph in element.iter("p"))
-        return not has_words and read_attribute(element, "enhanced-geometry", "type") not in {"rectangle", "ooxml-rect"}
+        is_rectangle = read_attribute(element, "enhanced-geometry", "type") in {"rectangle", "ooxml-rect"}
+        return not has_words and not (element.tag == "custom-shape" and is_rectangle)
     return element.tag in _PICTURES or (element.tag == "frame" and any(child.tag in _PICTURES for child in element))
 
 

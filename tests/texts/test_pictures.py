@@ -128,6 +128,33 @@ def test_a_shape_has_a_placeholder_unless_it_is_decoration(shape, is_missed):
     assert read_document(word(body)).layout.lacks_pictures is is_missed
 
 
+RECTANGLE = '<drawing><anchor behindDoc="{}"><wsp><spPr><prstGeom prst="rect"/></spPr></wsp></anchor></drawing>'
+
+
+@pytest.mark.parametrize(
+    ("shape", "is_missed"),
+    [
+        (RECTANGLE.format(0), True),
+        (RECTANGLE.format(1), False),
+        ('<pict><rect style="z-index:2"/></pict>', True),
+        ('<pict><rect style="z-index:-2"/></pict>', False),
+    ],
+    ids=["in front", "behind", "older, in front", "older, behind"],
+)
+def test_a_rectangle_that_may_cover_a_picture_has_a_placeholder(shape, is_missed):
+    over = drawing(1).replace("</r>", f"{shape}</r>")
+    assert read_document(word_with_pictures(over, saved(flag()))).layout.lacks_pictures is is_missed
+    apart = drawing(1) + f"<p><r><t>Go</t>{shape}</r></p>"
+    assert not read_document(word_with_pictures(apart, saved(flag()))).layout.lacks_pictures
+
+
+@pytest.mark.parametrize("shape", ["<rect/>", '<custom-shape><enhanced-geometry type="rectangle"/></custom-shape>'])
+@pytest.mark.parametrize(("between", "is_missed"), [("", True), ("</p><p>Go", False)])
+def test_so_has_such_a_rectangle_in_opendocument(shape, between, is_missed):
+    body = f'<p><frame width="1in"><image href="a.png"/></frame>{between}{shape}</p>'
+    assert read_document(with_files(odt(body), {"a.png": saved(flag())})).layout.lacks_pictures is is_missed
+
+
 def test_opendocument_shows_the_first_format_that_can_be_shown_and_nothing_cropped():
     styles = '<style family="graphic" name="cut"><graphic-properties clip="rect(0cm, 1cm, 0cm, 0cm)"/></style>'
     body = '<p><frame width="1in"><image href="a.svg"/><image href="a.png"/><desc>Flag</desc></frame></p>'
