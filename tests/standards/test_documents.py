@@ -30,6 +30,7 @@ from tests.support.documents import (
     pdf,
     shown_document,
 )
+from tests.support.mailbox import Mailbox
 from tests.support.online import work
 from tests.support.pages import figures_in, flashed, has, leads_to, refusal, text_in
 from tests.support.readback import pdf_text
@@ -66,6 +67,11 @@ def comply(story):
 def test_members_adopt_the_file_and_answer_once(begin):
     story = begin()
     story.adopt()
+    mailbox = Mailbox()
+    work()
+    news = mailbox.one("standard-in-force", to=story.delegate.email)
+    news.says("complies with the whole standard")
+    news.never_says("1 clause")
     assert story.states() == {"1": "open"}
     read, file, _amendments = shown_document(story.member, STANDARD)
     assert file == CODE

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
+from datetime import date
 from functools import partial
 from typing import Any
 
@@ -22,6 +23,7 @@ from govern.standards.models import Announcement
 from govern.standards.queries.commitments import CommitmentLine, Party, list_parties, open_book
 from govern.standards.queries.editions import AdoptedEdition, in_force
 from govern.standards.rules.commitments import Proof
+from govern.standards.rules.document import is_whole
 from govern.tasks.mails.readers import Reader
 
 FIRST_RUN = "first run"
@@ -85,24 +87,10 @@ def _write(
     # A clause that was left unanswered in the edition before keeps its earlier date.
     due = Counter(line.due_on(member.joined_on) for line in lines if line.waits)
     for due_on, count in sorted(due.items()):
-        if due_on < today_here():
-            overdue = ngettext(
-                "%(name)s has still not answered %(num)s clause that was due on %(day)s.",
-                "%(name)s has still not answered %(num)s clauses that were due on %(day)s.",
-                count,
-                name=member.name,
-                day=shown(due_on),
-            )
-            parts.append(overdue)
-            continue
-        sentence = ngettext(
-            "%(name)s must answer %(num)s clause by %(day)s.",
-            "%(name)s must answer %(num)s clauses by %(day)s.",
-            count,
-            name=member.name,
-            day=shown(due_on),
-        )
-        parts.append(sentence)
+        if is_whole(adopted.text):
+            parts.append(_ask_for_whole(member, due_on))
+        else:
+            parts.append(_ask_for_clauses(member, count, due_on))
     if not due:
         parts.append(_("%(name)s has no clauses to answer.", name=member.name))
     # The address of somebody who has not accepted may be wrong, so it gets no names of evidence or partners.
@@ -112,3 +100,33 @@ def _write(
     if any(line.offers for line in lines):
         parts.append(_("You can offer your earlier evidence again."))
     return subject, parts, _("Answer") if due else _("View")
+
+
+def _ask_for_whole(member: Party, due_on: date) -> str:
+    # To members the document is the standard. "1 clause" would read as if the others did not bind them.
+    sentence = _(
+        "%(name)s must say whether it complies with the whole standard. Due date: %(day)s.",
+        name=member.name,
+        day=shown(due_on),
+    )
+    return str(sentence)
+
+
+def _ask_for_clauses(member: Party, count: int, due_on: date) -> str:
+    if due_on < today_here():
+        sentence = ngettext(
+            "%(name)s has still not answered %(num)s clause that was due on %(day)s.",
+            "%(name)s has still not answered %(num)s clauses that were due on %(day)s.",
+            count,
+            name=member.name,
+            day=shown(due_on),
+        )
+    else:
+        sentence = ngettext(
+            "%(name)s must answer %(num)s clause by %(day)s.",
+            "%(name)s must answer %(num)s clauses by %(day)s.",
+            count,
+            name=member.name,
+            day=shown(due_on),
+        )
+    return str(sentence)
