@@ -32,8 +32,13 @@ class Numbering:
             self.counts[style] = {}
 
     def begin_point(self, point: Element, style: str, depth: int) -> None:
-        if start := read_attribute(point, name="start-value"):
-            self.counts.setdefault(style, {})[depth] = int(start) - 1
+        # LibreOffice writes -1 for a point that has no number of its own to start from.
+        start = int(read_attribute(point, name="start-value") or -1)
+        counts = self.counts.setdefault(style, {})
+        if start >= 0:
+            counts[depth] = start - 1
+        elif read_attribute(point, name="restart-numbering") == "true":
+            counts.pop(depth, None)
 
     def count(self, style: str, depth: int) -> str:
         """Count the next point of a list, and return its marker."""

@@ -18,6 +18,7 @@ STYLES = """
 <list-style name="words"><list-level-style-number level="1" num-format="First, Second, Third, ..."/></list-style>
 <list-style name="L"><list-level-style-number level="1" num-format="1" num-suffix="."/>
 <list-level-style-number level="2" num-format="a" num-suffix=")"/></list-style>
+<outline-style><outline-level-style level="2" num-format="1" start-value="3"/></outline-style>
 """
 
 
@@ -45,6 +46,14 @@ def test_a_list_goes_on_from_the_one_that_it_names():
     body += f'<list style-name="L">{point}</list><list style-name="L" continue-list="x">{point}</list>'
     points = [(block.marker, block.indent) for block in read(body).blocks]
     assert points == [("1.", 0), ("2.", 0), ("a)", 1), ("1.", 0), ("3.", 0)]
+
+
+def test_a_start_of_minus_one_is_no_number():
+    starts = ["", "", 'restart-numbering="true" start-value="-1"', 'start-value="-1"', 'start-value="0"']
+    headings = "".join(f'<h outline-level="2" {start}>Fees</h>' for start in starts)
+    assert [block.marker for block in read(headings).blocks] == ["3", "4", "3", "4", "0"]
+    points = '<list-item><p>Fees</p></list-item><list-item start-value="-1"><p>Fair</p></list-item>'
+    assert [block.marker for block in read(f'<list style-name="L">{points}</list>').blocks] == ["1.", "2."]
 
 
 def test_merged_cells_stay_in_their_columns():
