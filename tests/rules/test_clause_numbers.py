@@ -16,6 +16,8 @@ def codes_of(*paragraphs):
     [
         (["## 1.1 Rooms", "### 1.1.1", DUTY, "### 1.1.2", DUTY], ["1.1.1", "1.1.2"]),
         (["## 2.1 Staff", DUTY, DUTY, "### 2.1.1", DUTY], ["2.1", "C-01", "2.1.1"]),
+        (["## 2.1 Staff", DUTY, "All must keep:\n\n- 2.1.1 A list of staff."], ["2.1", "C-01"]),
+        (["## 2 Staff", DUTY, "2.1", DUTY], ["2", "C-01"]),
         (["## 4 Meals", DUTY, "## 5.", DUTY], ["4", "5"]),
         (["## 2. Staff", f"1. {DUTY}", "### 2.1 Nurses", DUTY], ["C-01", "2.1"]),
         (["## 1. Rooms", DUTY, "## Rules", f"Article 1. {DUTY}"], ["C-01", "1"]),

@@ -12,7 +12,16 @@ from govern import texts
 from govern.kernel.texts import fold
 from govern.standards.rules.blocks import Block, clause_block, leads_at, open_block
 from govern.standards.rules.codes import free_code, is_code, next_code
-from govern.texts.markers import ARTICLE, CHAPTER, DOTTED, Marker, read_heading_marker, read_marker, without_marker
+from govern.texts.markers import (
+    ARTICLE,
+    BULLET,
+    CHAPTER,
+    DOTTED,
+    Marker,
+    read_heading_marker,
+    read_marker,
+    without_marker,
+)
 
 _FOOTNOTE = re.compile(r"\[\d+\] ")
 _INSERTED = re.compile(r"\D*[\d.]+ ?[º°]?(?:[-/]([A-Z])| (?i:(bis|ter)))\b")
@@ -115,10 +124,18 @@ def _list_written_numbers(blocks: Sequence[Block]) -> set[str]:
         if block.rank:
             numbers.add(_label_of(block))
         for line in texts.plain(block.text).split("\n"):
-            marker = read_marker(line.strip())
+            # The number may stand behind a bullet, or alone on its line.
+            marker = read_heading_marker(_without_bullet(line.strip()))
             if marker and marker.style in {ARTICLE, DOTTED}:
                 numbers.add(marker.label)
     return numbers
+
+
+def _without_bullet(line: str) -> str:
+    marker = read_marker(line)
+    if marker and marker.style == BULLET:
+        return line[marker.end :]
+    return line
 
 
 def _label_of(block: Block) -> str:
