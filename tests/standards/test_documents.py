@@ -31,7 +31,7 @@ from tests.support.documents import (
     shown_document,
 )
 from tests.support.mailbox import Mailbox
-from tests.support.online import work
+from tests.support.online import press, vote_yes, work
 from tests.support.pages import figures_in, flashed, has, leads_to, refusal, text_in
 from tests.support.readback import pdf_text
 from tests.support.revisions import FIRST, LOWER_COVER, Story, rows_of
@@ -77,6 +77,19 @@ def test_members_adopt_the_file_and_answer_once(begin):
     assert file == CODE
     assert leads_to(story.member.get(f"/standards/commitments/{story.delegate.member_id}"), read)
     assert story.member.get(f"{STANDARD}/text.md").location == read
+
+
+def test_a_member_reads_the_ministrys_condition_where_it_answers(begin):
+    story = begin()
+    story.save(reviewers=story.cluster.ministry_id)
+    story.open()
+    vote_yes(story.cluster.delegates[:7], story.course.vote.id)
+    story.wait(days=16)
+    work()
+    press(story.cluster.liaison, "/reviews/1/letters/new", kind="conditions", text="Only accredited trainers")
+    own = f"/standards/commitments/{story.delegate.member_id}"
+    for address in (own, f"{own}/{story.course.standard.id}/1"):
+        assert "Only accredited trainers" in text_in(story.member.get(address), "reservations")
 
 
 def test_it_binds_only_whom_she_says(begin):

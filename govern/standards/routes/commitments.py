@@ -11,6 +11,8 @@ from werkzeug.wrappers import Response
 
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import NotFoundError, RuleBrokenError
+from govern.reviews.queries.letters import list_reservations
+from govern.reviews.routes.reservations import ShownReservation, show_reservations
 from govern.services.cluster.queries import today_here
 from govern.standards.actions.answers import answer_clauses, recount
 from govern.standards.actions.gaps import store_gaps
@@ -152,6 +154,12 @@ def _fingerprint(lines: Sequence[CommitmentLine]) -> str:
     return sha256_hex(" ".join(line.question.key for line in lines).encode())
 
 
+def _reservations_on(lines: Sequence[CommitmentLine]) -> list[ShownReservation]:
+    """Return the ministries' conditions and objections, which a member should know before it answers these clauses."""
+    numbers = {line.question.adopted.number for line in lines} - {""}
+    return show_reservations(list_reservations(numbers))
+
+
 def _list_page(
     member: Party, form: AnswerForm | None = None, just_answered: str = "", following: tuple[int, str] | None = None
 ) -> Response:
@@ -168,6 +176,7 @@ def _list_page(
         standard_labels=labels,
         clause_wording=wording(),
         waiting=waiting,
+        reservations=_reservations_on(waiting),
         shown=_fingerprint(waiting),
         answered=[line for line in lines if not line.waits],
         just_answered=just_answered,
@@ -191,6 +200,7 @@ def _clause_page(catalogue: Catalogue, member: Party, line: CommitmentLine, form
         form=form,
         member=member,
         line=line,
+        reservations=_reservations_on([line]),
         clause_wording=wording(),
         partners=wording().partners(line.clause),
         standings=standings,
