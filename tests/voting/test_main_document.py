@@ -41,7 +41,7 @@ from tests.support.documents import (
     with_annotation,
 )
 from tests.support.online import adopt_rule, instant, key_in, on, open_until, press, read_english, vote_yes, work
-from tests.support.pages import has, refusal, text_in
+from tests.support.pages import has, leads_to, refusal, text_in
 from tests.support.readback import pdf_text
 from tests.support.revisions import newest
 from tests.support.small_cluster import found_small_cluster
@@ -281,6 +281,19 @@ def test_voters_hear_of_an_amendment_and_of_another_file_and_can_read_both_files
     call.says("*Ten* years, <b>not</b> five.", "Doctor on call · — · X", "cannot compare tables")
 
 
+@pytest.mark.parametrize(("times", "is_folded"), [(1, False), (100, True)])
+def test_a_long_change_is_folded_so_that_the_ballot_stays_near(votes, times, is_folded):
+    votes.draft(word(line("Members must wash.")))
+    votes.announce()
+    with on(2):
+        votes.replace(word(line("Members must wash." + " And rinse." * times)))
+        votes.announce()
+        votes.call()
+        ballot = html.fromstring(votes.member.get(votes.page).text)
+    [added] = ballot.xpath("//*[@data-file-changes]//ins")
+    assert bool(added.xpath("ancestor::details")) is is_folded
+
+
 def test_the_file_that_went_out_restores_the_notice(votes):
     noticed = care_code()
     votes.draft(noticed)
@@ -363,12 +376,14 @@ def test_an_amendment_says_when_it_was_made_to_another_file(votes):
     votes.announce()
     votes.accept(where="1.1", what="72 hours")
     undecided = votes.propose(where="1.2", what="Ten years").location
-    assert "data-to-earlier-file" not in votes.member.get(votes.page).text
+    assert "data-to-earlier-file" not in votes.member.get(votes.page).text + votes.office.get(undecided).text
     with on(2):
         votes.replace(care_code(hours=36))
+        assert "data-to-earlier-file" in votes.office.get(undecided).text
         step = f"/votes/{key_in(press(votes.cluster.secretary, f'{undecided}/vote'))}"
         answer = votes.office.post(f"{step}/open", data={"competition": "y", "closes_on": "2026-12-20"})
         assert "notice of its vote again" in refusal(answer)
+        assert leads_to(answer, f"{votes.page}/notice")
         assert in_cluster_language(TO_EARLIER_FILE) in text_in(votes.office.get(step), "proposal")
         votes.announce()
         votes.accept(where="1.3", what="Wash")

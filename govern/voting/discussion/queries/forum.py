@@ -8,7 +8,8 @@ from govern.database import Folded
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
-from govern.kernel.errors import RuleBrokenError
+from govern.kernel.errors import StepMissingError
+from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import caseless
 from govern.people.bodies.queries import get_body_by_id
@@ -118,8 +119,10 @@ def check_amended_document(vote: Vote, planned: Opening) -> None:
         return
     amended = get_vote_detail(vote.amends_id)
     if amended.differs_from_notice and document_of(amended.text):
-        raise RuleBrokenError(
-            _("Voters cannot read the document that this would amend. Give notice of its vote again first.")
+        raise StepMissingError(
+            _("Voters cannot read the document that this would amend. Give notice of its vote again first."),
+            link=link_to("votes.notice", vote_id=vote.amends_id),
+            label=_("Ask for comments"),
         )
 
 

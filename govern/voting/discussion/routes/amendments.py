@@ -24,7 +24,7 @@ from govern.voting.discussion.rules.amendments import AmendmentState, is_to_docu
 from govern.voting.votes.forms.motions import PassageForm
 from govern.voting.votes.routes import wording
 from govern.voting.votes.routes.notice_links import show_lapsed_notice
-from govern.voting.votes.rules.main_document import read_amendment
+from govern.voting.votes.rules.main_document import document_of, read_amendment
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, editing, flash_message, submitted
 from govern.web.pages import page
@@ -181,6 +181,7 @@ def _amendment_page(
         withdrawal=withdrawal if me.is_staff else None,
         decider=describe_decider(amendment, vote.vote) if amendment.settled_by else None,
         proposal=next(proposal for proposal in proposals if proposal.amendment.id == amendment.id),
+        caution=_caution_for(vote, amendment),
         changes=wording.compare(amendment.old_text, amendment.new_text),
         may_accept=is_open and may_accept_amendment(me, vote),
         may_order=is_open and may_order_amendments(me, vote),
@@ -188,3 +189,12 @@ def _amendment_page(
         may_withdraw=may_withdraw_amendment(me, amendment) and may_amend_motion(me, vote),
         **common_values(vote),
     )
+
+
+def _caution_for(vote: Forum, amendment: Amendment) -> str:
+    """Say so if it amends a file that has been replaced since."""
+    document = document_of(vote.text)
+    change = read_amendment(amendment.new_text)
+    if document is None or change is None:
+        return ""
+    return document.caution_for(change)

@@ -12,6 +12,9 @@ from govern.voting.votes.rules.main_document import DocumentAmendment, document_
 
 LONGEST_COMPARISON = 20_000
 """Characters."""
+LONGEST_UNFOLDED = 800
+"""Characters: about one screen of a phone."""
+MOST_UNFOLDED = 3
 
 
 def find_main_paper(motion_id: int, text: str) -> Attachment | None:
@@ -59,18 +62,26 @@ class FileComparison:
     @property
     def shown(self) -> Sequence[Difference]:
         """The first differences, as many as a phone should have to load."""
-        shown = []
-        length = 0
-        for difference in self.differences:
-            length += sum(len(words) for _kind, words in difference.parts)
-            if length > LONGEST_COMPARISON:
-                break
-            shown.append(difference)
-        return shown
+        return self._first_within(LONGEST_COMPARISON)
+
+    @property
+    def unfolded(self) -> int:
+        """How many of them are shown at once. A rewritten document must not bury the ballot."""
+        return len(self._first_within(LONGEST_UNFOLDED)[:MOST_UNFOLDED])
 
     @property
     def is_cut(self) -> bool:
         return len(self.shown) < len(self.differences)
+
+    def _first_within(self, most_characters: int) -> list[Difference]:
+        fitting = []
+        length = 0
+        for difference in self.differences:
+            length += sum(len(words) for _kind, words in difference.parts)
+            if length > most_characters:
+                break
+            fitting.append(difference)
+        return fitting
 
 
 def compare_files(
