@@ -161,7 +161,11 @@ class _Document:
                 raise damaged()
             if child.tag == "p":
                 runs += self._runs(child, {}, boxes)
-                if self._runs_on(child, runs):
+                if _end_is_deleted(child):
+                    continue
+                if self._is_hidden(child, runs):
+                    # Word counts it all the same, and itself puts in such paragraphs for "Set Numbering Value".
+                    self._paragraph(child, runs)
                     continue
                 blocks += self._paragraph(child, runs) + boxes
             else:
@@ -183,14 +187,12 @@ class _Document:
             return []
         return self._blocks(element)
 
-    def _runs_on(self, paragraph: Element, runs: list[Run]) -> bool:
-        """Return whether the end of a paragraph is deleted, or all of it is hidden. Then it gets no number."""
+    def _is_hidden(self, paragraph: Element, runs: list[Run]) -> bool:
+        """Return whether all of a paragraph is hidden, with its end and thereby its number."""
         end = paragraph.find("pPr")
-        if end is None:
+        if end is None or runs:
             return False
-        if is_on(end, "rPr/del") or is_on(end, "rPr/moveFrom"):
-            return True
-        return not runs and bool(self.looks.of_run(end).get("hidden"))
+        return bool(self.looks.of_run(end).get("hidden"))
 
     def _paragraph(self, paragraph: Element, runs: list[Run]) -> list[Block]:
         own = paragraph_properties(paragraph) | placing(paragraph)
@@ -324,6 +326,11 @@ class _Document:
         self.signs += sum(len(run.text) for run in runs)
         check_signs(self.signs, self.longest)
         return runs
+
+
+def _end_is_deleted(paragraph: Element) -> bool:
+    """Return whether a paragraph runs on into the next one. Then it gets no number."""
+    return is_on(paragraph, "pPr/rPr/del") or is_on(paragraph, "pPr/rPr/moveFrom")
 
 
 def _form_value(beginning: Element) -> str:

@@ -168,6 +168,8 @@ class _Part:
 
     def _paragraph(self, element: Element, marker: str, indent: int = 0, depth: int = 0) -> list[Block]:
         look = self.styles.look_of(element)
+        if look.get("hidden"):
+            return []
         rank = 0
         if look.get("title"):
             rank = 1

@@ -16,7 +16,8 @@ _TRACE_BEGINNINGS = (
     "conflictIns",
     "conflictDel",
 )
-_TRACE_ENDINGS = ("PrChange", "PrExChange", "tblGridChange", "numberingChange")
+_TRACE_ENDINGS = ("PrChange", "PrExChange", "numberingChange")
+"""Not "tblGridChange": it holds only widths, and Google Docs leaves one in tables that nobody has changed."""
 _CONTENT = ("t", "sym", "instrText", "drawing", "pict", "object", "pic", "footnoteReference", "endnoteReference")
 
 
@@ -35,7 +36,7 @@ def remove_unseen(root: Element, looks: Looks, asides: list[Aside] | None = None
     if asides is not None and (has_unseen or unseen):
         asides += _list_asides(root, set(unseen))
     for element in unseen:
-        if next(element.iter(*_CONTENT), None) is not None:
+        if _has_content(element):
             has_unseen = True
         # The bounds of a field stay, since one without its end would swallow the words after it.
         bounds = element.findall("fldChar")
@@ -46,6 +47,11 @@ def remove_unseen(root: Element, looks: Looks, asides: list[Aside] | None = None
         if element.tag in {"drawing", "wsp", "shape", "pic"}:
             element.tag = "unseen"
     return has_unseen
+
+
+def _has_content(element: Element) -> bool:
+    """Return whether it holds more than spaces, which say nothing and which their author could not find."""
+    return any(part.tag != "t" or (part.text or "").strip() for part in element.iter(*_CONTENT))
 
 
 def _list_asides(parent: Element, unseen: set[Element]) -> list[Aside]:

@@ -99,14 +99,23 @@ def remove_unseen(parent: Element, styles: Styles, asides: list[Aside] | None = 
                 has_unseen = True
             if asides is not None and (words := _unseen_words(element)):
                 asides.append(Aside(Why.COMMENT if element.tag == "annotation" else Why.DELETED, words))
-            element.clear(keep_tail=True)
-            if not element.tag.endswith("table-cell"):
-                element.tag = "unseen"
+            _empty(element, styles)
         else:
             # Such a field holds a second text, which it shows under another condition.
             has_unseen |= element.tag == "conditional-text"
             has_unseen |= remove_unseen(element, styles, asides)
     return has_unseen
+
+
+def _empty(element: Element, styles: Styles) -> None:
+    # A paragraph that its style hides is still counted in its list, so it keeps its tag and attributes.
+    if element.tag in {"p", "h"} and styles.look_of(element).get("hidden"):
+        element.text = None
+        del element[:]
+        return
+    element.clear(keep_tail=True)
+    if not element.tag.endswith("table-cell"):
+        element.tag = "unseen"
 
 
 def _unseen_words(element: Element) -> str:

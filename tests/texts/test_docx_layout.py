@@ -31,9 +31,11 @@ def test_nested_points_have_the_numbers_that_word_shows():
     )
     point = '<numPr><ilvl val="{}"/><numId val="1"/></numPr>'
     hidden = line("Secret", point.format(0) + HIDDEN, "<vanish/>")
-    body = hidden + "".join(line("Fees", point.format(depth)) for depth in (0, 1, 0))
+    skipped = f"<p><pPr>{point.format(0)}{HIDDEN}</pPr></p>"
+    deleted = f"<p><pPr>{point.format(0)}<rPr><del/></rPr></pPr></p>"
+    body = hidden + skipped + deleted + "".join(line("Fees", point.format(depth)) for depth in (0, 1, 0))
     layout = read_layout(word(body, numbering=numbering))
-    assert [(block.marker, block.indent) for block in layout.blocks] == [("27/7", 0), ("(a)", 2), ("27/8", 0)]
+    assert [(block.marker, block.indent) for block in layout.blocks] == [("27/9", 0), ("(a)", 2), ("27/10", 0)]
     assert [piece.words for piece in layout.pieces] == ["Fees"] * 3
 
 
@@ -111,6 +113,15 @@ def test_what_is_unseen_is_reported_and_left_out(kind):
     body, parts = UNSEEN[kind]
     layout = read_layout(word(line("Open", look='<vanish val="0"/>') + body, **parts))
     assert (layout.words, layout.has_unseen) == ("Open", True)
+
+
+@pytest.mark.parametrize(
+    "body",
+    [line(" ", look="<vanish/>"), f"<tbl><tblGrid><tblGridChange/></tblGrid>{row(line('Fees'))}</tbl>"],
+    ids=["hidden space", "table from Google Docs"],
+)
+def test_what_says_nothing_is_not_reported_as_unseen(body):
+    assert not read_layout(word(line("Open") + body)).has_unseen
 
 
 def test_a_hiding_style_that_is_not_used_hides_nothing():

@@ -48,6 +48,12 @@ def test_a_list_goes_on_from_the_one_that_it_names():
     assert points == [("1.", 0), ("2.", 0), ("a)", 1), ("1.", 0), ("3.", 0)]
 
 
+def test_a_hidden_point_is_counted_but_not_shown():
+    points = '<list-item><p style-name="hidden">Secret</p></list-item><list-item><p>Fair</p></list-item>'
+    layout = read(f'<list style-name="L">{points}</list>')
+    assert ([block.marker for block in layout.blocks], layout.has_unseen) == (["2."], True)
+
+
 def test_a_start_of_minus_one_is_no_number():
     starts = ["", "", 'restart-numbering="true" start-value="-1"', 'start-value="-1"', 'start-value="0"']
     headings = "".join(f'<h outline-level="2" {start}>Fees</h>' for start in starts)
