@@ -14,6 +14,7 @@ from govern.budgets.queries.departments import list_budget_years, list_decided_y
 from govern.budgets.queries.income import find_income_faults
 from govern.budgets.queries.invariants import check_spending
 from govern.budgets.queries.limits import check_opening, check_subjects
+from govern.budgets.queries.motions import list_drafts_without_vote
 from govern.budgets.queries.objections import list_replacements
 from govern.budgets.queries.plans import list_planned
 from govern.budgets.routes.blueprint import bp
@@ -34,6 +35,7 @@ from govern.services.cluster.signals import extra_data
 from govern.tasks.signals import line_titles
 from govern.voting.votes.routes.page_parts import DraftLink
 from govern.voting.votes.signals import (
+    WaitingDraft,
     advised,
     before_notice,
     before_opening,
@@ -42,6 +44,7 @@ from govern.voting.votes.signals import (
     notations,
     objection_editor,
     settled,
+    waiting_drafts,
 )
 from govern.web.navigation import NavEntry
 from govern.web.signals import nav_entries
@@ -53,6 +56,10 @@ pages = bp
 def _link_to_draft() -> DraftLink:
     # That page offers the years that can be drafted, and shows any draft or vote that exists already.
     return DraftLink(_("Vote on a budget"), url_for("budgets.index"), "coins", Extra.BUDGETS)
+
+
+def _list_waiting_drafts() -> list[WaitingDraft]:
+    return [WaitingDraft(title, url_for("budgets.draft", year=year)) for year, title in list_drafts_without_vote()]
 
 
 def register(app: Flask) -> None:
@@ -76,6 +83,7 @@ def register(app: Flask) -> None:
     settled.connect(app, enter_lines)
     draft_kinds.fill(app, {"budget": BUDGET_DRAFT})
     draft_links.connect(app, _link_to_draft)
+    waiting_drafts.connect(app, _list_waiting_drafts)
     notations.fill(app, {"budgets": NOTATION})
     objection_editor.fill(app, find_objection_editor)
     share_limits.connect(app, describe_limits)

@@ -14,7 +14,7 @@ from govern.reviews.signals import changed as review_changed
 from govern.reviews.signals import replacements, told_in_force
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
-from govern.services.cluster.queries import has_data
+from govern.services.cluster.queries import has_data, today_here
 from govern.services.cluster.rules.settings import Extra
 from govern.services.cluster.signals import extra_data
 from govern.services.jobs.signals import daily_jobs, jobs, slow_jobs
@@ -37,7 +37,7 @@ from govern.standards.mails import list_told_in_force, say_in_force
 from govern.standards.models import Standard
 from govern.standards.pending import GAPS, list_pending_items
 from govern.standards.queries.documents import EDITION_PLACE, find_edition_paper, is_replaced_by_vote
-from govern.standards.queries.editions import list_replaced, list_replacements
+from govern.standards.queries.editions import list_courses, list_replaced, list_replacements
 from govern.standards.queries.faults import check_editions, find_faults_of_motion
 from govern.standards.queries.laws import CHANGED
 from govern.standards.routes.blueprint import bp
@@ -50,6 +50,7 @@ from govern.standards.rules.access import may_manage_standards, may_read_standar
 from govern.tasks.signals import source_links
 from govern.voting.votes.routes.page_parts import DraftLink, PagePart
 from govern.voting.votes.signals import (
+    WaitingDraft,
     annulled,
     before_notice,
     compared_paper,
@@ -58,6 +59,7 @@ from govern.voting.votes.signals import (
     opening_parts,
     replaced_editions,
     settled,
+    waiting_drafts,
 )
 from govern.web.navigation import NavEntry
 from govern.web.signals import nav_entries
@@ -77,6 +79,15 @@ def _link_to_draft() -> DraftLink:
     # A new edition begins on the page of its standard.
     endpoint = "standards.index" if has_data(Extra.STANDARDS) else "standards.new"
     return DraftLink(_("Vote on a standard"), url_for(endpoint), "badge-check", Extra.STANDARDS)
+
+
+def _list_waiting_drafts() -> list[WaitingDraft]:
+    drafts = []
+    for course in list_courses(today_here()):
+        if course.can_be_recorded:
+            title = f"{course.standard.title} {course.edition.label}"
+            drafts.append(WaitingDraft(title, url_for("standards.edition", draft_id=course.edition.id)))
+    return drafts
 
 
 def register(app: Flask) -> None:
@@ -115,6 +126,7 @@ def register(app: Flask) -> None:
     before_notice.connect(app, find_faults_of_motion)
     draft_kinds.fill(app, {"standard": EDITION_DRAFT})
     draft_links.connect(app, _link_to_draft)
+    waiting_drafts.connect(app, _list_waiting_drafts)
     notations.fill(app, {"standards": NOTATION})
     opening_parts.fill(app, {"standards": PagePart("standards/before_opening.html", describe_before_opening)})
     replaced_editions.fill(app, list_replaced)

@@ -21,7 +21,7 @@ from govern.meetings.actions.revisions import withhold_main_document
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.meetings.queries.confirmers import list_waiting_decisions
 from govern.meetings.queries.decided import IS_DRAFT, list_decided, list_replaceable
-from govern.meetings.queries.decided_checks import DecisionChecker, check_settleable
+from govern.meetings.queries.decided_checks import DecisionChecker, check_settleable, list_offered_rules
 from govern.meetings.queries.document import find_paragraphs_now
 from govern.meetings.queries.votes import is_taken, list_votes
 from govern.meetings.rules.lifecycle import Outcome, is_running
@@ -162,7 +162,7 @@ def _to_columns(actor: Actor, item: AgendaItem, decided: ItemDecision, draft: De
     text = draft.text.replace("\r\n", "\n").strip()
     if not text:
         raise InputError(_("Enter what was decided."))
-    offered = DecisionChecker(item.meeting).list_offered_rules()
+    offered = list_offered_rules(item.meeting)
     rule = next((rule for rule in offered if draft.profile_id in {None, rule.id}), None)
     if rule is None:
         raise RuleBrokenError(_("No voting rule for this decision is in force. Adopt one first."))

@@ -20,10 +20,10 @@ from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TITLE
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.decided import list_replaceable
-from govern.meetings.queries.decided_checks import DecisionChecker
+from govern.meetings.queries.decided_checks import list_offered_rules
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.open_tasks import list_earlier_tasks
-from govern.meetings.queries.votes import list_prepared
+from govern.meetings.queries.votes import list_motions_to_settle
 from govern.meetings.rules.document import read_closed_title
 from govern.meetings.rules.document_cues import decision_words, read_task, suggest_decision
 from govern.meetings.rules.marks import MarkKind, ParagraphMark, Typed
@@ -32,7 +32,6 @@ from govern.tasks.forms import GivingForm, Offer, key_of, offer_in_meeting
 from govern.tasks.rules import SECRETARIAT
 from govern.texts.layout import Piece
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.web.forms import Required, text_value
 
 LONGEST_PROPOSED_HEADING = 80
@@ -91,16 +90,11 @@ class MarkForms:
 
     @cached_property
     def rules(self) -> list[RuleProfile]:
-        return DecisionChecker(self.meeting).list_offered_rules()
+        return list_offered_rules(self.meeting)
 
     @cached_property
     def _prepared(self) -> list[SelectChoice]:
-        rows = list_prepared(self.meeting.id)
-        return [
-            SelectChoice(str(vote.id), motion.shown_title)
-            for vote, _item, motion in rows
-            if vote.kind is VoteKind.MOTION
-        ]
+        return [SelectChoice(str(vote.id), vote.title) for vote in list_motions_to_settle(self.meeting)]
 
     @cached_property
     def _owners(self) -> Offer:

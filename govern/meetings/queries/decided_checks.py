@@ -96,10 +96,7 @@ class DecisionChecker:
         self.day = day_of_meeting(meeting)
         self.lines = list_attendance(meeting.id)
         self.came = [line for line in self.lines if line.presence in CAME]
-        self.rules = list_rules(meeting)
-        if choose_for(ORDINARY, self.rules) is None:
-            # A meeting that is recorded afterwards may be older than the body's rule in Govern.
-            self.rules = list_rules(meeting, today_here())
+        self.rules = _list_rules_to_check(meeting)
         self._proxies = list_proxies(meeting, self.day)
         self._votes = list_meeting_votes(meeting.id)
         self._rolls: dict[int, list[RollLine]] = {}
@@ -113,18 +110,6 @@ class DecisionChecker:
         if is_running(self.meeting, clock.now()):
             return not self.came
         return any(line.presence is Presence.INVITED for line in self.lines)
-
-    def list_offered_rules(self) -> list[RuleProfile]:
-        """Return the rules under which a decision can be written, the ordinary one first."""
-        ordinary = choose_for(ORDINARY, self.rules)
-        offered: list[RuleProfile] = []
-        for rule in self.rules:
-            terms = terms_of(rule)
-            if rule is ordinary:
-                offered.insert(0, rule)
-            elif terms.method == "motion" and purpose_of(rule) not in COUNTED_PURPOSES:
-                offered.append(rule)
-        return offered
 
     def read(self, decided: ItemDecision) -> CheckedDecision:
         """Work out what confirming would fix. This refuses nothing."""
@@ -344,6 +329,28 @@ class DecisionChecker:
         decisions = select(Decision).join(Vote).join(Subject, Subject.motion_id == Vote.motion_id)
         newest = decisions.where(same_subject, took_effect()).order_by(Decision.decided_at.desc()).limit(1)
         check_not_older(self.day, db.session.scalar(newest))
+
+
+def _list_rules_to_check(meeting: Meeting) -> Sequence[RuleProfile]:
+    rules = list_rules(meeting)
+    if choose_for(ORDINARY, rules) is None:
+        # A meeting that is recorded afterwards may be older than the body's rule in Govern.
+        return list_rules(meeting, today_here())
+    return rules
+
+
+def list_offered_rules(meeting: Meeting) -> list[RuleProfile]:
+    """Return the rules under which a decision can be written, the ordinary one first."""
+    rules = _list_rules_to_check(meeting)
+    ordinary = choose_for(ORDINARY, rules)
+    offered: list[RuleProfile] = []
+    for rule in rules:
+        terms = terms_of(rule)
+        if rule is ordinary:
+            offered.insert(0, rule)
+        elif terms.method == "motion" and purpose_of(rule) not in COUNTED_PURPOSES:
+            offered.append(rule)
+    return offered
 
 
 def _list_matters(decided: ItemDecision, item_votes: Sequence[Vote]) -> list[int]:

@@ -15,10 +15,10 @@ from govern.meetings.actions.minuted_elections import mark_seats_checked
 from govern.meetings.forms.decided import DecidedForm, StatedFiguresForm
 from govern.meetings.models import AgendaItem, ItemDecision
 from govern.meetings.queries.decided import IS_SETTLED, get_decided, list_replaceable
-from govern.meetings.queries.decided_checks import DecisionChecker
+from govern.meetings.queries.decided_checks import list_offered_rules
 from govern.meetings.queries.meetings import get_item
 from govern.meetings.queries.papers import may_read_papers
-from govern.meetings.queries.votes import list_free_votes, list_votes
+from govern.meetings.queries.votes import list_free_votes, list_votes, list_waiting_drafts
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.routes.writing import back_to_item
 from govern.meetings.rules.access import may_manage_meetings, may_oversee_meeting
@@ -66,7 +66,14 @@ def new_decided(agenda_item: AgendaItem) -> Response:
     if not form.errors:
         check_unapproved(item.state, item.minutes_state)
     return page(
-        "meetings/edit_decided.html", form=form, item=item, vote=vote, prepared=prepared, rules=rules, decided=None
+        "meetings/edit_decided.html",
+        form=form,
+        item=item,
+        vote=vote,
+        prepared=prepared,
+        waiting_drafts=list_waiting_drafts(),
+        rules=rules,
+        decided=None,
     )
 
 
@@ -138,7 +145,7 @@ def _go_back(item: AgendaItem) -> Response:
 
 
 def _offer_rules(form: DecidedForm, item: AgendaItem) -> list[RuleProfile]:
-    rules = DecisionChecker(item.meeting).list_offered_rules()
+    rules = list_offered_rules(item.meeting)
     form.rule.choices = [SelectChoice(rule.id, rule.shown_name) for rule in rules]
     return rules
 

@@ -9,6 +9,7 @@ from flask_babel import gettext as _
 from govern.meetings.models import ActionItem, ItemDecision, MinutesDocument
 from govern.meetings.queries.document import list_marked_entries, list_touched_entries
 from govern.meetings.queries.item_lines import ItemLine
+from govern.voting.votes.rules.main_document import document_of
 from govern.web.access import actor
 
 
@@ -46,7 +47,9 @@ def list_unmarked_entries(lines: Iterable[ItemLine]) -> list[str]:
     words = []
     for line in lines:
         words += [vote.detail.motion.shown_title for vote in line.held if vote.detail.decision]
-        words += [decided.text for decided in line.decided if not decided.paragraphs and not decided.annulled_at]
+        for decided in line.decided:
+            if not decided.paragraphs and not decided.annulled_at:
+                words.append(decided.title if document_of(decided.text) else decided.text)
         words += [agreed.title for agreed in line.agreed if not agreed.paragraphs]
     return words
 

@@ -13,12 +13,20 @@ from govern.paper_decisions.rules import NewDecision, check_decision
 from govern.paper_decisions.second_person import describe_paper_request
 from govern.people.accounts.actions.requests import ask_second_person
 from govern.people.bodies.queries import get_body_by_id
-from govern.services.cluster.queries import get_cluster, get_set_up_day, in_cluster_language, last_number, today_here
+from govern.services.cluster.queries import (
+    get_cluster,
+    get_set_up_day,
+    in_cluster_language,
+    last_number,
+    today_here,
+    translated_for,
+)
+from govern.texts.words import plain
 from govern.voting.bylaws.actions import paper_votes
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.votes.actions.declaring import continue_decisions
 from govern.voting.votes.models import PaperDecision
-from govern.voting.votes.queries.wording import readable_words
+from govern.voting.votes.queries.wording import readable, readable_words
 from govern.voting.votes.rules.decisions import SERIES, TAKES_EFFECT, place_in_series
 
 
@@ -44,7 +52,7 @@ def enter_decision(actor: Actor, decision: NewDecision, *, competition_confirmed
         paper_vote.text = in_cluster_language(_("Closed to others"))
     else:
         paper_vote.title = decision.title
-        paper_vote.text = readable_words(decision.text) or decision.title
+        paper_vote.text = _in_plain_words(decision)
         if decision.outcome not in TAKES_EFFECT:
             paper_vote.text = in_cluster_language(_("This proposal was rejected: %(text)s", text=paper_vote.text))
     body = get_body_by_id(decision.body_id)
@@ -58,6 +66,14 @@ def enter_decision(actor: Actor, decision: NewDecision, *, competition_confirmed
     if paper_vote.earlier:
         ask_second_person(describe_paper_request(paper_vote))
     return paper_vote
+
+
+def _in_plain_words(decision: NewDecision) -> str:
+    """Return what the email to the members quotes. A draft's text is Markdown, with notation."""
+    if decision.draft_kind:
+        with translated_for():
+            return plain(readable(decision.text))
+    return readable_words(decision.text) or decision.title
 
 
 def ask_with_minutes(paper_vote: PaperVote) -> None:

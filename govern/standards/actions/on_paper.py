@@ -5,20 +5,50 @@ from sqlalchemy import select
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor
-from govern.kernel.errors import RuleBrokenError
+from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.paper_decisions.signals import DraftKind, Wording
+from govern.services.attachments.actions import erase_version
 from govern.services.attachments.models import Attachment
 from govern.services.cluster.queries import today_here
-from govern.standards.actions.editions import check_ready, move_edition, title_of_motion
+from govern.services.deletions.queries import list_uses
+from govern.standards.actions.editions import check_ready, move_edition, revise_edition, title_of_motion
 from govern.standards.actions.reminders import count_soon
 from govern.standards.models import Answer, Edition, EvidenceClause
 from govern.standards.queries.documents import find_edition_paper
-from govern.standards.queries.editions import list_courses
+from govern.standards.queries.editions import Draft, list_courses
 from govern.standards.rules.blocks import without_asides
 from govern.standards.signals import edition_cited
+from govern.voting.votes.actions.deleting import delete_draft, deletion_of_draft
 from govern.voting.votes.models import Motion, PaperDecision
 from govern.voting.votes.queries.decisions import check_not_older
+from govern.voting.votes.queries.main_document import find_main_paper
+from govern.voting.votes.queries.votes import lock_motion, votes_of
+
+
+def take_back_vote(actor: Actor, draft: Draft) -> None:
+    """Delete the vote that was prepared for a draft, if it has one. The draft keeps the motion's text and file."""
+    if draft.motion is None:
+        return
+    if draft.is_waiting:
+        raise InputError(_("The text has not been replaced yet. Check the points below and confirm it."))
+    edition = draft.edition
+    motion = lock_motion(draft.motion.id)
+    edition.motion_id = None
+    # The edition's own text also has the corrections, which a motion lacks.
+    if draft.text != without_asides(edition.text):
+        revise_edition(
+            actor, edition, label=edition.label, text=draft.text, from_on=edition.from_on, months=edition.months
+        )
+    if paper := find_main_paper(motion.id, motion.text):
+        erase_version(actor, paper)
+    db.session.flush()
+    vote = votes_of(motion.id)[-1]
+    if list_uses(deletion_of_draft(vote)):
+        raise RuleBrokenError(
+            _("Its prepared vote is in use. First take it off any agenda or minutes, and remove its other documents.")
+        )
+    delete_draft(actor, vote)
 
 
 def _describe(edition_id: int) -> Wording:

@@ -148,6 +148,13 @@ class Course:
         return vote is None or not (vote.announced_at or vote.opens_at or vote.withdrawn_at)
 
     @property
+    def can_be_recorded(self) -> bool:
+        """Whether its adoption on paper can be entered: it has no vote, or one of which nobody has had notice."""
+        if self.vote is None:
+            return self.is_draft
+        return self.is_draft and self.vote.lapsed_notice_at is None and len(self.motion_ids) == 1
+
+    @property
     def is_editable(self) -> bool:
         """Whether it was moved, and the vote on it is only prepared."""
         return not self.adoptions and self.vote is not None and state_of(self.vote, clock.now()) is VoteState.PREPARED

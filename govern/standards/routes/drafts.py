@@ -17,6 +17,7 @@ from govern.services.deletions.routes import deletion_page
 from govern.standards.actions.documents import NewDocument, bring_document
 from govern.standards.actions.editions import check_ready, draft_edition, put_to_vote, update_reviewers
 from govern.standards.actions.files import copy_file
+from govern.standards.actions.on_paper import take_back_vote
 from govern.standards.actions.revising import bring_text, discard_revision, set_number_and_start, write_draft
 from govern.standards.actions.standards import change_standard, delete_edition, deletion_of_edition, name_standard
 from govern.standards.forms.editions import EditionForm
@@ -404,6 +405,7 @@ def record_adoption(draft: Draft) -> Response:
 
     def act() -> None:
         _save_preview(draft, form, read_answers(draft, form), confirm=True)
+        take_back_vote(actor(), draft)
         check_ready(draft.edition, without_clauses=bool(form.without_clauses.data), on_paper=True)
 
     if form.validate_on_submit() and accepted(form, act):

@@ -32,6 +32,14 @@ if TYPE_CHECKING:
     from govern.voting.votes.routes.page_parts import DraftLink, KindPages, PagePart, SecretPages
     from govern.voting.votes.routes.wording import Notation
 
+
+class WaitingDraft(NamedTuple):
+    """A draft that is not adopted, and the page on which its adoption on paper is entered."""
+
+    title: str
+    href: str
+
+
 before_settling: Signal[[Motion, Sequence[SubjectDraft], Sequence[SubjectDraft]], None] = Signal()
 """What a motion touches is put to the vote, revised or amended: the subjects, and those until now.
 
@@ -104,6 +112,8 @@ secret_pages: Slot[SecretPages] = Slot()
 """The pages of secret votes."""
 draft_links: Signal[[], DraftLink] = Signal()
 """Asks each feature where its kind of motion is drafted."""
+waiting_drafts: Signal[[], Sequence[WaitingDraft]] = Signal()
+"""Asks each feature for its drafts that a meeting may have adopted on paper."""
 title_links: KeyedSlot[str, PagePart] = KeyedSlot()
 """What is shown under the title of every vote, by the feature's name."""
 opening_parts: KeyedSlot[str, PagePart] = KeyedSlot()
