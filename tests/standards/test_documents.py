@@ -171,7 +171,7 @@ def test_another_file_asks_again_and_voters_get_no_count_of_changes(begin):
     story.bring(revised)
     assert figures_in(story.page(), "stakes") == ["1"]
     call = call_of(story)
-    call.says("Doctor on call · — · X", "cannot compare tables", "no longer applies", "Ten years", "answer again")
+    call.says("Doctor on call · — · X", "can miss changes in tables", "no longer applies", "Ten years", "answer again")
     call.never_says("1 change")
     ballot = story.member.get(story.vote)
     [(compared, _added, both)] = file_changes(ballot)

@@ -255,7 +255,7 @@ def test_a_vote_that_is_held_again_has_one_file(votes):
     papers = db.select(Attachment.sha256).filter_by(on_id=get_vote(votes.id).motion_id)
     assert db.session.scalars(papers).all() == [hash_of(revised)]
     call = votes.call()
-    call.says("Doctor on call · X · X", "cannot compare tables")
+    call.says("Doctor on call · X · X", "can miss changes in tables")
     call.never_says("SHA-256", "has not changed")
 
 
@@ -278,7 +278,7 @@ def test_voters_hear_of_an_amendment_and_of_another_file_and_can_read_both_files
         assert compared == "words"
         assert [votes.member.get(each.removesuffix("/read")).data for each in (old, new)] == [noticed, revised]
         assert "Ten" in text_in(votes.member.get(new), "main")
-    call.says("*Ten* years, <b>not</b> five.", "Doctor on call · — · X", "cannot compare tables")
+    call.says("*Ten* years, <b>not</b> five.", "Doctor on call · — · X", "can miss changes in tables")
 
 
 @pytest.mark.parametrize(("times", "is_folded"), [(1, False), (100, True)])

@@ -55,9 +55,12 @@ class FileComparison:
             return _("Govern could not compare this document with the earlier text. Read it in full.")
         if not self.differences:
             return _(
-                "Govern found no changed words. It cannot compare tables, pictures or scanned pages, so check those."
+                "Govern found no changed words. It can miss changes in tables, pictures or scanned pages, "
+                "so check those."
             )
-        return _("These words have changed. Govern cannot compare tables, pictures or scanned pages, so check those.")
+        return _(
+            "These words have changed. Govern can miss changes in tables, pictures or scanned pages, so check those."
+        )
 
     @property
     def shown(self) -> Sequence[Difference]:
