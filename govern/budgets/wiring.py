@@ -59,7 +59,8 @@ def _link_to_draft() -> DraftLink:
 
 
 def _list_waiting_drafts() -> list[WaitingDraft]:
-    return [WaitingDraft(title, url_for("budgets.draft", year=year)) for year, title in list_drafts_without_vote()]
+    drafts = list_drafts_without_vote()
+    return [WaitingDraft(title, url_for("budgets.draft", year=year), "budget") for year, title in drafts]
 
 
 def register(app: Flask) -> None:

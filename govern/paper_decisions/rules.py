@@ -70,9 +70,10 @@ class Numbers:
     def assign(self, decision: NewDecision) -> NewDecision | None:
         """Return the decision with the number that it gets, which is then taken; None if it was entered before."""
         for number in _candidates(decision):
-            if number in self._counted:
-                continue
             holders = self._entered[number]
+            if number in self._counted:
+                _check_not_minuted(decision, holders)
+                continue
             if any(_is_repeat(decision, holder) for holder in holders):
                 return None
             if all(_belong_together(decision, holder) for holder in holders):
@@ -100,6 +101,18 @@ def _candidates(decision: NewDecision) -> Iterator[str]:
 
 def _is_same_meeting(new: NewDecision, old: NewDecision) -> bool:
     return (new.body_id, new.decided_on) == (old.body_id, old.decided_on)
+
+
+def _check_not_minuted(new: NewDecision, holders: Iterable[NewDecision]) -> None:
+    """Refuse to put a draft in force under the number of a decision in the minutes, which would then stand twice."""
+    if new.draft_kind and any(_is_same_meeting(new, holder) for holder in holders):
+        raise InputError(
+            _(
+                "Decision %(number)s is already in the register, from the minutes. To link it to this draft, first "
+                "undo it from its page.",
+                number=new.number,
+            )
+        )
 
 
 def _is_repeat(new: NewDecision, old: NewDecision) -> bool:

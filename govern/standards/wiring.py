@@ -1,5 +1,7 @@
 """What this package adds to the application."""
 
+from functools import partial
+
 from flask import Flask, url_for
 from flask_babel import gettext as _
 from sqlalchemy import exists
@@ -20,7 +22,7 @@ from govern.services.cluster.signals import extra_data
 from govern.services.jobs.signals import daily_jobs, jobs, slow_jobs
 from govern.standards.actions.announcing import announce
 from govern.standards.actions.answers import recount_outdated, recount_soon
-from govern.standards.actions.editions import enter_adopted
+from govern.standards.actions.editions import enter_adopted, put_to_vote
 from govern.standards.actions.evidence import follow_agreements
 from govern.standards.actions.gaps import store_gaps
 from govern.standards.actions.on_paper import EDITION_DRAFT
@@ -84,9 +86,11 @@ def _link_to_draft() -> DraftLink:
 def _list_waiting_drafts() -> list[WaitingDraft]:
     drafts = []
     for course in list_courses(today_here()):
-        if course.can_be_recorded:
+        if course.is_draft and course.vote is None:
             title = f"{course.standard.title} {course.edition.label}"
-            drafts.append(WaitingDraft(title, url_for("standards.edition", draft_id=course.edition.id)))
+            href = url_for("standards.edition", draft_id=course.edition.id)
+            prepare = partial(put_to_vote, standard=course.standard, edition=course.edition)
+            drafts.append(WaitingDraft(title, href, "standard", prepare))
     return drafts
 
 

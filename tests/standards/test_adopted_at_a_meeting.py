@@ -6,22 +6,22 @@ from datetime import timedelta
 import pytest
 
 from govern import database
+from govern.budgets.actions.drafts import save_draft
 from govern.extensions import db
-from govern.meetings.actions.agenda import add_minuted_item
-from govern.meetings.actions.item_votes import link_vote
-from govern.meetings.queries.meetings import get_meeting
-from govern.meetings.queries.votes import list_motions_to_settle
-from govern.people.accounts.queries.signed_in import find_actor
+from govern.kernel.actor import SYSTEM
 from govern.services.cluster.queries import today_here
 from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.rules.minuted import Shortfall
+from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support.bills import fill
 from tests.support.decided import confirm
 from tests.support.documents import as_upload, care_code, shown_document
 from tests.support.facts_page import Facts
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import stored
+from tests.support.online import adopt_rule
 from tests.support.pages import has, leads_to, refusal
-from tests.support.paper import record
+from tests.support.paper import enter, record
 from tests.support.revisions import Story
 
 MINUTES = "The code was adopted unanimously."
@@ -33,9 +33,10 @@ def story(lite_app, at_d):
         yield Story(stack, document=care_code())
 
 
-def write_up(story):
+def write_up(story, body_id=None):
+    body_id = body_id or story.cluster.assembly_id
     day = today_here() - timedelta(days=2)
-    form = {"body": story.cluster.assembly_id, "title": "Assembly", "day": day, "starts": "9:00", "ends": "10:00"}
+    form = {"body": body_id, "title": "Meeting", "day": day, "starts": "9:00", "ends": "10:00"}
     answer = story.office.post("/meetings/record", data=form | {"text": MINUTES, "guided": "y", "as_document": "y"})
     return Facts(story.office, int(answer.location.split("/")[2]))
 
@@ -47,7 +48,7 @@ def press_adopted(story):
     return story.office.post(f"{story.draft}/on-paper", data=data)
 
 
-def record_adoption(story, **fields):
+def record_adoption(story):
     answer = press_adopted(story)
     assert answer.status_code == 303, refusal(answer)
     assert "add the decision to the minutes" not in story.office.get(answer.location).text
@@ -59,20 +60,14 @@ def record_adoption(story, **fields):
         body=story.cluster.assembly_id,
         minutes=MINUTES.encode(),
         competition="y",
-        **{"decided_on": today_here()} | fields,
+        decided_on=today_here(),
     )
 
 
-def test_a_decision_in_the_minutes_leads_to_the_draft(story):
-    facts = write_up(story)
-    assert not has(facts.page(), "waiting-drafts")
-    facts.mark("Decision", "The code")
-    assert leads_to(facts.page(), story.draft, "waiting-drafts")
-
+def test_a_standard_that_is_adopted_on_paper_is_quoted_in_plain_words(story):
     mailbox = Mailbox()
     record_adoption(story)
     assert story.course.adoptions
-    assert not has(facts.page(), "waiting-drafts")
     mail = mailbox.one("paper-vote", to=story.delegate.email)
     mail.says("El documento", "todos los asociados")
     mail.never_says("SHA-256", "**")
@@ -94,31 +89,63 @@ def test_a_vote_with_an_annex_stays(story):
     assert shown_document(story.office, story.vote)[1] == care_code()
 
 
-@pytest.mark.slow
-def test_a_motion_of_which_members_had_notice_is_chosen_in_the_minutes(story):
-    story.announce()
-    assert "/on-paper" not in story.page().text
-    story.wait(days=40)
+def minute(story, chosen):
     facts = write_up(story)
     facts.press("present")
     key = facts.mark("Decision", "The code", heading="The code")
     assert "prepared motion" in facts.why_refused()
-    facts.send(**{f"{key}-vote": story.course.vote.id})
-    confirm(story.cluster.chair.client(), facts.meeting)
-    assert story.course.adoptions
-    assert len(stored(Decision)) == 1
+    facts.send(**{f"{key}-vote": chosen})
+    return facts.meeting
 
 
-def test_a_motion_without_notice_is_offered_only_once_it_is_on_the_agenda(story):
-    story.move()
-    facts = write_up(story)
-    key = facts.mark("Decision", "The code")
-    assert f"{key}-vote" not in facts.page().text
-    assert leads_to(facts.page(), story.draft, "waiting-drafts")
+@pytest.mark.slow
+@pytest.mark.parametrize("days_of_notice", [None, 1, 40], ids=["draft", "late comments", "noticed"])
+def test_the_minutes_put_a_standard_in_force(story, days_of_notice):
+    if days_of_notice:
+        story.announce()
+        assert "/on-paper" not in story.page().text
+    story.wait(days=(days_of_notice or 0) + 2)
+    meeting = minute(story, story.course.vote.id if days_of_notice else story.draft)
+    confirm(story.cluster.chair.client(), meeting)
+    assert shown_document(story.member, "/standards/CARE")[1] == care_code()
+    [decision] = stored(Decision)
+    assert list(decision.stated.shortfalls) == ([] if days_of_notice == 40 else [Shortfall.NOTICE_UNKNOWN])
 
-    vote = story.course.vote
-    secretary = find_actor(story.cluster.secretary.id, "staff")
+
+@pytest.mark.slow
+def test_the_minutes_are_no_way_round_a_period_for_comments(story):
     database.set_mode(database.WRITE)
-    link_vote(secretary, add_minuted_item(secretary, get_meeting(facts.meeting), "The code"), vote)
+    adopt_rule(story.cluster, purpose="standard", consultation_days=14)
+    story.wait(days=2)
+    meeting = minute(story, story.draft)
+    assert "needs both notice and a quorum" in story.office.get(f"/meetings/{meeting}/decisions").text
+
+
+def test_a_board_without_a_rule_for_standards_is_not_asked_about_them(story):
+    facts = write_up(story, story.cluster.board_id)
+    key = facts.mark("Decision", "The code")
+    assert f"{key}-text" in facts.page().text
+    assert f"{key}-vote" not in facts.page().text
+
+
+@pytest.mark.slow
+def test_a_decision_in_the_minutes_is_not_entered_again_on_paper(story):
+    story.wait(days=2)
+    meeting = minute(story, 0)
+    confirm(story.cluster.chair.client(), meeting)
+    [decision] = stored(Decision)
+    fields = {"number": decision.number, "body": story.cluster.assembly_id, "competition": "y"}
+    day = today_here() - timedelta(days=2)
+    answer = enter(story.office, kind="standard", draft=story.course.edition.id, decided_on=day, **fields)
+    assert "already in the register" in refusal(answer)
+
+
+def test_the_minutes_lead_to_the_draft_of_a_budget(story):
+    facts = write_up(story)
+    facts.mark("Decision", "The code")
+    assert not has(facts.page(), "waiting-drafts")
+    database.set_mode(database.WRITE)
+    fair = SubjectDraft(kind="budget_line", code="L1", title="Fair", own_minor=100)
+    save_draft(SYSTEM, 2027, None, text="As follows.", mover="", subjects=[fair])
     db.session.commit()
-    assert [motion.id for motion in list_motions_to_settle(get_meeting(facts.meeting))] == [vote.id]
+    assert leads_to(facts.page(), "/budgets/2027/draft", "waiting-drafts")

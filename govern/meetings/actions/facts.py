@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from sqlalchemy import select
 
@@ -35,6 +35,7 @@ from govern.tasks.actions.tasks import complete_task, replace_task
 from govern.tasks.models import TaskDraft
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.rules import Terms
+from govern.voting.votes.signals import WaitingDraft
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,6 +48,8 @@ class MarkedEntry:
     draft: DecidedDraft | tuple[Terms, TaskDraft]
     closes_item: bool = False
     replaced_task_id: int | None = None
+    waiting_draft: WaitingDraft | None = None
+    """What the decision is on, if that has no vote yet."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -155,7 +158,7 @@ def _check_words_kept(mark: ParagraphMark, kept_from: Sequence[str]) -> None:
 def _enter(actor: Actor, item: AgendaItem, entry: MarkedEntry) -> None:
     entered: ItemDecision | ActionItem
     if isinstance(entry.draft, DecidedDraft):
-        entered = add_decided(actor, item, entry.draft)
+        entered = add_decided(actor, item, _with_vote(actor, item, entry.draft, entry.waiting_draft))
     else:
         terms, draft = entry.draft
         task = assign_task(actor, item, terms, **draft)
@@ -163,6 +166,16 @@ def _enter(actor: Actor, item: AgendaItem, entry: MarkedEntry) -> None:
             replace_task(actor, get_task(entry.replaced_task_id), task)
         entered = db.session.scalars(select(ActionItem).filter_by(task_id=task.id)).one()
     entered.paragraphs = "\n".join(entry.mark.paragraphs)
+
+
+def _with_vote(actor: Actor, item: AgendaItem, decided: DecidedDraft, waiting: WaitingDraft | None) -> DecidedDraft:
+    """Return the decision with a vote on the waiting draft, which is prepared now."""
+    if waiting is None or waiting.prepare is None:
+        return decided
+    vote = waiting.prepare(actor)
+    if vote.body_id != item.meeting.body_id:
+        raise RuleBrokenError(_("Under your voting rules, another body adopts %(title)s.", title=waiting.title))
+    return replace(decided, vote_id=vote.id)
 
 
 @contextmanager

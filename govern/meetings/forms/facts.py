@@ -165,7 +165,8 @@ def _to_entry(mark: ParagraphMark, form: MarkedForm) -> MarkedEntry:
     item_id = mark.item_id or form.item.data or None
     heading = text_value(form.heading)
     if isinstance(form, MarkedDecisionForm):
-        return MarkedEntry(mark, item_id, heading, form.draft, closes_item=bool(form.confidential.data))
+        closes_item = bool(form.confidential.data)
+        return MarkedEntry(mark, item_id, heading, form.draft, closes_item, waiting_draft=form.waiting_draft)
     # A list of actions at the end of minutes belongs to no item of the agenda.
     heading = heading or in_cluster_language(messages.gettext("Tasks"))
     return MarkedEntry(mark, item_id, heading, (form.terms, form.draft), replaced_task_id=form.replaces.data or None)

@@ -23,15 +23,18 @@ from govern.meetings.queries.decided import list_replaceable
 from govern.meetings.queries.decided_checks import list_offered_rules
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.open_tasks import list_earlier_tasks
-from govern.meetings.queries.votes import list_motions_to_settle
+from govern.meetings.queries.votes import list_motions_to_settle, list_waiting_drafts
 from govern.meetings.rules.document import read_closed_title
 from govern.meetings.rules.document_cues import decision_words, read_task, suggest_decision
 from govern.meetings.rules.marks import MarkKind, ParagraphMark, Typed
 from govern.meetings.rules.minutes import without_number
+from govern.people.bodies.rules import BodyKind
 from govern.tasks.forms import GivingForm, Offer, key_of, offer_in_meeting
 from govern.tasks.rules import SECRETARIAT
 from govern.texts.layout import Piece
 from govern.voting.bylaws.models import RuleProfile
+from govern.voting.bylaws.queries.profiles import purpose_of
+from govern.voting.votes.signals import WaitingDraft
 from govern.web.forms import Required, text_value
 
 LONGEST_PROPOSED_HEADING = 80
@@ -52,10 +55,16 @@ class ItemChoiceForm(FlaskForm):
 
 class MarkedDecisionForm(DecidedForm, ItemChoiceForm):
     vote = SelectField(_l("Was it a prepared motion?"), [Required()])
+    waiting_drafts: Sequence[WaitingDraft] = ()
+    """Those that ``vote`` offers, each under its address."""
+
+    @property
+    def waiting_draft(self) -> WaitingDraft | None:
+        return next((draft for draft in self.waiting_drafts if draft.href == self.vote.data), None)
 
     @property
     def draft(self) -> DecidedDraft:
-        vote_id = int(self.vote.data) if "vote" in self else 0
+        vote_id = int(self.vote.data) if "vote" in self and self.waiting_draft is None else 0
         return self.to_draft(vote_id or None)
 
 
@@ -93,8 +102,27 @@ class MarkForms:
         return list_offered_rules(self.meeting)
 
     @cached_property
+    def _waiting_drafts(self) -> list[WaitingDraft]:
+        """The drafts that this body adopts: the assembly any, another body those for which it has a rule."""
+        drafts = list_waiting_drafts()
+        if self.meeting.body_kind is BodyKind.ASSEMBLY:
+            return drafts
+        purposes = {purpose_of(rule) for rule in self.rules}
+        return [draft for draft in drafts if draft.purpose in purposes]
+
+    @property
+    def _offered_drafts(self) -> list[WaitingDraft]:
+        return [draft for draft in self._waiting_drafts if draft.prepare]
+
+    @property
+    def other_drafts(self) -> list[WaitingDraft]:
+        """Those whose adoption can only be entered on their own page."""
+        return [draft for draft in self._waiting_drafts if not draft.prepare]
+
+    @cached_property
     def _prepared(self) -> list[SelectChoice]:
-        return [SelectChoice(str(vote.id), vote.title) for vote in list_motions_to_settle(self.meeting)]
+        motions = [SelectChoice(str(vote.id), vote.title) for vote in list_motions_to_settle(self.meeting)]
+        return motions + [SelectChoice(draft.href, draft.title) for draft in self._offered_drafts]
 
     @cached_property
     def _owners(self) -> Offer:
@@ -118,6 +146,7 @@ class MarkForms:
         form.rule.choices = [SelectChoice(rule.id, rule.shown_name) for rule in self.rules]
         if self._prepared:
             form.vote.choices = [SelectChoice("", _("Choose")), SelectChoice("0", _("No")), *self._prepared]
+            form.waiting_drafts = self._offered_drafts
         else:
             del form.vote
         return form

@@ -207,10 +207,26 @@ class DecisionChecker:
         return None if all(quorum.holds for quorum in quorums) else Shortfall.QUORUM
 
     def _judge_notice(self, decided: ItemDecision, profile: RuleProfile, *, binds_members: bool) -> Shortfall | None:
+        if decided.item.is_late or names_no_subject(decided.item.title):
+            return Shortfall.NOTICE
+        shortfall = self._judge_days(decided, profile, binds_members=binds_members)
+        # A late request for comments does not show that the meeting itself was called late.
+        if shortfall and self._needs_no_notice_in_govern(decided, profile):
+            return Shortfall.NOTICE_UNKNOWN
+        return shortfall
+
+    def _needs_no_notice_in_govern(self, decided: ItemDecision, profile: RuleProfile) -> bool:
+        """Return whether it adopts a standard at a meeting that was called outside Govern.
+
+        That could be recorded as a decision on paper as well. But comments, where a rule asks for them, are made here.
+        """
+        if not self.meeting.recorded or decided.vote is None or terms_of(profile).consultation_days:
+            return False
+        return {subject.kind for subject in subjects_of(decided.vote.motion_id)} == {"standard"}
+
+    def _judge_days(self, decided: ItemDecision, profile: RuleProfile, *, binds_members: bool) -> Shortfall | None:
         meeting = self.meeting
         item = decided.item
-        if item.is_late or names_no_subject(item.title):
-            return Shortfall.NOTICE
         called_at = None if meeting.recorded else agenda_given_at(meeting)
         if called_at is None and not (decided.vote and decided.vote.announced_at):
             return Shortfall.NOTICE_UNKNOWN
@@ -280,7 +296,10 @@ class DecisionChecker:
         check_binding(self._stage, binding=terms.binding)
         if why := why_not_in_room(terms):
             raise RuleBrokenError(why)
-        if result.binds_members and result.shortfalls:
+        shortfalls = set(result.shortfalls)
+        if shortfalls and self._needs_no_notice_in_govern(decided, checked.profile):
+            shortfalls.discard(Shortfall.NOTICE_UNKNOWN)
+        if result.binds_members and shortfalls:
             needs = _("A rule, fee scale, standard or budget needs both notice and a quorum. Put it to a new vote.")
             raise RuleBrokenError(*result.warnings, needs)
         if result.binds_members and checked.confidential:

@@ -132,17 +132,17 @@ def list_waiting_votes(meeting: Meeting) -> Sequence[Row[int, str, bool]]:
 
 
 def list_motions_to_settle(meeting: Meeting) -> Sequence[Row[int, str]]:
-    """Return (id, title) of the prepared motions on a meeting's agenda, and of waiting ones that have had notice.
+    """Return (id, title) of the prepared motions on a meeting's agenda, and of the body's waiting ones.
 
     A meeting that is written up afterwards had no agenda in Govern.
     """
     on_agenda = select_votes().where(AgendaItem.meeting_id == meeting.id).with_only_columns(Vote.id)
-    noticed = _select_waiting(meeting).where(Vote.announced_at.is_not(None)).with_only_columns(Vote.id)
+    waiting = _select_waiting(meeting).with_only_columns(Vote.id)
     statement = (
         select(Vote.id, Motion.shown_title.label("title"))
         .join(Motion, Motion.id == Vote.motion_id)
         .where(Vote.kind == VoteKind.MOTION, in_state(VoteState.PREPARED))
-        .where(or_(Vote.id.in_(on_agenda.correlate(None)), Vote.id.in_(noticed.correlate(None))))
+        .where(or_(Vote.id.in_(on_agenda.correlate(None)), Vote.id.in_(waiting.correlate(None))))
         .order_by(Vote.id)
     )
     return db.session.execute(statement).all()

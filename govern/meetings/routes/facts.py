@@ -33,7 +33,6 @@ from govern.meetings.queries.item_lines import list_item_lines
 from govern.meetings.queries.meetings import day_of_meeting, get_meeting, list_items
 from govern.meetings.queries.participants import list_left_out
 from govern.meetings.queries.readers import get_minutes_readers
-from govern.meetings.queries.votes import list_waiting_drafts
 from govern.meetings.routes.approval import AWAITS_CONFIRMATION
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.routes.entries import describe_touched, link_entries, list_unmarked_entries
@@ -134,7 +133,7 @@ class FactsPage:
             entered=link_entries(list_marked_entries(self.lines)),
             touched=describe_touched(self.lines, self.latest.values()),
             elsewhere=list_unmarked_entries(self.lines),
-            waiting_drafts=list_waiting_drafts() if has_decision else [],
+            waiting_drafts=self.form.mark_forms.other_drafts if has_decision else [],
             readers=self.readers,
             left_out=list_left_out(meeting, self.form.lines, self.readers.people),
             doubts=describe_document_doubts(self.latest, self.readers, self.items),

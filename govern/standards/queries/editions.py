@@ -149,10 +149,9 @@ class Course:
 
     @property
     def can_be_recorded(self) -> bool:
-        """Whether its adoption on paper can be entered: it has no vote, or one of which nobody has had notice."""
-        if self.vote is None:
-            return self.is_draft
-        return self.is_draft and self.vote.lapsed_notice_at is None and len(self.motion_ids) == 1
+        """Whether its adoption on paper can be entered: nobody has ever had notice of a vote on it."""
+        had_notice = self.vote is not None and self.vote.lapsed_notice_at is not None
+        return self.is_draft and not had_notice and len(self.motion_ids) <= 1
 
     @property
     def is_editable(self) -> bool:

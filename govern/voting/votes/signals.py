@@ -34,10 +34,15 @@ if TYPE_CHECKING:
 
 
 class WaitingDraft(NamedTuple):
-    """A draft that is not adopted, and the page on which its adoption on paper is entered."""
+    """A draft that has no vote yet, and the page on which its adoption on paper is entered.
+
+    ``prepare`` gives it a vote, under the rule of its ``purpose``, that the minutes of a meeting can settle.
+    """
 
     title: str
     href: str
+    purpose: str
+    prepare: Callable[[Actor], Vote] | None = None
 
 
 before_settling: Signal[[Motion, Sequence[SubjectDraft], Sequence[SubjectDraft]], None] = Signal()
