@@ -19,7 +19,7 @@ from govern.services.attachments.models import Attachment
 from govern.tasks.models import Task
 from govern.voting.bylaws.actions.paper_votes import MINUTES
 from govern.voting.bylaws.models import PaperVote
-from govern.voting.votes.models import Decision, Motion, PaperDecision, RegisterAct
+from govern.voting.votes.models import Decision, Motion, PaperDecision, RegisterAct, Vote
 from govern.voting.votes.queries.lists import is_outside_body
 from govern.voting.votes.queries.main_document import find_main_paper
 from govern.voting.votes.rules.main_document import document_of
@@ -79,7 +79,10 @@ def find_waiting_for(kind: str, draft_id: int) -> PaperVote | None:
 def load_numbers() -> Numbers:
     """Return the numbers of the register, and of the entries that wait to go into it."""
     columns = [getattr(PaperDecision, field.name) for field in fields(NewDecision)]
-    entered = select(*columns).join(PaperVote).where(_WAITS | PaperDecision.decision_id.is_not(None))
+    # A decision in the minutes that was undone keeps its number, but no longer stands for anything.
+    undone = select(Decision.id).join(Vote).where(Decision.sequence > 0, Vote.annulled_at.is_not(None))
+    is_registered = PaperDecision.decision_id.is_not(None) & PaperDecision.decision_id.not_in(undone)
+    entered = select(*columns).join(PaperVote).where(_WAITS | is_registered)
     counted = select(Decision.number).where(Decision.sequence > 0)
     return Numbers([NewDecision(*row) for row in db.session.execute(entered)], db.session.scalars(counted))
 

@@ -69,11 +69,12 @@ class Numbers:
 
     def assign(self, decision: NewDecision) -> NewDecision | None:
         """Return the decision with the number that it gets, which is then taken; None if it was entered before."""
+        if decision.draft_kind:
+            self._check_not_minuted(decision)
         for number in _candidates(decision):
-            holders = self._entered[number]
             if number in self._counted:
-                _check_not_minuted(decision, holders)
                 continue
+            holders = self._entered[number]
             if any(_is_repeat(decision, holder) for holder in holders):
                 return None
             if all(_belong_together(decision, holder) for holder in holders):
@@ -81,6 +82,26 @@ class Numbers:
                 holders.append(numbered)
                 return numbered
         raise InputError(_("Too many decisions on this date have the same number, or none. Number them."))
+
+    def _check_not_minuted(self, new: NewDecision) -> None:
+        """Refuse to put a draft in force by what may be a decision in Govern's minutes, which would stand twice."""
+        minuted = []
+        for number, holders in self._entered.items():
+            if number in self._counted and any(_is_same_meeting(new, holder) for holder in holders):
+                minuted.append(number)
+        if new.number:
+            minuted = [number for number in minuted if number == new.number]
+        elif new.draft_kind != "standard":
+            # The minutes can adopt no other draft without notice, so it is often entered here beside them.
+            return
+        if minuted:
+            raise InputError(
+                _(
+                    "The register already has this meeting's decisions from its minutes: %(numbers)s. If this is one "
+                    "of them, first undo that one from its page. If not, give this one a number of its own.",
+                    numbers=sorted(minuted),
+                )
+            )
 
 
 MOST_NAMESAKES = 200
@@ -101,18 +122,6 @@ def _candidates(decision: NewDecision) -> Iterator[str]:
 
 def _is_same_meeting(new: NewDecision, old: NewDecision) -> bool:
     return (new.body_id, new.decided_on) == (old.body_id, old.decided_on)
-
-
-def _check_not_minuted(new: NewDecision, holders: Iterable[NewDecision]) -> None:
-    """Refuse to put a draft in force under the number of a decision in the minutes, which would then stand twice."""
-    if new.draft_kind and any(_is_same_meeting(new, holder) for holder in holders):
-        raise InputError(
-            _(
-                "Decision %(number)s is already in the register, from the minutes. To link it to this draft, first "
-                "undo it from its page.",
-                number=new.number,
-            )
-        )
 
 
 def _is_repeat(new: NewDecision, old: NewDecision) -> bool:

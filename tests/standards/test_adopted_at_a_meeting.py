@@ -9,6 +9,7 @@ from govern import database
 from govern.budgets.actions.drafts import save_draft
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
+from govern.meetings.models import ItemVote
 from govern.services.cluster.queries import today_here
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.rules.minuted import Shortfall
@@ -21,7 +22,7 @@ from tests.support.mailbox import Mailbox
 from tests.support.moving_in import stored
 from tests.support.online import adopt_rule
 from tests.support.pages import has, leads_to, refusal
-from tests.support.paper import enter, record
+from tests.support.paper import enter, record, undo
 from tests.support.revisions import Story
 
 MINUTES = "The code was adopted unanimously."
@@ -133,11 +134,22 @@ def test_a_decision_in_the_minutes_is_not_entered_again_on_paper(story):
     story.wait(days=2)
     meeting = minute(story, 0)
     confirm(story.cluster.chair.client(), meeting)
-    [decision] = stored(Decision)
-    fields = {"number": decision.number, "body": story.cluster.assembly_id, "competition": "y"}
-    day = today_here() - timedelta(days=2)
-    answer = enter(story.office, kind="standard", draft=story.course.edition.id, decided_on=day, **fields)
-    assert "already in the register" in refusal(answer)
+    minuted = stored(Decision)[0].number
+    fields = {"kind": "standard", "draft": story.course.edition.id, "body": story.cluster.assembly_id}
+    fields |= {"decided_on": today_here() - timedelta(days=2), "competition": "y"}
+    for number in (minuted, ""):
+        assert minuted in refusal(enter(story.office, number=number, **fields))
+    assert undo(story.office, story.cluster.chair.client(), "/votes/on-paper/1") == ""
+    assert enter(story.office, number="", **fields).status_code == 303
+
+
+@pytest.mark.slow
+def test_a_draft_that_was_chosen_by_mistake_leaves_the_minutes_with_its_decision(story):
+    story.wait(days=2)
+    meeting = minute(story, story.draft)
+    story.press("/meetings/decided/1/delete")
+    assert stored(ItemVote) == []
+    assert "was not held" not in story.office.get(f"/meetings/{meeting}/minutes").text
 
 
 def test_the_minutes_lead_to_the_draft_of_a_budget(story):

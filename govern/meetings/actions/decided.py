@@ -15,7 +15,7 @@ from govern.meetings.actions import mails
 from govern.meetings.actions.agenda import note_outcome
 from govern.meetings.actions.corrections import list_as_correction, return_to_text
 from govern.meetings.actions.decided_attendance import recheck_decisions
-from govern.meetings.actions.item_votes import align_confidentiality, link_vote
+from govern.meetings.actions.item_votes import align_confidentiality, link_vote, release_vote
 from govern.meetings.actions.locks import lock_unapproved, lock_unsealed
 from govern.meetings.actions.revisions import withhold_main_document
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting
@@ -75,6 +75,8 @@ def delete_decided(actor: Actor, decided: ItemDecision) -> None:
     _lock_draft(decided)
     _record_change(actor, decided.item, _in_words(decided), "")
     return_to_text(actor, decided.item, decided.source)
+    if decided.vote is not None:
+        release_vote(actor, decided.item, decided.vote)
     db.session.delete(decided)
     db.session.flush()
 

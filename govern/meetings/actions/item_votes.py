@@ -49,9 +49,25 @@ def detach_vote(actor: Actor, item: AgendaItem, vote_id: int) -> None:
         raise RuleBrokenError(_("This vote is not part of this item. Reload the page."))
     if vote.opens_at is not None:
         raise RuleBrokenError(_("This vote has opened, so it must stay under its agenda item."))
+    _unlink(actor, link)
+
+
+def release_vote(actor: Actor, item: AgendaItem, vote: Vote) -> None:
+    """Take a vote off the item whose decision on it is deleted, unless it can have gone out with the agenda.
+
+    Otherwise the minutes would say that a vote was not held, where only the wrong one was chosen.
+    """
+    link = find_link(vote.id)
+    if link is None or link.item_id != item.id or vote.opens_at is not None:
+        return
+    if item.meeting.recorded or vote.announced_at is None:
+        _unlink(actor, link)
+
+
+def _unlink(actor: Actor, link: ItemVote) -> None:
     db.session.delete(link)
     db.session.flush()
-    record(actor, "agenda_item.vote_detached", "agenda_item", item.id, before={"vote": vote_id})
+    record(actor, "agenda_item.vote_detached", "agenda_item", link.item_id, before={"vote": link.vote_id})
 
 
 def take_votes_off(item: AgendaItem) -> None:
