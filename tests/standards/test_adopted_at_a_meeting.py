@@ -52,7 +52,8 @@ def press_adopted(story):
 def record_adoption(story):
     answer = press_adopted(story)
     assert answer.status_code == 303, refusal(answer)
-    assert "add the decision to the minutes" not in story.office.get(answer.location).text
+    assert has(story.office.get("/votes/on-paper/new"), "to-minutes")
+    assert not has(story.office.get(answer.location), "to-minutes")
     record(
         story.office,
         story.cluster.chair.client(),
