@@ -25,7 +25,7 @@ from govern.standards.actions.answers import recount_outdated, recount_soon
 from govern.standards.actions.editions import enter_adopted, put_to_vote
 from govern.standards.actions.evidence import follow_agreements
 from govern.standards.actions.gaps import store_gaps
-from govern.standards.actions.on_paper import EDITION_DRAFT
+from govern.standards.actions.on_paper import EDITION_DRAFT, check_not_overtaken
 from govern.standards.actions.reminders import (
     follow_annulment,
     follow_review,
@@ -55,6 +55,7 @@ from govern.voting.votes.signals import (
     WaitingDraft,
     annulled,
     before_notice,
+    before_opening,
     compared_paper,
     draft_links,
     notations,
@@ -128,6 +129,7 @@ def register(app: Flask) -> None:
     told_in_force.connect(app, list_told_in_force)
     compared_paper.connect(app, is_replaced_by_vote)
     before_notice.connect(app, find_faults_of_motion)
+    before_opening.connect(app, check_not_overtaken)
     draft_kinds.fill(app, {"standard": EDITION_DRAFT})
     draft_links.connect(app, _link_to_draft)
     waiting_drafts.connect(app, _list_waiting_drafts)

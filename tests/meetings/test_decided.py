@@ -19,6 +19,7 @@ from govern.meetings.actions.attendance import give_duty, record_attendance
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.minutes import circulate
+from govern.meetings.models import ItemDecision, ItemVote
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.confirmers import list_waiting_decisions
 from govern.meetings.queries.meetings import get_item, get_meeting, list_items
@@ -39,7 +40,7 @@ from govern.voting.bylaws.actions.versions import store_version
 from govern.voting.bylaws.queries.profiles import find_profile_in_force
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.preparing import prepare_vote
+from govern.voting.votes.actions.preparing import announce_vote, prepare_vote
 from govern.voting.votes.actions.proposals import draft_with_motion, propose_tariff
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.rules.subjects import SubjectDraft
@@ -337,6 +338,18 @@ def test_advice_in_the_minutes_settles_nothing(house, people, terms, tariffs_in_
     assert len(stored(Tariff)) == tariffs_in_force
     assert ("not binding" in people.petra.get(f"/meetings/{meeting}/minutes").text) != terms.binding
     assert faults_of_check() == []
+
+
+def test_a_deleted_decision_releases_its_motion_unless_that_was_on_the_agenda(house, people):
+    _meeting, item, on_agenda = held_with(house, prepare_rule)
+    other = prepare_tariff(house)
+    announce_vote(house["staff"], other)
+    db.session.commit()
+    for vote in (other.id, on_agenda):
+        assert write(people.petra, item, vote=vote).status_code == 303
+        [decided] = stored(ItemDecision)
+        assert people.petra.post(f"/meetings/decided/{decided.id}/delete").status_code == 303
+    assert [link.vote_id for link in stored(ItemVote)] == [on_agenda]
 
 
 def test_a_budget_needs_notice_and_quorum(house, people):

@@ -4,12 +4,13 @@ from contextlib import ExitStack
 from datetime import timedelta
 
 import pytest
+from lxml import html
 
 from govern import database
 from govern.budgets.actions.drafts import save_draft
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
-from govern.meetings.models import ItemVote
+from govern.meetings.models import ItemDecision, ItemVote
 from govern.services.cluster.queries import today_here
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.rules.minuted import Shortfall
@@ -127,7 +128,7 @@ def test_a_board_without_a_rule_for_standards_is_not_asked_about_them(story):
     facts = write_up(story, story.cluster.board_id)
     key = facts.mark("Decision", "The code")
     assert f"{key}-text" in facts.page().text
-    assert f"{key}-vote" not in facts.page().text
+    assert not html.fromstring(facts.page().text).xpath(f"//select[@name='{key}-vote']")
 
 
 @pytest.mark.slow
@@ -151,6 +152,24 @@ def test_a_draft_that_was_chosen_by_mistake_leaves_the_minutes_with_its_decision
     story.press("/meetings/decided/1/delete")
     assert stored(ItemVote) == []
     assert "was not held" not in story.office.get(f"/meetings/{meeting}/minutes").text
+
+
+@pytest.mark.slow
+def test_the_minutes_of_an_earlier_meeting_cannot_replace_a_later_edition(story):
+    story.wait(days=2)
+    record_adoption(story)
+    story.begin_edition()
+    story.bring(care_code(hours=9))
+    meeting = minute(story, story.draft)
+    assert "older decision cannot replace" in story.office.get(f"/meetings/{meeting}/decisions").text
+
+
+def test_the_released_form_still_works_while_a_draft_waits(story):
+    facts = write_up(story)
+    facts.press("present")
+    key = facts.mark("Decision", "The code", heading="The code")
+    facts.send(**{f"{key}-vote": []})
+    assert [decided.vote_id for decided in stored(ItemDecision)] == [None]
 
 
 def test_the_minutes_lead_to_the_draft_of_a_budget(story):

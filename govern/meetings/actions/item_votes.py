@@ -10,7 +10,14 @@ from govern.kernel.messages import gettext as _
 from govern.meetings.actions.titles import correct_vote_title
 from govern.meetings.models import AgendaItem, ItemVote
 from govern.meetings.queries.hidden_items import SOURCE
-from govern.meetings.queries.votes import find_link, is_confidential, is_repeatable, is_taken, list_votes
+from govern.meetings.queries.votes import (
+    find_link,
+    is_confidential,
+    is_repeatable,
+    is_taken,
+    list_votes,
+    was_attached_afterwards,
+)
 from govern.meetings.rules.lifecycle import MinutesState, Outcome
 from govern.meetings.rules.voting import check_decidable
 from govern.services.audit.actions import record
@@ -53,14 +60,14 @@ def detach_vote(actor: Actor, item: AgendaItem, vote_id: int) -> None:
 
 
 def release_vote(actor: Actor, item: AgendaItem, vote: Vote) -> None:
-    """Take a vote off the item whose decision on it is deleted, unless it can have gone out with the agenda.
+    """Take a vote off the item whose decision on it is deleted, unless it was on the agenda beforehand.
 
     Otherwise the minutes would say that a vote was not held, where only the wrong one was chosen.
     """
     link = find_link(vote.id)
     if link is None or link.item_id != item.id or vote.opens_at is not None:
         return
-    if item.meeting.recorded or vote.announced_at is None:
+    if was_attached_afterwards(item, vote.id):
         _unlink(actor, link)
 
 

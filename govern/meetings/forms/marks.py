@@ -4,10 +4,12 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from functools import cached_property
 from textwrap import shorten
+from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
+from sqlalchemy import Row
 from werkzeug.datastructures import MultiDict
 from wtforms import BooleanField, HiddenField, SelectField, StringField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
@@ -57,6 +59,14 @@ class MarkedDecisionForm(DecidedForm, ItemChoiceForm):
     vote = SelectField(_l("Was it a prepared motion?"), [Required()])
     waiting_drafts: Sequence[WaitingDraft] = ()
     """Those that ``vote`` offers, each under its address."""
+    has_motion_on_agenda = False
+
+    def validate(self, extra_validators: Any = None) -> bool:
+        # The form of 0.5.0 asked only about motions on the agenda. Today's page always sends the field.
+        if "vote" in self and not self.vote.raw_data and not self.has_motion_on_agenda:
+            self.vote.raw_data = ["0"]
+            self.vote.data = "0"
+        return bool(super().validate(extra_validators))
 
     @property
     def waiting_draft(self) -> WaitingDraft | None:
@@ -120,8 +130,12 @@ class MarkForms:
         return [draft for draft in self._waiting_drafts if not draft.prepare]
 
     @cached_property
+    def _motions(self) -> Sequence[Row[int, str, bool]]:
+        return list_motions_to_settle(self.meeting)
+
+    @property
     def _prepared(self) -> list[SelectChoice]:
-        motions = [SelectChoice(str(vote.id), vote.title) for vote in list_motions_to_settle(self.meeting)]
+        motions = [SelectChoice(str(vote.id), vote.title) for vote in self._motions]
         return motions + [SelectChoice(draft.href, draft.title) for draft in self._offered_drafts]
 
     @cached_property
@@ -147,6 +161,7 @@ class MarkForms:
         if self._prepared:
             form.vote.choices = [SelectChoice("", _("Choose")), SelectChoice("0", _("No")), *self._prepared]
             form.waiting_drafts = self._offered_drafts
+            form.has_motion_on_agenda = any(motion.is_on_agenda for motion in self._motions)
         else:
             del form.vote
         return form

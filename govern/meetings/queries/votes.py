@@ -1,6 +1,7 @@
 """The votes under agenda items."""
 
 from collections.abc import Sequence
+from json import loads
 
 from sqlalchemy import Row, Select, bindparam, or_, select
 
@@ -12,6 +13,7 @@ from govern.meetings.models import AgendaItem, ItemVote, Meeting
 from govern.meetings.queries.conflicts import check_objections_ruled
 from govern.meetings.queries.decided import IS_DRAFT, IS_SETTLED, list_decided
 from govern.meetings.rules.competition import check_released
+from govern.services.audit.models import AuditEntry
 from govern.voting.bylaws.queries.profiles import get_profile, terms_of
 from govern.voting.votes import signals
 from govern.voting.votes.models import Motion, Vote, VoteCall
@@ -131,18 +133,19 @@ def list_waiting_votes(meeting: Meeting) -> Sequence[Row[int, str, bool]]:
     return db.session.execute(_select_waiting(meeting)).all()
 
 
-def list_motions_to_settle(meeting: Meeting) -> Sequence[Row[int, str]]:
-    """Return (id, title) of the prepared motions on a meeting's agenda, and of the body's waiting ones.
+def list_motions_to_settle(meeting: Meeting) -> Sequence[Row[int, str, bool]]:
+    """Return (id, title, is_on_agenda) of the prepared motions on a meeting's agenda, and of the body's waiting ones.
 
     A meeting that is written up afterwards had no agenda in Govern.
     """
     on_agenda = select_votes().where(AgendaItem.meeting_id == meeting.id).with_only_columns(Vote.id)
+    is_on_agenda = Vote.id.in_(on_agenda.correlate(None))
     waiting = _select_waiting(meeting).with_only_columns(Vote.id)
     statement = (
-        select(Vote.id, Motion.shown_title.label("title"))
+        select(Vote.id, Motion.shown_title.label("title"), is_on_agenda.label("is_on_agenda"))
         .join(Motion, Motion.id == Vote.motion_id)
         .where(Vote.kind == VoteKind.MOTION, in_state(VoteState.PREPARED))
-        .where(or_(Vote.id.in_(on_agenda.correlate(None)), Vote.id.in_(waiting.correlate(None))))
+        .where(or_(is_on_agenda, Vote.id.in_(waiting.correlate(None))))
         .order_by(Vote.id)
     )
     return db.session.execute(statement).all()
@@ -161,6 +164,17 @@ def _select_waiting(meeting: Meeting) -> Select[int, str, bool]:
 def list_waiting_drafts() -> list[signals.WaitingDraft]:
     """Return the drafts of standards and budgets that a meeting may have adopted on paper."""
     return [draft for drafts in signals.waiting_drafts.send() for draft in drafts]
+
+
+def was_attached_afterwards(item: AgendaItem, vote_id: int) -> bool:
+    """Return whether a vote came under this item only once the meeting had begun. The log keeps when it did."""
+    statement = select(AuditEntry.payload).where(
+        AuditEntry.action == "agenda_item.vote_attached",
+        AuditEntry.object_kind == "agenda_item",
+        AuditEntry.object_id == str(item.id),
+        AuditEntry.at >= item.meeting.starts_at,
+    )
+    return any(loads(payload)["with"]["after"]["vote"] == vote_id for payload in db.session.scalars(statement))
 
 
 def is_for_all(vote: VoteDetail) -> bool:

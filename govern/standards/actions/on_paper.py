@@ -1,5 +1,8 @@
 """A decision on paper puts an edition of a standard in force."""
 
+from collections.abc import Sequence
+from datetime import date
+
 from sqlalchemy import select
 
 from govern.database import fetch
@@ -16,14 +19,16 @@ from govern.standards.actions.editions import check_ready, move_edition, revise_
 from govern.standards.actions.reminders import count_soon
 from govern.standards.models import Answer, Edition, EvidenceClause
 from govern.standards.queries.documents import find_edition_paper
-from govern.standards.queries.editions import Draft, list_courses
+from govern.standards.queries.editions import Course, Draft, find_course, list_courses
 from govern.standards.rules.blocks import without_asides
 from govern.standards.signals import edition_cited
 from govern.voting.votes.actions.deleting import delete_draft, deletion_of_draft
-from govern.voting.votes.models import Motion, PaperDecision
+from govern.voting.votes.models import Motion, PaperDecision, Vote
 from govern.voting.votes.queries.decisions import check_not_older
 from govern.voting.votes.queries.main_document import find_main_paper
+from govern.voting.votes.queries.roll import Opening
 from govern.voting.votes.queries.votes import lock_motion, votes_of
+from govern.voting.votes.rules.lifecycle import Room
 
 
 def take_back_vote(actor: Actor, draft: Draft) -> None:
@@ -59,10 +64,23 @@ def _describe(edition_id: int) -> Wording:
 
 
 def _check(entry: PaperDecision) -> None:
-    edition = fetch(Edition, entry.draft_id)
-    for course in list_courses(today_here()):
+    _check_not_older(list_courses(today_here()), fetch(Edition, entry.draft_id), entry.decided_on)
+
+
+def check_not_overtaken(_vote: Vote, planned: Opening) -> None:
+    """Refuse an edition in the minutes of a past meeting if another one has been adopted since."""
+    is_standard = any(subject.kind == "standard" for subject in planned.subjects)
+    if not is_standard or planned.room is not Room.PAPER or planned.day >= today_here():
+        return
+    courses = list_courses(today_here())
+    if course := find_course(courses, planned.motion.id):
+        _check_not_older(courses, course.edition, planned.day)
+
+
+def _check_not_older(courses: Sequence[Course], edition: Edition, decided_on: date) -> None:
+    for course in courses:
         if course.standard.id == edition.standard_id and course.adoptions:
-            check_not_older(entry.decided_on, course.decision)
+            check_not_older(decided_on, course.decision)
 
 
 def _adopt(actor: Actor, entry: PaperDecision) -> Motion:
