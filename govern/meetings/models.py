@@ -85,7 +85,7 @@ class Meeting(CorrectableTitle, Model):
     cancel_reason: Mapped[str] = mapped_column(default="")
     minutes_state: Mapped[MinutesState] = mapped_column(choice_type(MinutesState), default=MinutesState.DRAFT)
     circulated_at: Mapped[datetime | None] = mapped_column(Instant)
-    # After this day, in the cluster's time zone, silence approves the minutes. Each change to them moves it.
+    # After this day, in the cluster's time zone, silence approves the minutes. Sending corrections moves it.
     corrections_until: Mapped[date | None]
     approved_at: Mapped[datetime | None] = mapped_column(Instant)
     approved_by: Mapped[str] = mapped_column(default="")
@@ -116,10 +116,12 @@ class Meeting(CorrectableTitle, Model):
     other_text: Mapped[str | None]
     # Its minutes are a ``MinutesDocument``. This stays when a circulated one is removed, until another replaces it.
     has_document: Mapped[bool] = mapped_column(default=False, server_default=false())
-    # How often changes to the circulated minutes were announced, when the last was made, and (JSON) who made any.
+    # How often changes to the circulated minutes were sent, when the last was made or sent, and (JSON) who made any.
     revision: Mapped[int] = mapped_column(default=0, server_default="0")
     revised_at: Mapped[datetime | None] = mapped_column(Instant)
     revisers: Mapped[str] = mapped_column(default="[]", server_default="[]")
+    # The circulated minutes have changed since their readers were last told.
+    has_unsent_changes: Mapped[bool] = mapped_column(default=False, server_default=false())
     # The later meeting that approved them "as corrected". Until ``approved_at`` its chair has yet to confirm that.
     corrected_for_id: Mapped[int | None]
 
@@ -562,7 +564,7 @@ class Correction(Model):
     An ``addendum`` was written beside the sealed text after its approval; nobody answers it.
 
     Without an item it is about the attendance, unless it is ``of_document``. ``user_id`` asked in the role ``role`` and
-    hears how it was answered. ``revision``: the one of the meeting with which the change was announced.
+    hears how it was answered. ``revision``: the one of the meeting with which the change is sent.
     """
 
     __tablename__ = "correction"
@@ -585,6 +587,8 @@ class Correction(Model):
     addendum: Mapped[bool] = mapped_column(default=False, server_default=false())
     of_document: Mapped[bool] = mapped_column(default=False, server_default=false())
     revision: Mapped[int | None]
+    # Earlier releases sent each change as it was made, and left this empty.
+    sent_at: Mapped[datetime | None] = mapped_column(Instant)
 
     meeting: Mapped[Meeting] = relationship(viewonly=True)
     item: Mapped[AgendaItem | None] = relationship(viewonly=True)

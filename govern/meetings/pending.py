@@ -140,7 +140,7 @@ def _select_coming(actor: Actor) -> Select[*tuple[Any, ...]]:
 
 
 def _unfinished_minutes(today: date) -> Iterator[PendingItem]:
-    """Ask the secretariat for the minutes, then to answer corrections, and to approve once their time is over."""
+    """Ask the secretariat for the minutes, to answer and send corrections, and to approve once their time is over."""
     for meeting in fetch_rows(_select_unfinished()):
         if meeting.minutes_state is MinutesState.DRAFT:
             yield PendingItem(
@@ -163,6 +163,13 @@ def _unfinished_minutes(today: date) -> Iterator[PendingItem]:
                 link=link_to("meetings.minutes", meeting_id=meeting.id),
                 detail=meeting.body_name,
                 due_on=meeting.corrections_until,
+            )
+        elif meeting.has_unsent_changes:
+            yield PendingItem(
+                MINUTES_TO_READ,
+                headline=_("Send the corrections to the minutes: %(title)s", title=meeting.title),
+                link=link_to("meetings.minutes", meeting_id=meeting.id),
+                detail=meeting.body_name,
             )
         elif meeting.corrections_until is not None and meeting.corrections_until < today:
             yield PendingItem(
@@ -191,7 +198,7 @@ def _select_unfinished() -> Select[*tuple[Any, ...]]:
     )
     return (
         _select_meetings()
-        .add_columns(Meeting.minutes_state)
+        .add_columns(Meeting.minutes_state, Meeting.has_unsent_changes)
         .add_columns(has_open_correction.label("has_open_correction"), is_withheld.label("is_withheld"))
         .where(or_(is_due, Meeting.minutes_state == MinutesState.CIRCULATED))
     )

@@ -19,6 +19,7 @@ from govern.meetings.actions.attendance import give_duty, record_attendance
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.minutes import circulate
+from govern.meetings.actions.revisions import send_corrections
 from govern.meetings.models import ItemDecision, ItemVote
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.confirmers import list_waiting_decisions
@@ -202,6 +203,7 @@ def test_a_quorum_that_a_corrected_list_takes_away_stops_the_approval_until_undo
     assert undo(people.petra, people.irene, "/votes/on-paper/1") == ""
     write(people.petra, item)
     confirm(people.irene, meeting)
+    send_corrections(house["staff"], get_meeting(meeting))
     approve_later(house, meeting)
     minutes = people.petra.get(f"/meetings/{meeting}/minutes")
     assert "was annulled" in text_in(minutes, "decided-1")
@@ -425,6 +427,7 @@ def test_a_corrected_decision_waits_for_the_undoing_and_is_linked_with_the_old_o
     assert leads_to(old, "/decisions/2026-002", "replacement")
     assert leads_to(people.owen.get("/decisions/2026-002"), "/decisions/2026-001", "replacement")
     results()["owen"].says("Entered to replace decision 2026-001.")
+    send_corrections(house["staff"], get_meeting(meeting))
     approve_later(house, meeting)
     assert faults_of_check() == []
 
@@ -472,6 +475,7 @@ def test_the_email_about_a_new_decision_says_in_each_language_that_it_is_unconfi
     irene = db.session.scalar(db.select(User.email).where(User.name.startswith("Irene")))
     db.session.execute(db.update(User).filter_by(email=owen).values(locale="es"))
     write(people.petra, item)
+    send_corrections(house["staff"], get_meeting(meeting))
     mailbox = Mailbox()
     mailbox.take("minutes-revised", to=irene)[0].says("Added", "It has no effect until it is confirmed.")
     mailbox.take("minutes-revised", to=owen)[0].says("Añadido", "No surte efecto hasta que se confirme.")

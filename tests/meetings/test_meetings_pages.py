@@ -298,6 +298,7 @@ def test_corrections_and_approval(house, sign_in):
         shown = holder.get(page).text
         assert "Accepted" in shown
         assert "Offer B was chosen." in shown
+        staff.post(f"/meetings/{meeting}/corrections/sending")
         assert has(staff.get(f"/meetings/{meeting}/approve"), "locked")
         assert staff.post(f"/meetings/{meeting}/approve").status_code == 422
     with clock.frozen_at(AFTER + timedelta(days=11)):

@@ -1,6 +1,6 @@
 """Minutes are corrected until they are approved, and nobody changes and seals them alone."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 from lxml import html
@@ -13,10 +13,11 @@ from govern.meetings.queries.approval import revision_mark
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import get_meeting
 from govern.people.accounts.queries.people import get_user
+from govern.services.notifications.models import Mail
 from govern.voting.bylaws.actions.versions import store_version
 from tests.support import factories as make
 from tests.support.decided import confirm, rule_draft
-from tests.support.facts_page import Facts, upload, written_up
+from tests.support.facts_page import Facts, send_form, upload, written_up
 from tests.support.mailbox import Mailbox, plain
 from tests.support.meetings import START, circulated, found, hold, minute, pressed
 from tests.support.minutes_files import MINUTES
@@ -145,11 +146,43 @@ def test_a_chair_who_changed_typed_minutes_does_not_confirm_them(app, house, cli
         irene = app.test_client().as_user(house.people["irene"], "staff")
         address, fields = CHANGES[change]
         assert irene.post(address, data=fields).status_code == 303
+        irene.post("/meetings/1/corrections/sending")
         assert len(Mailbox().take("minutes-revised")) == 3
         irene.post("/meetings/1/approve", data={"decided_in": 2})
         assert "Hana, Owen" in text_in(irene.get("/meetings/1/minutes"), "as-corrected")
         confirm_minutes(client_of("hana"))
         assert get_meeting(1).minutes_state == "approved"
+
+
+def test_corrections_wait_and_go_out_in_one_email_without_the_unchanged_file(house, client_of, sent):
+    for change in ("attendance", "times"):
+        address, fields = CHANGES[change]
+        assert sent.client.post(address, data=fields).status_code == 303
+    assert Mailbox().take("minutes-revised") == []
+    with clock.frozen_at(NEXT):
+        petra = client_of("petra")
+        assert petra.post("/meetings/1/approve").status_code == 422
+        assert "Send the corrections" in petra.get("/").text
+        send_form(petra, "/meetings/1/approve", "send-corrections")
+        petra.post("/meetings/1/corrections/sending")
+        assert len(Mailbox().take("minutes-revised")) == 3
+        assert [mail.enclosure for mail in stored(Mail) if mail.key.startswith("minutes-revised")] == [""] * 3
+        assert get_meeting(1).corrections_until == date(2027, 1, 14)
+    with clock.frozen_at(NEXT + timedelta(days=11)):
+        assert client_of("petra").post("/meetings/1/approve").status_code == 303
+
+
+def test_a_correction_that_was_sent_only_after_the_approving_meeting_must_be_confirmed(house, client_of):
+    circulated(house)
+    client_of("petra").post("/meetings/items/1/correction", data={"minute": "We pay the quokka."})
+    with clock.frozen_at(NEXT + timedelta(days=1)):
+        minute(house, hold(house, body=get_meeting(1).body, start=NEXT))
+        petra = client_of("petra")
+        petra.post("/meetings/1/approve", data={"decided_in": 2})
+        assert (get_meeting(1).corrected_for_id, get_meeting(1).approved_at) == (None, None)
+        petra.post("/meetings/1/corrections/sending")
+        petra.post("/meetings/1/approve", data={"decided_in": 2})
+        assert "quokka" in text_in(client_of("irene").get("/meetings/1/minutes"), "as-corrected")
 
 
 def test_a_correction_shows_only_the_words_that_changed(house, client_of):
@@ -223,7 +256,7 @@ def test_a_figure_corrected_in_typed_minutes_marks_the_decision_that_keeps_it(ho
         ("We take it for 9.000.", False),
     ):
         petra.post("/meetings/items/1/correction", data={"minute": text})
-        assert has(petra.get("/meetings/1/minutes"), "touched") == warns
+        assert has(petra.post("/meetings/1/corrections/sending", follow_redirects=True), "touched") == warns
         assert bool(notices(client_of("grace").get("/decisions/2026-001"), "warn")) == warns
         assert ("Decision: The rent" in Mailbox().take("minutes-revised")[-1].text) == warns
 

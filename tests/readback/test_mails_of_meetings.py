@@ -18,6 +18,7 @@ from govern.meetings.actions.invited import send_missed_notices
 from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.proposals import join_demand, propose_item, take_over, turn_down
 from govern.meetings.actions.replies import reply, warn_of_quorum
+from govern.meetings.actions.revisions import send_corrections
 from govern.meetings.models import Proposal
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.rules.lifecycle import Answer, ItemKind
@@ -148,6 +149,7 @@ def test_minutes(house):
         answer_correction(house["staff"], correction, accepted=True, answer="True.", new_text="Rent: 1,200.")
         mail = box.one("correction-answered", to=house.to["hana"])
         mail.says("was accepted", "It was 1,200, not 2,100.", "Petra Lund", "True.", "New text Rent: 1,200.")
+        send_corrections(house["staff"], meeting)
     with clock.frozen_at(START + timedelta(days=12)):
         approve(house["staff"], meeting)
         mail = box.one("minutes-to-sign", to=house.to["irene"])

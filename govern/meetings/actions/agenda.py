@@ -9,7 +9,7 @@ from govern.kernel.messages import gettext as _
 from govern.meetings.actions.competition import reset_competition_release
 from govern.meetings.actions.item_votes import align_confidentiality, attach_vote, source_label, take_votes_off
 from govern.meetings.actions.locks import lock_prepared, lock_unapproved
-from govern.meetings.actions.revisions import note_revision, restart_approval, withhold_main_document
+from govern.meetings.actions.revisions import note_revision, withhold_main_document
 from govern.meetings.models import AgendaItem, ItemConflict, Meeting, MinuteVersion, Proposal
 from govern.meetings.queries.decided import decided_by_item, select_items_with_entries
 from govern.meetings.queries.document import list_minutes_documents
@@ -89,9 +89,7 @@ def add_minuted_item(actor: Actor, meeting: Meeting, heading: str) -> AgendaItem
     item.held = bool(blocking_words(item))
     db.session.add(item)
     db.session.flush()
-    if meeting.minutes_state is MinutesState.CIRCULATED:
-        # The body is told once something is entered under it.
-        restart_approval(actor, meeting)
+    note_revision(actor, meeting)
     if is_closed and meeting.body_kind is BodyKind.ASSEMBLY:
         withhold_main_document(meeting)
     record(actor, "agenda_item.added", "agenda_item", item.id, after=_item_values(item) | {"meeting": meeting.id})

@@ -120,6 +120,10 @@ def _check_approvable(meeting: Meeting, decided_in: Meeting | None) -> None:
         undeclared=list_undeclared_items(meeting.id),
     )
     check_documents_sent(meeting)
+    if meeting.has_unsent_changes:
+        raise RuleBrokenError(
+            _("Some corrections have not been sent. The secretariat must send them from the page of these minutes.")
+        )
     if get_notes(meeting.id).marks:
         raise RuleBrokenError(
             _("Decisions or tasks are marked in the document and have not been sent. Send or remove them first.")

@@ -217,7 +217,7 @@ def list_as_correction(actor: Actor, item: AgendaItem, what: str, before: str, a
 
 
 def add_own_correction(actor: Actor, meeting: Meeting, what: str, **columns: object) -> Correction:
-    """List and announce a change to circulated minutes for which nobody asked."""
+    """List a change to circulated minutes for which nobody asked. It waits to be sent with the others."""
     now = clock.now()
     correction = Correction(
         meeting_id=meeting.id,

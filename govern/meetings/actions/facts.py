@@ -21,6 +21,7 @@ from govern.meetings.actions.decided import DecidedDraft, add_decided, ask_to_co
 from govern.meetings.actions.document import send_documents, store_notes
 from govern.meetings.actions.locks import lock_unapproved
 from govern.meetings.actions.minutes import circulate, write_minute
+from govern.meetings.actions.revisions import send_corrections
 from govern.meetings.actions.substitutes import record_substitutes
 from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, ItemDecision, Meeting
 from govern.meetings.queries.attendance import list_attendance
@@ -69,13 +70,15 @@ class EnteredFacts:
 
 
 def send_minutes(actor: Actor, meeting: Meeting, facts: EnteredFacts) -> None:
-    """Enter the facts, and circulate the documents or their new versions. It is all or nothing."""
+    """Enter the facts, and circulate the documents, or send all corrections to them. It is all or nothing."""
     enter_facts(actor, meeting, facts)
     send_documents(actor, meeting)
     if meeting.minutes_state is MinutesState.DRAFT:
         circulate(actor, meeting)
     for correction in facts.settled:
         answer_correction(actor, correction, accepted=True)
+    if meeting.has_unsent_changes:
+        send_corrections(actor, meeting)
 
 
 def enter_facts(actor: Actor, meeting: Meeting, facts: EnteredFacts) -> None:

@@ -1,19 +1,20 @@
-"""Every change to circulated minutes is announced to the body, and starts their ten days again."""
+"""Changes to circulated minutes wait until the secretariat sends them together, which starts the ten days again."""
 
 from collections.abc import Collection, Sequence
 from textwrap import shorten
 
-from govern.database.deferred import before_commit
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text
+from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import ActionItem, Correction, ItemDecision, Meeting, MinutesDocument
 from govern.meetings.queries.attendance import list_minutes_recipients
 from govern.meetings.queries.decided import IS_DRAFT, list_decided
 from govern.meetings.queries.document import (
     DocumentVersion,
+    check_none_waits,
     latest_by_item,
     list_marked_entries,
     list_minutes_documents,
@@ -21,13 +22,14 @@ from govern.meetings.queries.document import (
     pair_versions,
 )
 from govern.meetings.queries.hidden_items import list_guarded_item_ids
-from govern.meetings.queries.meetings import get_meeting, list_items
+from govern.meetings.queries.meetings import list_items
 from govern.meetings.queries.minutes import list_corrections
 from govern.meetings.queries.next_agenda import meeting_day_text
 from govern.meetings.queries.seal import read_whole
-from govern.meetings.rules.corrections import describe_silence, last_day_for_corrections
+from govern.meetings.rules.corrections import check_circulated, describe_silence, last_day_for_corrections
 from govern.meetings.rules.document import ENCLOSED_MINUTES
 from govern.meetings.rules.lifecycle import MinutesState
+from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here, translated_for
 from govern.services.notifications.actions.changes import list_of_changes, quote_difference
 from govern.services.notifications.actions.formats import link
@@ -37,18 +39,12 @@ from govern.texts.differences import list_differences
 
 
 def note_revision(actor: Actor, meeting: Meeting) -> None:
-    """Restart the approval of circulated minutes, and tell the body. All changes of a transaction share one email."""
-    if meeting.minutes_state is MinutesState.CIRCULATED:
-        restart_approval(actor, meeting)
-        before_commit(_send_revision, meeting.id)
-
-
-def restart_approval(actor: Actor, meeting: Meeting) -> None:
     """Note who changed circulated minutes and when, so that nobody can change and seal them alone."""
-    meeting.revised_at = clock.now()
-    meeting.revisers = canonical_text(sorted({*meeting.reviser_ids, actor.user_id}))
-    meeting.corrections_until = last_day_for_corrections(today_here())
-    db.session.flush()
+    if meeting.minutes_state is MinutesState.CIRCULATED:
+        meeting.has_unsent_changes = True
+        meeting.revised_at = clock.now()
+        meeting.revisers = canonical_text(sorted({*meeting.reviser_ids, actor.user_id}))
+        db.session.flush()
 
 
 def withhold_main_document(meeting: Meeting) -> None:
@@ -59,7 +55,7 @@ def withhold_main_document(meeting: Meeting) -> None:
 
 
 def announce_change(actor: Actor, meeting: Meeting, change: Correction | MinutesDocument) -> None:
-    """Note a revision whose email quotes this change."""
+    """Note a change that the next email of corrections is to quote."""
     change.revision = meeting.revision + 1
     note_revision(actor, meeting)
 
@@ -68,14 +64,34 @@ def erase_announcement(meeting: Meeting, revision: int) -> None:
     erase_mails(f"minutes-revised:{meeting.id}:{revision}:")
 
 
-def _send_revision(meeting_id: int) -> None:
-    meeting = get_meeting(meeting_id)
-    meeting.revision += 1
-    corrections = [each for each in list_corrections(meeting.id) if each.revision == meeting.revision]
-    versions = [
-        each for each in pair_versions(list_minutes_documents(meeting)) if each.document.revision == meeting.revision
-    ]
+def send_corrections(actor: Actor, meeting: Meeting) -> None:
+    """Tell each reader in one email of all that has changed since the last, and start the ten days again."""
+    db.session.refresh(meeting, with_for_update=True)
+    check_circulated(meeting.minutes_state)
+    if not meeting.has_unsent_changes:
+        raise RuleBrokenError(_("All corrections have already been sent."))
+    documents = list_minutes_documents(meeting)
+    # A version that waits is a correction too, and would need a second email.
+    check_none_waits(documents)
 
+    meeting.has_unsent_changes = False
+    meeting.revision += 1
+    # A meeting that began before now has not seen these changes, however early they were made.
+    meeting.revised_at = clock.now()
+    meeting.corrections_until = last_day_for_corrections(today_here())
+    corrections = [each for each in list_corrections(meeting.id) if each.revision == meeting.revision]
+    for correction in corrections:
+        correction.sent_at = meeting.revised_at
+    db.session.flush()
+    versions = [each for each in pair_versions(documents) if each.document.revision == meeting.revision]
+    _mail_changes(meeting, corrections, versions)
+    after = {"corrections_until": meeting.corrections_until}
+    record(actor, "minutes.corrections_sent", "meeting", meeting.id, after=after)
+
+
+def _mail_changes(meeting: Meeting, corrections: Sequence[Correction], versions: Sequence[DocumentVersion]) -> None:
+    # Readers have the secretary's file already, unless this is a new one. Typed minutes change with each correction.
+    has_new_file = not meeting.has_document or any(version.document.item_id is None for version in versions)
     changes_by_locale = {}
     for reader in {person.user_id: person for person in list_minutes_recipients(meeting)}.values():
         with translated_for(reader):
@@ -91,9 +107,8 @@ def _send_revision(meeting_id: int) -> None:
                 text=[_("The minutes have been corrected."), *changes, describe_silence(meeting.corrections_until)],
                 button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", reader.role)),
                 user_id=reader.user_id,
-                enclosure=f"{ENCLOSED_MINUTES}:{meeting.id}",
+                enclosure=f"{ENCLOSED_MINUTES}:{meeting.id}" if has_new_file else "",
             )
-    db.session.flush()
 
 
 def _list_changes(

@@ -149,12 +149,16 @@ def check_documents_sent(meeting: Meeting) -> None:
     latest = latest_by_item(list_minutes_documents(meeting))
     if meeting.has_document and None not in latest:
         raise RuleBrokenError(_("The document of these minutes has been removed. Upload the right one first."))
-    if any(document.sent_at is None for document in latest.values()):
+    check_none_waits(latest.values())
+    if any(document.in_doubt for document in latest.values()):
+        raise RuleBrokenError(IN_DOUBT)
+
+
+def check_none_waits(documents: Iterable[MinutesDocument]) -> None:
+    if any(document.sent_at is None for document in documents):
         raise RuleBrokenError(
             _("A document has been uploaded and not sent. Send or remove it under “Check the minutes” first.")
         )
-    if any(document.in_doubt for document in latest.values()):
-        raise RuleBrokenError(IN_DOUBT)
 
 
 def get_notes(meeting_id: int) -> Notes:

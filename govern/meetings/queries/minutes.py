@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from govern.database import fetch
 from govern.extensions import db
@@ -129,8 +129,9 @@ def get_minutes(actor: Actor, meeting: Meeting) -> Minutes:
 
 def list_changed_guarded_items(meeting: Meeting, since: datetime) -> set[int]:
     """Return the keys of the items that somebody may not read, and whose minutes have changed since then."""
+    known_since = func.coalesce(Correction.sent_at, Correction.answered_at)
     corrected = select(Correction.item_id).where(
-        Correction.meeting_id == meeting.id, Correction.accepted.is_(True), Correction.answered_at >= since
+        Correction.meeting_id == meeting.id, Correction.accepted.is_(True), known_since >= since
     )
     replaced = select(MinutesDocument.item_id).where(
         MinutesDocument.meeting_id == meeting.id, MinutesDocument.sent_at >= since

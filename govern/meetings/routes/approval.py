@@ -41,6 +41,7 @@ def approve(meeting: Meeting) -> Response:
             "meetings/approve.html",
             form=form,
             meeting=meeting,
+            may_manage=may_manage_meetings(actor()),
             deciding=list_deciding(meeting),
             window=labels.window_of(meeting),
             unanswered=count_unanswered(meeting.id),

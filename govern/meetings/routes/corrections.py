@@ -4,7 +4,7 @@ from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.meetings.actions import corrections
+from govern.meetings.actions import corrections, revisions
 from govern.meetings.forms.minutes import (
     THE_DOCUMENT,
     YES,
@@ -27,7 +27,7 @@ from govern.meetings.rules.corrections import CHANGED_SINCE
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.minutes import text_mark
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, editing, flash_message, prefilled, submitted, text_value
+from govern.web.forms import attempt, editing, flash_message, prefilled, run_and_flash, submitted, text_value
 from govern.web.pages import page
 
 
@@ -111,6 +111,13 @@ def correct_minute(agenda_item: AgendaItem) -> Response:
     ):
         return redirect(minutes_url, code=303)
     return page("meetings/correct_minute.html", form=form, item=item)
+
+
+@bp.post("/<int:meeting_id>/corrections/sending")
+@allow(may_manage_meetings, meeting=get_meeting)
+def send_corrections(meeting: Meeting) -> Response:
+    run_and_flash(lambda: revisions.send_corrections(actor(), meeting), _("The corrections have been sent."))
+    return redirect(url_for(".minutes", meeting_id=meeting.id), code=303)
 
 
 def _answer_form(correction: Correction) -> AnswerForm:

@@ -237,7 +237,7 @@ class FactsPage:
             flash_message(_("The minutes have been circulated."))
         else:
             send_minutes(actor(), self.meeting, facts)
-            flash_message(_("The minutes have been corrected."))
+            flash_message(_("The corrections have been sent."))
         if any(earlier.approved_at is None for earlier in facts.approved):
             flash_message(AWAITS_CONFIRMATION, kind="info")
         return url_for(".minutes", meeting_id=self.meeting.id)

@@ -19,6 +19,7 @@ from govern.meetings.queries.minutes import Minutes
 from govern.meetings.queries.presence import count_expected
 from govern.meetings.routes.ballots import is_open_to_floor, takes_votes
 from govern.meetings.rules.competition import blocking_sentences, is_own_purchase, names_no_subject, words_to_release
+from govern.meetings.rules.corrections import CORRECTION_DAYS
 from govern.meetings.rules.lifecycle import (
     CAME,
     PRESENCES,
@@ -167,13 +168,11 @@ def window_of(meeting: Meeting) -> Window | None:
     """Return how much of the time for correcting the minutes has passed, or None while they are not circulated."""
     if meeting.circulated_at is None or meeting.corrections_until is None:
         return None
-    zone = current_user.cluster.zone
-    first = clock.local_day(meeting.revised_at or meeting.circulated_at, zone)
-    today = clock.today(zone)
-    days = (meeting.corrections_until - first).days
+    today = clock.today(current_user.cluster.zone)
+    days_left = max((meeting.corrections_until - today).days, 0)
     return Window(
-        used=min((today - first).days, days),
-        days=days,
+        used=CORRECTION_DAYS - days_left,
+        days=CORRECTION_DAYS,
         over=today > meeting.corrections_until,
         until=meeting.corrections_until,
     )

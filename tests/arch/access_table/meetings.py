@@ -112,6 +112,7 @@ TABLE = {
     "meetings.circulate": ("may_manage_meetings", STAFF),
     "meetings.minutes": ("may_read_minutes", EVERYBODY),
     "meetings.ask_correction": ("may_ask_correction", {"delegate", "alternate", "seat", "chair"}),
+    "meetings.send_corrections": ("may_manage_meetings", STAFF),
     "meetings.answer_correction": ("may_manage_meetings", STAFF),
     "meetings.approve": ("may_oversee_meeting", APPROVING),
     "meetings.sign": ("may_sign_minutes", {"chair"}),

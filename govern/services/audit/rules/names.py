@@ -316,6 +316,7 @@ ACTIONS = {
     "minutes.circulated": _("Minutes sent to the participants"),
     "minutes.confirmation_asked": _("Confirmation of corrected minutes requested"),
     "minutes.document_removed": _("Document of the minutes removed"),
+    "minutes.corrections_sent": _("Corrections to the minutes sent"),
     "minutes.document_sent": _("Document of the minutes opened to its readers"),
     "minutes.uploaded": _("Document of the minutes uploaded"),
     "minutes.undone": _("Record of approved minutes undone"),
