@@ -5,6 +5,7 @@ from functools import cached_property
 from json import loads
 
 from sqlalchemy import CheckConstraint, ForeignKey, Index, UniqueConstraint, false
+from sqlalchemy.ext.hybrid import hybrid_property
 from sqlalchemy.orm import Mapped, mapped_column, relationship, validates
 
 from govern.database import Instant, choice_type
@@ -196,6 +197,13 @@ class Meeting(CorrectableTitle, Model):
         return self.place_in_minutes
 
 
+UNLISTED = 0
+"""The position of the one item that only holds the tasks for which a document names no item.
+
+A task's source decides who reads it. This item has no title, and is in no agenda, no minutes and no seal.
+"""
+
+
 @certified()
 class AgendaItem(CorrectableTitle, Model):
     """Numbered business, with its votes in ItemVote. ``vote_id`` is read by minutes of version 1 alone.
@@ -233,6 +241,10 @@ class AgendaItem(CorrectableTitle, Model):
     unannounced: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     meeting: Mapped[Meeting] = relationship(viewonly=True)
+
+    @hybrid_property
+    def is_listed(self) -> bool:
+        return self.position != UNLISTED
 
     @property
     def number_label(self) -> str:
@@ -474,7 +486,7 @@ class SecrecyDemand(Model):
 class ActionItem(Model):
     """What was agreed under an item: the task as it stood when it was minuted, whatever becomes of it later.
 
-    ``owner``: the member's name, empty for the secretariat.
+    ``owner``: the member's name, empty for the secretariat. Minutes with a document get a ``DocumentTask`` instead.
     """
 
     __tablename__ = "action_item"
@@ -491,6 +503,17 @@ class ActionItem(Model):
     paragraphs: Mapped[str] = mapped_column(default="", server_default="")
 
     item: Mapped[AgendaItem] = relationship(viewonly=True)
+
+
+class DocumentTask(Model):
+    """A task that the secretary's document states. The minutes do not repeat it, so changing it corrects nothing."""
+
+    __tablename__ = "document_task"
+
+    task_id: Mapped[int] = mapped_column(ForeignKey("task.id"), primary_key=True, autoincrement=False)
+    item_id: Mapped[int] = mapped_column(ForeignKey("agenda_item.id"), index=True)
+    # The words that she marked, or "" if she added it without any.
+    paragraph: Mapped[str]
 
 
 @certified(without=("asked", "paragraphs", "seats_unchecked"))

@@ -60,7 +60,7 @@ NOT_CERTIFIED = {
     "computed from what is certified, and compared by a check of its own": (
         "open_item member_credit search_document engagement"
     ),
-    "only remind or propose, and a person decides": "standard_waiting standard_gap account_memory",
+    "only remind or propose, and a person decides": "standard_waiting standard_gap account_memory document_task",
     "only keeps an email from being sent twice": "standard_announcement",
     "preferences, which decide nothing": (
         "mail_opt_out summary_reader calendar_feed saved_mapping setup_skip cluster_logo"

@@ -11,7 +11,7 @@ from PIL import Image
 
 from govern.kernel import clock
 from govern.meetings.actions.approval import approve
-from govern.meetings.models import ActionItem, ItemDecision, MinutesDocument
+from govern.meetings.models import ItemDecision, MinutesDocument
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.sample import sample_minutes_path
@@ -147,7 +147,7 @@ def test_a_row_gives_a_past_meeting_its_task_with_owners_and_date(house, petra):
     facts.mark("Task", "Book the stand")
     facts.mark("Task", "Call the bank")
     facts.send()
-    stand, bank = stored(ActionItem)
+    stand, bank = [task for task in stored(Task) if task.parent_id is None]
     assert (stand.title, stand.due_on, bank.title, bank.due_on) == (
         "Book the stand",
         date(2027, 1, 29),
@@ -284,9 +284,8 @@ def test_an_owner_or_date_that_cannot_be_read_is_asked_for(house, petra, meeting
     assert "Choose who does it" in refused
     assert "says “05/04”" in refused
     facts.send(**{f"{letter}-people": house.people["petra"], f"{stand}-due_on": "2027-04-05"})
-    assert stored(ActionItem)[0].item.title == "Tasks"
-    agreed = stored(ActionItem)[1]
-    assert (agreed.title, agreed.owner, agreed.due_on) == ("Stant", "Zihao Y", date(2027, 4, 5))
+    task = stored(Task)[1]
+    assert (task.title, task.outsider, task.due_on) == ("Stant", "Zihao Y", date(2027, 4, 5))
     assert "Zihao Y" in text_in(petra.get(f"/meetings/{meeting}"), "tasks")
 
 

@@ -11,9 +11,11 @@ from govern.finance.dues.actions.tariffs import adopt_document, save_draft
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.meetings.actions.attendance import record_attendance
-from govern.meetings.models import Attendance, Correction, ItemConflict, ItemDecision
+from govern.meetings.models import ActionItem, Attendance, Correction, ItemConflict, ItemDecision
 from govern.meetings.queries.decided_checks import DecisionChecker
-from govern.meetings.queries.meetings import get_meeting
+from govern.meetings.queries.document import get_notes
+from govern.meetings.queries.meetings import get_meeting, list_items
+from govern.meetings.queries.seal import parts_of, read_whole
 from govern.meetings.rules.document_cues import suggest_decision
 from govern.meetings.rules.lifecycle import Presence
 from govern.people.accounts.models import Appointment
@@ -26,7 +28,7 @@ from tests.support.decided import confirm
 from tests.support.factories import actor_of
 from tests.support.facts_page import Facts, upload
 from tests.support.mailbox import Mailbox
-from tests.support.moving_in import stored
+from tests.support.moving_in import faults_of_check, stored
 from tests.support.pages import figures_in, has, leads_to, text_in, to_do
 from tests.support.paper import undo
 from tests.support.seats import press, write_up
@@ -64,6 +66,55 @@ def test_a_task_that_is_carried_over_replaces_the_open_one(small_cluster):
     assert tasks[3].due_on == date(2027, 1, 29)
     assert len(mailbox.take(to=small_cluster.treasurer.email)) == 1, "only the minutes, as he keeps his task"
     assert len(mailbox.take(to=small_cluster.vice_chair.email)) == 2
+
+
+def test_the_minutes_do_not_repeat_the_tasks_of_their_document(small_cluster):
+    facts = with_tasks(small_cluster, "2026-10-15", "15/12/2026", ("Cifras", "Tomás"), ("Oficio", "Sara"))
+    facts.send()
+    client = facts.client
+    assert (stored(ActionItem), list_items(1)) == ([], [])
+    assert {task.source_label for task in stored(Task)} == {"Sesión"}
+    assert "Cifras" in text_in(small_cluster.chair.client().get("/meetings/1"), "tasks")
+    assert small_cluster.treasurer.client().get("/tasks/1").status_code == 200
+    assert client.get("/meetings/items/1").location.startswith("/meetings/1/minutes")
+    assert client.get("/meetings/items/1/conflicts").status_code == 404
+
+    edit_task(client, 1, title="Cifras anuales")
+    facts.press("task 1")
+    key = get_notes(1).marks[0].key
+    facts.send(**{f"{key}-title": "Informe", f"{key}-people": small_cluster.treasurer.id})
+    assert (len(stored(Task)), stored(Correction), get_meeting(1).revised_at) == (3, [], None)
+    assert leads_to(facts.page(), "/tasks/3/edit", "entered")
+    with clock.frozen_at(clock.now() + timedelta(days=11)):
+        client = small_cluster.secretary.client()
+        assert client.post("/meetings/1/approve").status_code == 303
+        assert client.get("/meetings/1/minutes/print").text.count("Cifras") == 1
+    assert [name for name in parts_of(read_whole(get_meeting(1))) if "item" in name] == []
+    assert faults_of_check() == []
+
+
+def test_a_corrected_file_keeps_its_tasks_and_asks_to_check_the_changed_one(small_cluster):
+    facts = with_tasks(small_cluster, "2026-10-15", "15/12/2026", ("Cifras del año", "Tomás"), ("Oficio", "Sara"))
+    facts.send()
+    rows = "Cifras del año\tVicente\t15/12/2026\nOficio\tSara\t15/12/2026\nStand\tSara\t15/12/2026"
+    with clock.frozen_at(clock.now() + timedelta(minutes=1)):
+        upload(facts.client, 1, HEAD + rows)
+        page = facts.page()
+        offered = html.fromstring(page.text).xpath("//button[starts-with(@value, 'task 2.')]/@aria-label")
+        assert [label for label in offered if "2026" in label and "Stand" not in label] == []
+        assert any("Stand" in label for label in offered)
+        assert leads_to(page, "/tasks/2/edit", "task-2")
+        assert "Oficio" not in text_in(page, "tasks-to-check")
+        facts.send()
+        assert leads_to(facts.client.get("/meetings/1/minutes"), "/tasks/1/edit", "tasks-to-check")
+        edit_task(facts.client, 1, title="Cifras")
+    with clock.frozen_at(clock.now() + timedelta(minutes=2)):
+        upload(facts.client, 1, HEAD + rows + " o antes")
+        assert not has(facts.page(), "tasks-to-check")
+
+
+def edit_task(client, task_id, **changes):
+    assert press(client, client.get(f"/tasks/{task_id}/edit"), "form-card", **changes).status_code == 303
 
 
 @pytest.mark.slow

@@ -124,7 +124,7 @@ LEFT_OUT = {
         job submission stuck_work making making_part search_document server_event setup_skip seal_failure roll_block
         standard_announcement
         standard_waiting standard_gap account_memory system_task last_check deleted_key minutes_notes minutes_page
-        year_to_correct standard_revision standard_undo rendering rendering_picture""",
+        year_to_correct standard_revision standard_undo rendering rendering_picture document_task""",
 }
 """What the index says was left out, with the tables that it means."""
 AS_FILES = ("stored_file", "file_content", "issued_document", "signed_file", "certificate", "cluster_logo")

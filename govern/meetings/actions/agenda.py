@@ -1,6 +1,6 @@
 """Changing an agenda item by item."""
 
-from sqlalchemy import delete, update
+from sqlalchemy import delete, exists, select, update
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
@@ -10,7 +10,7 @@ from govern.meetings.actions.competition import reset_competition_release
 from govern.meetings.actions.item_votes import align_confidentiality, attach_vote, source_label, take_votes_off
 from govern.meetings.actions.locks import lock_prepared, lock_unapproved
 from govern.meetings.actions.revisions import note_revision, withhold_main_document
-from govern.meetings.models import AgendaItem, ItemConflict, Meeting, MinuteVersion, Proposal
+from govern.meetings.models import UNLISTED, AgendaItem, DocumentTask, ItemConflict, Meeting, MinuteVersion, Proposal
 from govern.meetings.queries.decided import decided_by_item, select_items_with_entries
 from govern.meetings.queries.document import list_minutes_documents
 from govern.meetings.queries.hidden_items import SOURCE
@@ -96,6 +96,16 @@ def add_minuted_item(actor: Actor, meeting: Meeting, heading: str) -> AgendaItem
     return item
 
 
+def find_or_add_unlisted_item(meeting: Meeting) -> AgendaItem:
+    """Return the source of the tasks that belong to no item. The caller has locked the meeting."""
+    item = db.session.scalar(select(AgendaItem).filter_by(meeting_id=meeting.id, position=UNLISTED))
+    if item is None:
+        item = AgendaItem(meeting_id=meeting.id, position=UNLISTED, title="", kind=ItemKind.INFORMATION)
+        db.session.add(item)
+        db.session.flush()
+    return item
+
+
 def change_item(  # noqa: PLR0913 - the fields of an item
     actor: Actor,
     item: AgendaItem,
@@ -153,6 +163,8 @@ def move_item(actor: Actor, item: AgendaItem, *, up: bool) -> None:
 def remove_item(actor: Actor, item: AgendaItem) -> None:
     """Take an item off the agenda; those behind it move up. After the call, only a spare one can go."""
     db.session.refresh(item.meeting, with_for_update=True)
+    if db.session.scalar(select(exists().where(DocumentTask.item_id == item.id))):
+        raise RuleBrokenError(_("A task was given under this item, so it cannot be deleted."))
     if is_spare_item(item):
         db.session.execute(delete(MinuteVersion).where(MinuteVersion.item_id == item.id))
         # A cancelled task may still name it as its source.

@@ -5,14 +5,14 @@ from dataclasses import replace
 from datetime import date
 from typing import Unpack
 
-from sqlalchemy import select
+from sqlalchemy import delete, select
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions.corrections import list_as_correction, return_to_text
 from govern.meetings.actions.item_votes import source_label
-from govern.meetings.models import ActionItem, AgendaItem, Meeting
+from govern.meetings.models import ActionItem, AgendaItem, DocumentTask, Meeting
 from govern.meetings.queries.document import find_paragraphs_now
 from govern.meetings.queries.hidden_items import SOURCE
 from govern.meetings.queries.next_agenda import was_given_in
@@ -30,14 +30,23 @@ from govern.tasks.queries.tasks import get_task, list_unannounced
 from govern.tasks.rules import ONCE, Owner, Terms, owner_of
 
 
-def assign_task(actor: Actor, item: AgendaItem, terms: Terms = ONCE, **draft: Unpack[TaskDraft]) -> Task:
-    """Give a task that was agreed under an item; the minutes keep it as agreed, whatever becomes of it later."""
+def assign_task(
+    actor: Actor, item: AgendaItem, terms: Terms = ONCE, *, paragraph: str = "", **draft: Unpack[TaskDraft]
+) -> Task:
+    """Give a task that was agreed under an item. Typed minutes keep it as agreed, whatever becomes of it later.
+
+    A document states the task itself, in ``paragraph``.
+    """
     _lock_for_tasks(item)
     # The daily job announces what cannot wait for the minutes, but comes too late for what is due today.
     waits = item.meeting.minutes_state is MinutesState.DRAFT and draft["due_on"] != today_here()
     task = give_task(
         actor, terms, source_kind=SOURCE, source_id=item.id, source_label=source_label(item), unannounced=waits, **draft
     )
+    if item.meeting.has_document:
+        db.session.add(DocumentTask(task_id=task.id, item_id=item.id, paragraph=paragraph))
+        db.session.flush()
+        return task
     name = _minuted_owner(task, terms.months)
     # The minutes get their own copy of title, owner and day.
     line = ActionItem(item_id=item.id, task_id=task.id, title=task.title, owner=name, due_on=task.due_on)
@@ -114,6 +123,7 @@ def take_out(actor: Actor, line: ActionItem) -> None:
 
 def forget_mistake(actor: Actor, task: Task) -> None:
     """Remove a task that was given by mistake from the minutes, unless they are approved."""
+    db.session.execute(delete(DocumentTask).where(DocumentTask.task_id == task.id))
     line = db.session.scalars(select(ActionItem).where(ActionItem.task_id == task.id)).one_or_none()
     # Most tasks were not given in a meeting, and are in no minutes.
     if line is None:

@@ -4,15 +4,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 
-from sqlalchemy import select
-
-from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import fold
-from govern.meetings.actions.agenda import add_minuted_item, note_outcome
+from govern.meetings.actions.agenda import add_minuted_item, find_or_add_unlisted_item, note_outcome
 from govern.meetings.actions.agreed import assign_task
 from govern.meetings.actions.approval import approve
 from govern.meetings.actions.attendance import add_attendee, give_duty
@@ -23,7 +20,7 @@ from govern.meetings.actions.locks import lock_unapproved
 from govern.meetings.actions.minutes import circulate, write_minute
 from govern.meetings.actions.revisions import send_corrections
 from govern.meetings.actions.substitutes import record_substitutes
-from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, ItemDecision, Meeting
+from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.item_lines import list_item_lines
 from govern.meetings.queries.meetings import day_of_meeting, get_item, list_items
@@ -41,7 +38,10 @@ from govern.voting.votes.signals import WaitingDraft
 
 @dataclass(frozen=True, slots=True)
 class MarkedEntry:
-    """A decision or task under the item ``item_id`` or, without one, under the item called ``heading``."""
+    """A decision or task under the item ``item_id`` or, without one, under the item called ``heading``.
+
+    A task may have neither.
+    """
 
     mark: ParagraphMark
     item_id: int | None
@@ -96,7 +96,7 @@ def enter_facts(actor: Actor, meeting: Meeting, facts: EnteredFacts) -> None:
     items = [_find_item(actor, meeting, entry) for entry in facts.entries]
     kept_from = get_minutes_readers(meeting, list_item_lines(actor, meeting.id)).kept_from
     for entry, item in zip(facts.entries, items, strict=True):
-        with _naming(entry.mark.short_words or item.shown_title):
+        with _naming(entry.mark.short_words or item.shown_title or _("Task")):
             _check_words_kept(entry.mark, kept_from.get(item.id, ()))
             _enter(actor, item, entry)
 
@@ -127,6 +127,9 @@ def add_guests(actor: Actor, meeting: Meeting, guests: Sequence[tuple[str, str]]
 
 
 def _find_item(actor: Actor, meeting: Meeting, entry: MarkedEntry) -> AgendaItem:
+    if not (entry.item_id or entry.heading or isinstance(entry.draft, DecidedDraft)):
+        # A list of actions at the end of minutes belongs to no item of the agenda.
+        return find_or_add_unlisted_item(meeting)
     item = get_item(entry.item_id) if entry.item_id else find_or_add_item(actor, meeting, entry.heading)
     if entry.closes_item:
         close_item(actor, item, closed=True)
@@ -159,16 +162,15 @@ def _check_words_kept(mark: ParagraphMark, kept_from: Sequence[str]) -> None:
 
 
 def _enter(actor: Actor, item: AgendaItem, entry: MarkedEntry) -> None:
-    entered: ItemDecision | ActionItem
+    words = "\n".join(entry.mark.paragraphs)
     if isinstance(entry.draft, DecidedDraft):
         entered = add_decided(actor, item, _with_vote(actor, item, entry.draft, entry.waiting_draft))
+        entered.paragraphs = words
     else:
         terms, draft = entry.draft
-        task = assign_task(actor, item, terms, **draft)
+        task = assign_task(actor, item, terms, paragraph=words, **draft)
         if entry.replaced_task_id:
             replace_task(actor, get_task(entry.replaced_task_id), task)
-        entered = db.session.scalars(select(ActionItem).filter_by(task_id=task.id)).one()
-    entered.paragraphs = "\n".join(entry.mark.paragraphs)
 
 
 def _with_vote(actor: Actor, item: AgendaItem, decided: DecidedDraft, waiting: WaitingDraft | None) -> DecidedDraft:

@@ -97,7 +97,7 @@ def circulate(actor: Actor, meeting: Meeting) -> None:
     # The page says so before: unless the attendance list names a writer, it is whoever sends them out.
     meeting.writer_id = actor.user_id
     db.session.flush()
-    lines = list_item_lines(actor, meeting.id, with_tasks=True)
+    lines = list_item_lines(actor, meeting.id)
     readers = list_minutes_recipients(meeting)
     mails.send_circulated(meeting, readers, lines)
     mails.send_minutes_waiting(meeting, readers)

@@ -10,16 +10,17 @@ from wtforms import SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length
 
-from govern.kernel import messages
 from govern.kernel.errors import InputError
 from govern.meetings.actions.facts import EnteredFacts, MarkedEntry
 from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TITLE
 from govern.meetings.forms.lists import read_names
 from govern.meetings.forms.marks import MarkedDecisionForm, MarkedForm, MarkedTaskForm, MarkForms
 from govern.meetings.forms.substitutes import SUBSTITUTE_PREFIX, make_substitute_forms
-from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting, MinutesDocument
+from govern.meetings.models import Attendance, Correction, Meeting, MinutesDocument
 from govern.meetings.queries.approval import list_to_approve
 from govern.meetings.queries.attendance import list_seats_of_lines, list_with_movements
+from govern.meetings.queries.decided import pick_replaceable
+from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.minutes import list_corrections
 from govern.meetings.queries.next_agenda import meeting_day_text
@@ -27,7 +28,6 @@ from govern.meetings.rules.lifecycle import Duty, MinutesState, Presence
 from govern.meetings.rules.marks import Notes, ParagraphMark, Typed
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.queries.register import list_roll
-from govern.services.cluster.queries import in_cluster_language
 from govern.web.forms import CheckboxList, LinkedRefusal, text_value
 
 KEPT_FIELDS = ("chaired", "members", "guests", "own_item", "approves", "settles", "done")
@@ -74,7 +74,7 @@ class FactsForm(FlaskForm):
     settles = CheckboxList(_l("This version makes the corrections that were asked for"), validate_choice=False)
     done = CheckboxList(_l("Tick those that were reported as done"), validate_choice=False)
 
-    def __init__(self, meeting: Meeting, notes: Notes, items: Sequence[AgendaItem]) -> None:
+    def __init__(self, meeting: Meeting, notes: Notes, item_lines: Sequence[ItemLine]) -> None:
         super().__init__(MultiDict[str, str](notes.typed))
         self.lines = list_with_movements(meeting.id)
         self.seats = list_seats_of_lines(meeting, self.lines)
@@ -86,8 +86,9 @@ class FactsForm(FlaskForm):
         self.requests: list[Correction] = []
         if meeting.minutes_state is MinutesState.CIRCULATED:
             self.requests = [each for each in list_corrections(meeting.id) if each.of_document and not each.answered_at]
-        self.mark_forms = MarkForms(meeting, items)
-        self.marked = [(mark, self.mark_forms.for_mark(mark)) for mark in notes.marks]
+        self.mark_forms = MarkForms(meeting, [line.item for line in item_lines])
+        replaceable = pick_replaceable([decided for line in item_lines for decided in line.decided])
+        self.marked = [(mark, self.mark_forms.for_mark(mark, replaceable)) for mark in notes.marks]
 
         self.chaired.choices = [
             SelectChoice(0, _("Choose a person")),
@@ -120,7 +121,7 @@ class FactsForm(FlaskForm):
             )
         if faults:
             raise InputError(faults)
-        # Decisions come first, so that the item which gathers loose tasks is the last.
+        # Decisions come first, so that items which only tasks name are the last.
         in_order = sorted(self.marked, key=lambda each: (each[0].kind, each[0].item_id or 0, each[0].index))
         return EnteredFacts(
             entries=[_to_entry(mark, form) for mark, form in in_order],
@@ -167,6 +168,4 @@ def _to_entry(mark: ParagraphMark, form: MarkedForm) -> MarkedEntry:
     if isinstance(form, MarkedDecisionForm):
         closes_item = bool(form.confidential.data)
         return MarkedEntry(mark, item_id, heading, form.draft, closes_item, waiting_draft=form.waiting_draft)
-    # A list of actions at the end of minutes belongs to no item of the agenda.
-    heading = heading or in_cluster_language(messages.gettext("Tasks"))
     return MarkedEntry(mark, item_id, heading, (form.terms, form.draft), replaced_task_id=form.replaces.data or None)

@@ -21,13 +21,13 @@ from govern.meetings.forms.decided import DecidedForm
 from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TITLE
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.meetings.queries.attendance import list_attendance
-from govern.meetings.queries.decided import list_replaceable
 from govern.meetings.queries.decided_checks import list_offered_rules
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.open_tasks import list_earlier_tasks
 from govern.meetings.queries.votes import list_motions_to_settle, list_waiting_drafts
 from govern.meetings.rules.document import read_closed_title
 from govern.meetings.rules.document_cues import decision_words, read_task, suggest_decision
+from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.marks import MarkKind, ParagraphMark, Typed
 from govern.meetings.rules.minutes import without_number
 from govern.people.bodies.rules import BodyKind
@@ -142,15 +142,11 @@ class MarkForms:
     def _owners(self) -> Offer:
         return offer_in_meeting(self.meeting.body_id, self.meeting.body.name)
 
-    @cached_property
-    def _replaceable(self) -> dict[str, ItemDecision]:
-        return list_replaceable(self.meeting.id)
-
-    def for_mark(self, mark: ParagraphMark) -> MarkedForm:
+    def for_mark(self, mark: ParagraphMark, replaceable: dict[str, ItemDecision]) -> MarkedForm:
         typed: MultiDict[str, str] = MultiDict(mark.typed)
         if mark.kind == MarkKind.DECISION:
             form = self.for_decision(mark.key, typed)
-            form.offer_replaceable(self._replaceable, is_new=True)
+            form.offer_replaceable(replaceable, is_new=True)
             return form
         return self.for_task(mark.key, typed)
 
@@ -196,8 +192,16 @@ class MarkForms:
         if self.meeting.recorded:
             # A PDF does not say reliably which of its lines are headings.
             heading = "" if piece.page else piece.heading
-            values["heading"] = [_propose_heading(heading or fallback)]
+            heading = _propose_heading(heading or fallback)
+            if mark.kind == MarkKind.DECISION or self._suits_task(heading):
+                values["heading"] = [heading]
         return {f"{mark.key}-{name}": value for name, value in values.items()}
+
+    def _suits_task(self, heading: str) -> bool:
+        """Return whether a task's heading should be its item. A new one would be a correction to circulated minutes."""
+        title, is_closed = read_closed_title(heading)
+        titles = {fold(item.shown_title) for item in self.items}
+        return is_closed or fold(title) in titles or self.meeting.minutes_state is MinutesState.DRAFT
 
     def _propose_task(self, piece: Piece, following: Sequence[str]) -> Typed:
         listed = {line.user_id for line in list_attendance(self.meeting.id)}

@@ -7,7 +7,7 @@ from sqlalchemy.orm import contains_eager
 
 from govern.database import fetch
 from govern.extensions import db
-from govern.meetings.models import ActionItem, AgendaItem, ItemDecision
+from govern.meetings.models import ActionItem, AgendaItem, DocumentTask, ItemDecision
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.voting.votes.models import Decision, Vote
 
@@ -47,13 +47,18 @@ def find_decided(decision_id: int | None) -> ItemDecision | None:
 def select_items_with_entries(meeting_id: int) -> Select[int]:
     """Select the keys of the items under which a decision or a task is written."""
     has_decision = exists().where(ItemDecision.item_id == AgendaItem.id)
-    has_task = exists().where(ActionItem.item_id == AgendaItem.id)
+    has_task = exists().where(ActionItem.item_id == AgendaItem.id) | exists().where(
+        DocumentTask.item_id == AgendaItem.id
+    )
     return select(AgendaItem.id).where(AgendaItem.meeting_id == meeting_id, has_decision | has_task)
 
 
 def list_replaceable(meeting_id: int, *, by: ItemDecision | None = None) -> dict[str, ItemDecision]:
     """Return, by number, the meeting's confirmed decisions that nothing replaces yet, or only ``by``."""
-    written = list_decided(meeting_id)
+    return pick_replaceable(list_decided(meeting_id), by=by)
+
+
+def pick_replaceable(written: Sequence[ItemDecision], *, by: ItemDecision | None = None) -> dict[str, ItemDecision]:
     taken = {decided.replaces_number for decided in written if decided is not by}
     confirmed = {decided.decision.number: decided for decided in written if decided.decision}
     return {number: decided for number, decided in confirmed.items() if number not in taken}

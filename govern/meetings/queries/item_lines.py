@@ -16,7 +16,9 @@ from govern.meetings.queries.decided import IS_SETTLED, decided_by_item
 from govern.meetings.queries.hidden_items import SOURCE, closed_items, hidden_items
 from govern.services.attachments.queries import PaperVersions as PaperLine
 from govern.services.attachments.queries import group_versions, with_papers
-from govern.tasks.queries.tasks import STATES, tasks_of
+from govern.tasks.models import Task
+from govern.tasks.queries.access import came_from
+from govern.tasks.queries.tasks import DUE_ORDER, STATES, select_with_owner
 from govern.tasks.rules import TaskState
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.access import Barred, barred_for
@@ -58,14 +60,12 @@ class VoteLine:
 class ItemLine:
     """An item as pages show it. If ``hidden``, the reader sees only its title; if ``closed``, not even that.
 
-    ``tasks`` are rows (task, owner) as they are today. ``agreed`` are the same tasks as they were minuted, and
-    ``cancelled`` the keys of those that need no longer be done.
+    ``agreed`` are its tasks as they were minuted, and ``cancelled`` the keys of those that need no longer be done.
     """
 
     item: AgendaItem
     votes: Sequence[VoteLine]
     hidden: bool
-    tasks: Sequence[Row[Any]] = ()
     agreed: Sequence[ActionItem] = ()
     cancelled: frozenset[int] = frozenset()
     papers: Sequence[PaperLine] = ()
@@ -124,22 +124,21 @@ class ItemLine:
         return bool(self.decided) or any(each.detail.opened for each in self.held)
 
 
-def list_item_lines(actor: Actor, meeting_id: int, *, with_tasks: bool = False) -> list[ItemLine]:
+def list_item_lines(actor: Actor, meeting_id: int) -> list[ItemLine]:
     """Return the agenda with its papers, votes and agreed tasks, as the actor may see them."""
-    return _read_lines(actor, _OF_MEETING, meeting_id, with_tasks=with_tasks)
+    return _read_lines(actor, _OF_MEETING, meeting_id)
 
 
 def get_item_line(actor: Actor, item: AgendaItem) -> ItemLine:
-    return _read_lines(actor, _ONE_ITEM, item.id, with_tasks=False)[0]
+    return _read_lines(actor, _ONE_ITEM, item.id)[0]
 
 
-def _read_lines(actor: Actor, which: ColumnElement[bool], key: int, *, with_tasks: bool) -> list[ItemLine]:
+def _read_lines(actor: Actor, which: ColumnElement[bool], key: int) -> list[ItemLine]:
     """Load the items that fulfil the condition, with a number of statements that does not grow with the agenda."""
     barred = barred_for(actor)
     details_of = _read_items(actor, barred, which, key)
     item_ids = [item.id for item in details_of]
     votes = votes_by_item(item_ids)
-    tasks = tasks_by_item(item_ids) if with_tasks else {}
     deciding = next((item for item, details in details_of.items() if details.has_decided), None)
     decided = decided_by_item(deciding.meeting_id) if deciding else {}
     conflicted = next((item for item, details in details_of.items() if details.has_conflict), None)
@@ -147,7 +146,7 @@ def _read_lines(actor: Actor, which: ColumnElement[bool], key: int, *, with_task
     lines = []
     for item, details in details_of.items():
         own_votes = [_for_reader(actor, barred, vote) for vote in votes.get(item.id, ())]
-        line = _build_line(item, own_votes, tasks.get(item.id, ()), details)
+        line = _build_line(item, own_votes, details)
         lines.append(replace(line, decided=decided.get(item.id, ()), conflicts=conflicts.get(item.id, ())))
     return lines
 
@@ -231,34 +230,31 @@ def _select_items(
         .select_from(AgendaItem)
         .outerjoin(ActionItem, ActionItem.item_id == AgendaItem.id)
         .outerjoin(STATES, STATES.c.id == ActionItem.task_id)
-        .where(which)
+        .where(which, AgendaItem.is_listed)
         .order_by(AgendaItem.position, ActionItem.id)
     )
     return with_papers(statement, SOURCE, AgendaItem.id)
 
 
-def _build_line(item: AgendaItem, votes: Sequence[VoteLine], tasks: Sequence[Row[Any]], read: ItemDetails) -> ItemLine:
-    """Put an item together for its reader, leaving out papers and tasks if it is hidden from them."""
+def _build_line(item: AgendaItem, votes: Sequence[VoteLine], read: ItemDetails) -> ItemLine:
+    """Put an item together for its reader, leaving out its papers if it is hidden from them."""
     return ItemLine(
         item,
         votes,
         hidden=read.hidden,
         closed=read.closed,
-        tasks=() if read.hidden else tasks,
         agreed=list(read.agreed),
         cancelled=frozenset(line.task_id for line, state in read.agreed.items() if state is TaskState.CANCELLED),
         papers=() if read.hidden else read.papers,
     )
 
 
-def tasks_by_item(item_ids: Collection[int]) -> dict[int, list[Row[Any]]]:
-    """Return rows (task, owner) for the tasks that came out of each item."""
-    if not item_ids:
-        return {}
-    tasks: dict[int, list[Row[Any]]] = {}
-    for row in tasks_of(SOURCE, *item_ids):
-        tasks.setdefault(row.Task.source_id, []).append(row)
-    return tasks
+def list_given_tasks(meeting_id: int, lines: Sequence[ItemLine]) -> Sequence[Row[*tuple[Any, ...]]]:
+    """Return (task, owner) for the tasks that the meeting gave, except under an item that is hidden in ``lines``."""
+    hidden_ids = [line.item.id for line in lines if line.hidden]
+    items = select(AgendaItem.id).where(AgendaItem.meeting_id == meeting_id, AgendaItem.id.not_in(hidden_ids))
+    statement = select_with_owner().where(came_from({SOURCE: items}), Task.parent_id.is_(None))
+    return db.session.execute(statement.order_by(DUE_ORDER, Task.id)).all()
 
 
 def agreed_by_item(item_ids: Collection[int]) -> dict[int, list[ActionItem]]:

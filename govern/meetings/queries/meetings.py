@@ -8,6 +8,7 @@ from sqlalchemy import select
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.errors import NotFoundError
 from govern.meetings.models import AgendaItem, Meeting
 from govern.services.cluster.queries import get_cluster
 
@@ -18,12 +19,21 @@ def get_meeting(meeting_id: int) -> Meeting:
 
 
 def get_item(item_id: int) -> AgendaItem:
+    """Return an item of an agenda, or raise NotFoundError. Nobody would see what is put under the unlisted one."""
+    item = get_source_item(item_id)
+    if not item.is_listed:
+        raise NotFoundError
+    return item
+
+
+def get_source_item(item_id: int) -> AgendaItem:
+    """Return the item that a task came from, which may be the unlisted one."""
     return fetch(AgendaItem, item_id)
 
 
 def list_items(meeting_id: int) -> Sequence[AgendaItem]:
-    statement = select(AgendaItem).where(AgendaItem.meeting_id == meeting_id).order_by(AgendaItem.position)
-    return db.session.scalars(statement).all()
+    statement = select(AgendaItem).where(AgendaItem.meeting_id == meeting_id, AgendaItem.is_listed)
+    return db.session.scalars(statement.order_by(AgendaItem.position)).all()
 
 
 def day_of_meeting(meeting: Meeting) -> date:

@@ -77,7 +77,7 @@ def was_given_in(*meetings: ColumnElement[bool]) -> ColumnElement[bool]:
 
 def list_left_over(meeting: Meeting) -> Sequence[AgendaItem]:
     """Return the items that the meeting did not reach or whose vote decided nothing; all items if it was cancelled."""
-    statement = select(AgendaItem).where(AgendaItem.meeting_id == meeting.id)
+    statement = select(AgendaItem).where(AgendaItem.meeting_id == meeting.id, AgendaItem.is_listed)
     if meeting.cancelled_at is None:
         left = select_votes().where(or_(in_state(VoteState.PREPARED), is_to_repeat()), ~IS_SETTLED).order_by(None)
         undecided = AgendaItem.id.in_(left.with_only_columns(AgendaItem.id).correlate(None))

@@ -29,6 +29,7 @@ from govern.meetings.queries.document import (
     list_minutes_documents,
     pair_versions,
 )
+from govern.meetings.queries.document_tasks import list_made_tasks
 from govern.meetings.queries.item_lines import list_item_lines
 from govern.meetings.queries.meetings import day_of_meeting, get_meeting, list_items
 from govern.meetings.queries.participants import list_left_out
@@ -104,7 +105,7 @@ class FactsPage:
         self.readers = get_minutes_readers(meeting, self.lines)
         self.notes = get_notes(meeting.id)
         place_marks(self.notes, self.latest)
-        self.form = FactsForm(meeting, self.notes, self.items)
+        self.form = FactsForm(meeting, self.notes, self.lines)
 
     @property
     def shown(self) -> str:
@@ -132,6 +133,8 @@ class FactsPage:
             marked_at=marked_at,
             entered=link_entries(list_marked_entries(self.lines)),
             touched=describe_touched(self.lines, self.latest.values()),
+            made_tasks=list_made_tasks(meeting.id, self.documents),
+            sends_minutes=self._sends_minutes(),
             elsewhere=list_unmarked_entries(self.lines),
             waiting_drafts=self.form.mark_forms.other_drafts if has_decision else [],
             readers=self.readers,
@@ -146,6 +149,14 @@ class FactsPage:
             other_day=self._find_other_day(),
             seen=released_mark(meeting, self.items, self.documents),
         )
+
+    def _sends_minutes(self) -> bool:
+        """Return whether sending may tell the readers of the minutes anything. Tasks alone only go to their owners."""
+        if self.meeting.minutes_state is MinutesState.DRAFT or self.meeting.has_unsent_changes or self.form.to_approve:
+            return True
+        if any(mark.kind == MarkKind.DECISION for mark in self.notes.marks):
+            return True
+        return any(document.sent_at is None or document.in_doubt for document in self.latest.values())
 
     def _find_other_day(self) -> date | None:
         main = self.latest.get(None)
@@ -236,8 +247,9 @@ class FactsPage:
             send_minutes(actor(), self.meeting, facts)
             flash_message(_("The minutes have been circulated."))
         else:
+            revision = self.meeting.revision
             send_minutes(actor(), self.meeting, facts)
-            flash_message(_("The corrections have been sent."))
+            flash_message(_("Saved.") if self.meeting.revision == revision else _("The corrections have been sent."))
         if any(earlier.approved_at is None for earlier in facts.approved):
             flash_message(AWAITS_CONFIRMATION, kind="info")
         return url_for(".minutes", meeting_id=self.meeting.id)

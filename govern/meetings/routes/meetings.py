@@ -13,9 +13,9 @@ from govern.meetings.forms.lists import meeting_filter
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.attendance import list_attendance, list_own_lines
 from govern.meetings.queries.glance import get_glance
-from govern.meetings.queries.item_lines import ItemLine, list_item_lines
+from govern.meetings.queries.item_lines import ItemLine, list_given_tasks, list_item_lines
 from govern.meetings.queries.lists import count_views, list_meetings
-from govern.meetings.queries.meetings import get_item, get_meeting
+from govern.meetings.queries.meetings import get_meeting, get_source_item
 from govern.meetings.queries.objections import objections_of
 from govern.meetings.queries.old_minutes import count_old_minutes
 from govern.meetings.queries.open_tasks import list_open_for
@@ -90,13 +90,14 @@ def show(meeting: Meeting) -> Response:
     else:
         reach = reach_of_meeting(meeting)
     with_tasks = reads_minutes and meeting.state is MeetingState.HELD
-    lines = list_item_lines(actor(), meeting.id, with_tasks=with_tasks)
+    lines = list_item_lines(actor(), meeting.id)
     # Before the meeting, chair and secretariat see whether enough have said yes for a quorum.
     shows_forecast = meeting.state is MeetingState.CALLED and oversees
     return page(
         "meetings/show.html",
         fragment="items",
         lines=lines,
+        given_tasks=list_given_tasks(meeting.id, lines) if with_tasks else (),
         open_tasks=list_open_for(actor(), meeting),
         steps=steps_of(meeting, lines, in_room=False),
         **describe_now(get_glance(meeting.id)) | {"meeting": meeting},
@@ -162,7 +163,7 @@ def _plan_times(meeting: Meeting, lines: Sequence[ItemLine]) -> dict[int, dateti
 
 
 @bp.get("/items/<int:agenda_item_id>")
-@allow(may_read_meeting, agenda_item=get_item)
+@allow(may_read_meeting, agenda_item=get_source_item)
 def item(agenda_item: AgendaItem) -> Response:
     """Redirect to the item: in the minutes for those who may read them, otherwise on the agenda."""
     reads = agenda_item.state is MeetingState.HELD and may_read_minutes(actor(), agenda_item)

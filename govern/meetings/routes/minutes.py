@@ -15,6 +15,7 @@ from govern.meetings.models import Correction, Meeting
 from govern.meetings.queries.approval import SigningCase, find_signatory, revision_mark
 from govern.meetings.queries.confirmers import list_approval_confirmers
 from govern.meetings.queries.document import IN_DOUBT, latest_by_item, pair_versions
+from govern.meetings.queries.document_tasks import list_made_tasks
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.minutes import Minutes, get_minutes
 from govern.meetings.queries.participants import list_left_out, list_participants
@@ -64,6 +65,7 @@ def show_minutes(meeting: Meeting, form: FlaskForm | None = None) -> Response:
         with_facts = [(line.item.id, line.title) for line in found.lines if line.has_facts and not line.hidden]
         correction_form.offer([(THE_DOCUMENT, _("The document")), *with_facts])
     addendum_form.offer(readable)
+    checks_tasks = takes_corrections and meeting.revision and may_manage_meetings(actor())
     return page(
         "meetings/minutes.html",
         form=form,
@@ -81,6 +83,7 @@ def show_minutes(meeting: Meeting, form: FlaskForm | None = None) -> Response:
         in_doubt=IN_DOUBT if found.document and found.document.in_doubt else None,
         lines=found.lines,
         touched=describe_touched(found.lines, latest_by_item(found.documents).values()),
+        made_tasks=list_made_tasks(meeting.id, found.documents) if checks_tasks else (),
         withheld=_list_withheld(found),
         versions=pair_versions(found.readable),
         list_differences=list_differences,
@@ -165,6 +168,13 @@ def circulate(meeting: Meeting) -> Response:
     if meeting.minutes_state is MinutesState.DRAFT:
         hints += describe_opening_doubts(meeting, document["facts"], found.attendance)
         hints += hints_of(meeting, found.lines, found.attendance)
+        if titles := [task.title for task in list_made_tasks(meeting.id, ())]:
+            hints.append(
+                _(
+                    "These tasks came from a document that you removed. Write them in the text: %(tasks)s.",
+                    tasks="; ".join(titles),
+                )
+            )
     return page(
         "meetings/circulate.html",
         form=form,

@@ -12,6 +12,7 @@ MEETINGS = _("Meetings")
 DOCUMENTS = _("Documents")
 USES = {
     "action_item": _("Tasks"),
+    "document_task": _("Tasks"),
     "item_decision": _("Decisions"),
     "amendment": _("Amendments"),
     "application": _("Applications"),
