@@ -20,7 +20,6 @@ from govern.meetings.rules.document_cues import suggest_decision
 from govern.meetings.rules.lifecycle import Presence
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import get_user
-from govern.people.accounts.rules.appointments import Awaits
 from govern.tasks.models import Task
 from govern.voting.votes.models import Decision
 from tests.support.bills import scale
@@ -293,19 +292,20 @@ def test_a_secretary_who_is_also_administrator_takes_minutes_for_the_secretariat
     assert stored(Attendance)[-1].organisation == "Secretaría"
 
 
-@pytest.mark.slow
 @pytest.mark.reads_back("mail:minutes-waiting")
-def test_a_delegate_who_has_not_accepted_a_seat_is_led_to_its_minutes_and_task(small_cluster):
-    andres = small_cluster.seated_delegate
-    db.session.get(Appointment, andres.appointment_id).awaits = Awaits.PERSON
-    get_user(andres.id).locale = "en"
-    client = andres.client()
-    with_tasks(small_cluster, "2026-11-16", "15/12/2026", ("Directorio", "Andrés")).send()
-    mailbox = Mailbox()
-    mailbox.one("task-assigned", to=andres.email).says("You can read what it is once you have accepted")
-    mail = mailbox.one("minutes-waiting")
-    mail.says("The minutes of the Consejo Directivo are ready.")
-    mail.never_says("Directorio")
-    assert (mail.to, mail.files) == (andres.email, {})
-    page = client.post(urlsplit(mail.button).path, follow_redirects=True)
-    assert "Directorio" in text_in(page, "main")
+def test_whoever_has_not_accepted_a_seat_gets_their_tasks_and_a_link_to_the_minutes(app, small_cluster):
+    ramon = small_cluster.unaccepted_director
+    get_user(ramon.id).locale = "en"
+    facts = with_tasks(small_cluster, "2026-11-16", "15/12/2026", ("Directorio", "Ramón"), ("Oficio", "Sara"))
+    key = facts.press("task 1").location.partition("#")[2]
+    closed = {"title": "Despido", "people": ramon.id, "heading": "Personal (closed)"}
+    assert not has(facts.page(), "left-out")
+    facts.send(**{f"{key}-{name}": value for name, value in closed.items()})
+    [mail] = Mailbox().take(to=ramon.email)
+    mail.says("The minutes of the Consejo Directivo are ready.", "Directorio, by Tue 15 Dec 2026", "Task 1,")
+    mail.never_says("Despido", "Oficio")
+    assert mail.files == {}
+    link = urlsplit(mail.button).path
+    assert "Oficio" in text_in(app.test_client().post(link, follow_redirects=True), "document-1")
+    assert db.session.get(Appointment, ramon.appointment_id).awaits is None
+    assert app.test_client().post(link).status_code == 410

@@ -1,6 +1,7 @@
 """Minutes are corrected until they are approved, and nobody changes and seals them alone."""
 
 from datetime import date, timedelta
+from urllib.parse import urlsplit
 
 import pytest
 from lxml import html
@@ -12,7 +13,9 @@ from govern.meetings.models import Correction, ItemDecision
 from govern.meetings.queries.approval import revision_mark
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import get_meeting
+from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import get_user
+from govern.people.accounts.rules.appointments import Awaits
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.actions.versions import store_version
 from tests.support import factories as make
@@ -96,10 +99,34 @@ def test_one_tick_approves_the_last_minutes_on_the_day_of_the_meeting(house, cli
         petra = client_of("petra")
         written_up(petra, hold(house, body=get_meeting(1).body, start=NEXT).id, "We met.").send(approves=sent.meeting)
         assert get_meeting(1).approved_in_id == 2
+        mailbox = Mailbox()
+        assert mailbox.take("minutes-approved") == []
+        mailbox.take("minutes-circulated")[-1].says("30 Nov 2026 are approved")
         head = html.fromstring(petra.get("/meetings/1/minutes/print").text).xpath("//dt[.='Approved']/following::dd")[0]
         assert head.text.split()[1:3] == ["4", "Jan"]
         assert "4 Jan" in plain(text_in(petra.get("/meetings/1"), "minutes"))
         assert "are approved" in petra.get("/meetings/2/minutes").text
+
+
+@pytest.mark.reads_back("mail:minutes-approved")
+def test_each_reader_hears_once_of_the_approval(app, house, client_of, sent):
+    irene, hana, owen = (get_user(house.people[name]).email for name in ("irene", "hana", "owen"))
+    db.session.execute(db.update(Appointment).filter_by(seat_id=house.seats["owen_seat"]).values(awaits=Awaits.PERSON))
+    upload(sent.client, 1, MINUTES + " The quokka.")
+    sent.send()
+    mailbox = Mailbox()
+    corrected = mailbox.one("minutes-revised", to=owen)
+    corrected.never_says("quokka")
+    assert corrected.files == {}
+    mailbox.take()
+    with clock.frozen_at(NEXT):
+        client_of("petra").post("/meetings/1/approve")
+        mailbox.one("minutes-to-sign", to=irene)
+        mails = {mail.to: mail for mail in mailbox.take("minutes-approved")}
+        assert set(mails) == {hana, owen}
+        mails[hana].says("30 Nov 2026 are approved")
+        assert app.test_client().post(urlsplit(corrected.button).path).status_code == 410, "it has expired"
+        assert has(app.test_client().post(urlsplit(mails[owen].button).path, follow_redirects=True), "approved")
 
 
 @pytest.mark.reads_back("mail:minutes-to-confirm")

@@ -153,7 +153,8 @@ def test_somebody_who_has_not_accepted_their_seat_can_be_ticked(small_cluster):
         give(client, people=[director.id, small_cluster.chair.id])
         send_minutes(house)
     assert director.name in db.session.get(ActionItem, 1).owner
-    assert [mail.to for mail in mails("task-")] == [director.email]
+    assert mails("task-") == []
+    assert "Sus tareas" in next(mail.text for mail in mails("minutes-waiting") if mail.to == director.email)
 
 
 def test_an_outsider_stays_the_owner_when_the_title_is_corrected(house, petra):

@@ -12,6 +12,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.meetings.actions.agreed import announce_tasks
 from govern.meetings.actions.agreed import assign_task as assign_under_item
+from govern.meetings.actions.minutes import circulate
 from govern.meetings.queries.meetings import list_items
 from govern.overview.mails import tell_results
 from govern.people.accounts import keys
@@ -220,7 +221,22 @@ def test_the_page_that_circulates_minutes_names_who_does_not_get_them(lite_app, 
     for appointment in hana:
         get_appointment(appointment).awaits = Awaits.PERSON
     db.session.commit()
+    assert "Clinic M01" not in _left_out(staff, key)
+    for appointment in hana:
+        get_appointment(appointment).awaits = Awaits.INVITATION
+    db.session.commit()
     assert "Clinic M01" in _left_out(staff, key)
+
+
+def test_an_invited_delegate_gets_a_link_to_the_minutes_of_the_assembly(lite_app, at_d):
+    house = meetings.found()
+    with clock.frozen_at(meetings.START + timedelta(hours=3)):
+        meeting = meetings.hold(house, body=house.assembly)
+        db.session.execute(db.update(Appointment).filter_by(user_id=house.people["grace"]).values(awaits=Awaits.PERSON))
+        meetings.minute(house, meeting)
+        circulate(house["staff"], meeting)
+        link = path_of(Mailbox().one("minutes-waiting").button)
+        assert has(lite_app.test_client().post(link, follow_redirects=True), "ask")
 
 
 def _left_out(client, meeting_id):

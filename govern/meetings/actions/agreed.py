@@ -56,12 +56,14 @@ def assign_task(
     return task
 
 
-def announce_tasks(actor: Actor, meeting: Meeting, told: Collection[int]) -> None:
-    """Email the tasks that waited for the minutes, except to the users ``told``, who find theirs in that email."""
+def announce_tasks(
+    actor: Actor, meeting: Meeting, told: Collection[int], told_invitations: Collection[int] = ()
+) -> None:
+    """Email the tasks that waited for the minutes, except to those who find theirs in the email about the minutes."""
     for task in list_unannounced(was_given_in(Meeting.id == meeting.id)):
         lock_task(task)
         # Whoever sends the minutes out knows what is in them.
-        announce_task(task, {*told, actor.user_id})
+        announce_task(task, {*told, actor.user_id}, told_invitations)
 
 
 def _minuted_owner(task: Task, months: int) -> str:

@@ -50,10 +50,11 @@ from govern.services.documents.actions.fixing import fix_documents
 from govern.services.documents.actions.signatures import ask_for_seals
 
 
-def approve(actor: Actor, meeting: Meeting, *, decided_in: Meeting | None = None) -> None:
+def approve(actor: Actor, meeting: Meeting, *, decided_in: Meeting | None = None, tells_readers: bool = True) -> None:
     """Approve the minutes: by the later meeting ``decided_in`` or, without one, by ten days of silence.
 
     Minutes that have changed since that meeting began are not sealed yet. Whoever chaired it is asked to confirm them.
+    Without ``tells_readers``, the caller does so where they need to know.
     """
     _check_approvable(meeting, decided_in)
     if decided_in is not None and meeting.corrected_for_id != decided_in.id:
@@ -62,7 +63,7 @@ def approve(actor: Actor, meeting: Meeting, *, decided_in: Meeting | None = None
         _ask_to_confirm_corrections(actor, meeting, decided_in)
     else:
         meeting.corrected_for_id = None
-        _seal(actor, meeting, decided_in)
+        _seal(actor, meeting, decided_in, tells_readers=tells_readers)
 
 
 def _announce_on_sheet(actor: Actor, meeting: Meeting, decided_in: Meeting) -> None:
@@ -133,7 +134,7 @@ def _check_approvable(meeting: Meeting, decided_in: Meeting | None) -> None:
     check_decisions_confirmed(meeting)
 
 
-def _seal(actor: Actor, meeting: Meeting, decided_in: Meeting | None) -> None:
+def _seal(actor: Actor, meeting: Meeting, decided_in: Meeting | None, *, tells_readers: bool = True) -> None:
     """Seal the minutes for good, log their hash, and issue their documents.
 
     If the actor presided or wrote them, this also signs them; otherwise whoever did is asked to sign.
@@ -164,15 +165,27 @@ def _seal(actor: Actor, meeting: Meeting, decided_in: Meeting | None) -> None:
     fix_documents(MINUTES_DOCUMENT, [meeting.id])
     fix_documents(EXTRACT_DOCUMENT, [meeting.id])
     ask_for_seals(at=meeting.approved_at + TIME_TO_SIGN)
+    asked_ids = _sign_or_ask(actor, meeting)
+    if tells_readers:
+        # A request to sign says that they are approved.
+        mails.send_approved(meeting, told={actor.user_id, *asked_ids})
+
+
+def _sign_or_ask(actor: Actor, meeting: Meeting) -> list[int]:
+    """Sign what the actor can, and return the users who were asked for the other signatures."""
+    asked_ids = []
     case = get_signing(meeting.id)
     if may_sign_minutes(actor, case):
         sign(actor, meeting)
     elif case.signatory is not None:
         mails.send_request_to_sign(meeting, get_user(case.signatory))
+        asked_ids.append(case.signatory)
     if may_sign_as_writer(actor, case):
         sign_as_writer(actor, meeting)
     elif case.writer_id is not None and case.writer_id != case.signatory and not has_accepted_nothing(case.writer_id):
         mails.send_request_to_sign(meeting, get_user(case.writer_id), as_writer=True)
+        asked_ids.append(case.writer_id)
+    return asked_ids
 
 
 def _check_quorate(deciding: Meeting) -> None:

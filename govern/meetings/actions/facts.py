@@ -71,17 +71,18 @@ class EnteredFacts:
 
 def send_minutes(actor: Actor, meeting: Meeting, facts: EnteredFacts) -> None:
     """Enter the facts, and circulate the documents, or send all corrections to them. It is all or nothing."""
-    enter_facts(actor, meeting, facts)
+    # The email about these minutes also says which earlier ones were approved.
+    enter_facts(actor, meeting, facts, tells_of_approval=False)
     send_documents(actor, meeting)
     if meeting.minutes_state is MinutesState.DRAFT:
-        circulate(actor, meeting)
+        circulate(actor, meeting, approved=[earlier for earlier in facts.approved if earlier.approved_at])
     for correction in facts.settled:
         answer_correction(actor, correction, accepted=True)
     if meeting.has_unsent_changes:
         send_corrections(actor, meeting)
 
 
-def enter_facts(actor: Actor, meeting: Meeting, facts: EnteredFacts) -> None:
+def enter_facts(actor: Actor, meeting: Meeting, facts: EnteredFacts, *, tells_of_approval: bool = True) -> None:
     """Enter the facts and ask for the decisions to be confirmed. The documents stay unsent."""
     lock_unapproved(meeting)
     if meeting.minutes_state is MinutesState.DRAFT:
@@ -102,7 +103,7 @@ def enter_facts(actor: Actor, meeting: Meeting, facts: EnteredFacts) -> None:
 
     for earlier in facts.approved:
         with _naming(earlier.shown_title):
-            approve(actor, earlier, decided_in=meeting)
+            approve(actor, earlier, decided_in=meeting, tells_readers=tells_of_approval)
     store_notes(meeting, Notes())
     ask_to_confirm(meeting)
 

@@ -1,30 +1,34 @@
 """The mails about minutes, each in its reader's language."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from json import loads
+from typing import NamedTuple
 
 from flask_babel import gettext as _
 from flask_babel import ngettext
 
+from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
-from govern.meetings.actions.task_lists import list_own_tasks, tasks_by_reader
+from govern.meetings.actions.task_lists import list_invited_tasks, list_own_tasks, tasks_by_reader
 from govern.meetings.models import Correction, Meeting
 from govern.meetings.queries.approval import revision_mark
+from govern.meetings.queries.attendance import list_minutes_recipients
 from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.queries.next_agenda import meeting_day_text
-from govern.meetings.queries.participants import list_participants, split_audience
+from govern.meetings.queries.participants import list_invited_readers, list_participants
 from govern.meetings.rules.corrections import describe_silence
 from govern.meetings.rules.document import ENCLOSED_MINUTES
 from govern.meetings.rules.lifecycle import Participant
-from govern.people.accounts.actions.login import accepting_button
+from govern.people.accounts.actions.login import link_for_invited
 from govern.people.accounts.actions.mails import link_accepts
-from govern.people.accounts.actions.people import has_signed_in
-from govern.people.accounts.models import User
+from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import list_holders
+from govern.people.accounts.queries.signed_in import capacity_of
+from govern.people.accounts.rules.sign_in import INVITATION_LIFETIME
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Quote
+from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Part, Quote
 from govern.voting.votes.rules.decisions import ONLY_ADVICE
 from govern.voting.votes.rules.results import winners_of
 
@@ -32,25 +36,38 @@ MOST_DECISIONS = 20
 """Named in a mail; the others are in the minutes."""
 
 
-def send_circulated(meeting: Meeting, people: Sequence[Participant], lines: Sequence[ItemLine]) -> None:
-    """Tell each person what was decided, which tasks they have, and when silence approves the minutes."""
-    until = meeting.corrections_until
-    if until is None:
-        raise AssertionError("circulated minutes have a last day for corrections")
+class Recipients(NamedTuple):
+    """Who is written to about minutes, each person once however many posts they have."""
+
+    accepted: list[Participant]
+    invited: list[Appointment]
+
+
+def get_recipients(meeting: Meeting) -> Recipients:
+    accepted = {person.user_id: person for person in list_minutes_recipients(meeting)}
+    invited: dict[int, Appointment] = {}
+    for invitation in list_invited_readers(meeting.body, list_participants(meeting.body, today_here())):
+        if invitation.user_id not in accepted:
+            invited.setdefault(invitation.user_id, invitation)
+    return Recipients(list(accepted.values()), list(invited.values()))
+
+
+def send_circulated(
+    meeting: Meeting, recipients: Recipients, lines: Sequence[ItemLine], approved: Sequence[Meeting]
+) -> None:
+    """Tell each person what was decided, which tasks they have, and when silence approves the minutes.
+
+    ``approved`` are earlier minutes that were sealed just now, of which this email tells too.
+    """
     tasks = tasks_by_reader(meeting)
-    # Somebody with several posts gets one mail, with the tasks of all of them.
-    for reader in {person.user_id: person for person in people}.values():
+    for reader in recipients.accepted:
         with translated_for(reader):
-            ready = _("The minutes of the %(body)s are ready.", body=meeting.body.name)
-            facts = [Fact(_("Meeting"), meeting.shown_title, wraps=True)]
             queue_mail(
                 key=f"minutes-circulated:{meeting.id}:{reader.user_id}",
                 to=reader.email,
-                subject=_("Minutes of %(day)s: %(title)s", day=meeting_day_text(meeting), title=meeting.shown_title),
+                subject=_describe_minutes(meeting),
                 text=[
-                    ready,
-                    Facts(facts),
-                    describe_silence(until),
+                    *_describe_circulated(meeting, approved),
                     *_list_decisions(lines),
                     list_own_tasks(tasks[reader.user_id]),
                 ],
@@ -58,24 +75,80 @@ def send_circulated(meeting: Meeting, people: Sequence[Participant], lines: Sequ
                 user_id=reader.user_id,
                 enclosure=f"{ENCLOSED_MINUTES}:{meeting.id}",
             )
+    for invitation in recipients.invited:
+        with translated_for(invitation.user):
+            own_tasks = list_invited_tasks(meeting, tasks[invitation.user_id], invitation)
+            text = [*_describe_circulated(meeting, approved), own_tasks]
+            key = f"minutes-waiting:{meeting.id}:{invitation.user_id}"
+            send_to_invited(meeting, invitation, key=key, subject=_describe_minutes(meeting), text=text)
 
 
-def send_minutes_waiting(meeting: Meeting, told: Sequence[Participant]) -> None:
-    """Tell those who use Govern, but have not accepted their seat, that minutes wait. It gives none of their words."""
-    told_ids = {person.user_id for person in told}
-    for reader, invitation in split_audience(list_participants(meeting.body, today_here())).invited:
-        if reader.user_id in told_ids or not has_signed_in(invitation.user):
+def _describe_minutes(meeting: Meeting) -> str:
+    return str(_("Minutes of %(day)s: %(title)s", day=meeting_day_text(meeting), title=meeting.shown_title))
+
+
+def _describe_circulated(meeting: Meeting, approved: Sequence[Meeting]) -> list[Part]:
+    return [
+        _("The minutes of the %(body)s are ready.", body=meeting.body.name),
+        Facts([Fact(_("Meeting"), meeting.shown_title, wraps=True)]),
+        describe_silence(meeting.corrections_until),
+        *(_describe_approval(earlier) for earlier in approved),
+    ]
+
+
+def _describe_approval(meeting: Meeting) -> str:
+    return str(_("The minutes of %(day)s are approved.", day=meeting_day_text(meeting)))
+
+
+def send_to_invited(meeting: Meeting, invitation: Appointment, *, key: str, subject: str, text: Sequence[Part]) -> None:
+    """Send a new link that accepts the invitation and opens the minutes.
+
+    Nobody has confirmed this address, and an email cannot be taken back, so ``text`` must not quote the minutes.
+    """
+    path = f"/meetings/{meeting.id}/minutes"
+    address = link_for_invited(invitation, path, clock.now() + INVITATION_LIFETIME)
+    queue_mail(
+        key=key,
+        to=invitation.user.email,
+        subject=subject,
+        text=[*text, link_accepts(invitation)],
+        button=(_("Accept and read the minutes"), address),
+        small=_(
+            "This link is just for you and only works once. Do not forward it. Once you have used it,"
+            " sign in here: %(page)s",
+            page=link(path, capacity_of(invitation)),
+        ),
+        user_id=invitation.user_id,
+        secret=True,
+    )
+
+
+def send_approved(meeting: Meeting, told: Collection[int]) -> None:
+    """Tell the readers that the minutes are approved, except the users who are ``told`` in another way."""
+    recipients = get_recipients(meeting)
+    for reader in recipients.accepted:
+        if reader.user_id in told:
             continue
         with translated_for(reader):
             queue_mail(
-                key=f"minutes-waiting:{meeting.id}:{reader.user_id}",
+                key=f"minutes-approved:{meeting.id}:{reader.user_id}",
                 to=reader.email,
-                subject=_("Accept your seat to read the minutes of %(day)s", day=meeting_day_text(meeting)),
-                text=[_("The minutes of the %(body)s are ready.", body=meeting.body.name), link_accepts(invitation)],
-                button=accepting_button(invitation, f"/meetings/{meeting.id}/minutes"),
+                subject=_name_approved(meeting),
+                text=[_describe_approval(meeting)],
+                button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", reader.role)),
                 user_id=reader.user_id,
-                secret=True,
             )
+    for invitation in recipients.invited:
+        if invitation.user_id in told:
+            continue
+        with translated_for(invitation.user):
+            key = f"minutes-approved:{meeting.id}:{invitation.user_id}"
+            text = [_describe_approval(meeting)]
+            send_to_invited(meeting, invitation, key=key, subject=_name_approved(meeting), text=text)
+
+
+def _name_approved(meeting: Meeting) -> str:
+    return str(_("Approved minutes of %(day)s: %(title)s", day=meeting_day_text(meeting), title=meeting.shown_title))
 
 
 def _list_decisions(lines: Sequence[ItemLine]) -> tuple[Listing, str]:

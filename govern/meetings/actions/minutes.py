@@ -1,5 +1,7 @@
 """Writing and circulating minutes. Every text that was typed is kept, and nobody overwrites another's unseen."""
 
+from collections.abc import Sequence
+
 from sqlalchemy import delete, select
 
 from govern.extensions import db
@@ -13,7 +15,7 @@ from govern.meetings.actions.corrections import add_own_correction
 from govern.meetings.actions.decided import ask_to_confirm
 from govern.meetings.actions.locks import lock_minutable
 from govern.meetings.models import AgendaItem, Meeting, MinutesUpload, MinuteVersion
-from govern.meetings.queries.attendance import list_attendance, list_minutes_recipients
+from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.document import check_documents_sent
 from govern.meetings.queries.item_lines import list_item_lines
 from govern.meetings.queries.meetings import list_items
@@ -84,8 +86,11 @@ def _keep_present_text(item: AgendaItem) -> None:
         db.session.flush()
 
 
-def circulate(actor: Actor, meeting: Meeting) -> None:
-    """Send the minutes to the people of the body, who can ask for corrections until they are approved."""
+def circulate(actor: Actor, meeting: Meeting, *, approved: Sequence[Meeting] = ()) -> None:
+    """Send the minutes to the people of the body, who can ask for corrections until they are approved.
+
+    The same email tells them of the earlier minutes that were ``approved`` just now.
+    """
     db.session.refresh(meeting, with_for_update=True)
     # Refuse while the meeting runs, or a person's attendance is not accounted for.
     check_complete(meeting)
@@ -98,10 +103,10 @@ def circulate(actor: Actor, meeting: Meeting) -> None:
     meeting.writer_id = actor.user_id
     db.session.flush()
     lines = list_item_lines(actor, meeting.id)
-    readers = list_minutes_recipients(meeting)
-    mails.send_circulated(meeting, readers, lines)
-    mails.send_minutes_waiting(meeting, readers)
-    announce_tasks(actor, meeting, {reader.user_id for reader in readers})
+    recipients = mails.get_recipients(meeting)
+    mails.send_circulated(meeting, recipients, lines, approved)
+    told = {reader.user_id for reader in recipients.accepted}
+    announce_tasks(actor, meeting, told, {invitation.id for invitation in recipients.invited})
     ask_to_confirm(meeting)
     forget_upload(meeting)
     after = {"corrections_until": meeting.corrections_until, "minutes": {str(i.position): i.minute for i in items}}

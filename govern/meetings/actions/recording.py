@@ -106,4 +106,5 @@ def file_whole(actor: Actor, meeting: Meeting, *, text: str, files: Sequence[Upl
         meeting.circulated_at = clock.now()
         meeting.corrections_until = today_here() - timedelta(days=1)
         db.session.flush()
-        approve(actor, meeting)
+        # The approval happened long ago, and is no news.
+        approve(actor, meeting, tells_readers=False)

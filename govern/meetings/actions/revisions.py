@@ -9,8 +9,8 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.meetings.actions.mails import get_recipients, send_to_invited
 from govern.meetings.models import ActionItem, Correction, ItemDecision, Meeting, MinutesDocument
-from govern.meetings.queries.attendance import list_minutes_recipients
 from govern.meetings.queries.decided import IS_DRAFT, list_decided
 from govern.meetings.queries.document import (
     DocumentVersion,
@@ -92,8 +92,9 @@ def send_corrections(actor: Actor, meeting: Meeting) -> None:
 def _mail_changes(meeting: Meeting, corrections: Sequence[Correction], versions: Sequence[DocumentVersion]) -> None:
     # Readers have the secretary's file already, unless this is a new one. Typed minutes change with each correction.
     has_new_file = not meeting.has_document or any(version.document.item_id is None for version in versions)
+    recipients = get_recipients(meeting)
     changes_by_locale = {}
-    for reader in {person.user_id: person for person in list_minutes_recipients(meeting)}.values():
+    for reader in recipients.accepted:
         with translated_for(reader):
             if reader.locale not in changes_by_locale:
                 changes_by_locale[reader.locale] = _list_changes(meeting, corrections, versions)
@@ -101,14 +102,21 @@ def _mail_changes(meeting: Meeting, corrections: Sequence[Correction], versions:
             queue_mail(
                 key=f"minutes-revised:{meeting.id}:{meeting.revision}:{reader.user_id}",
                 to=reader.email,
-                subject=_(
-                    "Corrected minutes of %(day)s: %(title)s", day=meeting_day_text(meeting), title=meeting.shown_title
-                ),
+                subject=_name_corrected(meeting),
                 text=[_("The minutes have been corrected."), *changes, describe_silence(meeting.corrections_until)],
                 button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", reader.role)),
                 user_id=reader.user_id,
                 enclosure=f"{ENCLOSED_MINUTES}:{meeting.id}" if has_new_file else "",
             )
+    for invitation in recipients.invited:
+        with translated_for(invitation.user):
+            key = f"minutes-revised:{meeting.id}:{meeting.revision}:{invitation.user_id}"
+            text = [_("The minutes have been corrected."), describe_silence(meeting.corrections_until)]
+            send_to_invited(meeting, invitation, key=key, subject=_name_corrected(meeting), text=text)
+
+
+def _name_corrected(meeting: Meeting) -> str:
+    return _("Corrected minutes of %(day)s: %(title)s", day=meeting_day_text(meeting), title=meeting.shown_title)
 
 
 def _list_changes(
@@ -122,13 +130,14 @@ def _list_changes(
         if item.id in guarded & changed_ids:
             changes.append(Item(_("“%(title)s” has changed. Its words are not sent by email.", title=item.shown_title)))
 
-    for version in versions:
-        if version.document.item_id not in guarded:
-            changes += _quote_version(version)
     for correction in corrections:
         if correction.item_id not in guarded:
             differences = list_differences(correction.text_before, correction.text_after)
             changes += [quote_difference(each) for each in differences] or [Item(correction.text)]
+    # A long list is cut off, and must not lose the news that earlier minutes were approved.
+    for version in versions:
+        if version.document.item_id not in guarded:
+            changes += _quote_version(version)
 
     if not changes:
         changes.append(Item(_("Check the times, the notice, the attendance and the list of items.")))

@@ -13,7 +13,7 @@ from govern.kernel.actor import Capacity, Role
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.rules.lifecycle import CAME, Participant, Presence
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.invited import find_unaccepted_seats
+from govern.people.accounts.queries.invited import find_unaccepted_seats, list_invited_to_act
 from govern.people.accounts.queries.people import join_targets
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.queries.validity import in_office_on, stands_on
@@ -23,6 +23,7 @@ from govern.people.bodies.queries import list_chair_seats, list_seat_lines
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
 from govern.people.members.queries.register import list_roll
+from govern.people.members.rules.voting_rights import RollMember
 from govern.services.cluster.queries import today_here
 
 
@@ -157,16 +158,39 @@ def list_without_delegate(body: Body, day: date, invited: Collection[int | None]
     return addressees
 
 
+def list_invited_readers(body: Body, people: Sequence[Participant]) -> list[Appointment]:
+    """Return the invitations whose acceptance would open the body's minutes. ``people`` are today's participants.
+
+    As with the notice, an invited delegate counts only while the member has no other.
+    """
+    invitations = [invitation for _person, invitation in split_audience(people).invited]
+    if body.kind is BodyKind.ASSEMBLY:
+        invitations += _list_invited_delegates(_list_unreached(people))
+    return invitations
+
+
+def _list_unreached(people: Sequence[Participant]) -> list[RollMember]:
+    reached = {person.member_id for person in people}
+    return [member for member in list_roll(today_here()) if member.id not in reached]
+
+
+def _list_invited_delegates(members: Sequence[RollMember]) -> list[Appointment]:
+    if not members:
+        return []
+    is_delegate = and_(Appointment.role == Role.DELEGATE, Appointment.member_id.in_([each.id for each in members]))
+    return [invitation for invitation, _user in list_invited_to_act(is_delegate, today_here())]
+
+
 def list_left_out(meeting: Meeting, attendance: Sequence[Attendance], people: Sequence[Participant]) -> list[str]:
-    """Name those who get no minutes: members without a delegate, and holders who have not accepted or have left.
+    """Name those who get no minutes: members with no delegate invited, and holders who are not invited or have left.
 
     ``people`` are today's participants.
     """
     if meeting.body_kind is BodyKind.ASSEMBLY:
-        reached = {person.member_id for person in people}
-        return [member.name for member in list_roll(today_here()) if member.id not in reached]
-    accepted = split_audience(people).accepted
-    names = [_with_organisation(holder) for holder in people if holder not in accepted]
+        unreached = _list_unreached(people)
+        invited_ids = {invitation.member_id for invitation in _list_invited_delegates(unreached)}
+        return [member.name for member in unreached if member.id not in invited_ids]
+    names = [_with_organisation(holder) for holder in split_audience(people).uninvited]
     sitting_ids = {holder.user_id for holder in people}
     # The page that sends the minutes also takes the attendance, so whoever is not ticked yet may have come.
     came = [line for line in attendance if line.seat_id and line.presence in {*CAME, Presence.INVITED}]

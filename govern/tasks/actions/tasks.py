@@ -102,8 +102,11 @@ def check_date(task: Task, due_on: date | None) -> None:
         raise RuleBrokenError(_("This task needs a due date."))
 
 
-def announce_task(task: Task, told: Collection[int] = ()) -> None:
-    """Send the email about a new task if it has waited, except to the users who are ``told`` in another way."""
+def announce_task(task: Task, told: Collection[int] = (), told_invitations: Collection[int] = ()) -> None:
+    """Send the email about a new task if it has waited, except to the users who are ``told`` in another way.
+
+    ``told_invitations`` are the appointments, not accepted yet, whose holders are told in another way too.
+    """
     if not task.unannounced:
         return
     task.unannounced = False
@@ -112,7 +115,7 @@ def announce_task(task: Task, told: Collection[int] = ()) -> None:
     task.reminded_on = first_reminded_on(task.due_on, today_here())
     events = select(TaskEvent).where(TaskEvent.task_id == task.id, TaskEvent.what.in_(ASSIGNING_EVENTS))
     assigned = db.session.scalars(events.order_by(TaskEvent.id.desc()).limit(1)).one()
-    letters.mail_announcement(task, assigned, told)
+    letters.mail_announcement(task, assigned, told, told_invitations)
 
 
 def relabel_tasks(source_kind: str, source_id: int, label: str) -> None:

@@ -77,12 +77,18 @@ def mail_assignment(actor: Actor, task: Task, event: TaskEvent) -> None:
         _mail_new_task(task, event, actor.user_id)
 
 
-def mail_announcement(task: Task, event: TaskEvent, told: Collection[int]) -> None:
+def mail_announcement(task: Task, event: TaskEvent, told: Collection[int], told_invitations: Collection[int]) -> None:
     """Email a task that has waited for the minutes. Those who are ``told`` learn only of what they act for."""
-    _mail_new_task(task, event, task.given_by, told)
+    _mail_new_task(task, event, task.given_by, told, told_invitations)
 
 
-def _mail_new_task(task: Task, event: TaskEvent, giver_id: int | None, told: Collection[int] = ()) -> None:
+def _mail_new_task(
+    task: Task,
+    event: TaskEvent,
+    giver_id: int | None,
+    told: Collection[int] = (),
+    told_invitations: Collection[int] = (),
+) -> None:
     readers = list(readers_of(task).values())
     if any(reader.invitation for reader in readers):
         # The task reaches its owner. Otherwise one task for all members would fill the secretariat's inbox.
@@ -90,6 +96,8 @@ def _mail_new_task(task: Task, event: TaskEvent, giver_id: int | None, told: Col
     aim = _aim_of_task(task)
     for reader in readers:
         if reader.user.id == giver_id or (reader.acts and reader.user.id in told):
+            continue
+        if reader.invitation and reader.invitation.id in told_invitations:
             continue
         with translated_for(reader.user):
             day = shown(task.due_on)
