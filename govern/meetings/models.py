@@ -576,6 +576,10 @@ class ItemDecision(Model):
         return list(loads(self.writers))
 
     @property
+    def asked_ids(self) -> list[int]:
+        return list(loads(self.asked))
+
+    @property
     def annulled_at(self) -> datetime | None:
         return self.vote.annulled_at if self.vote and self.decision else None
 

@@ -20,8 +20,10 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.kernel.messages import gettext as _
-from govern.meetings.models import AgendaItem, ItemVote, Meeting
-from govern.meetings.queries.decided import find_decided
+from govern.meetings.models import AgendaItem, ItemDecision, ItemVote, Meeting
+from govern.meetings.queries.attendance import list_minutes_recipients
+from govern.meetings.queries.decided import find_decided, find_earlier
+from govern.meetings.queries.hidden_items import list_guarded_item_ids
 from govern.overview import signals
 from govern.overview.models import UntoldResult
 from govern.overview.queries.register import states_on
@@ -34,10 +36,12 @@ from govern.people.accounts.queries.people import list_holders
 from govern.services.audit.queries.checkpoints import find_decision_entry, sign_checkpoint
 from govern.services.audit.queries.heads import find_latest_head
 from govern.services.cluster.queries import today_here, translated_for
+from govern.services.notifications.actions.changes import list_of_changes, quote_difference
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.mail import MailKind
 from govern.services.notifications.rules.shape import Outcome, Part, Quote
 from govern.texts import plain
+from govern.texts.differences import Difference, list_differences
 from govern.voting.bylaws.actions.paper_votes import list_people_to_tell
 from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.bylaws.rules.calls import NO_QUORUM
@@ -87,6 +91,9 @@ class Result:
     guarded: bool
     """Somebody may have a conflict of interest in it."""
     reach: VoteReach
+    corrects: str | None
+    """The number of the decision in the same minutes that it replaces."""
+    differences: Sequence[Difference]
     invitation: Appointment | None = None
     """Set where the reader is only invited to vote, and has not accepted yet."""
 
@@ -126,6 +133,7 @@ def tell_results() -> None:
         if decision.vote_id in elections and not vote.annulled_at:
             consequences += seat_words(elections[decision.vote_id].candidates)
         decided = find_decided(decision.id) if decision.stated else None
+        earlier = find_earlier(decided.item, decided.replaces_number) if decided else None
         if decided and decided.replaces_number:
             consequences.append(_("Entered to replace decision %(number)s.", number=decided.replaces_number))
         # The text is in the cluster's language, so the totals and levels that are written into it must be too.
@@ -140,17 +148,35 @@ def tell_results() -> None:
             consequences,
             guarded=vote.id in guarded_vote_ids,
             reach=reach_of_vote(vote),
+            corrects=decided.replaces_number if decided else None,
+            differences=list_differences(earlier.text, decided.text) if decided and earlier else [],
         )
         readers = list_result_readers(decision)
         if _must_reach_members(decision):
             readers = dict(list_people_to_tell(None)) | readers
+        told: set[int] = set()
+        # Whoever heard that the earlier one was undone must hear of this one too.
+        if decided and earlier and earlier.annulled_at and earlier.annulled_at >= decision.declared_at:
+            told = _list_told_by_minutes(decided)
         for user, invitation in readers.items():
-            results_by_reader[user].append(replace(result, invitation=invitation))
+            if user.id not in told:
+                results_by_reader[user].append(replace(result, invitation=invitation))
 
     checkpoint, key = sign_checkpoint(find_latest_head())
     for user, results in results_by_reader.items():
         with translated_for(user):
             _queue_results(user, results, f"{checkpoint}\n{key}")
+
+
+def _list_told_by_minutes(decided: ItemDecision) -> set[int]:
+    """Return the accounts that get this correction with the corrected minutes, and need no second email."""
+    meeting = decided.item.meeting
+    if meeting.circulated_at is None or meeting.revised_at is None or decided.written_at < meeting.circulated_at:
+        return set()
+    # The email with the minutes does not quote a guarded item.
+    if decided.result.binds_members or decided.item_id in list_guarded_item_ids(meeting.id):
+        return set()
+    return {person.user_id for person in list_minutes_recipients(meeting) if person.user_id}
 
 
 def _must_reach_members(decision: Decision) -> bool:
@@ -234,6 +260,8 @@ def _describe(user: User, result: Result, most_characters: int) -> tuple[Outcome
     decision = result.decision
     if _is_kept_from(user, result):
         taken = str(_("Result %(number)s is in the register", number=decision.number))
+        if result.corrects:
+            taken = str(_("Decision %(number)s has been corrected", number=result.corrects))
         return Outcome(as_advice(taken) if decision.advisory else taken), []
 
     count = decision.shown_result
@@ -250,8 +278,13 @@ def _describe(user: User, result: Result, most_characters: int) -> tuple[Outcome
     if stricter := stricter_words(result.vote):
         details.append(stricter)
     tone, word, _icon = outcome_tag(decision.outcome, advisory=decision.advisory)
+    if result.corrects:
+        word = _("Corrected")
     outcome = Outcome(f"{word}: {decision.shown_title} ({decision.number})", "\n".join(details), GOOD.get(tone))
-    return outcome, [*_quote_words(result, most_characters), *name_documents(result.documents), *result.consequences]
+    below = _quote_words(result, most_characters)
+    if result.differences:
+        below.append(list_of_changes([quote_difference(each) for each in result.differences]))
+    return outcome, [*below, *name_documents(result.documents), *result.consequences]
 
 
 def _quote_words(result: Result, most_characters: int) -> list[Part]:
@@ -282,7 +315,9 @@ def _queue_results(user: User, results: Sequence[Result], checkpoint: str) -> No
         subject = only_outcome.text
         button = _("See the decision"), config.address(f"/decisions/{first.number}")
     else:
-        if any(result.decision.recorded for result in results):
+        if all(result.corrects for result in results):
+            subject = _("%(count)s decisions have been corrected", count=len(results))
+        elif any(result.decision.recorded for result in results):
             # What was only minuted may have been agreed without a vote.
             subject = _("%(count)s decisions have been taken", count=len(results))
         else:

@@ -10,5 +10,6 @@ sends no email. A later one needs its minutes, is told to the members, and is re
 Undoing takes two people too, and is refused once anything rests on one of the decisions.
 
 A decision in the minutes of a meeting is drafted in govern.meetings and confirmed here (actions/meetings.py). It gets
-an ordinary number, so undoing it is an annulment, which is possible until the minutes are approved.
+an ordinary number, so undoing it is an annulment, which is possible until the minutes are approved. Until then it can
+also be *corrected*: a draft names it, and confirming that draft annuls and replaces it in one step.
 """

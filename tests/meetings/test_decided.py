@@ -145,7 +145,7 @@ def test_only_the_words_that_were_shown_are_confirmed_and_never_by_a_writer(app,
     assert "Somebody else" in refusal(confirm(people.irene, meeting, seen))
     hana = app.test_client().as_user(house.people["hana"], f"seat:{house.seats['hana_seat']}")
     assert confirm(hana, meeting).status_code == 303
-    assert "has been confirmed" in refusal(people.petra.post("/meetings/decided/1/edit", data={"outcome": "rejected"}))
+    assert people.petra.post("/meetings/decided/1/delete").status_code == 409
 
 
 def test_whoever_chaired_confirms_and_not_the_absent_chair(house, people):
@@ -173,7 +173,7 @@ def test_confirmed_figures_take_a_dated_correction_but_no_other_outcome(house, p
     meeting, item = held(house)
     write(people.petra, item)
     confirm(people.irene, meeting)
-    assert "undo it" in refusal(people.petra.post("/meetings/decided/1/figures", data={"yes": 1, "no": 2}))
+    assert "Correct the decision" in refusal(people.petra.post("/meetings/decided/1/figures", data={"yes": 1, "no": 2}))
     people.petra.post("/meetings/decided/1/figures", data={"yes": 2, "no": 1})
     said = "Adopted: 2 for, 1 against, 0 abstained. Corrected on Wed 2 Dec 2026 from “Adopted unanimously.”"
     assert said in text_in(people.petra.get(f"/meetings/{meeting}/minutes"), "decided-1")
@@ -399,7 +399,7 @@ def test_the_email_calls_them_decisions_and_explains_its_checkpoint(house, peopl
     assert "you do not need to read it" in above.splitlines()[-1]
 
 
-def test_a_corrected_decision_waits_for_the_undoing_and_is_linked_with_the_old_one(house, people):
+def test_a_decision_that_is_entered_again_unchanged_waits_for_the_undoing_and_is_linked_with_the_old_one(house, people):
     meeting, item = held(house)
     write(people.petra, item)
     confirm(people.irene, meeting)
@@ -421,7 +421,8 @@ def test_a_corrected_decision_waits_for_the_undoing_and_is_linked_with_the_old_o
     assert any(f"/meetings/{meeting}/decisions" in link for link in to_do(people.irene.get("/")))
     assert not has(people.owen.get("/decisions/2026-001"), "replacement")
 
-    confirm(people.irene, meeting)
+    with clock.frozen_at(clock.now() + timedelta(minutes=1)):
+        confirm(people.irene, meeting)
     old = people.owen.get("/decisions/2026-001")
     assert "mistyped" in text_in(old, "acts")
     assert leads_to(old, "/decisions/2026-002", "replacement")

@@ -9,7 +9,7 @@ from lxml import html
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
-from govern.meetings.models import Correction, ItemDecision
+from govern.meetings.models import Correction
 from govern.meetings.queries.approval import revision_mark
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import get_meeting
@@ -25,7 +25,7 @@ from tests.support.mailbox import Mailbox, plain
 from tests.support.meetings import START, circulated, found, hold, minute, pressed
 from tests.support.minutes_files import MINUTES
 from tests.support.moving_in import faults_of_check, stored
-from tests.support.pages import has, notices, refusal, text_in
+from tests.support.pages import has, refusal, text_in
 from tests.support.votes import simple
 
 NEXT = START + timedelta(weeks=5)
@@ -76,14 +76,13 @@ def test_a_new_version_is_announced_with_its_words_and_starts_the_days_again(hou
         assert hana.get("/meetings/documents/2").status_code == 403
         assert "/meetings/documents/2" not in hana.get("/search?q=catamaran").text
         facts = Facts(petra, sent.meeting)
-        assert "Vine keeps our books from April" in text_in(facts.page(), "touched")
         facts.send(settles="1")
 
         mail = Mailbox().one("minutes-revised", to=get_user(house.people["owen"]).email)
-        mail.says("books from May", "books from April", "Decision: Vine keeps", "14 Jan 2027")
+        mail.says("books from May", "books from April", "14 Jan 2027")
         mail.never_says("catamaran")
         assert stored(Correction)[0].accepted
-        assert stored(ItemDecision)[0].text.endswith("April.")
+        confirm(client_of("irene"), 1)
         assert "14 Jan" in refusal(petra.post("/meetings/1/approve"))
         upload(petra, 1, CORRECTED.replace("May", "June"))
         assert has(facts.page(), "touched")
@@ -133,7 +132,7 @@ def test_each_reader_hears_once_of_the_approval(app, house, client_of, sent):
 def test_minutes_approved_as_corrected_wait_for_whoever_chaired(house, client_of, sent):
     with clock.frozen_at(NEXT + timedelta(days=1)):
         petra, hana = client_of("petra"), client_of("hana")
-        upload(petra, sent.meeting, CORRECTED)
+        upload(petra, sent.meeting, MINUTES + " Mostly.")
         Facts(petra, 1).send()
         facts = written_up(petra, hold(house, body=get_meeting(1).body, start=NEXT).id, "We met.")
         facts.send(approves=1, chaired=list_attendance(2)[1].id)
@@ -144,16 +143,13 @@ def test_minutes_approved_as_corrected_wait_for_whoever_chaired(house, client_of
         seen = {"seen": revision_mark(get_meeting(1))}
         for other in (petra, client_of("irene")):
             other.post("/meetings/1/approve/confirmation", data=seen)
-        upload(petra, 1, CORRECTED + " At all.")
+        upload(petra, 1, MINUTES + " At all.")
         Facts(petra, 1).send()
         hana.post("/meetings/1/approve/confirmation", data=seen)
         assert get_meeting(1).minutes_state == "circulated"
 
-        assert "from April" in text_in(hana.get("/meetings/1/minutes"), "touched")
         assert "as corrected" in text_in(confirm_minutes(hana), "approval")
         assert (get_meeting(1).approved_in_id, faults_of_check()) == (2, [])
-        for copy in ("print", "extract?item=1&form=print"):
-            assert "may say something else" in text_in(hana.get(f"/meetings/1/minutes/{copy}"), "decided-1")
 
 
 CHANGES = {
@@ -257,35 +253,6 @@ def test_the_meeting_that_approved_corrected_minutes_cannot_be_deleted(client_of
         petra.post("/meetings/1/approve", data={"decided_in": 2})
         petra.post("/meetings/2/delete")
         assert "Irene" in text_in(petra.get("/meetings/1/minutes"), "as-corrected")
-
-
-def test_an_entry_that_is_edited_agrees_with_the_document_again(house, client_of):
-    petra = client_of("petra")
-    facts = written_up(petra, hold(house).id, MINUTES)
-    facts.mark("Decision", "Vine", item=1)
-    facts.send()
-    upload(petra, 1, CORRECTED)
-    facts.send()
-    assert has(petra.get("/meetings/1/minutes"), "touched")
-    petra.post("/meetings/decided/1/edit", data={"text": "Vine keeps our books from May.", "outcome": "adopted"})
-    assert not has(petra.get("/meetings/1/minutes"), "touched")
-
-
-def test_a_figure_corrected_in_typed_minutes_marks_the_decision_that_keeps_it(house, client_of):
-    circulated(house)
-    petra = client_of("petra")
-    petra.post("/meetings/items/1/correction", data={"minute": "We rent it for 9.000."})
-    petra.post("/meetings/items/1/decided", data={"text": "The rent is 9.000 a year.", "outcome": "adopted"})
-    confirm(client_of("irene"), 1)
-    for text, warns in (
-        ("We take it for 9.000.", False),
-        ("We take it for 9.900.", True),
-        ("We take it for 9.000.", False),
-    ):
-        petra.post("/meetings/items/1/correction", data={"minute": text})
-        assert has(petra.post("/meetings/1/corrections/sending", follow_redirects=True), "touched") == warns
-        assert bool(notices(client_of("grace").get("/decisions/2026-001"), "warn")) == warns
-        assert ("Decision: The rent" in Mailbox().take("minutes-revised")[-1].text) == warns
 
 
 def test_a_changed_outcome_is_noticed_although_another_motion_has_the_old_one(house, client_of):

@@ -10,7 +10,7 @@ from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions import mails
 from govern.meetings.actions.corrections import add_own_correction
-from govern.meetings.actions.decided import MOST_ASKED
+from govern.meetings.actions.decided import ask_to_confirm_minutes
 from govern.meetings.actions.decided_attendance import recheck_decisions
 from govern.meetings.actions.minutes import write_minute
 from govern.meetings.models import AgendaItem, Correction, Meeting
@@ -24,7 +24,7 @@ from govern.meetings.queries.approval import (
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.confirmers import list_approval_confirmers
 from govern.meetings.queries.conflicts import check_objections_ruled
-from govern.meetings.queries.decided_checks import check_decisions_confirmed
+from govern.meetings.queries.decided_checks import check_corrections_confirmed, check_decisions_confirmed
 from govern.meetings.queries.document import check_documents_sent, get_notes
 from govern.meetings.queries.meetings import day_of_meeting, get_meeting, list_items
 from govern.meetings.queries.next_agenda import approval_title, meeting_day_text
@@ -86,9 +86,7 @@ def _ask_to_confirm_corrections(actor: Actor, meeting: Meeting, decided_in: Meet
         )
     meeting.corrected_for_id = decided_in.id
     db.session.flush()
-    for user, role in confirmers[:MOST_ASKED]:
-        if user.id != actor.user_id:
-            mails.send_request_to_confirm_minutes(meeting, decided_in, user, role)
+    ask_to_confirm_minutes(actor, meeting)
     record(actor, "minutes.confirmation_asked", "meeting", meeting.id, after={"meeting": decided_in.id})
 
 
@@ -139,6 +137,7 @@ def _seal(actor: Actor, meeting: Meeting, decided_in: Meeting | None, *, tells_r
 
     If the actor presided or wrote them, this also signs them; otherwise whoever did is asked to sign.
     """
+    check_corrections_confirmed(meeting)
     attendance = list_attendance(meeting.id)
     presided = find_chair(attendance)
     if presided is not None and presided.duty is None:

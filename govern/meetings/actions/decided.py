@@ -19,22 +19,25 @@ from govern.meetings.actions.item_votes import align_confidentiality, link_vote,
 from govern.meetings.actions.locks import lock_unapproved, lock_unsealed
 from govern.meetings.actions.revisions import withhold_main_document
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting
-from govern.meetings.queries.confirmers import list_waiting_decisions
-from govern.meetings.queries.decided import IS_DRAFT, list_decided, list_replaceable
+from govern.meetings.queries.confirmers import list_approval_confirmers, list_waiting_decisions
+from govern.meetings.queries.decided import IS_DRAFT, find_earlier, list_decided, list_replaceable
 from govern.meetings.queries.decided_checks import DecisionChecker, check_settleable, list_offered_rules
-from govern.meetings.queries.document import find_paragraphs_now
+from govern.meetings.queries.decided_corrections import propose_words
+from govern.meetings.queries.document import list_latest_for
+from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.votes import is_taken, list_votes
 from govern.meetings.rules.lifecycle import Outcome, is_running
 from govern.people.bodies.rules import BodyKind
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here, translated_for
+from govern.services.deletions.actions import retire_keys
 from govern.voting.votes.actions.preparing import follow
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.votes import get_motion, lock_vote
 from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult, check_stated_result
 from govern.voting.votes.rules.room import Numbers
 
-CONFIRMED = _("This decision has been confirmed. Two people can undo it from its page in the register.")
+CONFIRMED = _("This decision has been confirmed. To change it, press “Correct the decision” on its page.")
 MOST_ASKED = 5
 """How many are emailed where any voter could confirm. The others find it on Home."""
 
@@ -58,25 +61,35 @@ def add_decided(actor: Actor, item: AgendaItem, draft: DecidedDraft) -> ItemDeci
     if item.outcome is Outcome.NOT_REACHED:
         note_outcome(actor, item, None)
     decided = ItemDecision(item_id=item.id, writers="[]")
-    _write(actor, item, decided, _to_columns(actor, item, decided, draft), before="")
+    columns = _to_columns(actor, item, decided, draft)
+    earlier = _find_standing(item, draft.replaces_number)
+    _write(actor, item, decided, columns, before=in_words(earlier) if earlier else "")
     return decided
 
 
 def edit_decided(actor: Actor, decided: ItemDecision, draft: DecidedDraft) -> None:
     _lock_draft(decided)
     columns = _to_columns(actor, decided.item, decided, draft)
-    decided.paragraphs = find_paragraphs_now(decided)
+    meeting = decided.item.meeting
+    decided.paragraphs = propose_words(decided, list_latest_for(actor, meeting), list_decided(meeting.id)).paragraphs
     # A chair who only looked at the form and saved it can still confirm.
     if any(getattr(decided, name) != value for name, value in columns.items()):
-        _write(actor, decided.item, decided, columns, before=_in_words(decided))
+        _write(actor, decided.item, decided, columns, before=in_words(decided))
 
 
 def delete_decided(actor: Actor, decided: ItemDecision) -> None:
     _lock_draft(decided)
-    _record_change(actor, decided.item, _in_words(decided), "")
+    earlier = _find_standing(decided.item, decided.replaces_number)
+    _record_change(actor, decided.item, in_words(decided), in_words(earlier) if earlier else "")
     return_to_text(actor, decided.item, decided.source)
+    drop_draft(actor, decided)
+
+
+def drop_draft(actor: Actor, decided: ItemDecision) -> None:
     if decided.vote is not None:
         release_vote(actor, decided.item, decided.vote)
+    # The request to confirm the next draft must not pass for one that has been sent.
+    retire_keys(db.metadata.tables[ItemDecision.__tablename__], ItemDecision.id == decided.id)
     db.session.delete(decided)
     db.session.flush()
 
@@ -102,10 +115,10 @@ def correct_figures(actor: Actor, decided: ItemDecision, figures: Numbers | None
         check_stated_result(corrected, checked.rule, checked.voters)
     except InputError as refused:
         raise InputError([*refused.faults, CONFIRMED]) from refused
-    before = _in_words(decided)
+    before = in_words(decided)
     decided.restate(corrected)
     recheck_decisions(decided.item.meeting)
-    _record_change(actor, decided.item, before, _in_words(decided))
+    _record_change(actor, decided.item, before, in_words(decided))
 
 
 def close_item(actor: Actor, item: AgendaItem, *, closed: bool) -> None:
@@ -139,6 +152,17 @@ def ask_to_confirm(meeting: Meeting) -> None:
     db.session.flush()
 
 
+def ask_to_confirm_minutes(actor: Actor, meeting: Meeting) -> None:
+    """Ask those who can confirm minutes that were approved as corrected, unless these wait for somebody else."""
+    if meeting.corrected_for_id is None or meeting.approved_at is not None:
+        return
+    deciding = get_meeting(meeting.corrected_for_id)
+    drafts = list_decided(meeting.id, IS_DRAFT)
+    for user, role in list_approval_confirmers(meeting, deciding)[:MOST_ASKED]:
+        if user.id != actor.user_id and all(user.id in draft.asked_ids for draft in drafts):
+            mails.send_request_to_confirm_minutes(meeting, deciding, user, role)
+
+
 def ask_again(_arguments: object = None) -> None:
     """Daily job: a meeting may have run out, or its chair may have accepted an invitation or left office."""
     with_drafts = select(AgendaItem.meeting_id).join(ItemDecision).where(IS_DRAFT)
@@ -149,9 +173,14 @@ def ask_again(_arguments: object = None) -> None:
 def _to_columns(actor: Actor, item: AgendaItem, decided: ItemDecision, draft: DecidedDraft) -> dict[str, object]:
     if draft.replaces_number and draft.replaces_number not in list_replaceable(item.meeting_id, by=decided):
         raise InputError(_("Choose a decision of this meeting that has not been replaced yet."))
+    result = draft.result
+    if earlier := _find_standing(item, draft.replaces_number):
+        # Other words do not change how the meeting went. This is checked again when they are confirmed.
+        found = earlier.result
+        result = replace(result, shortfalls=found.shortfalls, recused=found.recused, advisory=found.advisory)
     columns: dict[str, object] = {
         "replaces_number": draft.replaces_number,
-        "stated": draft.result.to_text(),
+        "stated": result.to_text(),
         "inquorate": draft.inquorate,
         "vote_id": draft.vote_id,
     }
@@ -172,6 +201,11 @@ def _to_columns(actor: Actor, item: AgendaItem, decided: ItemDecision, draft: De
     return columns | {"title": title, "text": text, "mover": draft.mover.strip(), "profile_id": rule.id}
 
 
+def _find_standing(item: AgendaItem, number: str | None) -> ItemDecision | None:
+    earlier = find_earlier(item, number)
+    return earlier if earlier and not earlier.annulled_at else None
+
+
 def _take_vote(actor: Actor, item: AgendaItem, decided: ItemDecision, vote_id: int) -> Vote:
     """Return the prepared vote that the decision settles, which from now on stands under this item."""
     vote = lock_vote(vote_id)
@@ -187,6 +221,14 @@ def _take_vote(actor: Actor, item: AgendaItem, decided: ItemDecision, vote_id: i
 
 
 def _write(actor: Actor, item: AgendaItem, decided: ItemDecision, columns: Mapping[str, object], before: str) -> None:
+    store_draft(actor, decided, columns)
+    checked = DecisionChecker(item.meeting).read(decided)
+    check_stated_result(checked.result, checked.rule, checked.voters)
+    _record_change(actor, item, before, in_words(decided))
+
+
+def store_draft(actor: Actor, decided: ItemDecision, columns: Mapping[str, object]) -> None:
+    """Store the columns, and the actor among the writers, who cannot confirm it."""
     for name, value in columns.items():
         setattr(decided, name, value)
     decided.writers = canonical_text(sorted({*decided.writer_ids, actor.user_id}))
@@ -196,9 +238,6 @@ def _write(actor: Actor, item: AgendaItem, decided: ItemDecision, columns: Mappi
     db.session.add(decided)
     db.session.flush()
     db.session.refresh(decided)
-    checked = DecisionChecker(item.meeting).read(decided)
-    check_stated_result(checked.result, checked.rule, checked.voters)
-    _record_change(actor, item, before, _in_words(decided))
 
 
 def _record_change(actor: Actor, item: AgendaItem, before: str, after: str) -> None:
@@ -207,7 +246,7 @@ def _record_change(actor: Actor, item: AgendaItem, before: str, after: str) -> N
     record(actor, "decided.written", "agenda_item", item.id, before={"text": before}, after={"text": after})
 
 
-def _in_words(decided: ItemDecision) -> str:
+def in_words(decided: ItemDecision) -> str:
     with translated_for():
         lines = [decided.title, decided.text, decided.mover, decided.result.headline, *decided.result.remarks]
         if decided.replaces_number:
@@ -218,9 +257,5 @@ def _in_words(decided: ItemDecision) -> str:
 def _lock_draft(decided: ItemDecision) -> None:
     lock_unapproved(decided.item.meeting)
     db.session.refresh(decided)
-    check_unconfirmed(decided)
-
-
-def check_unconfirmed(decided: ItemDecision) -> None:
     if decided.decision_id is not None:
         raise RuleBrokenError(CONFIRMED)

@@ -18,7 +18,7 @@ from govern.meetings.actions.locks import lock_unapproved
 from govern.meetings.actions.minutes import forget_upload
 from govern.meetings.actions.recording import list_body_for_ticks
 from govern.meetings.actions.revisions import announce_change, erase_announcement, name_entry
-from govern.meetings.models import AgendaItem, Meeting, MinutesDocument, MinutesNotes, MinutesPage
+from govern.meetings.models import AgendaItem, ItemDecision, Meeting, MinutesDocument, MinutesNotes, MinutesPage
 from govern.meetings.queries.document import (
     get_notes,
     latest_by_item,
@@ -151,6 +151,8 @@ def send_documents(actor: Actor, meeting: Meeting) -> None:
         own = [entry for entry in touched if latest.get(entry.item_id, latest.get(None)) is document]
         if meeting.minutes_state is MinutesState.CIRCULATED:
             named = [entry for entry in own if document.item_id or entry.item_id not in guarded]
+            # A decision follows its paragraph.
+            named = [entry for entry in named if not isinstance(entry, ItemDecision)]
             document.touched = "\n".join(name_entry(entry) for entry in named)
             announce_change(actor, meeting, document)
         after = {"item": document.item_id, "sha256": document.file.sha256}

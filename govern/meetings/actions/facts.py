@@ -15,6 +15,7 @@ from govern.meetings.actions.approval import approve
 from govern.meetings.actions.attendance import add_attendee, give_duty
 from govern.meetings.actions.corrections import answer_correction, correct_minute
 from govern.meetings.actions.decided import DecidedDraft, add_decided, ask_to_confirm, close_item
+from govern.meetings.actions.decided_corrections import follow_minutes
 from govern.meetings.actions.document import send_documents, store_notes
 from govern.meetings.actions.locks import lock_unapproved
 from govern.meetings.actions.minutes import circulate, write_minute
@@ -74,6 +75,7 @@ def send_minutes(actor: Actor, meeting: Meeting, facts: EnteredFacts) -> None:
     # The email about these minutes also says which earlier ones were approved.
     enter_facts(actor, meeting, facts, tells_of_approval=False)
     send_documents(actor, meeting)
+    follow_minutes(actor, meeting)
     if meeting.minutes_state is MinutesState.DRAFT:
         circulate(actor, meeting, approved=[earlier for earlier in facts.approved if earlier.approved_at])
     for correction in facts.settled:

@@ -157,15 +157,20 @@ def _quote_version(version: DocumentVersion) -> list[Item]:
 
 
 def _list_unconfirmed(meeting: Meeting, guarded: Collection[int]) -> list[Item]:
-    drafts = list_decided(meeting.id, IS_DRAFT, ItemDecision.item_id.not_in(guarded))
-    return [Item(draft.title, note=_("It has no effect until it is confirmed.")) for draft in drafts]
+    items = []
+    for draft in list_decided(meeting.id, IS_DRAFT, ItemDecision.item_id.not_in(guarded)):
+        note = _("It has no effect until it is confirmed.")
+        if draft.replaces_number:
+            note = _("Decision %(number)s changes only if this correction is confirmed.", number=draft.replaces_number)
+        items.append(Item(draft.title, note=note))
+    return items
 
 
 def _list_unchanged(meeting: Meeting, guarded: Collection[int]) -> list[Item]:
     minutes = read_whole(meeting)
     entries = list_marked_entries(line for line in minutes.lines if line.item.id not in guarded)
     touched = list_touched_entries(entries, latest_by_item(minutes.documents).values())
-    return [Item(name_entry(entry)) for entry in touched]
+    return [Item(name_entry(entry)) for entry in touched if isinstance(entry, ActionItem)]
 
 
 def name_entry(entry: ItemDecision | ActionItem) -> str:

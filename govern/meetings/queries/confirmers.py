@@ -9,7 +9,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.models import AgendaItem, Attendance, Meeting
 from govern.meetings.queries.attendance import find_replaced, list_attendance, vote_of
-from govern.meetings.queries.decided import IS_DRAFT, list_decided
+from govern.meetings.queries.decided import list_decided
 from govern.meetings.queries.decided_checks import CheckedDecision, DecisionChecker
 from govern.meetings.queries.hidden_items import conflicted_items
 from govern.meetings.queries.minutes import list_changed_guarded_items
@@ -42,10 +42,11 @@ class WaitingDecision(NamedTuple):
 
 
 def list_waiting_decisions(meeting: Meeting) -> list[WaitingDecision]:
-    drafts = list_decided(meeting.id, IS_DRAFT)
+    written = list_decided(meeting.id)
+    drafts = [decided for decided in written if decided.decision is None]
     if not drafts:
         return []
-    checker = DecisionChecker(meeting)
+    checker = DecisionChecker(meeting, written)
     people = _list_people(meeting, checker.came)
     waiting = []
     for draft in drafts:

@@ -3,13 +3,15 @@
 from collections.abc import Sequence
 
 from sqlalchemy import ColumnElement, Select, exists, select
-from sqlalchemy.orm import contains_eager
+from sqlalchemy.orm import contains_eager, joinedload
 
 from govern.database import fetch
 from govern.extensions import db
+from govern.kernel.canonical import digest
 from govern.meetings.models import ActionItem, AgendaItem, DocumentTask, ItemDecision
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.rules.minuted import StatedResult
 
 IS_DRAFT = ItemDecision.decision_id.is_(None)
 IS_SETTLED = exists().where(ItemDecision.vote_id == Vote.id)
@@ -32,6 +34,14 @@ def list_decided(meeting_id: int, *conditions: ColumnElement[bool]) -> Sequence[
     return db.session.scalars(statement).all()
 
 
+def mark_of(decided: ItemDecision, profile_id: int, result: StatedResult, *, confidential: bool) -> str:
+    """Return a hash of what the confirming person reads."""
+    words = [decided.title, decided.text, decided.mover]
+    if decided.replaces_number:
+        words += [decided.replaces_number, decided.paragraphs]
+    return digest([decided.id, words, profile_id, result.to_text(), confidential])
+
+
 def decided_by_item(meeting_id: int) -> dict[int, list[ItemDecision]]:
     found: dict[int, list[ItemDecision]] = {}
     for decided in list_decided(meeting_id):
@@ -41,7 +51,21 @@ def decided_by_item(meeting_id: int) -> dict[int, list[ItemDecision]]:
 
 def find_decided(decision_id: int | None) -> ItemDecision | None:
     """Return the line of the minutes from which a decision in the register comes, if it comes from one."""
-    return db.session.scalar(select(ItemDecision).where(ItemDecision.decision_id == decision_id, ~IS_DRAFT))
+    statement = select(ItemDecision).where(ItemDecision.decision_id == decision_id, ~IS_DRAFT)
+    return db.session.scalar(statement.options(joinedload(ItemDecision.item).joinedload(AgendaItem.meeting)))
+
+
+def find_earlier(item: AgendaItem, number: str | None) -> ItemDecision | None:
+    """Return the decision with this number if it is under this item, and so has the same readers."""
+    if not number:
+        return None
+    statement = select(ItemDecision).join(ItemDecision.decision)
+    return db.session.scalar(statement.where(Decision.number == number, ItemDecision.item_id == item.id))
+
+
+def find_successor(number: str) -> ItemDecision | None:
+    """Return the confirmed decision that was entered to replace the one with this number."""
+    return db.session.scalar(select(ItemDecision).where(ItemDecision.replaces_number == number, ~IS_DRAFT))
 
 
 def select_items_with_entries(meeting_id: int) -> Select[int]:

@@ -12,19 +12,21 @@ from govern.counting.rule import Rule
 from govern.extensions import db
 from govern.finance.dues.handlers.decisions import TARIFF
 from govern.kernel import clock
-from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings.models import AgendaItem, Attendance, ItemConflict, ItemDecision, Meeting
+from govern.meetings.models import AgendaItem, Attendance, ItemConflict, ItemDecision, Meeting, MinutesDocument
 from govern.meetings.queries.attendance import find_replaced, list_attendance, vote_of
 from govern.meetings.queries.bylaws import ORDINARY, list_rules
 from govern.meetings.queries.conflicts import check_objections_ruled, conflicts_of_meeting
-from govern.meetings.queries.decided import list_decided, list_replaceable
+from govern.meetings.queries.decided import list_decided, mark_of
+from govern.meetings.queries.decided_corrections import DecisionCorrection, pair_corrections, why_not_correctable
+from govern.meetings.queries.document import has_lost_paragraph, latest_by_item, list_minuted_documents
 from govern.meetings.queries.meetings import day_of_meeting, roll_time
 from govern.meetings.queries.notice import agenda_given_at, words_given_at
 from govern.meetings.queries.presence import list_proxies
 from govern.meetings.queries.votes import list_meeting_votes
 from govern.meetings.rules.competition import check_released, names_no_subject
+from govern.meetings.rules.differences import keeps_old_figure
 from govern.meetings.rules.lifecycle import CAME, Presence, is_running
 from govern.meetings.rules.presence import count_quorums, list_voters, use_proxies, voter_key
 from govern.meetings.rules.voting import is_agenda_wording
@@ -74,6 +76,8 @@ class CheckedDecision:
     voters: Sequence[Group]
     result: StatedResult
     confidential: bool
+    correction: DecisionCorrection | None
+    """Set if it is to replace a decision that stands."""
 
     @property
     def attended(self) -> int:
@@ -81,17 +85,15 @@ class CheckedDecision:
 
     @property
     def mark(self) -> str:
-        """A hash of what the confirming person reads."""
-        words = [self.decided.title, self.decided.text, self.decided.mover]
-        if self.decided.replaces_number:
-            words.append(self.decided.replaces_number)
-        return digest([self.decided.id, words, self.profile.id, self.result.to_text(), self.confidential])
+        return mark_of(self.decided, self.profile.id, self.result, confidential=self.confidential)
 
 
 class DecisionChecker:
     """Checks the decisions of one meeting, and reads what they share only once."""
 
-    def __init__(self, meeting: Meeting) -> None:
+    def __init__(self, meeting: Meeting, written: Sequence[ItemDecision] = ()) -> None:
+        """``written``: all its decisions, if the caller has read them already."""
+        self._written = written
         self.meeting = meeting
         self.day = day_of_meeting(meeting)
         self.lines = list_attendance(meeting.id)
@@ -104,6 +106,15 @@ class DecisionChecker:
     @cached_property
     def item_conflicts(self) -> dict[int, list[ItemConflict]]:
         return conflicts_of_meeting(self.meeting.id)
+
+    @cached_property
+    def _corrections(self) -> dict[int, DecisionCorrection]:
+        written = self._written or list_decided(self.meeting.id)
+        return {each.draft.id: each for each in pair_corrections(written)}
+
+    @cached_property
+    def _documents(self) -> list[MinutesDocument]:
+        return list(latest_by_item(list_minuted_documents(self.meeting)).values())
 
     @property
     def lacks_attendance(self) -> bool:
@@ -142,7 +153,8 @@ class DecisionChecker:
             advisory=not terms.binding,
         )
         confidential = decided.item.confidential or any(each.confidential for each in item_votes)
-        return CheckedDecision(decided, profile, rule, roll, conflicts, voters, result, confidential)
+        correction = self._corrections.get(decided.id) if decided.replaces_number else None
+        return CheckedDecision(decided, profile, rule, roll, conflicts, voters, result, confidential, correction)
 
     def _list_barred_substitutes(
         self, profile: RuleProfile, matters: Sequence[int], of_item: Mapping[Holder, str]
@@ -280,10 +292,15 @@ class DecisionChecker:
     def _check(self, checked: CheckedDecision) -> None:
         decided = checked.decided
         result = checked.result
-        number = decided.replaces_number
-        if number and not list_replaceable(self.meeting.id, by=decided)[number].annulled_at:
-            # Otherwise both would be in force.
-            raise RuleBrokenError(_("Two people must first undo decision %(number)s from its page.", number=number))
+        if decided.paragraphs and has_lost_paragraph(decided, self._documents):
+            raise RuleBrokenError(
+                _("The minutes do not have the paragraph that this was written from. Send them, or edit the decision.")
+            )
+        if checked.correction:
+            if checked.correction.keeps_words and checked.correction.has_new_paragraph:
+                # Nothing would go into the register.
+                return
+            _check_correction(checked.correction)
         # The register may not reach back to a meeting that is recorded afterwards.
         may_be_unknown = self.meeting.recorded and (checked.rule.can_tie or result.outcome != StatedOutcome.ADOPTED)
         if self.lacks_attendance or not (checked.attended or may_be_unknown):
@@ -350,6 +367,18 @@ class DecisionChecker:
         check_not_older(self.day, db.session.scalar(newest))
 
 
+def _check_correction(correction: DecisionCorrection) -> None:
+    if correction.keeps_words:
+        raise RuleBrokenError(
+            _("Two people must first undo decision %(number)s from its page.", number=correction.number)
+        )
+    if why := why_not_correctable(correction.earlier):
+        raise RuleBrokenError(why)
+    draft = correction.draft
+    if keeps_old_figure(draft.paragraphs or draft.item.minute, correction.earlier.text, draft.text):
+        raise RuleBrokenError(_("The text of the minutes still has the old figure. Correct it there too."))
+
+
 def _list_rules_to_check(meeting: Meeting) -> Sequence[RuleProfile]:
     rules = list_rules(meeting)
     if choose_for(ORDINARY, rules) is None:
@@ -409,15 +438,25 @@ def check_settleable(vote: Vote, meeting: Meeting) -> None:
 
 
 def check_decisions_confirmed(meeting: Meeting) -> None:
-    """Refuse to approve minutes while a decision waits, or a corrected attendance list no longer bears one out."""
+    """Refuse to approve minutes while a decision waits, or their text or attendance list no longer bears one out.
+
+    A correction may still wait, because it can be confirmed with the minutes. See ``check_corrections_confirmed``.
+    """
     written = list_decided(meeting.id)
-    if items := dict.fromkeys(decided.item for decided in written if decided.decision is None):
-        waiting = [item.position if meeting.numbers_its_items else item.shown_title for item in items]
-        raise RuleBrokenError(
-            _("The decisions must be confirmed first. Items still waiting: %(items)s.", items=waiting)
-        )
-    for decided in written:
-        if Shortfall.ATTENDANCE in decided.result.shortfalls and not decided.annulled_at:
+    corrections = pair_corrections(written)
+    in_correction = {decided for each in corrections for decided in (each.earlier, each.draft)}
+    others = [decided for decided in written if decided not in in_correction and not decided.annulled_at]
+    _refuse_drafts(meeting, others)
+    latest = latest_by_item(list_minuted_documents(meeting)).values()
+    for decided in others:
+        if decided.decision and has_lost_paragraph(decided, latest):
+            raise RuleBrokenError(
+                _(
+                    "The paragraph of decision %(number)s has changed. Correct the decision from its page first.",
+                    number=decided.decision.number,
+                )
+            )
+        if Shortfall.ATTENDANCE in decided.result.shortfalls:
             raise RuleBrokenError(
                 _(
                     "The attendance has changed, and no longer supports the decision under item %(item)s. Undo that"
@@ -425,3 +464,16 @@ def check_decisions_confirmed(meeting: Meeting) -> None:
                     item=decided.item.position,
                 )
             )
+
+
+def check_corrections_confirmed(meeting: Meeting) -> None:
+    """Refuse to seal minutes while the correction of a decision waits."""
+    _refuse_drafts(meeting, list_decided(meeting.id))
+
+
+def _refuse_drafts(meeting: Meeting, written: Sequence[ItemDecision]) -> None:
+    if items := dict.fromkeys(decided.item for decided in written if decided.decision is None):
+        waiting = [item.position if meeting.numbers_its_items else item.shown_title for item in items]
+        raise RuleBrokenError(
+            _("The decisions must be confirmed first. Items still waiting: %(items)s.", items=waiting)
+        )

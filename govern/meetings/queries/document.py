@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from sqlalchemy import Select, exists, or_, select
-from sqlalchemy.orm import aliased, joinedload
+from sqlalchemy.orm import aliased
 
 from govern.database import fetch
 from govern.extensions import db
@@ -25,7 +25,7 @@ from govern.meetings.queries.access import readable_items, readable_meetings, wh
 from govern.meetings.queries.hidden_items import hidden_items
 from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.rules.access import may_oversee_meeting, may_read_minutes
-from govern.meetings.rules.differences import follow_paragraph
+from govern.meetings.rules.differences import follow_passage
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.marks import Notes
 from govern.services.files.models import StoredFile
@@ -77,6 +77,12 @@ def latest_by_item(documents: Iterable[MinutesDocument]) -> dict[int | None, Min
     """Return the last of these for each item, and first, under None, the last main document."""
     in_order = sorted(documents, key=lambda document: (document.item_id or 0, document.id))
     return {document.item_id: document for document in in_order}
+
+
+def list_latest_for(writer: Actor, meeting: Meeting) -> list[MinutesDocument]:
+    """Return the documents against which somebody checks a decision. Only the secretariat's may be unsent."""
+    documents = list_minutes_documents(meeting) if writer.is_staff else list_minuted_documents(meeting)
+    return list(latest_by_item(documents).values())
 
 
 def pair_versions(documents: Iterable[MinutesDocument]) -> list[DocumentVersion]:
@@ -167,10 +173,14 @@ def get_notes(meeting_id: int) -> Notes:
 
 
 def list_marked_entries(lines: Iterable[ItemLine]) -> list[ItemDecision | ActionItem]:
-    """Return the decisions and tasks that were made from paragraphs of a document."""
+    """Return the decisions and tasks that were made from paragraphs. A correction stands for what it replaces."""
     entries: list[ItemDecision | ActionItem] = []
     for line in lines:
-        entries += [decided for decided in line.decided if not decided.annulled_at]
+        replaced = {decided.replaces_number for decided in line.decided}
+        for decided in line.decided:
+            is_replaced = decided.decision is not None and decided.decision.number in replaced
+            if not decided.annulled_at and not is_replaced:
+                entries.append(decided)
         entries += line.agreed
     return [entry for entry in entries if entry.paragraphs]
 
@@ -178,36 +188,44 @@ def list_marked_entries(lines: Iterable[ItemLine]) -> list[ItemDecision | Action
 def list_touched_entries(
     entries: Iterable[ItemDecision | ActionItem], latest: Iterable[MinutesDocument]
 ) -> list[ItemDecision | ActionItem]:
-    """Return the decisions and tasks with a paragraph that is no longer in these documents or the typed text."""
     documents = list(latest)
-    touched = []
-    for entry in entries:
-        paragraphs = entry.paragraphs.splitlines()
-        is_typed = set(paragraphs).issubset(entry.item.minute.splitlines())
-        if not is_typed and not _has_passage(documents, paragraphs):
-            touched.append(entry)
-    return touched
+    return [entry for entry in entries if has_lost_paragraph(entry, documents)]
 
 
-def is_decision_reworded(decision_id: int) -> bool:
-    """Return whether the minutes have changed the paragraph from which a decision in the register was made."""
-    statement = select(ItemDecision).where(ItemDecision.decision_id == decision_id, ItemDecision.paragraphs != "")
-    decided = db.session.scalar(statement.options(joinedload(ItemDecision.item).joinedload(AgendaItem.meeting)))
-    if decided is None:
+def has_lost_paragraph(entry: ItemDecision | ActionItem, latest: Iterable[MinutesDocument]) -> bool:
+    """Return whether it was made from paragraphs that are no longer in these documents or the typed text."""
+    paragraphs = entry.paragraphs.splitlines()
+    is_typed = set(paragraphs).issubset(entry.item.minute.splitlines())
+    return not is_typed and not _has_passage(latest, paragraphs)
+
+
+def is_decision_reworded(decided: ItemDecision) -> bool:
+    """Return whether the minutes have changed the paragraph from which a standing decision was made.
+
+    That is so while its correction waits, and in minutes that were sealed before they had to agree.
+    """
+    if not decided.paragraphs or decided.annulled_at:
         return False
-    latest = latest_by_item(list_minuted_documents(decided.item.meeting))
-    return bool(list_touched_entries([decided], latest.values()))
+    return has_lost_paragraph(decided, latest_by_item(list_minuted_documents(decided.item.meeting)).values())
 
 
 def find_paragraphs_now(entry: ItemDecision | ActionItem) -> str:
     """Return its paragraphs as the latest documents word them, for when somebody has checked it against those."""
-    documents = latest_by_item(list_minutes_documents(entry.item.meeting)).values()
-    present = {paragraph for document in documents for paragraph in document.paragraphs}
-    followed = [each if each in present else follow_paragraph(each, present) for each in entry.paragraphs.splitlines()]
-    if _has_passage(documents, followed):
-        return "\n".join(followed)
-    # They no longer stand together, so the one that says most is kept.
-    return max(followed, key=len, default="")
+    return follow_paragraphs(entry, latest_by_item(list_minutes_documents(entry.item.meeting)).values())
+
+
+def follow_paragraphs(
+    entry: ItemDecision | ActionItem, latest: Iterable[MinutesDocument], taken: Collection[str] = ()
+) -> str:
+    """Return what its paragraphs have become, or "" if they have gone. ``taken`` are those of other entries."""
+    documents = list(latest)
+    if not has_lost_paragraph(entry, documents):
+        return entry.paragraphs
+    # The document of another item has other readers.
+    texts = [document.paragraphs for document in documents if document.item_id in {None, entry.item_id}]
+    if isinstance(entry, ItemDecision):
+        texts.append([line for line in entry.item.minute.splitlines() if line.strip()])
+    return "\n".join(follow_passage(entry.paragraphs.splitlines(), texts, taken))
 
 
 def _has_passage(documents: Iterable[MinutesDocument], paragraphs: Sequence[str]) -> bool:

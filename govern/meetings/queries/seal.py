@@ -1,6 +1,7 @@
 """What is sealed of approved minutes, and whether they still match their hash."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import datetime
 from json import loads
 from typing import Any
@@ -23,6 +24,7 @@ from govern.meetings.queries.approval import find_writer, list_approved_by
 from govern.meetings.queries.attendance import find_replaced, list_handovers, list_with_movements, vote_of
 from govern.meetings.queries.conflicts import conflicts_of_meeting
 from govern.meetings.queries.decided import decided_by_item
+from govern.meetings.queries.decided_corrections import list_unprinted
 from govern.meetings.queries.document import (
     latest_by_item,
     list_marked_entries,
@@ -129,8 +131,11 @@ def facts_of(minutes: Minutes) -> dict[str, Any]:
 
     if touched := list_touched_entries(list_marked_entries(minutes.lines), latest_by_item(minutes.documents).values()):
         # These may now say something else than the document, and neither the sheet nor an extract may hide that.
-        facts["reworded_decisions"] = [entry.id for entry in touched if isinstance(entry, ItemDecision)]
         facts["reworded_tasks"] = [entry.id for entry in touched if isinstance(entry, ActionItem)]
+
+    if unprinted := [key for line in minutes.lines for key in list_unprinted(line.decided)]:
+        # The words of a corrected decision stay in the register alone. Minutes sealed without this key keep them.
+        facts["unprinted_decisions"] = unprinted
 
     if substitutes := [[line.name, holder.name] for line in minutes.attendance if (holder := find_replaced(line))]:
         facts["substitutes"] = substitutes
@@ -238,6 +243,7 @@ def parts_of(minutes: Minutes) -> seal.Parts:
     particulars = facts.pop("votes", {})
     reworded_decisions = facts.pop("reworded_decisions", ())
     reworded_tasks = facts.pop("reworded_tasks", ())
+    unprinted = facts.pop("unprinted_decisions", ())
     duties = {row.duty.value: row.name for row in minutes.attendance if row.duty}
     parts = {
         seal.HEAD: _head(meeting) | _plain(meeting, IN_NOTICE) | facts | {"duties": duties},
@@ -247,7 +253,8 @@ def parts_of(minutes: Minutes) -> seal.Parts:
     for line in minutes.lines:
         minuted = [vote for vote in line.votes if is_minuted(meeting, line, vote)]
         votes = [_vote(meeting, vote) | particulars.get(str(vote.vote.id), {}) for vote in minuted]
-        part = _item(minutes, line) | {"votes": votes}
+        printed = [decided for decided in line.decided if decided.id not in unprinted]
+        part = _item(minutes, replace(line, decided=printed)) | {"votes": votes}
         reworded = [decided.title for decided in line.decided if decided.id in reworded_decisions]
         reworded += [agreed.title for agreed in line.agreed if agreed.id in reworded_tasks]
         if reworded:

@@ -5,6 +5,7 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.meetings.actions import corrections, revisions
+from govern.meetings.actions.decided_corrections import follow_minutes
 from govern.meetings.forms.minutes import (
     THE_DOCUMENT,
     YES,
@@ -75,6 +76,7 @@ def answer_correction(correction: Correction) -> Response:
             seen_mark=form.written_on.data or "",
             change=form.change if isinstance(form, ListAnswerForm) else None,
         )
+        follow_minutes(actor(), correction.meeting)
 
     if submitted(form, act, _("The correction request has been answered. The person who made it will get an email.")):
         return redirect(url_for(".minutes", meeting_id=correction.meeting.id, _anchor="corrections"), code=303)
@@ -104,11 +106,12 @@ def correct_minute(agenda_item: AgendaItem) -> Response:
     if request.method == "GET" and item.minutes_state is not MinutesState.CIRCULATED:
         return redirect(minutes_url, code=303)
     form = editing(CorrectedMinuteForm, obj=item)
-    if submitted(
-        form,
-        lambda: corrections.correct_minute(actor(), item, text_value(form.minute)),
-        _("The minutes have been corrected."),
-    ):
+
+    def act() -> None:
+        corrections.correct_minute(actor(), item, text_value(form.minute))
+        follow_minutes(actor(), item.meeting)
+
+    if submitted(form, act, _("The minutes have been corrected.")):
         return redirect(minutes_url, code=303)
     return page("meetings/correct_minute.html", form=form, item=item)
 

@@ -1,4 +1,4 @@
-"""Writing, editing and deleting a decision under an agenda item."""
+"""Writing, editing, correcting and deleting a decision under an agenda item."""
 
 from dataclasses import asdict
 
@@ -11,11 +11,19 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions import decided as actions
+from govern.meetings.actions.decided_corrections import correct_decided
 from govern.meetings.actions.minuted_elections import mark_seats_checked
 from govern.meetings.forms.decided import DecidedForm, StatedFiguresForm
 from govern.meetings.models import AgendaItem, ItemDecision
-from govern.meetings.queries.decided import IS_SETTLED, get_decided, list_replaceable
+from govern.meetings.queries.decided import IS_SETTLED, get_decided, list_decided, list_replaceable
 from govern.meetings.queries.decided_checks import list_offered_rules
+from govern.meetings.queries.decided_corrections import (
+    ProposedWords,
+    find_correction,
+    propose_words,
+    why_not_correctable,
+)
+from govern.meetings.queries.document import has_lost_paragraph, list_latest_for
 from govern.meetings.queries.meetings import get_item
 from govern.meetings.queries.papers import may_read_papers
 from govern.meetings.queries.votes import list_free_votes, list_votes, list_waiting_drafts
@@ -25,6 +33,7 @@ from govern.meetings.rules.access import may_manage_meetings, may_oversee_meetin
 from govern.meetings.rules.minutes import check_unapproved
 from govern.people.bodies.queries import list_bodies
 from govern.people.bodies.rules import BodyKind
+from govern.texts.differences import list_differences
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.lists import in_state
@@ -36,7 +45,7 @@ from govern.web.pages import page
 
 
 def may_edit_decided(reader: Actor, decided: ItemDecision) -> bool:
-    """The secretariat and chairs may edit a decision in the minutes until it is confirmed."""
+    """The secretariat and chairs may edit a decision in the minutes. Once it is confirmed, that corrects it."""
     return may_oversee_meeting(reader, decided.item) and may_read_papers(reader, decided.item)
 
 
@@ -80,24 +89,54 @@ def new_decided(agenda_item: AgendaItem) -> Response:
 @bp.route("/decided/<int:decided_id>/edit", methods=["GET", "POST"])
 @allow(may_edit_decided, decided=get_decided)
 def edit_decided(decided: ItemDecision) -> Response:
+    """Edit a draft. For a confirmed decision, write the draft that corrects it."""
     item = decided.item
-    form = editing(DecidedForm, **_to_fields(decided))
-    # A chair may have a conflict of interest in another item.
-    form.offer_replaceable(list_replaceable(item.meeting_id, by=decided), is_new=False, with_words=actor().is_staff)
+    is_confirmed = decided.decision is not None
+    correction = find_correction(decided)
+    if correction and is_confirmed and request.method == "GET":
+        return redirect(url_for(".edit_decided", decided_id=correction.draft.id), code=303)
+    latest = list_latest_for(actor(), item.meeting)
+    proposed = propose_words(decided, latest, list_decided(item.meeting_id))
+    form = editing(DecidedForm, **_to_fields(decided, proposed))
+    if not is_confirmed:
+        # A chair may have a conflict of interest in another item.
+        replaceable = list_replaceable(item.meeting_id, by=decided)
+        form.offer_replaceable(replaceable, is_new=False, with_words=actor().is_staff)
     rules = _offer_rules(form, item)
+    earlier = correction.earlier if correction else decided
+    why_fixed = "" if decided.vote_id and not is_confirmed else why_not_correctable(earlier)
 
     def act() -> None:
-        actions.edit_decided(actor(), decided, form.to_draft(decided.vote_id))
-        actions.close_item(actor(), item, closed=bool(form.confidential.data))
+        if is_confirmed:
+            correct_decided(actor(), decided, form.to_draft(None))
+        elif why_fixed:
+            raise RuleBrokenError(why_fixed)
+        else:
+            actions.edit_decided(actor(), decided, form.to_draft(decided.vote_id))
+            actions.close_item(actor(), item, closed=bool(form.confidential.data))
         actions.ask_to_confirm(item.meeting)
 
     if submitted(form, act, _("The decision has been saved. It takes effect once it is confirmed.")):
         return _go_back(item)
     if not form.errors:
-        actions.check_unconfirmed(decided)
-    vote = get_any_vote_detail(decided.vote_id) if decided.vote_id else None
+        check_unapproved(item.state, item.minutes_state)
+        if decided.annulled_at:
+            raise RuleBrokenError(_("This decision is not confirmed, or has been undone."))
+        if why_fixed and not (is_confirmed and has_lost_paragraph(decided, latest)):
+            raise RuleBrokenError(why_fixed)
+    settled_id = None if is_confirmed else decided.vote_id
+    if why_fixed:
+        settled_id = earlier.vote_id
     return page(
-        "meetings/edit_decided.html", form=form, item=item, vote=vote, prepared=(), rules=rules, decided=decided
+        "meetings/edit_decided.html",
+        form=form,
+        item=item,
+        vote=get_any_vote_detail(settled_id) if settled_id else None,
+        prepared=(),
+        rules=rules,
+        decided=decided,
+        why_fixed=why_fixed,
+        paragraph_differences=list_differences(earlier.paragraphs, proposed.paragraphs),
     )
 
 
@@ -160,18 +199,19 @@ def _list_prepared(item: AgendaItem) -> list[VoteDetail]:
     return [VoteDetail.of(row) for row in db.session.execute(statement.order_by(Vote.id))]
 
 
-def _to_fields(decided: ItemDecision) -> dict[str, object]:
-    result = decided.result
+def _to_fields(decided: ItemDecision, proposed: ProposedWords) -> dict[str, object]:
+    result = proposed.result
     values: dict[str, object] = {
-        "outcome": result.outcome.value,
+        "outcome": None if proposed.lacks_outcome else result.outcome.value,
         "weighted": result.weighted,
         "secret": result.secret,
         "inquorate": decided.inquorate,
         "replaces": decided.replaces_number or "",
         "confidential": decided.item.confidential,
     }
-    if decided.vote_id is None:
-        values |= {"text": decided.text, "title": decided.title, "mover": decided.mover, "rule": decided.profile_id}
+    if decided.vote_id is None or decided.decision:
+        rule_id = decided.vote.profile_id if decided.vote else decided.profile_id
+        values |= {"text": proposed.text, "title": proposed.title, "mover": decided.mover, "rule": rule_id}
     if result.figures:
         values |= asdict(result.figures)
     return values

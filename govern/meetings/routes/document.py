@@ -10,6 +10,7 @@ from govern.kernel import messages
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
 from govern.kernel.writing import MEGABYTE
+from govern.meetings.actions.decided_corrections import follow_minutes
 from govern.meetings.actions.document import add_document, read_document, remove_document
 from govern.meetings.actions.minutes import write_other_text
 from govern.meetings.forms.document import DocumentForm, OtherTextForm
@@ -144,7 +145,12 @@ def document_page(document: MinutesDocument) -> Response:
 def remove(document: MinutesDocument) -> Response:
     form = PlainForm()
     meeting = document.meeting
-    if submitted(form, lambda: remove_document(actor(), document), _("Removed.")):
+
+    def act() -> None:
+        remove_document(actor(), document)
+        follow_minutes(actor(), meeting)
+
+    if submitted(form, act, _("Removed.")):
         endpoint = ".minutes" if meeting.approved_at else ".preview_minutes"
         return redirect(url_for(endpoint, meeting_id=meeting.id), code=303)
     return page("meetings/remove_document.html", form=form, document=document, meeting=meeting)

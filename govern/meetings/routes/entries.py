@@ -1,16 +1,21 @@
 """How the pages of a document name the decisions and tasks that have been entered."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from flask import url_for
 from flask_babel import gettext as _
 
 from govern.meetings.models import ActionItem, ItemDecision, MinutesDocument
+from govern.meetings.queries.decided_corrections import list_unprinted, propose_words
 from govern.meetings.queries.document import list_marked_entries, list_touched_entries
 from govern.meetings.queries.item_lines import ItemLine
+from govern.meetings.routes.blueprint import bp
+from govern.texts.differences import Difference, list_differences
 from govern.voting.votes.rules.main_document import document_of
 from govern.web.access import actor
+
+bp.add_app_template_global(list_unprinted)
 
 
 class EntryLink(NamedTuple):
@@ -54,6 +59,23 @@ def list_unmarked_entries(lines: Iterable[ItemLine]) -> list[str]:
     return words
 
 
-def describe_touched(lines: Iterable[ItemLine], latest: Iterable[MinutesDocument]) -> list[EntryLink]:
+class TouchedEntries(NamedTuple):
+    """The entries whose paragraph has changed. Each decision comes with the changes that this proposes for it."""
+
+    decisions: list[tuple[EntryLink, list[Difference]]]
+    tasks: list[EntryLink]
+
+
+def describe_touched(lines: Sequence[ItemLine], latest: Iterable[MinutesDocument]) -> TouchedEntries:
+    documents = list(latest)
+    written = [decided for line in lines for decided in line.decided]
     readable = [line for line in lines if not line.hidden]
-    return [_describe_entry(entry) for entry in list_touched_entries(list_marked_entries(readable), latest)]
+    touched = TouchedEntries([], [])
+    for entry in list_touched_entries(list_marked_entries(readable), documents):
+        link = _describe_entry(entry)
+        if isinstance(entry, ActionItem):
+            touched.tasks.append(link)
+        else:
+            differences = list_differences(entry.text, propose_words(entry, documents, written).text)
+            touched.decisions.append((link._replace(href=url_for(".edit_decided", decided_id=entry.id)), differences))
+    return touched

@@ -14,6 +14,7 @@ from govern.meetings.forms.minutes import THE_DOCUMENT, AddendumForm, Correction
 from govern.meetings.models import Correction, Meeting
 from govern.meetings.queries.approval import SigningCase, find_signatory, revision_mark
 from govern.meetings.queries.confirmers import list_approval_confirmers
+from govern.meetings.queries.decided_corrections import list_own_corrections
 from govern.meetings.queries.document import IN_DOUBT, latest_by_item, pair_versions
 from govern.meetings.queries.document_tasks import list_made_tasks
 from govern.meetings.queries.meetings import get_meeting
@@ -87,7 +88,7 @@ def show_minutes(meeting: Meeting, form: FlaskForm | None = None) -> Response:
         withheld=_list_withheld(found),
         versions=pair_versions(found.readable),
         list_differences=list_differences,
-        **_describe_confirming(meeting),
+        **_describe_confirming(meeting, found),
         **document,
     )
 
@@ -104,14 +105,20 @@ def _list_withheld(found: Minutes) -> list[Correction]:
     return withheld
 
 
-def _describe_confirming(meeting: Meeting) -> dict[str, Any]:
+def _describe_confirming(meeting: Meeting, found: Minutes) -> dict[str, Any]:
     """Return who must confirm minutes that a meeting approved as corrected, if they wait for that."""
     if meeting.corrected_for_id is None or meeting.approved_at is not None:
         return {}
     deciding = get_meeting(meeting.corrected_for_id)
     confirmers = [user for user, _role in list_approval_confirmers(meeting, deciding)]
+    written = [decided for line in found.lines for decided in line.decided]
+    own = list_own_corrections(
+        actor(), [decided for line in found.lines if not line.hidden for decided in line.decided]
+    )
     return {
         "deciding": deciding,
+        "own_corrections": own,
+        "waits_for_others": sum(decided.decision is None for decided in written) > len(own),
         "confirmers": confirmers[:MOST_ASKED],
         "may_confirm": any(user.id == actor().user_id for user in confirmers),
         "revision_mark": revision_mark(meeting),

@@ -12,7 +12,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
 from govern.meetings.models import ItemDecision
-from govern.meetings.queries.decided import select_standing_replacement
+from govern.meetings.queries.decided import find_decided, select_standing_replacement
 from govern.meetings.queries.document import is_decision_reworded
 from govern.meetings.queries.lists import items_of_vote
 from govern.overview.queries.register import states_on
@@ -53,6 +53,8 @@ class Dossier:
     hidden: bool
     """The reader has a conflict of interest, and sees only the title, the grounds and the result with its count."""
     state: DecisionState
+    decided: ItemDecision | None = None
+    """The line of the minutes from which it comes."""
     is_reworded: bool = False
     """Its paragraph in the minutes was changed afterwards."""
 
@@ -159,10 +161,11 @@ def load_dossier(
     reader_of_drafts = None if official else actor
     items = items_of_vote(decision.vote_id, reader_of_drafts, barred)
     tasks = _readable_among(actor, tasks_behind(decision, reviews, items))
-    is_reworded = decision.stated is not None and is_decision_reworded(decision.id)
+    decided = find_decided(decision.id) if decision.stated else None
     return replace(
         dossier,
-        is_reworded=is_reworded,
+        decided=decided,
+        is_reworded=decided is not None and is_decision_reworded(decided),
         reviews=reviews,
         items=items,
         tasks=tasks,

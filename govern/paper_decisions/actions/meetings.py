@@ -9,8 +9,9 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, sha256_hex
-from govern.kernel.errors import RuleBrokenError
+from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.meetings.actions.decided_corrections import keep_decision
 from govern.meetings.actions.item_votes import link_vote
 from govern.meetings.actions.minuted_elections import note_election
 from govern.meetings.models import ItemDecision, Meeting
@@ -20,6 +21,7 @@ from govern.meetings.queries.decided_checks import CheckedDecision, DecisionChec
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.papers import may_read_papers
 from govern.paper_decisions.actions.entering import lock_numbers
+from govern.paper_decisions.actions.undoing import annul_corrected
 from govern.paper_decisions.rules import NewDecision
 from govern.services.audit.actions import record
 from govern.services.cluster.actions import draw_number
@@ -37,8 +39,11 @@ from govern.voting.votes.rules.decisions import SERIES
 from govern.voting.votes.rules.lifecycle import decision_number
 
 
-def confirm_decisions(actor: Actor, meeting: Meeting, seen: Collection[str]) -> None:
-    """Confirm the decisions whose marks are in ``seen``, or none if one of them no longer reads as it was shown."""
+def confirm_decisions(actor: Actor, meeting: Meeting, seen: Collection[str], same: Collection[str] = ()) -> None:
+    """Confirm the decisions whose marks are in ``seen``, or none if one of them no longer reads as it was shown.
+
+    ``same``: the numbers of decisions that stay as they are, because their new paragraph means the same.
+    """
     lock_numbers()
     db.session.refresh(meeting, with_for_update=True)
     for draft in list_decided(meeting.id, IS_DRAFT):
@@ -47,6 +52,9 @@ def confirm_decisions(actor: Actor, meeting: Meeting, seen: Collection[str]) -> 
     chosen = [waiting for waiting in list_waiting_decisions(meeting) if waiting.checked.mark in seen]
     if not chosen or len(chosen) != len(seen):
         raise RuleBrokenError(_("The decisions have changed since you opened this page. Read them again."))
+    chosen = [waiting for waiting in chosen if _is_answered(waiting.checked, same)]
+    if not chosen:
+        raise InputError(_("Tick the box if the meaning is the same. If it is not, tell the secretariat."))
     checker = DecisionChecker(meeting)
     for waiting in chosen:
         # Asked anew for each, because two decisions together may break a limit that neither breaks alone.
@@ -55,8 +63,22 @@ def confirm_decisions(actor: Actor, meeting: Meeting, seen: Collection[str]) -> 
         decided = waiting.checked.decided
         if not waiting.waits_for(actor.user_id) or not may_read_papers(actor, decided.item):
             raise RuleBrokenError(_("Somebody else must confirm this decision."))
+        correction = waiting.checked.correction
+        if correction and not may_read_papers(actor, correction.earlier.item):
+            raise RuleBrokenError(_("Somebody else must confirm this decision."))
+        if correction and correction.has_new_paragraph and correction.number in same:
+            keep_decision(actor, correction)
+            continue
         decided.attended = canonical_text([line.id for line in checker.came])
         _confirm(actor, waiting.checked)
+        if correction:
+            annul_corrected(actor, correction.earlier, by=decided)
+
+
+def _is_answered(checked: CheckedDecision, same: Collection[str]) -> bool:
+    """Return False for a draft without new words, unless the confirmer says that the meaning is the same."""
+    correction = checked.correction
+    return correction is None or not correction.keeps_words or correction.number in same
 
 
 def _confirm(actor: Actor, checked: CheckedDecision) -> None:

@@ -5,9 +5,10 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings.actions.decided import ask_to_confirm
+from govern.meetings.actions.decided import ask_to_confirm, drop_draft
 from govern.meetings.models import ItemDecision
 from govern.meetings.queries.decided import find_decided
+from govern.meetings.queries.decided_corrections import find_correction
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.paper_decisions.actions.confirming import check_reads_all
 from govern.paper_decisions.actions.entering import lock_numbers
@@ -27,6 +28,7 @@ from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.queries.paper_votes import lock_paper_vote
 from govern.voting.votes.actions.annulling import annul
 from govern.voting.votes.models import PaperDecision
+from govern.voting.votes.queries.decisions import list_entries_behind
 from govern.voting.votes.queries.votes import lock_vote
 
 
@@ -78,6 +80,10 @@ def undo(actor: Actor, paper_vote: PaperVote) -> None:
     _check_nothing_rests_on(paper_vote)
     decided = _find_in_minutes(paper_vote)
     if decided and decided.decision:
+        correction = find_correction(decided)
+        if correction and correction.keeps_words and correction.has_new_paragraph:
+            # That draft only asked about the meaning of a paragraph.
+            drop_draft(actor, correction.draft)
         # Its number is one of the series and stands in the minutes, so it stays taken.
         lock_vote(decided.decision.vote_id)
         annul(actor, decided.decision, reason=paper_vote.undo_reason or in_cluster_language(_("Entered by mistake.")))
@@ -85,16 +91,35 @@ def undo(actor: Actor, paper_vote: PaperVote) -> None:
         ask_to_confirm(decided.item.meeting)
     else:
         _remove_entries(actor, paper_vote)
-    paper_vote.undone_at = clock.now()
-    paper_vote.undone_by = actor.signature
-    db.session.flush()
-    record(actor, "paper_vote.undone", "paper_vote", paper_vote.id, after={"title": paper_vote.title})
+    _mark_undone(actor, paper_vote)
     taken_back.send(actor, paper_vote)
     tell_asker_of_agreement(actor, describe_paper_request(paper_vote))
     # An annulment tells the body itself.
     only_body_knew = decided and (not decided.result.binds_members or decided.item.body_kind is BodyKind.ASSEMBLY)
     if not paper_vote.earlier and not only_body_knew:
         _tell_members(paper_vote)
+
+
+def annul_corrected(actor: Actor, earlier: ItemDecision, *, by: ItemDecision) -> None:
+    """Annul a decision in the minutes whose correction the actor has just confirmed. Its writer is the first person."""
+    if earlier.decision is None or by.decision is None:
+        raise AssertionError("both decisions are confirmed")
+    lock_vote(earlier.decision.vote_id)
+    reason = in_cluster_language(_("Corrected by decision %(number)s.", number=by.decision.number))
+    annul(actor, earlier.decision, reason=reason, corrected=True)
+    for entry in list_entries_behind(earlier.decision.id):
+        paper_vote = lock_paper_vote(entry.paper_vote_id)
+        paper_vote.undo_asked_by_id = by.written_by_id
+        paper_vote.undo_asked_by = by.written_by
+        paper_vote.undo_reason = reason
+        _mark_undone(actor, paper_vote)
+
+
+def _mark_undone(actor: Actor, paper_vote: PaperVote) -> None:
+    paper_vote.undone_at = clock.now()
+    paper_vote.undone_by = actor.signature
+    db.session.flush()
+    record(actor, "paper_vote.undone", "paper_vote", paper_vote.id, after={"title": paper_vote.title})
 
 
 def _remove_entries(actor: Actor, paper_vote: PaperVote) -> None:

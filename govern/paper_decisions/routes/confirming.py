@@ -8,7 +8,9 @@ from werkzeug.wrappers import Response
 
 from govern.kernel import messages
 from govern.kernel.actor import Actor
+from govern.meetings.queries.decided import find_decided
 from govern.meetings.rules.competition import sensitive_words
+from govern.meetings.rules.lifecycle import MinutesState
 from govern.paper_decisions.actions import confirming, undoing
 from govern.paper_decisions.actions.entering import ask_with_minutes
 from govern.paper_decisions.forms import UndoForm
@@ -93,7 +95,7 @@ def _show(paper_vote: PaperVote, form: UndoForm) -> Response:
         unreached=list_unreached_members(today_here()) if tells_members else [],
         kept_by=kept_by,
         outcomes=OUTCOMES,
-        undoes=paper_vote.stands and may_confirm_paper_vote(actor()),
+        undoes=paper_vote.stands and may_confirm_paper_vote(actor()) and not _is_in_approved_minutes(entries),
         asked=describe_paper_request(paper_vote, open_to_all=not any(entry.confidential for entry in entries)),
         reads_minutes=MINUTES.may_read(actor(), paper_vote),
         has_minutes=bool(papers_of(paper_votes.MINUTES, paper_vote.id)),
@@ -102,6 +104,11 @@ def _show(paper_vote: PaperVote, form: UndoForm) -> Response:
         settles=waits and may_confirm_paper_vote(actor()),
         own=paper_vote.entered_by_id == actor().user_id,
     )
+
+
+def _is_in_approved_minutes(entries: Sequence[PaperDecision]) -> bool:
+    decided = find_decided(entries[0].decision_id) if len(entries) == 1 else None
+    return decided is not None and decided.item.minutes_state is MinutesState.APPROVED
 
 
 @bp.post("/<int:paper_vote_id>/confirm")

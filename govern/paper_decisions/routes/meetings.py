@@ -6,10 +6,14 @@ from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.extensions import db
+from govern.meetings.actions.approval import confirm_corrected
+from govern.meetings.actions.decided import ask_to_confirm_minutes
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.access import readable_items
 from govern.meetings.queries.attendance import list_with_movements
 from govern.meetings.queries.confirmers import list_waiting_decisions
+from govern.meetings.queries.decided import list_decided
+from govern.meetings.queries.decided_corrections import list_own_corrections
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.reach import reach_of_meeting
 from govern.meetings.rules.access import may_check_decisions, may_oversee_meeting, may_release_items
@@ -27,10 +31,26 @@ from govern.web.pages import page
 @meetings_bp.route("/<int:meeting_id>/decisions", methods=["GET", "POST"])
 @allow(may_check_decisions, meeting=get_meeting)
 def confirm(meeting: Meeting) -> Response:
+    """Confirm decisions. With ``minutes``, the mark of minutes approved as corrected, the same press seals those."""
     form = FlaskForm()
-    seen = request.form.get("seen", "").split()
-    if submitted(form, lambda: confirm_decisions(actor(), meeting, seen), _("Confirmed and added to the register.")):
-        return redirect(url_for("overview.decisions"), code=303)
+    minutes_href = url_for("meetings.minutes", meeting_id=meeting.id)
+    if request.method == "GET" and _confirms_with_minutes(meeting):
+        return redirect(minutes_href, code=303)
+
+    def act() -> None:
+        confirm_decisions(actor(), meeting, request.form.get("seen", "").split(), request.form.getlist("same"))
+        if "minutes" in request.form:
+            confirm_corrected(actor(), meeting, request.form["minutes"])
+        ask_to_confirm_minutes(actor(), meeting)
+
+    if "minutes" in request.form:
+        done = _("The minutes have been approved and can no longer be changed.")
+    elif "same" in request.form:
+        done = _("Saved.")
+    else:
+        done = _("Confirmed and added to the register.")
+    if submitted(form, act, done):
+        return redirect(minutes_href if meeting.corrected_for_id else url_for("overview.decisions"), code=303)
 
     items = readable_items(actor(), barred_for(actor())).where(AgendaItem.meeting_id == meeting.id)
     readable = set(db.session.scalars(items))
@@ -44,6 +64,7 @@ def confirm(meeting: Meeting) -> Response:
         # Being asked to confirm opens no other part of the draft.
         waiting=waiting if oversees else own,
         own=own,
+        readable=readable,
         notice_missed=describe_notice_counts(reach_of_meeting(meeting).counts, is_final=True),
         somebody_left=any(line.out_since for line in list_with_movements(meeting.id)),
         oversees=oversees,
@@ -51,3 +72,15 @@ def confirm(meeting: Meeting) -> Response:
         blocking_sentences=blocking_sentences,
         find_named_purpose=find_named_purpose,
     )
+
+
+def _confirms_with_minutes(meeting: Meeting) -> bool:
+    """Return whether the minutes were approved as corrected, and only corrections for the reader wait in them.
+
+    The page of the minutes then has those, so that one press can confirm both.
+    """
+    if meeting.corrected_for_id is None or meeting.approved_at is not None:
+        return False
+    written = list_decided(meeting.id)
+    own = list_own_corrections(actor(), written)
+    return 0 < len(own) == sum(decided.decision is None for decided in written)

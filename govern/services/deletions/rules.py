@@ -52,7 +52,7 @@ USES = {
 LASTING_KEYS = frozenset(
     {"member", "category", "college", "membership_class", "licence", "user", "appointment", "body", "seat"}
     | {"department", "motion", "vote", "rule_profile", "meeting", "promise", "bank_account", "instrument"}
-    | {"standard_edition", "agenda_item", "paper", "minutes_document"}
+    | {"standard_edition", "agenda_item", "paper", "minutes_document", "item_decision"}
 )
 """Tables whose ids outlive a deletion in links, in the log, in imports or in the keys of emails."""
 

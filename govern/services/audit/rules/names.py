@@ -142,6 +142,7 @@ ACTIONS = {
     "decision.declared": _("Decision declared"),
     "decision.ended": _("Note on a decision no longer applies"),
     "decision.recorded": _("Decision in the minutes confirmed"),
+    "decided.meaning_kept": _("Changed paragraph found to mean the same"),
     "decided.seats_checked": _("Seats checked after a decision"),
     "decided.written": _("Decision in the minutes written or changed"),
     "decision.rescinded": _("Decision rescinded"),

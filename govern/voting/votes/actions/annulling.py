@@ -40,8 +40,13 @@ def annul_decision(actor: Actor, decision: Decision, *, reason: str) -> Annulmen
     return annul(actor, decision, reason=reason)
 
 
-def annul(actor: Actor, decision: Decision, *, reason: str, miscounted: bool = False) -> Annulment:
-    """Annul a result and undo what it brought into force. The caller has locked the vote and checked the actor."""
+def annul(
+    actor: Actor, decision: Decision, *, reason: str, miscounted: bool = False, corrected: bool = False
+) -> Annulment:
+    """Annul a result and undo what it brought into force. The caller has locked the vote and checked the actor.
+
+    ``corrected``: a decision has just taken its place, whose email says so.
+    """
     vote = get_vote(decision.vote_id)
     reason = reason.strip()
     if not reason:
@@ -69,7 +74,7 @@ def annul(actor: Actor, decision: Decision, *, reason: str, miscounted: bool = F
     record(actor, "decision.annulled", "decision", decision.id, after=after)
 
     # Nobody has been emailed the result of an amendment, or a miscount that is put right before the meeting ends.
-    if not decision.numbered or (miscounted and any(signals.miscounted.send(decision))):
+    if corrected or not decision.numbered or (miscounted and any(signals.miscounted.send(decision))):
         return annulment
 
     def write() -> mails.Letter:
