@@ -6,7 +6,7 @@ from govern.demo.founding import World
 from govern.demo.people import RECORDS
 from govern.tasks.actions.editing import edit_task, editable_fields_of
 from govern.tasks.actions.goals import judge_goal, set_goal
-from govern.tasks.actions.tasks import accept_task, complete_task
+from govern.tasks.actions.tasks import complete_task
 from govern.tasks.models import Task
 from govern.tasks.queries.goals import get_goal
 from govern.tasks.rules import Owner, aim_of
@@ -16,7 +16,6 @@ def plan(world: World) -> None:
     line = world.timeline
     tasks = dict[str, Task]()
     line.add_on(-200, 15, lambda: _set(world, tasks))
-    line.add_on(-198, 10, lambda: _accept(world, tasks))
     line.add_on(-62, 10, partial(_report, world, tasks, "M21", "312 requests by the end of the season."))
     line.add_on(-60, 10, lambda: _judge(world, tasks["M21"]))
     line.add_on(-20, 10, lambda: _name_line(world, tasks["M13"]))
@@ -44,11 +43,6 @@ def _set(world: World, tasks: dict[str, Task]) -> None:
         owner=Owner(member_id=world.members["M13"].id),
         judge=university,
     )
-
-
-def _accept(world: World, tasks: dict[str, Task]) -> None:
-    for owner, task in tasks.items():
-        accept_task(world.delegate(owner), task)
 
 
 def _name_line(world: World, task: Task) -> None:

@@ -21,7 +21,7 @@ from govern.meetings.queries.meetings import list_items
 from govern.meetings.rules.lifecycle import ItemKind, Mode, Presence
 from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
-from govern.tasks.actions.tasks import accept_task, complete_task
+from govern.tasks.actions.tasks import complete_task
 
 GOALS = Path(__file__).parent / "files" / "goals-2.pdf"
 COMMITTEE_MET = -30
@@ -98,8 +98,6 @@ def _minute_committee(record: Record) -> None:
 
 
 def _answer_tasks(record: Record) -> None:
-    for owner, task in record.tasks.items():
-        accept_task(record.world.delegate(owner), task)
     complete_task(record.world.delegate("M23"), record.tasks["M23"], note="They stand beside each comment.")
 
 

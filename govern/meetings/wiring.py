@@ -3,7 +3,7 @@
 from flask import Flask
 
 from govern.holdings import member_holdings
-from govern.meetings.actions.agreed import forget_mistake
+from govern.meetings.actions.agreed import correct_line, forget_mistake
 from govern.meetings.actions.calendar import INVITED, NOT_AWAITED, invitation, not_awaited
 from govern.meetings.actions.conflicts import lift_with_recusal
 from govern.meetings.actions.decided import ask_again
@@ -22,6 +22,7 @@ from govern.meetings.queries.reach import premise_of_meeting
 from govern.meetings.queries.schedule import SCHEDULE
 from govern.meetings.queries.seal import check_minutes
 from govern.meetings.queries.votes import check_item_allows_vote, check_words_not_called, list_waiting_votes
+from govern.meetings.routes.agreed import find_minuted_line
 from govern.meetings.routes.ballots import describe_sensitive_words
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.routes.document import ORIGINALS
@@ -47,7 +48,7 @@ from govern.services.audit.signals import checks
 from govern.services.documents.signals import kinds
 from govern.services.jobs.signals import daily_jobs, jobs
 from govern.services.notifications.signals import enclosures, premises
-from govern.tasks.signals import given_by_mistake, missed_goals_changed
+from govern.tasks.signals import given_by_mistake, minuted_line, minuted_wrongly, missed_goals_changed
 from govern.voting.votes.routes.page_parts import PagePart
 from govern.voting.votes.signals import (
     before_accepting_amendment,
@@ -97,6 +98,8 @@ def register(app: Flask) -> None:
     opening_parts.fill(app, {"competition": PagePart("meetings/sensitive.html", describe_sensitive_words)})
     closed_to_others.connect(app, hide_item_from_tasks)
     given_by_mistake.connect(app, forget_mistake)
+    minuted_line.fill(app, find_minuted_line)
+    minuted_wrongly.connect(app, correct_line)
     missed_goals_changed.connect(app, update_missed_goals_item)
     app.add_template_global(list_waiting_votes)
     app.add_template_global(list_decisions_on_dues)

@@ -82,7 +82,19 @@ class OwnerForm(FlaskForm):
 
     @property
     def chosen(self) -> Owner:
-        return owner_named(self.owner.data)
+        return share_named(self.owner.data).owner
+
+
+def share_named(text: str) -> Share:
+    """Return who a value of the form names: an owner as in ``owner_named``, or one of its people as in "body:2/9"."""
+    owner, _slash, person = text.partition("/")
+    return Share(owner_named(owner), int(person) if person else None)
+
+
+def key_of_share(share: Share) -> str:
+    if share.person_id is None:
+        return key_of(share.owner)
+    return f"{key_of(share.owner)}/{share.person_id}"
 
 
 def owner_named(text: str) -> Owner:
@@ -112,7 +124,9 @@ class LongerForm(FlaskForm):
 
 
 class ReassignForm(OwnerForm, EditForm):
-    note = TextAreaField(_l("Note to the new owner"), validators=[Length(max=LONGEST)])
+    """What earlier releases sent to hand a task on. No page shows it."""
+
+    note = TextAreaField(_l("Note"), validators=[Length(max=LONGEST)])
 
 
 class TaskForm(OwnerForm, EditForm):
@@ -134,7 +148,7 @@ class TaskForm(OwnerForm, EditForm):
 
 
 class OwnersStayForm(TaskForm):
-    """Corrects, in the minutes, a task that is shared or repeats."""
+    """What earlier releases sent to correct, in the minutes, a task that is shared or repeats."""
 
     owner = None  # type: ignore[assignment]  # as WTForms takes a field away
 
@@ -170,6 +184,11 @@ def offer_in_meeting(body_id: int, body_name: str) -> Offer:
     return offer._replace(body=fetch(Body, body_id))
 
 
+def offer_within(owner: Owner) -> Offer:
+    """Return one organisation and its people."""
+    return _with_people((), [(key_of(owner), name_of(owner))])
+
+
 def _with_people(circles: Sequence[tuple[str, str]], owners: Sequence[tuple[int | str, str]]) -> Offer:
     offered = {owner_named(str(key)) for key, _name in owners}
     people = []
@@ -177,6 +196,18 @@ def _with_people(circles: Sequence[tuple[str, str]], owners: Sequence[tuple[int 
         if own := {owner: name for owner, name in person.owners.items() if owner in offered}:
             people.append(person._replace(owners=own))
     return Offer(circles, owners, people)
+
+
+def list_choices(offer: Offer) -> list[SelectChoice]:
+    """Return the one list in which an owner is chosen. A person is in it once for each organisation they act for."""
+    choices = []
+    for person in offer.people:
+        for owner, name in person.owners.items():
+            label = f"{person.name} ({name or _('Secretariat')})"
+            choices.append(SelectChoice(key_of_share(Share(owner, person.id)), label, optgroup=_("People")))
+    choices += [SelectChoice(str(key), name, optgroup=_("Organisations")) for key, name in offer.owners]
+    choices += [SelectChoice(key, name, optgroup=_("Several owners")) for key, name in offer.circles]
+    return choices
 
 
 def _list_to_tick(people: Sequence[Person], body: Body) -> list[Person]:
@@ -197,7 +228,7 @@ def _list_to_tick(people: Sequence[Person], body: Body) -> list[Person]:
 class GivingForm(TaskForm):
     """A new task, which may be for a whole circle, name people, and repeat."""
 
-    person = SelectField(_l("Person"), default="")
+    person = SelectField(_l("Person"), default="")  # sent by the form of earlier releases
     people = SelectMultipleField(_l("Who does it"), coerce=int)
     outsider = StringField(_l("Somebody who is not in Govern"), validators=[Length(max=LONGEST_TITLE)])
     months = SelectField(
@@ -209,9 +240,11 @@ class GivingForm(TaskForm):
     owners: Sequence[Owner] = ()
 
     def fill(self, offer: Offer) -> None:
-        """Fill the lists. The first single owner stands first, so that nobody writes to all members by oversight."""
-        first, *others = (SelectChoice(str(key), name) for key, name in offer.owners)
-        self.owner.choices = [first, *(SelectChoice(key, name) for key, name in offer.circles), *others]
+        """Fill the lists. The first organisation is chosen, so that nobody writes to all members by oversight."""
+        # In the minutes, people are ticked beside this list.
+        self.owner.choices = list_choices(offer if offer.body is None else offer._replace(people=()))
+        if self.owner.data is None and self.owner.raw_data is None:
+            self.owner.data = str(offer.owners[0][0])
         self.offered = offer.people
         self.owners = [owner_named(str(key)) for key, _name in offer.owners]
         self.person.choices = [SelectChoice("", _("Nobody in particular"))]
@@ -244,13 +277,15 @@ class GivingForm(TaskForm):
         """Return the chosen owner or, if that was left at the secretariat, the first that the person acts for."""
         if self.owner.data == key_of(SECRETARIAT) or is_circle(self.owner.data):
             return next(offered for offered in self.owners if offered in person.owners)
-        return owner_named(self.owner.data)
+        return share_named(self.owner.data).owner
 
     @property
     def terms(self) -> Terms:
         circle = self.owner.data if is_circle(self.owner.data) else ""
         terms = Terms(circle, months=int(self.months.data), outsider=" ".join(text_value(self.outsider).split()))
         named = self.named
+        if not named and not circle:
+            return terms._replace(person_id=share_named(self.owner.data).person_id)
         if len(named) == 1:
             return terms._replace(person_id=named[0].id)
         return terms._replace(people=tuple(Share(self._owner_for(person), person.id) for person in named))
@@ -262,7 +297,9 @@ class EditTaskForm(EditForm):
     title = StringField(_l("What has to be done"), validators=[Required(), Length(max=LONGEST_TITLE)])
     detail = TextAreaField(_l("Details"), validators=[Length(max=LONGEST)])
     due_on = DayToCome(_l("Due"), validators=[Required()], may_pass=True)
-    person = SelectField(_l("Person"), default="")
+    owner = SelectField(_l("Owner"))
+    person = SelectField(_l("Person"))  # sent by the form of earlier releases
+    minutes = BooleanField(_l("Correct the minutes too"))
     months = SelectField(_l("Repeat"), choices=[SelectChoice(str(key), name) for key, name in REPEATS.items()])
     reach = RadioField(
         _l("What to change"),
@@ -296,11 +333,11 @@ class GoalForm(AimFields, TaskForm):
 
     owner = SelectField(_l("Owner"), validators=[Required()])
 
-    def offer(self, owners: Sequence[tuple[int | str, str]]) -> None:
+    def fill(self, offer: Offer) -> None:
         """Fill the lists; nobody is chosen beforehand."""
-        named = [SelectChoice("0", _l("Secretariat")), *(SelectChoice(str(key), name) for key, name in owners)]
-        self.owner.choices = [SelectChoice("", _l("Choose the owner")), *named]
-        self.judge.choices = [SelectChoice("", _l("Choose the judge")), *named]
+        self.owner.choices = [SelectChoice("", _("Choose the owner")), *list_choices(offer._replace(circles=()))]
+        judges = [SelectChoice(str(key), name) for key, name in offer.owners]
+        self.judge.choices = [SelectChoice("", _l("Choose the judge")), *judges]
         self.offer_lines()
 
 

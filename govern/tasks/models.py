@@ -1,10 +1,10 @@
 """Tasks owned by member organisations or the secretariat, with their history."""
 
 from datetime import date, datetime
-from typing import NotRequired, TypedDict
+from typing import TYPE_CHECKING, NotRequired, TypedDict
 
-from sqlalchemy import ForeignKey, Index, false
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy import ColumnElement, ForeignKey, Index, case, false, func, null, select
+from sqlalchemy.orm import Mapped, column_property, mapped_column
 
 from govern.database import Instant, choice_type
 from govern.extensions import Model
@@ -19,7 +19,7 @@ class Task(Model):
     ``asked_until``: the later day the owner asks for; ``reminded_on``: when its people were last told that it is due.
     ``given_by``: who in the secretariat gave it, and hears what becomes of it.
     ``source_kind``/``source_id`` point at where it was decided (agenda item, decision, review).
-    ``person_id``: who does it for the owner. ``chair_body_id``: the body whose chair gave it.
+    ``person_id``: whose task it is, among the people of the owner. ``chair_body_id``: the body whose chair gave it.
     ``circle`` ("all", "category:3", "seats:2", "people") and ``circle_name``: who shares it. Parts have ``parent_id``.
     ``series_id`` and ``number``: which occurrence of a series it is, from 1. Parts have neither.
     ``due_on`` is None for "by the next meeting". ``outsider``: who does it and is not in Govern.
@@ -57,6 +57,10 @@ class Task(Model):
     number: Mapped[int | None]
     outsider: Mapped[str] = mapped_column(default="", server_default="")
     unannounced: Mapped[bool] = mapped_column(default=False, server_default=false())
+
+    if TYPE_CHECKING:
+        # Derived at the end of this file, once the tables that it reads exist.
+        managing_body_id: Mapped[int | None]
 
 
 @certified()
@@ -98,14 +102,21 @@ class TaskDraft(TypedDict):
 
 @certified()
 class TaskEvent(Model):
+    """A line of a task's history. ``by_id``: the user who wrote it, which earlier releases did not store.
+
+    ``meeting_at``: the start of the meeting at which the task was ended.
+    """
+
     __tablename__ = "task_event"
 
     id: Mapped[int] = mapped_column(primary_key=True)
     task_id: Mapped[int] = mapped_column(ForeignKey("task.id"), index=True)
     at: Mapped[datetime] = mapped_column(Instant)
     by: Mapped[str]
+    by_id: Mapped[int | None]
     what: Mapped[str]
     note: Mapped[str] = mapped_column(default="")
+    meeting_at: Mapped[datetime | None] = mapped_column(Instant)
 
 
 @certified()
@@ -134,3 +145,24 @@ class Goal(Model):
     closed_at: Mapped[datetime | None] = mapped_column(Instant)
     closed_by: Mapped[str] = mapped_column(default="")
     closed_why: Mapped[str] = mapped_column(default="")
+
+
+def _select_managing_body() -> ColumnElement[int | None]:
+    """Return the SQL for the body whose chair manages a task: the one that she gave it in, or whose people do it."""
+    part = Task.__table__.alias("sharer")
+    # The secretariat may have a part as well, but nobody else from outside the body.
+    stays_inside = func.count(part.c.member_id) + func.count(part.c.department_id) == 0
+    is_one_body = func.min(part.c.body_id) == func.max(part.c.body_id)
+    sharing_body = select(case((stays_inside & is_one_body, func.min(part.c.body_id))))
+    sharing_body = sharing_body.where(part.c.parent_id == Task.id).correlate_except(part)
+    is_goal = select(Goal.task_id).where(Goal.task_id == Task.id).correlate_except(Goal).exists()
+    return case(
+        (Task.chair_body_id.is_not(None), Task.chair_body_id),
+        # A part is private to its owner, and no owner of a goal may move its aim.
+        (Task.parent_id.is_not(None) | is_goal, null()),
+        (Task.circle != "", sharing_body.scalar_subquery()),
+        else_=Task.body_id,
+    )
+
+
+Task.managing_body_id = column_property(_select_managing_body(), deferred=True)

@@ -15,8 +15,8 @@ from govern.pending import PendingItem, PendingKind
 from govern.people.accounts.models import User
 from govern.people.members.models import Member
 from govern.tasks.models import Goal, Task
-from govern.tasks.queries.access import is_judged_by, is_managed_by, is_owned_by, list_barred_task_ids
-from govern.tasks.queries.goals import awaits_judgement
+from govern.tasks.queries.access import is_given_by, is_owned_by, list_barred_task_ids
+from govern.tasks.queries.goals import awaits_finding_of
 from govern.tasks.queries.lists import awaits_giver
 from govern.tasks.rules import SECRETARIAT, TO_DO, TaskState, answers_for
 
@@ -82,7 +82,9 @@ def _waiting_tasks(actor: Actor, today: date) -> Iterator[PendingItem]:
             yield _item(MORE_TIME, _("More time requested: %(title)s", title=task.title), task, task.owner)
         elif task.to_decide:
             headline = _("%(name)s has left. Who takes over “%(title)s”?", name=task.person, title=task.title)
-            yield PendingItem(PERSON_LEFT, headline, link_to("tasks.edit", task_id=task.id), due_on=task.due_on)
+            # A person's part cannot change hands. On its page it can be cancelled, or ticked off.
+            endpoint = "tasks.show" if task.parent_id and not task.member_id else "tasks.edit"
+            yield PendingItem(PERSON_LEFT, headline, link_to(endpoint, task_id=task.id), due_on=task.due_on)
         else:
             colleague = task.person if task.person_id not in {None, actor.user_id} else task.outsider
             yield _item(TASK, _("Task: %(title)s", title=task.title), task, colleague)
@@ -91,19 +93,20 @@ def _waiting_tasks(actor: Actor, today: date) -> Iterator[PendingItem]:
 @build_once
 def _select_waiting_tasks(actor: Actor, today: date) -> Select[*tuple[Any, ...]]:
     is_own = and_(Task.state.in_(TO_DO), is_owned_by(actor))
-    to_decide = and_(is_managed_by(actor), awaits_giver(today))
+    to_decide = and_(is_given_by(actor), awaits_giver(today))
     # The parts of a shared task have one title, so only the name of the member or person tells them apart.
     member_name = select(Member.name).where(Member.id == Task.member_id).scalar_subquery()
     person_name = select(User.name).where(User.id == Task.person_id).scalar_subquery()
     owner = func.coalesce(member_name, person_name, "")
     tasks = _select_tasks().add_columns(Task.state, to_decide.label("to_decide"), owner.label("owner"))
     tasks = tasks.add_columns(Task.asked_until, Task.outsider, Task.person_id, person_name.label("person"))
+    tasks = tasks.add_columns(Task.parent_id, Task.member_id)
     return tasks.where(or_(is_own, to_decide))
 
 
 @build_once
 def _select_goals_to_judge(actor: Actor, today: date) -> Select[*tuple[Any, ...]]:
-    return _select_tasks().join(Goal, Goal.task_id == Task.id).where(is_judged_by(actor), awaits_judgement(today))
+    return _select_tasks().join(Goal, Goal.task_id == Task.id).where(awaits_finding_of(actor, today))
 
 
 def _select_tasks() -> Select[*tuple[Any, ...]]:

@@ -12,7 +12,7 @@ from govern.tariffs.years import add_months
 
 
 class TaskState(StrEnum):
-    """Stored state; overdue is derived from the due day, never stored."""
+    """Stored state; overdue is derived from the due day, never stored. ACCEPTED is shown and treated as OPEN."""
 
     OPEN = "open"
     ACCEPTED = "accepted"
@@ -27,23 +27,30 @@ class TaskAction(StrEnum):
     COMPLETE = "complete"
     REOPEN = "reopen"
     CANCEL = "cancel"
-    REASSIGN = "reassign"
 
 
 TO_DO = frozenset({TaskState.OPEN, TaskState.ACCEPTED})
+UNFINISHED = TO_DO | {TaskState.DECLINED}
 ENDED = frozenset({TaskState.DONE, TaskState.DECLINED, TaskState.CANCELLED})
 TRANSITIONS: Mapping[TaskAction, tuple[frozenset[TaskState], TaskState]] = {
     TaskAction.ACCEPT: (frozenset({TaskState.OPEN}), TaskState.ACCEPTED),
     TaskAction.DECLINE: (TO_DO, TaskState.DECLINED),
-    TaskAction.COMPLETE: (TO_DO, TaskState.DONE),
+    TaskAction.COMPLETE: (UNFINISHED, TaskState.DONE),
     TaskAction.REOPEN: (ENDED, TaskState.OPEN),
-    TaskAction.CANCEL: (TO_DO | {TaskState.DECLINED}, TaskState.CANCELLED),
-    TaskAction.REASSIGN: (TO_DO | {TaskState.DECLINED}, TaskState.OPEN),
+    TaskAction.CANCEL: (UNFINISHED, TaskState.CANCELLED),
 }
 """Action -> (states it may start from, state it leads to)."""
 
 ASSIGNING_EVENTS = frozenset({"assigned", "reassigned"})
-"""Events by which a task gets an owner."""
+"""Events by which a task gets an owner, or another person."""
+EDITED = "changed"
+"""An edit that leaves the task in the same hands."""
+EARLIER_EDITS = frozenset({"edited", "corrected"})
+"""Edits that earlier releases stored. They do not say whether the task changed hands."""
+REASONS = frozenset({"declined", "asked_longer"})
+"""Events whose note is for the giver alone: why somebody cannot do a task, or needs longer."""
+ENDING_EVENTS = ("done", "cancelled", "met", "missed")
+"""Events by which a task is finished."""
 GOAL_EDITED = "goal_edited"
 PROGRESS = "progress"
 """A comment that the judge of a goal reads too. Those stored as "comment" were promised to fewer readers."""
@@ -51,7 +58,7 @@ RESULT_EVENTS = frozenset({"done", "met", "missed", "closed", GOAL_EDITED})
 """Events whose note whoever may open the task reads."""
 NEEDS_REASON = frozenset({TaskAction.DECLINE, TaskAction.CANCEL, TaskAction.REOPEN})
 OWNER_ACTIONS = frozenset({TaskAction.ACCEPT, TaskAction.DECLINE, TaskAction.COMPLETE, TaskAction.REOPEN})
-STAFF_ACTIONS = frozenset({TaskAction.COMPLETE, TaskAction.REOPEN, TaskAction.CANCEL, TaskAction.REASSIGN})
+MANAGING_ACTIONS = frozenset({TaskAction.COMPLETE, TaskAction.REOPEN, TaskAction.CANCEL})
 ANSWERING_ROLES = (Role.DELEGATE, Role.ALTERNATE, Role.MEMBER_ADMIN)
 SOON = timedelta(days=3)
 """So long before its day the owner of a task is reminded."""
@@ -84,6 +91,17 @@ class StoredTask(Owned, Protocol):
     circle: str
     parent_id: int | None
 
+    @property
+    def managing_body_id(self) -> int | None: ...
+
+
+class StoredEvent(Protocol):
+    """What the rules need of a line in a task's history."""
+
+    what: str
+    by: str
+    by_id: int | None
+
 
 class StoredSeries(Protocol):
     """What the rules need of a series."""
@@ -105,7 +123,7 @@ SECRETARIAT = Owner()
 
 
 class Share(NamedTuple):
-    """Who gets a part of a shared task: a member, or an owner with one of its people."""
+    """Who has a task, or a part of a shared one: an owner, perhaps with one of its people."""
 
     owner: Owner
     person_id: int | None = None
@@ -131,6 +149,17 @@ def owner_of(task: Owned) -> Owner:
     return Owner(task.member_id, task.body_id, task.department_id)
 
 
+def share_of(task: StoredTask) -> Share:
+    return Share(owner_of(task), task.person_id)
+
+
+def may_change_hands(task: StoredTask, share: Share) -> bool:
+    """Return whether a task can go to ``share``. A part stays with its person or member, because of its files."""
+    if task.circle:
+        return False
+    return task.parent_id is None or (task.member_id is not None and share.owner == owner_of(task))
+
+
 def has_passed(due_on: date | None, today: date) -> bool:
     return due_on is not None and today > due_on
 
@@ -152,7 +181,7 @@ def state_words(state: TaskState, due_on: date | None, today: date) -> str:
         return _("Overdue")
     words = {
         TaskState.OPEN: _("Open"),
-        TaskState.ACCEPTED: _("Accepted"),
+        TaskState.ACCEPTED: _("Open"),
         TaskState.DONE: _("Done"),
         TaskState.DECLINED: _("Declined"),
         TaskState.CANCELLED: _("Cancelled"),
@@ -180,21 +209,23 @@ def chaired_body_id(actor: Actor) -> int | None:
 
 
 def is_personal(task: StoredTask) -> bool:
-    """Return whether this is one person's part of a task that the people of a body share."""
-    return task.parent_id is not None and task.body_id is not None
+    """Return whether a task is for the person it names alone. Colleagues stand in only on their member's tasks.
+
+    ``queries.access.is_open_to_person`` is its SQL condition.
+    """
+    return task.person_id is not None and task.member_id is None
 
 
-def names_colleague(actor: Actor, task: StoredTask) -> bool:
-    """Return whether a body's task names somebody other than the actor."""
-    return task.body_id is not None and task.person_id not in {None, actor.user_id}
+def _is_open_to_person(actor: Actor, task: StoredTask) -> bool:
+    return not is_personal(task) or task.person_id == actor.user_id
 
 
 def _answers_for_task(actor: Actor, task: StoredTask) -> bool:
+    if not _is_open_to_person(actor, task):
+        return False
     owner = owner_of(task)
     if owner == SECRETARIAT:
         return actor.is_staff
-    if is_personal(task) and task.person_id != actor.user_id:
-        return False
     return owner == answers_for(actor)
 
 
@@ -202,14 +233,11 @@ def actions_for(actor: Actor, task: StoredTask) -> frozenset[TaskAction]:
     """Return what the actor may do to a task with this owner, whatever its state."""
     manages = may_manage_task(actor, task)
     if task.circle:
-        # Everything else is done to its parts.
-        return frozenset({TaskAction.CANCEL} if manages else ())
+        # These two end all its parts. Everything else is done to each part.
+        return frozenset({TaskAction.CANCEL, TaskAction.COMPLETE} if manages else ())
     actions: set[TaskAction] = set()
     if manages:
-        actions |= STAFF_ACTIONS
-    # A part never changes hands, because its files would go with it.
-    if task.parent_id is not None or not actor.is_staff:
-        actions.discard(TaskAction.REASSIGN)
+        actions |= MANAGING_ACTIONS
     if _answers_for_task(actor, task):
         actions |= OWNER_ACTIONS
     return frozenset(actions)
@@ -267,21 +295,38 @@ def may_read_tasks_of_others(actor: Actor) -> bool:
     return may_read_tasks(actor) and actor.capacity is not Capacity.LIAISON
 
 
-def readable_notes(actor: Actor, task: StoredTask, happened: Sequence[str], *, is_judge: bool = False) -> list[bool]:
+def readable_notes(
+    actor: Actor, task: StoredTask, history: Sequence[StoredEvent], *, is_judge: bool = False
+) -> list[bool]:
     """Return, for each event of a task's history (oldest first), whether the actor may read its note.
 
-    Anybody who may open the task reads its result. Reasons and comments are for the secretariat, the auditor, the
-    chair who gave it and the owner. The judge of a goal reads its progress.
+    The secretariat, the auditor and the chair who gave the task read all, and everybody what they wrote. Anybody who
+    may open the task reads its result. The owner also reads comments, and the judge of a goal its progress.
     """
     if may_follow_task(actor, task):
-        return [True] * len(happened)
+        return [True] * len(history)
     owner = owner_of(task)
-    is_owner = owner != SECRETARIAT and owner == stands_for(actor)
+    is_owner = owner != SECRETARIAT and owner == stands_for(actor) and _is_open_to_person(actor, task)
     # What was written before the last assignment stays between the earlier owner and the secretariat.
-    assignments = [index for index, event in enumerate(happened) if event in ASSIGNING_EVENTS]
+    assignments = [index for index, event in enumerate(history) if _may_have_changed_hands(task, event)]
     owned_since = max(assignments, default=0)
     open_events = RESULT_EVENTS | {PROGRESS} if is_judge else RESULT_EVENTS
-    return [event in open_events or (is_owner and index >= owned_since) for index, event in enumerate(happened)]
+    readable = []
+    for index, event in enumerate(history):
+        had_task = is_owner and index >= owned_since
+        wrote_it = event.by_id == actor.user_id
+        if event.by_id is None:
+            # Anybody can change their name, so a signature counts only among the owner's people.
+            wrote_it = had_task and event.by == actor.signature
+        readable.append(wrote_it or event.what in open_events or (had_task and event.what not in REASONS))
+    return readable
+
+
+def _may_have_changed_hands(task: StoredTask, event: StoredEvent) -> bool:
+    if event.what == "edited" and task.member_id is not None:
+        # It kept the member, all of whose people read the task's comments.
+        return False
+    return event.what in ASSIGNING_EVENTS | EARLIER_EDITS
 
 
 def stands_for(actor: Actor) -> Owner:
@@ -292,7 +337,7 @@ def stands_for(actor: Actor) -> Owner:
 
 
 def may_assign_tasks(actor: Actor, *_: object) -> bool:
-    """The secretariat may assign tasks to anybody, reassign them and set goals."""
+    """The secretariat may assign tasks to anybody and set goals."""
     return actor.is_staff
 
 
@@ -302,16 +347,27 @@ def may_give_tasks(actor: Actor, *_: object) -> bool:
 
 
 def may_manage_task(actor: Actor, task: StoredTask) -> bool:
-    """The secretariat, and the chair of the body that gave a task, may edit and cancel it, give more time, remind its
-    owners and stop it repeating."""
+    """The secretariat, and the chair of the body whose task it is, may edit and cancel it, give more time, remind its
+    owners and stop it repeating (a chair not with a conflict of interest, and not a goal)."""
+    if actor.is_staff:
+        return True
+    body_id = chaired_body_id(actor)
+    return body_id is not None and body_id == task.managing_body_id
+
+
+def speaks_for_giver(actor: Actor, task: StoredTask) -> bool:
+    """Return whether the actor is the secretariat, or chairs the body whose chair gave the task."""
     if actor.is_staff:
         return True
     return task.chair_body_id is not None and task.chair_body_id == chaired_body_id(actor)
 
 
 def may_follow_task(actor: Actor, task: StoredTask) -> bool:
-    """Return whether the actor reads all that is said about a task, and how far each owner of a shared one is."""
-    return may_read_all_tasks(actor) or may_manage_task(actor, task)
+    """Return whether the actor reads all that is said about a task, and how far each owner of a shared one is.
+
+    A chair who only manages a task does not: she may compete with its owner, who wrote for the secretariat.
+    """
+    return may_read_all_tasks(actor) or speaks_for_giver(actor, task)
 
 
 def check_giving(actor: Actor, owner: Owner, terms: Terms) -> None:
@@ -339,7 +395,7 @@ def is_circle(key: str) -> bool:
 
 def shared_state(parts: Collection[TaskState]) -> TaskState:
     """Return the state of a shared task from those of its parts. One that is declined keeps it open."""
-    if any(state in TO_DO or state is TaskState.DECLINED for state in parts):
+    if any(state in UNFINISHED for state in parts):
         return TaskState.OPEN
     return TaskState.DONE if TaskState.DONE in parts else TaskState.CANCELLED
 
@@ -403,15 +459,19 @@ def group_of(due_on: date | None, today: date, *, needs_reader: bool) -> TaskHea
 
 
 def may_answer_task(actor: Actor, task: StoredTask) -> bool:
-    """Delegates, deputies and administrators of members, holders of seats and liaisons may accept or decline a task
-    of their member, body or department, and ask for more time."""
-    return TaskAction.ACCEPT in actions_for(actor, task)
+    """The person whom a task names may decline it or ask for more time. So may the delegates, deputies and
+    administrators of its member, and those in its body or department if it names nobody."""
+    return TaskAction.DECLINE in actions_for(actor, task)
 
 
 def may_report_on_task(actor: Actor, task: StoredTask) -> bool:
-    """Whoever answers for a task, the secretariat and the chair who gave it may report it done, open it again and
-    comment on it."""
+    """Whoever answers for a task or manages it may report it done and open it again."""
     return TaskAction.COMPLETE in actions_for(actor, task)
+
+
+def may_comment_on_task(actor: Actor, task: StoredTask) -> bool:
+    """Whoever answers for a task, the secretariat and the chair who gave it may comment on it."""
+    return not task.circle and (_answers_for_task(actor, task) or speaks_for_giver(actor, task))
 
 
 def check_request_for_time(state: TaskState, due_on: date | None, until: date, today: date, reason: str) -> None:
@@ -430,7 +490,7 @@ def check_comment(text: str) -> None:
 
 
 def is_near(due_on: date | None, today: date) -> bool:
-    """Return whether a task is due so soon that the next step is to report it as done, not to accept it."""
+    """Return whether a task is due so soon that its owner would be reminded of it."""
     return due_on is not None and due_on - today <= SOON
 
 
@@ -458,7 +518,6 @@ def reminder_due(due_on: date | None, reminded_on: date | None, today: date) -> 
 class GoalState(StrEnum):
     """Where a goal stands; derived from its task, its judge's finding and the day."""
 
-    ASKED = "asked"
     RUNNING = "running"
     TO_JUDGE = "to_judge"
     MET = "met"
@@ -488,12 +547,10 @@ def goal_state(task: TaskState, due_on: date | None, goal: StoredGoal, today: da
         return GoalState.MET if goal.met else GoalState.MISSED
     if task in {TaskState.DECLINED, TaskState.CANCELLED}:
         return GoalState.DROPPED
-    # An owner cannot escape the judgement by never accepting the goal, or never reporting on it.
+    # An owner cannot escape the judgement by never reporting on the goal.
     if task is TaskState.DONE or has_passed(due_on, today):
         return GoalState.TO_JUDGE
-    if task is TaskState.ACCEPTED:
-        return GoalState.RUNNING
-    return GoalState.ASKED
+    return GoalState.RUNNING
 
 
 def judge_of(goal: StoredGoal) -> Owner:
@@ -536,28 +593,24 @@ def check_goal(measure: str, owner: Owner, judge: Owner) -> None:
         raise RuleBrokenError(_("The owner of a goal cannot assess it. Choose somebody else."))
 
 
-def answers_for_judge(actor: Actor, judge: Owner) -> bool:
-    """Return whether the actor speaks for the judge of a goal."""
+def belongs_to_judge(actor: Actor, goal: StoredGoal) -> bool:
+    """Return whether the actor is one of the people of a goal's judge, who read its progress."""
+    judge = judge_of(goal)
     if judge == SECRETARIAT:
         return actor.is_staff
     return answers_for(actor) == judge
-
-
-def may_judge_goal(actor: Actor, goal: StoredGoal) -> bool:
-    """Whoever answers for the judge of a goal may say whether it is reached."""
-    return answers_for_judge(actor, judge_of(goal))
 
 
 JUDGED = frozenset({GoalState.MET, GoalState.MISSED})
 """The judge can correct its finding until the goal is closed."""
 
 
-def check_judging(actor: Actor, judge: Owner, state: GoalState, finding: str, *, belongs: bool) -> None:
+def check_judging(state: GoalState, finding: str, *, speaks_for_judge: bool, belongs: bool) -> None:
     """Refuse a finding unless it comes from the judge, at the right time, and says what was measured.
 
     ``belongs`` says that the person also represents the owner of the goal, and so must leave it to a colleague.
     """
-    if not answers_for_judge(actor, judge):
+    if not speaks_for_judge:
         raise NotAllowedError(_("Only those chosen to assess a goal can say whether it has been reached."))
     if belongs:
         raise RuleBrokenError(_("You also represent the owner of this goal. Somebody else must assess it."))

@@ -18,10 +18,23 @@ class Sources(NamedTuple):
     conflicts: Mapping[str, Select[int]]
 
 
+class MinutedLine(NamedTuple):
+    """A task as it is typed in minutes that can still be corrected. ``is_draft``: they have not gone out."""
+
+    words: str
+    is_draft: bool
+    page_href: str
+    remove_href: str
+
+
 missed_goals_changed: Signal[[Actor], object] = Signal()
 """A goal was missed, or one that was missed is closed."""
 given_by_mistake: Signal[[Actor, Task], None] = Signal()
 """A task is cancelled because nobody ever had to do it."""
+minuted_line: Slot[Callable[[Task], MinutedLine | None]] = Slot()
+"""Returns the line that a task has in minutes which are not approved yet."""
+minuted_wrongly: Signal[[Actor, Task], None] = Signal()
+"""The minutes must give a task as it is now."""
 readable_sources: Slot[Callable[[Actor], Sources]] = Slot()
 """Selects the objects that an actor may open."""
 source_links: KeyedSlot[str, Callable[[int], str]] = KeyedSlot()

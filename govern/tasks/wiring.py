@@ -16,6 +16,7 @@ from govern.tasks.handlers import follow_objections, meet_objections, send_misse
 from govern.tasks.holdings import list_holdings
 from govern.tasks.pending import list_pending_items
 from govern.tasks.routes.blueprint import bp
+from govern.tasks.routes.rows import may_tick_off_task
 from govern.tasks.rules import due_words
 from govern.voting.votes.signals import settled
 
@@ -23,6 +24,7 @@ from govern.voting.votes.signals import settled
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
     app.add_template_filter(due_words)
+    app.add_template_global(may_tick_off_task)
     daily_jobs.fill(app, {"tasks.repeat": repeat_tasks, "tasks.remind": remind_of_tasks})
     settled.connect(app, task_of_vacancy, meet_objections)
     became_reachable.connect(app, send_missed_tasks)

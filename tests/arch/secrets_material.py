@@ -27,11 +27,13 @@ from govern.patients.queries.rounds import list_rounds
 from govern.patients.rules.figures import Figures
 from govern.people.accounts.actions.erasure import request_erasure
 from govern.people.accounts.models import Appointment, SignInSession, User
+from govern.people.accounts.queries.signed_in import capacity_of, find_actor
+from govern.people.accounts.queries.validity import valid_on
 from govern.people.bodies.actions.bodies import add_body
 from govern.people.bodies.actions.seats import add_seat
-from govern.people.bodies.models import Body
+from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
-from govern.people.members.actions.applications import examine, submit_application
+from govern.people.members.actions.applications import appeal, examine, submit_application
 from govern.people.members.actions.representatives import appoint_representative
 from govern.people.members.actions.restrictions import restrict_vote
 from govern.people.members.actions.status import move_member
@@ -47,10 +49,12 @@ from govern.standards.actions.evidence import add_evidence
 from govern.standards.queries.questions import get_catalogue
 from govern.standards.rules.commitments import Choice as Commitment
 from govern.tasks.actions.giving import give_task
+from govern.tasks.actions.goals import set_goal
 from govern.tasks.actions.messages import comment_on_task
-from govern.tasks.actions.tasks import assign_task, decline_task, reassign_task
+from govern.tasks.actions.reassigning import reassign_task
+from govern.tasks.actions.tasks import assign_task, decline_task
 from govern.tasks.queries.shared import list_parts
-from govern.tasks.rules import Terms
+from govern.tasks.rules import Owner, Share, Terms
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.discussion.actions.comments import write_comment
 from govern.voting.discussion.queries.forum import get_forum
@@ -63,13 +67,15 @@ from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.models import Elector, Vote
 from govern.voting.votes.rules.lifecycle import Choice
 from govern.voting.votes.rules.main_document import with_document
+from tests.arch.conftest import appointment_of
 from tests.support.votes import thaw
+
+SIGNED_IN = select(SignInSession.user_id)
 
 
 def plant(staff, own_id, secret_vote_id):
     """Keys of what was made; ``own_id``: the member of the delegate and the alternate, which is recused once."""
-    signed_in = select(SignInSession.user_id)
-    taken = select(Appointment.member_id).where(Appointment.member_id.is_not(None), Appointment.user_id.in_(signed_in))
+    taken = select(Appointment.member_id).where(Appointment.member_id.is_not(None), Appointment.user_id.in_(SIGNED_IN))
     member = db.session.scalars(select(Member).where(Member.id.not_in(taken)).order_by(Member.id)).first()
     first, day = db.session.scalar(select(func.max(AuditEntry.id))), clock.now().date()
     keys = {"member_id": member.id, "own_id": own_id}
@@ -79,6 +85,7 @@ def plant(staff, own_id, secret_vote_id):
     keys |= _commitment(member)
     _patients(member)
     keys["shared_task"] = _shared_task(staff, member, day)
+    keys["notes"] = _notes_on_tasks(staff, member, day)
     keys["sealed"] = seal_ballot(_owner(member.id), secret_vote_id, {"choice": "no"})
     briar = User(name="Briar Cote", email="briarcote@example.org", created_at=clock.now())
     db.session.add(briar)
@@ -139,7 +146,7 @@ def _task(staff, member, own_id, day):
     """A task that the member declined; the competitor that has it now reads what it is, and not why."""
     task = assign_task(staff, title="Count the beds", due_on=day, member_id=member.id)
     decline_task(_owner(member.id), task, reason="Wildbriar")
-    reassign_task(staff, task, member_id=own_id, due_on=day)
+    reassign_task(staff, task, Share(Owner(own_id)), due_on=day)
     return {"task_id": task.id}
 
 
@@ -151,6 +158,32 @@ def _shared_task(staff, member, day):
     files = [Upload("Sloefile.txt", b"Sloefile")]
     [paper] = add_papers(_owner(member.id), find_place("task", part.id), files).papers
     return (f"/tasks/{task.id}", f"/tasks/{part.id}", f"/papers/on/task-{part.id}", f"/papers/{paper.id}")
+
+
+def _notes_on_tasks(staff, member, day):
+    """The addresses of a goal with a file, and of two tasks of a board member who is none of the personas."""
+    chair = appointment_of("chair")
+    chairs = find_actor(chair.user_id, capacity_of(chair))
+    holders = (
+        select(Appointment).join(Seat).where(Seat.body_id == chairs.body_id, Appointment.user_id.not_in(SIGNED_IN))
+    )
+    post = db.session.scalars(holders.where(valid_on(day)).order_by(Appointment.id)).first()
+    director = find_actor(post.user_id, capacity_of(post))
+    due_on = day + timedelta(days=30)
+    tasks = []
+    for giver, word in ((staff, "Alder"), (chairs, "Birch")):
+        terms = Terms(person_id=post.user_id)
+        task = give_task(
+            giver, terms, title="Call the bank", detail="Tansydetail", due_on=due_on, body_id=chairs.body_id
+        )
+        comment_on_task(director, task, f"{word}comment")
+        decline_task(director, task, reason=f"{word}reason")
+        tasks.append(task)
+    aim = {"title": "More guests", "measure": "Tansymeasure", "owner": Owner(member.id), "judge": Owner()}
+    goal = set_goal(staff, due_on=due_on, **aim)
+    comment_on_task(_owner(member.id), goal, "Tansyprogress")
+    [paper] = add_papers(_owner(member.id), find_place("task", goal.id), [Upload("Tansyfile.txt", b"Tansyfile")]).papers
+    return (*(f"/tasks/{task.id}" for task in (*tasks, goal)), f"/papers/{paper.id}")
 
 
 def _commitment(member):
@@ -170,6 +203,8 @@ def _application(staff):
     made = submit_application(staff, name="Aldermoor Clinic", category=category, **who)
     answers = {answer.criterion_id: (Finding.NOT_MET, "Coldfinding") for answer in list_answers(made.id)}
     examine(staff, made, answers)
+    made.outcome, made.decided_on, made.appeal_on = "refused", clock.now().date(), clock.now().date()
+    appeal(staff, made, grounds="Vetchgrounds")
     return made.id
 
 

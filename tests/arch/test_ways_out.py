@@ -28,7 +28,7 @@ from govern.services.notifications.models import Mail
 from govern.tasks.models import Task
 from govern.web.pdf import Printer
 from tests.arch.access_table._objects import _staff
-from tests.arch.access_table._told import KEEPS, TOLD, WAYS
+from tests.arch.access_table._told import KEEPS, PROMISED, TOLD, WAYS
 from tests.arch.conftest import PERSONAS, appointment_of
 from tests.arch.matters_material import plant_matters
 from tests.arch.secrets_material import plant
@@ -178,7 +178,7 @@ def addresses(app, made, keys):
         yield f"/search?q={secret[:5]}"
     yield from (f"/search?q={word}" for word in ("Mossp", "Ivyp", "Thymep"))
     yield "/tasks/?owner=all&show=all"
-    yield from keys["shared_task"]
+    yield from (*keys["shared_task"], *keys["notes"])
     yield f"/audit/?object=member+{keys['member_id']}"
     yield from (f"/audit/{entry}" for entry in keys["entries"])
 
@@ -206,6 +206,18 @@ def test_each_role_reads_of_others_what_it_may_and_nothing_else(walks, role):
     wrong = {found: at for found, at in walks[role].told.items() if found not in may}
     assert wrong == {}
     assert set(walks[role].told) == may
+
+
+@pytest.mark.slow
+def test_each_sentence_that_promises_who_reads_something_is_true(house, walks):
+    macros, _path, _is_current = house.jinja_env.loader.get_source(house.jinja_env, "ui/fields.html")
+    read_by = macros.partition("macro read_by")[2].partition("endmacro")[0]
+    assert set(re.findall(r'"(\w+)": _\(', read_by)) == PROMISED.keys()
+    for circle, (allowed, *words) in PROMISED.items():
+        for word in words:
+            readers = {role for role, walk in walks.items() if any((word, way) in walk.told for way in WAYS)}
+            assert readers, (circle, word)
+            assert readers <= allowed, (circle, word)
 
 
 @pytest.mark.slow

@@ -3,7 +3,6 @@
 from datetime import date, timedelta
 
 import pytest
-from lxml import html
 from sqlalchemy import select
 
 from govern.extensions import db
@@ -11,6 +10,7 @@ from govern.kernel import clock
 from govern.meetings.actions.agreed import assign_task
 from govern.meetings.actions.approval import approve
 from govern.meetings.actions.minutes import circulate
+from govern.meetings.models import ActionItem
 from govern.meetings.queries.item_lines import get_item_line
 from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.minutes import list_corrections
@@ -18,6 +18,7 @@ from govern.meetings.queries.seal import check_minutes
 from govern.services.notifications.models import Mail
 from govern.tasks.models import Task
 from govern.tasks.rules import TaskState
+from tests.support import edits
 from tests.support import factories as make
 from tests.support.meetings import START, found, hold, minute
 
@@ -50,11 +51,9 @@ def order_brochures(house, *, sent=False):
 
 def test_a_wrong_day_title_and_owner_are_put_right_in_minutes_and_task(house, petra):
     meeting, line, task = order_brochures(house, sent=True)
-    form = petra.get(f"/meetings/agreed/{line}/edit").text
-    assert 'value="Order 500 brochures"' in form
-    assert 'value="2026-12-10"' in form
-    right = {"title": "Order 50 brochures", "owner": house.members["M02"], "due_on": "2027-01-31"}
-    assert petra.post(f"/meetings/agreed/{line}/edit", data=right).status_code == 303
+    form = edits.guarded(petra.get(f"/meetings/agreed/{line}/edit", follow_redirects=True))
+    right = {"title": "Order 50 brochures", "owner": str(house.members["M02"]), "due_on": "2027-01-31"}
+    assert edits.save(petra, form, **right).location.startswith(f"/meetings/{meeting}/minutes/edit")
     shown = petra.get(f"/meetings/{meeting}/minutes").text
     assert "Order 50 brochures" in shown
     assert "Owner: Clinic M02, due Sun 31 Jan 2027." in shown
@@ -69,6 +68,16 @@ def test_a_wrong_day_title_and_owner_are_put_right_in_minutes_and_task(house, pe
     assert told == {house.people["hana"], house.people["owen"]}, "who had it and who has it now"
 
 
+def test_handing_a_task_on_changes_minutes_that_are_out_only_when_she_says_so(house, petra):
+    _meeting, line, task = order_brochures(house, sent=True)
+    owner = f"{house.members['M02']}/{house.people['owen']}"
+    edits.save(petra, edits.opened(petra, f"/tasks/{task}/edit"), owner=owner)
+    assert db.session.get(Task, task).person_id == house.people["owen"]
+    assert db.session.get(ActionItem, line).owner == "Clinic M01"
+    edits.save(petra, edits.opened(petra, f"/tasks/{task}/edit"), minutes=True)
+    assert db.session.get(ActionItem, line).owner == "Owen, Clinic M02"
+
+
 def test_a_word_is_put_right_for_an_owner_that_takes_no_new_tasks(house, petra):
     """The department was closed after the meeting: whoever corrects the title gives its task to nobody else."""
     meeting = hold(house).id
@@ -78,9 +87,7 @@ def test_a_word_is_put_right_for_an_owner_that_takes_no_new_tasks(house, petra):
     assign_task(house["staff"], list_items(meeting)[0], **given)
     port.ended_on = date(2026, 12, 1)
     db.session.commit()
-    form = html.fromstring(petra.get("/meetings/agreed/1/edit").text).forms
-    sent = next(dict(each.form_values()) for each in form if "title" in each.fields)
-    assert petra.post("/meetings/agreed/1/edit", data=sent | {"title": "Send the ship list"}).status_code == 303
+    assert edits.save(petra, edits.opened(petra, "/tasks/1/edit"), title="Send the ship list").status_code == 303
     assert db.session.scalars(select(Task.department_id)).one() == key
     assert "Owner: Port Authority" in petra.get(f"/meetings/{meeting}/minutes").text
 
@@ -137,7 +144,6 @@ def test_a_shared_task_that_repeats_is_one_line_of_the_minutes_which_no_edit_cha
     line_id, task = line.id, line.task_id
     assert line.owner == "All members (every quarter)"
     right = {"title": "Send the bed figures", "due_on": "2026-12-31"}
-    assert petra.get(f"/meetings/agreed/{line_id}/edit").status_code == 200
     assert petra.post(f"/meetings/agreed/{line_id}/edit", data=right).status_code == 303
     assert set(db.session.scalars(select(Task.title))) == {"Send the bed figures"}
     minute(house, get_meeting(key))

@@ -281,10 +281,10 @@ def test_an_older_answer_beside_the_document_does_not_undo_who_stood_in(small_cl
 
 
 @pytest.mark.slow
-def test_earlier_tasks_are_offered_with_their_due_date_and_meeting(small_cluster):
+def test_earlier_tasks_are_offered_with_their_due_date_and_age(small_cluster):
     with_tasks(small_cluster, "2026-10-15", "15/12/2026", ("Cifras", "Tomás")).send()
     offered = text_in(record(small_cluster, "2026-11-16", "Acta").page(), "earlier-tasks")
-    assert "15 dic 2026 · Sesión" in offered
+    assert "15 dic 2026 · asignada hace 36 días" in offered
 
 
 def test_a_secretary_who_is_also_administrator_takes_minutes_for_the_secretariat(small_cluster):

@@ -25,8 +25,9 @@ from govern.meetings.rules.corrections import ListChange
 from govern.meetings.rules.lifecycle import ItemKind, MeetingState, MinutesState, Presence
 from govern.services.audit.models import AuditEntry
 from govern.services.notifications.models import Mail
-from govern.tasks.actions.tasks import reassign_task
+from govern.tasks.actions.reassigning import reassign_task
 from govern.tasks.queries.tasks import tasks_of
+from govern.tasks.rules import Owner, Share
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.models import Decision
@@ -186,7 +187,7 @@ def test_a_task_out_of_an_item_knows_where_it_comes_from(house):
         due = date(2026, 12, 15)
         assign_task(house["staff"], item, title="Send the dates", due_on=due, member_id=house.members["M03"])
         task = tasks_of("agenda_item", item.id)[0].Task
-        reassign_task(house["staff"], task, member_id=house.members["M01"], due_on=date(2027, 1, 10))
+        reassign_task(house["staff"], task, Share(Owner(house.members["M01"])), due_on=date(2027, 1, 10))
         [agreed] = get_item_line(house["staff"], item).agreed
     assert (agreed.title, agreed.owner, agreed.due_on) == ("Send the dates", "Clinic M03", due)
     [row] = tasks_of("agenda_item", item.id)

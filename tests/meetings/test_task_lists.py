@@ -29,6 +29,7 @@ from govern.tasks.models import Task
 from govern.tasks.queries.shared import list_parts
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.rules import TaskState
+from tests.support import edits
 from tests.support import factories as make
 from tests.support.meetings import START, found, hold, mails, minute, vote_on
 
@@ -95,7 +96,7 @@ def test_a_task_without_a_date_is_shown_sealed_and_never_late(app, house, petra)
 def test_tasks_without_a_date_come_last_and_page(house, petra):
     for due_on in ("", "2027-01-15", ""):
         give(petra, due_on=due_on)
-    for query, expected in (("", "213"), ("?after=2027-01-15.2", "13"), ("?after=9999-12-31.1", "3")):
+    for query, expected in (("", "213"), ("?after=2027-01-15.2&rest=1", "13"), ("?after=9999-12-31.1&rest=1", "3")):
         rows = html.fromstring(petra.get(f"/tasks/{query}").text).xpath("//tr/@id")
         assert rows == [f"task-row-{key}" for key in expected]
 
@@ -161,12 +162,10 @@ def test_an_outsider_stays_the_owner_when_the_title_is_corrected(house, petra):
     give(petra, outsider="Joe Marsh", people=house.people["hana"], status=422)
     give(petra, outsider="Joe Marsh", months="1", due_on="2027-01-15", status=422)
     give(petra, outsider="Joe Marsh")
-    forms = html.fromstring(petra.get("/meetings/agreed/1/edit").text).forms
-    sent = next(dict(form.form_values()) for form in forms if "title" in form.fields)
-    assert petra.post("/meetings/agreed/1/edit", data=sent | {"title": "Book it"}).status_code == 303
+    assert edits.save(petra, edits.opened(petra, "/tasks/1/edit"), title="Book it").status_code == 303
     assert "Owner: Joe Marsh, by the next meeting." in petra.get("/meetings/1/minutes").text
     assert "Joe Marsh" in petra.get("/tasks/?owner=mine").text
-    petra.post("/meetings/agreed/1/edit", data={"title": "Book it", "owner": "0"})
+    edits.save(petra, edits.opened(petra, "/tasks/1/edit"), owner="0")
     assert get_task(1).outsider == db.session.get(ActionItem, 1).owner == ""
 
 
@@ -205,7 +204,7 @@ def test_the_next_meeting_lists_open_tasks_and_keeps_closed_ones_out_of_email_an
     give(petra, item=2, title="Ask the lawyer", people=house.people["owen"])
     get_item(2).confidential = True
     start = START + timedelta(days=30)
-    line = "Hana · due Thu 10 Dec 2026 · Overdue"
+    line = "Hana · Overdue · due Thu 10 Dec 2026"
     with clock.frozen_at(start + timedelta(minutes=5)):
         meeting = hold(house, body=get_meeting(1).body, start=start)
         assert told(house, "meeting-called:2", line) == ["hana", "irene", "owen"]
@@ -218,7 +217,7 @@ def test_the_next_meeting_lists_open_tasks_and_keeps_closed_ones_out_of_email_an
         pages = [staff.get("/meetings/2"), staff.get("/meetings/2/minutes/edit")]
         for page in (*pages, seated(app, house, "owen").get("/meetings/2")):
             assert line in page.text
-            assert "Owen · for this meeting · Open" in page.text
+            assert "Owen · Open · assigned 30 days ago" in page.text
 
 
 def test_a_later_conflict_keeps_a_task_from_the_person_it_names(app, house, petra):

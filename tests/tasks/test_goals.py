@@ -22,9 +22,10 @@ from govern.tasks.actions import goals
 from govern.tasks.actions.editing import edit_task, editable_fields_of
 from govern.tasks.actions.goals import close_missed_goal, judge_goal
 from govern.tasks.actions.messages import comment_on_task
-from govern.tasks.actions.tasks import accept_task, add_history, complete_task, correct_task, reassign_task, reopen_task
+from govern.tasks.actions.reassigning import reassign_task
+from govern.tasks.actions.tasks import add_history, complete_task, reopen_task
 from govern.tasks.queries.goals import get_goal
-from govern.tasks.rules import GoalState, Owner, aim_of, goal_state
+from govern.tasks.rules import GoalState, Owner, Share, aim_of, goal_state
 from tests.support import factories as make
 from tests.support.commitments import mails
 from tests.support.factories import ZONE
@@ -37,9 +38,10 @@ from tests.support.tasks import TODAY, _world, assign
 def world(app, at_d):
     world = _world()
     board = make.body("TB", "Tourist panel", BodyKind.COMMITTEE)
-    seat = make.seat(board, 1, "Chair")
-    panel = make.seat_holder(seat, "Rui Panel")
-    acts = make.actor_of(panel, Capacity.SEAT, Role.SEAT, seat_id=seat.id, body_id=board.id)
+    seat = make.seat(board, 1, "Chair", is_chair=True)
+    panel = make.user("Rui Panel")
+    make.appointment(panel, Capacity.SEAT, Role.CHAIR, seat_id=seat.id)
+    acts = make.actor_of(panel, Capacity.SEAT, Role.CHAIR, seat_id=seat.id, body_id=board.id)
     return world | {"panel": board, "judge": acts}
 
 
@@ -101,9 +103,9 @@ def test_everything_that_a_new_goal_lacks_is_said_at_once(app, world):
 def test_a_goal_is_not_handed_to_its_judge(world):
     task, judge = set_goal(world), Owner(body_id=world["panel"].id)
     with pytest.raises(RuleBrokenError, match="cannot assess it"):
-        reassign_task(world["staff"], task, due_on=task.due_on, **judge._asdict())
+        reassign_task(world["staff"], task, Share(judge), due_on=task.due_on)
     with pytest.raises(RuleBrokenError, match="cannot assess it"):
-        correct_task(world["staff"], task, title=task.title, due_on=task.due_on, owner=judge)
+        edit_task(world["staff"], task, replace(editable_fields_of(task), share=Share(judge)))
 
 
 def test_the_secretariat_owns_a_goal_and_none_of_its_people_judges_it(world):
@@ -168,8 +170,6 @@ def test_a_goal_is_edited_until_it_is_reported_or_its_day_is_over(world):
 
 def test_a_goal_is_judged_when_it_is_reported(world):
     task = set_goal(world)
-    assert stands(task) is GoalState.ASKED
-    accept_task(world["owner"], task)
     assert stands(task) is GoalState.RUNNING
     with pytest.raises(RuleBrokenError, match="once its owner has reported"):
         judge_goal(world["judge"], task, met=True, finding="512 requests")

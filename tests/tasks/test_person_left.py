@@ -3,17 +3,22 @@
 from datetime import timedelta
 
 import pytest
+from sqlalchemy import select
 
+from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.actor import Actor, Capacity
 from govern.people.accounts.queries.people import get_appointment
 from govern.people.accounts.queries.signed_in import find_actor
 from govern.people.accounts.rules.appointments import Awaits
 from govern.services.cluster.queries import today_here
 from govern.tasks.actions.giving import give_task
+from govern.tasks.actions.reminders import repeat_tasks
 from govern.tasks.actions.series import catch_up
+from govern.tasks.models import Task
 from govern.tasks.queries.shared import find_running_series
-from govern.tasks.queries.tasks import get_task
-from govern.tasks.rules import TaskState, Terms
+from govern.tasks.queries.tasks import get_task, read_task
+from govern.tasks.rules import Owner, Share, TaskState, Terms, readable_notes
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import bring_in
 from tests.support.pages import has, leads_to
@@ -27,6 +32,10 @@ def give(small, person, months=0, **owner):
     staff = find_actor(small.secretary.id, "staff")
     terms = Terms(person_id=person.id, months=months)
     return give_task(staff, terms, title="Read the report", due_on=today_here() + 9 * DAY, **owner).id
+
+
+def to_treasurer(small):
+    return f"body:{small.board_id}/{small.treasurer.id}"
 
 
 def count_asked(small):
@@ -49,7 +58,7 @@ def test_when_the_term_runs_out_home_asks_until_somebody_else_is_named(small_clu
         assert not leads_to(small_cluster.vice_chair.client().get("/"), f"/tasks/{task_id}/edit")
         assert "(ha dejado el cargo)" in secretary.get("/tasks/export?owner=all&format=csv").text
 
-        press(secretary, secretary.get(f"/tasks/{task_id}/edit"), "main", person=small_cluster.treasurer.id)
+        press(secretary, secretary.get(f"/tasks/{task_id}/edit"), "main", owner=to_treasurer(small_cluster))
         assert count_asked(small_cluster) == 0
         assert not has(secretary.get(f"/tasks/{task_id}"), f"person-left-{task_id}")
 
@@ -71,28 +80,39 @@ def test_nobody_is_asked_about_a_finished_task_or_a_person_in_office(small_clust
     assert count_asked(small_cluster) == 0
 
 
-def test_a_successor_has_yet_to_accept_a_task_that_is_handed_over(small_cluster, task_id):
-    get_task(task_id).state = TaskState.ACCEPTED
+def test_a_successor_gets_the_task_without_its_comments(small_cluster, task_id):
+    small_cluster.chair.client().post(f"/tasks/{task_id}/comments", data={"comment-note": "Estoy enferma"})
     leave(small_cluster.secretary.client(), small_cluster.chair.id, name="Nora Quill", email="nora@example.org")
     assert get_task(task_id).person_id not in {None, small_cluster.chair.id}
-    assert get_task(task_id).state is TaskState.OPEN
     assert count_asked(small_cluster) == 0
+    task = get_task(task_id)
+    successor = Actor(task.person_id, "Nora Quill", Capacity.SEAT, body_id=task.body_id)
+    history, _papers = read_task(task)
+    assert [event.what for event in history] == ["assigned", "comment", "reassigned"]
+    assert readable_notes(successor, task, history) == [False, False, True]
 
 
-def test_a_colleague_cannot_answer_for_somebody_in_office(small_cluster, task_id):
-    colleague = small_cluster.treasurer.client()
-    assert not has(colleague.get(f"/tasks/{task_id}"), "task-accept")
-    assert colleague.post(f"/tasks/{task_id}/accept").status_code == 422
-    declined = colleague.post(f"/tasks/{task_id}/decline", data={"decline-note": "No time"})
-    assert "Solo la persona indicada" in declined.text
-    assert get_task(task_id).state is TaskState.OPEN
+def test_without_a_successor_the_task_stays_open_and_does_not_fall_to_the_board(small_cluster, task_id):
+    leave(small_cluster.secretary.client(), small_cluster.chair.id)
+    with clock.frozen_at(clock.now() + DAY):
+        repeat_tasks()
+        assert (get_task(task_id).state, get_task(task_id).person_id) == (TaskState.OPEN, small_cluster.chair.id)
+        assert count_asked(small_cluster) == 1
+        assert small_cluster.treasurer.client().post(f"/tasks/{task_id}/complete").status_code == 403
 
 
-def test_a_colleague_who_accepts_it_takes_it_over(small_cluster, task_id):
-    get_appointment(small_cluster.chair.appointment_id).valid_to = today_here() - DAY
-    colleague = small_cluster.treasurer
-    assert colleague.client().post(f"/tasks/{task_id}/accept").status_code == 303
-    assert get_task(task_id).person_id == colleague.id
+def test_a_successor_gets_no_part_and_one_that_was_given_by_name_stays_open(small_cluster):
+    staff = find_actor(small_cluster.secretary.id, "staff")
+    board = Owner(body_id=small_cluster.board_id)
+    two = tuple(Share(board, person.id) for person in (small_cluster.chair, small_cluster.treasurer))
+    for terms in (Terms(people=two), Terms(f"seats:{board.body_id}")):
+        give_task(staff, terms, title="Read the report", due_on=today_here() + 9 * DAY)
+    parts = select(Task.state).filter_by(person_id=small_cluster.chair.id).order_by(Task.id)
+    leave(small_cluster.secretary.client(), small_cluster.chair.id, name="Nora Quill", email="nora@example.org")
+    with clock.frozen_at(clock.now() + DAY):
+        repeat_tasks()
+        assert db.session.scalars(parts).all() == [TaskState.OPEN, TaskState.CANCELLED]
+        assert count_asked(small_cluster) == 1
 
 
 def test_the_next_task_of_a_series_goes_to_the_secretariat_and_one_edit_hands_on_all(small_cluster):
@@ -108,7 +128,7 @@ def test_the_next_task_of_a_series_goes_to_the_secretariat_and_one_edit_hands_on
         assert count_asked(small_cluster) == 2
 
         secretary = small_cluster.secretary.client()
-        press(secretary, secretary.get(f"/tasks/{task_id}/edit"), "main", person=small_cluster.treasurer.id)
+        press(secretary, secretary.get(f"/tasks/{task_id}/edit"), "main", owner=to_treasurer(small_cluster))
         assert count_asked(small_cluster) == 0
         assert find_running_series(get_task(task_id)).person_id == small_cluster.treasurer.id
 

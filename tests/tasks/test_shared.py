@@ -126,7 +126,8 @@ def test_an_owner_reaches_its_own_part_and_no_other(world, app):
 def test_a_part_never_changes_hands(world, app):
     part = part_ids(share(world).id)[0]
     data = {"reassign-owner": str(world["chamber"]), "reassign-due_on": "2026-12-10"}
-    assert app.test_client().as_user(world["petra"]).post(f"/tasks/{part}/reassign", data=data).status_code == 403
+    assert app.test_client().as_user(world["petra"]).post(f"/tasks/{part}/reassign", data=data).status_code == 422
+    assert db.session.get(Task, part).member_id == world["lumen"]
 
 
 def test_each_person_of_a_body_has_a_part_of_their_own(world, board, app):
@@ -145,12 +146,12 @@ def test_each_person_of_a_body_has_a_part_of_their_own(world, board, app):
 
 @pytest.mark.slow
 def test_a_chair_gives_and_manages_tasks_within_the_body_only(world, board, app):
-    of_secretariat = assign(world, member_id=None, body_id=board["body"]).id
+    of_member = assign(world).id
     irene, joao = (app.test_client().as_user(board[name]) for name in ("Irene", "Joao"))
     for owner in ("all", "0", str(world["lumen"])):
         assert irene.post("/tasks/new", data=NEW | {"owner": owner}).status_code == 422
     assert joao.get("/tasks/new").status_code == 403
-    assert irene.get(f"/tasks/{of_secretariat}/edit").status_code == 403
+    assert irene.get(f"/tasks/{of_member}/edit").status_code == 403
     page = irene.post("/tasks/new", data=NEW | {"owner": f"seats:{board['body']}"}).location
     assert has(irene.get(page), "parts")
     assert not has(app.test_client().as_user(world["hana"]).get(page), "parts")
@@ -180,7 +181,7 @@ def test_a_named_person_stands_beside_the_owner_and_alone_gets_the_mails(world, 
     assert app.test_client().as_user(world["hana"]).post(f"{page}/complete").status_code == 303
 
 
-def test_naming_another_person_tells_both_and_asks_for_acceptance_again(world, board, app):
+def test_naming_another_person_tells_both(world, board, app):
     petra = app.test_client().as_user(world["petra"])
     page = petra.post("/tasks/new", data=NEW | {"owner": "0", "person": board["Joao"]}).location
     assert app.test_client().as_user(board["Joao"]).post(f"{page}/accept").status_code == 303

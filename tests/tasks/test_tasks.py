@@ -12,12 +12,13 @@ from govern.kernel.errors import NotAllowedError, NotFoundError, RuleBrokenError
 from govern.people.accounts.models import User
 from govern.services.audit.models import AuditEntry
 from govern.services.notifications.models import Mail
-from govern.tasks.actions.tasks import accept_task, cancel_task, complete_task, decline_task, reassign_task, reopen_task
+from govern.tasks.actions.reassigning import reassign_task
+from govern.tasks.actions.tasks import accept_task, cancel_task, complete_task, decline_task, reopen_task
 from govern.tasks.models import Task
 from govern.tasks.queries.access import is_readable_by
 from govern.tasks.queries.lists import TaskFilter, count_tasks, list_tasks
 from govern.tasks.queries.tasks import Show, read_task, tasks_of
-from govern.tasks.rules import TaskAction, TaskState, allowed_actions
+from govern.tasks.rules import Owner, Share, TaskAction, TaskState, allowed_actions
 from govern.tasks.signals import source_links
 from tests.support import edits
 from tests.support import factories as make
@@ -55,7 +56,7 @@ def test_a_declined_task_is_given_to_another_owner(world):
         decline_task(world["other"], task, reason="not ours")
     decline_task(world["owner"], task, reason="We hold no such data")
     assert task.state is TaskState.DECLINED
-    reassign_task(world["staff"], task, member_id=world["chamber"], due_on=TODAY + timedelta(days=20))
+    reassign_task(world["staff"], task, Share(Owner(world["chamber"])), due_on=TODAY + timedelta(days=20))
     assert (task.state, task.member_id) == (TaskState.OPEN, world["chamber"])
     accept_task(world["other"], task)
 
@@ -80,7 +81,7 @@ def test_lists_are_cut_by_owner_state_words_and_cursor(world):
     assert titles("staff", mine=False, q="MINUTES") == ["File the minutes"]
     assert len(titles("staff", mine=False, q="lumen eye")) == 4
     second = list_tasks(world["owner"], TaskFilter(), today=TODAY)[1].Task
-    rest = list_tasks(world["owner"], TaskFilter(after=(second.due_on, second.id)), today=TODAY)
+    rest = list_tasks(world["owner"], TaskFilter(after=(second.due_on, second.id), past_needs=True), today=TODAY)
     assert [row.Task.title for row in rest] == ["Task due in 2", "Task due in 9"]
     assert count_tasks(world["owner"], is_readable_by(world["owner"])) == (4, 5)
 
@@ -124,9 +125,10 @@ def test_pages(world, app):
     assert "Send the hygiene report" in listed.text
     assert "<html" not in client.get("/tasks/?show=all&q=hyg", headers={"HX-Request": "true"}).text
     shown = client.get(f"/tasks/{task}")
-    assert leads_to(shown, f"/tasks/{task}/accept")
-    assert not leads_to(shown, f"/tasks/{task}/reassign")
-    assert has(client.get(f"/tasks/{of_the_office}"), "read-only")
+    assert leads_to(shown, f"/tasks/{task}/complete")
+    assert not leads_to(shown, f"/tasks/{task}/accept")
+    assert not leads_to(shown, f"/tasks/{task}/edit")
+    assert not has(client.get(f"/tasks/{of_the_office}"), "task-actions")
     refused = client.post(f"/tasks/{task}/decline", data={"decline-note": " "})
     assert refused.status_code == 422
     assert "Give a reason" in refused.text
@@ -159,13 +161,13 @@ def test_pages_of_the_secretariat(world, app):
 def test_who_reassigns_second_sees_the_first_owner_before_replacing_it(world, app):
     task = assign(world).id
     client = app.test_client().as_user(world["petra"])
-    first, second = (edits.opened(client, f"/tasks/{task}") for _tab in range(2))
-    assert edits.save(client, first, **{"reassign-owner": str(world["chamber"])}).status_code == 303
-    refused = edits.save(client, second, **{"reassign-owner": "0", "reassign-note": "We do it ourselves"})
+    first, second = (edits.opened(client, f"/tasks/{task}/edit") for _tab in range(2))
+    assert edits.save(client, first, owner=str(world["chamber"])).status_code == 303
+    refused = edits.save(client, second, owner="0", detail="We do it ourselves")
     assert (refused.status_code, edits.meanwhile(refused)) == (422, ["Medical Chamber"])
     assert db.session.get(Task, task).member_id == world["chamber"]
     again = edits.guarded(refused)
-    assert again.fields["reassign-note"].strip() == "We do it ourselves"
+    assert again.fields["detail"].strip() == "We do it ourselves"
     assert edits.save(client, again).status_code == 303
     assert db.session.get(Task, task).member_id is None
 
@@ -203,9 +205,9 @@ def test_who_answers_for_a_task_is_told_by_mail_once_per_assignment(world):
     mail = db.session.scalars(select(Mail)).one()
     assert mail.subject == "Task due Fri 27 Nov 2026: Send the hygiene report"
     assert f"/tasks/{task.id}" in mail.text
-    reassign_task(world["staff"], task, member_id=world["chamber"], due_on=TODAY + timedelta(days=9))
+    reassign_task(world["staff"], task, Share(Owner(world["chamber"])), due_on=TODAY + timedelta(days=9))
     assert told(task) == [hana, sofia]
-    reassign_task(world["staff"], task, member_id=None, due_on=TODAY + timedelta(days=9))
+    reassign_task(world["staff"], task, Share(Owner(None)), due_on=TODAY + timedelta(days=9))
     assert told(task) == [hana, sofia]  # the secretariat gave it to itself
 
 

@@ -59,6 +59,8 @@ def test_lists_search_counts_and_log_hide_what_the_meeting_hides(app, house, nam
     for title, task in house.tasks.items():
         shown = client.get(f"/tasks/{task}")
         assert shown.status_code == (200 if title in open_to else 403)
-        assert (WHY in shown.text) is (name in {"owen", "staff"}), "the reason is the owner's and the secretariat's"
+        assert (WHY in shown.text) is (name in {"owen", "owen_seat", "staff"}), (
+            "the reason is its writer's and the secretariat's"
+        )
         if capacity.capacity == "seat":
             assert (f'href="/tasks/{task}"' in client.get("/audit/?action=task").text) is (title in open_to)

@@ -7,7 +7,9 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.services.notifications.models import Mail
-from govern.tasks.actions.tasks import cancel_task, complete_task, decline_task, reassign_task, reopen_task
+from govern.tasks.actions.reassigning import reassign_task
+from govern.tasks.actions.tasks import cancel_task, complete_task, decline_task, reopen_task
+from govern.tasks.rules import Owner, Share
 from tests.support.tasks import TODAY, _world, assign
 
 
@@ -38,7 +40,7 @@ def test_the_owner_hears_what_the_secretariat_does_to_its_task(world):
     task = assign(world)
     cancel_task(world["staff"], task, reason="Entered by mistake")
     reopen_task(world["staff"], task, reason="It is needed")
-    reassign_task(world["staff"], task, member_id=world["chamber"], due_on=TODAY + timedelta(days=9))
+    reassign_task(world["staff"], task, Share(Owner(world["chamber"])), due_on=TODAY + timedelta(days=9))
     assert told(world) == [
         ("hana", "Task cancelled: Send the hygiene report"),
         ("hana", "Task reopened: Send the hygiene report"),

@@ -103,10 +103,9 @@ def test_editing_a_shared_task_reaches_every_part_and_takes_no_extra_time_away(w
     assert found == [("Send both", 30), ("Send both", 14)]
 
 
-def test_accept_done_and_comment_answer_in_place(world, app):
+def test_done_and_comment_answer_in_place(world, app):
     key, hana = assign(world).id, app.test_client().as_user(world["hana"])
     for address, data, block, button in (
-        ("accept", {}, "work", "//*[@id='task-accept'][@aria-pressed='true']"),
         ("comments", {"comment-note": "Half is done."}, "history", "//*[@id='comment-send']"),
         ("complete", {}, "work", "//*[@id='task-done'][@aria-pressed='true']"),
     ):

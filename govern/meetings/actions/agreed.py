@@ -23,11 +23,12 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.tasks.actions.editing import edit_task, editable_fields_of
 from govern.tasks.actions.giving import give_task
-from govern.tasks.actions.tasks import announce_task, correct_task, drop_task, lock_task
+from govern.tasks.actions.tasks import announce_task, drop_task, lock_task
 from govern.tasks.models import Task, TaskDraft
 from govern.tasks.queries.owners import name_of
+from govern.tasks.queries.shared import find_running_series
 from govern.tasks.queries.tasks import get_task, list_unannounced
-from govern.tasks.rules import ONCE, Owner, Terms, owner_of
+from govern.tasks.rules import ONCE, Owner, Share, Terms, owner_of
 
 
 def assign_task(
@@ -51,7 +52,7 @@ def assign_task(
     # The minutes get their own copy of title, owner and day.
     line = ActionItem(item_id=item.id, task_id=task.id, title=task.title, owner=name, due_on=task.due_on)
     db.session.add(line)
-    list_as_correction(actor, item, _("What was agreed"), "", _agreed_text(line))
+    list_as_correction(actor, item, _("What was agreed"), "", describe_line(line))
     db.session.flush()
     return task
 
@@ -84,31 +85,44 @@ def _minuted_owner(task: Task, months: int) -> str:
     return in_cluster_language(wordings[months])
 
 
+def correct_line(actor: Actor, task: Task) -> None:
+    """Let typed minutes give a task as it is now, because it was written down wrongly."""
+    line = db.session.scalars(select(ActionItem).filter_by(task_id=task.id)).one()
+    series = find_running_series(task)
+    owner = _minuted_owner(task, series.months if series else 0)
+    _write_line(actor, line, title=task.title, owner=owner, due_on=task.due_on)
+
+
+def _write_line(actor: Actor, line: ActionItem, *, title: str, owner: str, due_on: date | None) -> None:
+    _lock_for_tasks(line.item)
+    before = describe_line(line)
+    line.paragraphs = find_paragraphs_now(line)
+    line.title = title
+    line.owner = owner
+    line.due_on = due_on
+    _record_change(actor, line, before, describe_line(line))
+
+
 def change_agreed(actor: Actor, line: ActionItem, *, title: str, due_on: date | None, owner: Owner | None) -> None:
-    """Correct a task as it was minuted, and pass the correction on to the task itself.
+    """Edit a task and its line as the form of earlier releases asks, which showed the line and named no person.
 
     ``owner`` is None where it stays as minuted, as it always does for a task that is shared or repeats.
     """
     _lock_for_tasks(line.item)
-    before = _agreed_text(line)
     task = get_task(line.task_id)
     title = title.strip()
     # The task may have been changed since the meeting. Only what is corrected here overwrites that.
-    task_title = task.title if title == line.title else title
-    task_due_on = task.due_on if due_on == line.due_on else due_on
-    if task.circle or task.series_id is not None:
-        edit_task(actor, task, replace(editable_fields_of(task), title=task_title, due_on=task_due_on), onward=True)
-    elif owner is None or names_owner(line, name_of(owner)):
-        correct_task(actor, task, title=task_title, due_on=task_due_on, owner=owner_of(task))
-    else:
-        correct_task(actor, task, title=task_title, due_on=task_due_on, owner=owner)
-        # The secretariat may have held the task for somebody, and now has it itself.
-        task.outsider = ""
-        line.owner = _minuted_owner(task, months=0)
-    line.paragraphs = find_paragraphs_now(line)
-    line.title = title
-    line.due_on = due_on
-    _record_change(actor, line, before, _agreed_text(line))
+    edited = editable_fields_of(task)
+    if title != line.title:
+        edited = replace(edited, title=title)
+    if due_on != line.due_on:
+        edited = replace(edited, due_on=due_on)
+    changes_owner = owner is not None and not names_owner(line, name_of(owner))
+    if owner is not None and changes_owner:
+        edited = replace(edited, share=Share(owner), keeps_outsider=False)
+    edit_task(actor, task, edited, onward=True)
+    minuted_owner = _minuted_owner(task, months=0) if changes_owner else line.owner
+    _write_line(actor, line, title=title, owner=minuted_owner, due_on=due_on)
 
 
 def names_owner(line: ActionItem, name: str) -> bool:
@@ -137,7 +151,7 @@ def forget_mistake(actor: Actor, task: Task) -> None:
 
 
 def _strike(actor: Actor, line: ActionItem) -> None:
-    _record_change(actor, line, _agreed_text(line), "")
+    _record_change(actor, line, describe_line(line), "")
     return_to_text(actor, line.item, line.source)
     db.session.delete(line)
     db.session.flush()
@@ -161,7 +175,7 @@ def _lock_for_tasks(item: AgendaItem) -> None:
     check_tasks(meeting.state, meeting.minutes_state)
 
 
-def _agreed_text(line: ActionItem) -> str:
+def describe_line(line: ActionItem) -> str:
     owner = line.owner or _("Secretariat")
     if line.due_on is None:
         owed = _("Owner: %(owner)s, by the next meeting.", owner=owner)

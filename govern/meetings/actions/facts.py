@@ -21,16 +21,17 @@ from govern.meetings.actions.locks import lock_unapproved
 from govern.meetings.actions.minutes import circulate, write_minute
 from govern.meetings.actions.revisions import send_corrections
 from govern.meetings.actions.substitutes import record_substitutes
+from govern.meetings.actions.task_reports import tick_off
 from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.item_lines import list_item_lines
-from govern.meetings.queries.meetings import day_of_meeting, get_item, list_items
+from govern.meetings.queries.meetings import get_item, list_items
 from govern.meetings.queries.readers import get_minutes_readers
 from govern.meetings.rules.document import read_closed_title
 from govern.meetings.rules.lifecycle import CAME, Duty, MinutesState, Presence
 from govern.meetings.rules.marks import Notes, ParagraphMark
 from govern.meetings.rules.minutes import check_circulating
-from govern.tasks.actions.tasks import complete_task, replace_task
+from govern.tasks.actions.tasks import replace_task
 from govern.tasks.models import TaskDraft
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.rules import Terms
@@ -92,8 +93,7 @@ def enter_facts(actor: Actor, meeting: Meeting, facts: EnteredFacts, *, tells_of
     record_substitutes(actor, meeting, facts.replaced)
 
     for task_id in facts.done_task_ids:
-        note = _("Reported at the meeting on %(day)s.", day=day_of_meeting(meeting))
-        complete_task(actor, get_task(task_id), note=note)
+        tick_off(actor, meeting, get_task(task_id))
 
     # Items are closed first, so that every decision and task finds its item as it will stay.
     items = [_find_item(actor, meeting, entry) for entry in facts.entries]
@@ -173,7 +173,7 @@ def _enter(actor: Actor, item: AgendaItem, entry: MarkedEntry) -> None:
         terms, draft = entry.draft
         task = assign_task(actor, item, terms, paragraph=words, **draft)
         if entry.replaced_task_id:
-            replace_task(actor, get_task(entry.replaced_task_id), task)
+            replace_task(actor, get_task(entry.replaced_task_id), task, meeting_at=item.meeting.starts_at)
 
 
 def _with_vote(actor: Actor, item: AgendaItem, decided: DecidedDraft, waiting: WaitingDraft | None) -> DecidedDraft:

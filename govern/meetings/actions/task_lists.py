@@ -11,7 +11,7 @@ from govern.kernel.messages import shown
 from govern.meetings.models import Meeting
 from govern.meetings.queries.hidden_items import list_guarded_item_ids
 from govern.meetings.queries.next_agenda import was_given_in
-from govern.meetings.queries.open_tasks import OpenTask
+from govern.meetings.queries.open_tasks import ListedTask
 from govern.people.accounts.models import Appointment
 from govern.services.cluster.queries import today_here
 from govern.services.notifications.actions.formats import link
@@ -69,6 +69,6 @@ def _with_day(words: str, task: Task) -> str:
     return str(_("%(task)s, by %(day)s", task=words, day=shown(task.due_on)))
 
 
-def list_for_notice(tasks: Sequence[OpenTask]) -> Listing:
+def list_for_notice(tasks: Sequence[ListedTask]) -> Listing:
     items = [Item(task.title, note=task.summary) for task in tasks]
-    return Listing(items, _("Open tasks on %(day)s", day=shown(today_here())))
+    return Listing(items, _("Tasks on %(day)s", day=shown(today_here())))

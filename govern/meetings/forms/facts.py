@@ -96,7 +96,7 @@ class FactsForm(FlaskForm):
         ]
         self.chaired.data = self.chaired.data or self._propose_chair()
         self.approves.offer({str(each.id): f"{each.shown_title}, {meeting_day_text(each)}" for each in self.to_approve})
-        self.to_complete = [task for task in self.mark_forms.open_tasks if task.can_be_completed]
+        self.to_complete = self.mark_forms.open_tasks
         self.done.offer({str(task.id): task.label for task in self.to_complete})
         self.settles.offer({str(each.id): f"{each.by}: {each.text}" for each in self.requests})
 

@@ -23,7 +23,7 @@ from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.decided_checks import list_offered_rules
 from govern.meetings.queries.meetings import day_of_meeting
-from govern.meetings.queries.open_tasks import list_earlier_tasks
+from govern.meetings.queries.open_tasks import list_tasks_of_body
 from govern.meetings.queries.votes import list_motions_to_settle, list_waiting_drafts
 from govern.meetings.rules.document import read_closed_title
 from govern.meetings.rules.document_cues import decision_words, read_task, suggest_decision
@@ -105,7 +105,8 @@ class MarkForms:
     def __init__(self, meeting: Meeting, items: Sequence[AgendaItem]) -> None:
         self.meeting = meeting
         self.items = items
-        self.open_tasks = list_earlier_tasks(meeting)
+        self.listed_tasks = list_tasks_of_body(meeting)
+        self.open_tasks = [task for task in self.listed_tasks if task.is_open]
 
     @cached_property
     def rules(self) -> list[RuleProfile]:

@@ -12,9 +12,9 @@ from govern.meetings.queries.document import latest_by_item
 from govern.meetings.rules.differences import follow_paragraph
 from govern.tasks.models import Task, TaskEvent
 from govern.tasks.queries.lists import select_rows
-from govern.tasks.rules import TO_DO, TaskState
+from govern.tasks.rules import EDITED, TO_DO, TaskState
 
-CHANGING_EVENTS = ("edited", "corrected", "reassigned")
+CHANGING_EVENTS = (EDITED, "reassigned")
 
 
 class MadeTask(NamedTuple):

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from flask_babel import gettext as _
-from sqlalchemy import ColumnElement, and_, or_, select
+from sqlalchemy import BindParameter, ColumnElement, and_, or_, select
 
 from govern.database.statements import has_rows
 from govern.extensions import db
@@ -18,14 +18,13 @@ from govern.meetings.rules.agenda_text import ItemText
 from govern.meetings.rules.lifecycle import ItemKind, MeetingState, MinutesState, Outcome
 from govern.services.cluster.queries import translated_for
 from govern.tasks.models import Task
-from govern.tasks.queries.access import came_from
-from govern.tasks.rules import TaskState
+from govern.tasks.queries.access import PART, came_from
+from govern.tasks.rules import UNFINISHED
 from govern.voting.votes.queries.calls import is_to_repeat
 from govern.voting.votes.queries.lists import in_state
 from govern.voting.votes.rules.lifecycle import VoteState
 
 LATEST = 5
-WAITING = (TaskState.OPEN, TaskState.ACCEPTED, TaskState.DECLINED)
 
 
 def first_items(last: Meeting) -> list[ItemText]:
@@ -36,7 +35,7 @@ def first_items(last: Meeting) -> list[ItemText]:
         if last.state is MeetingState.HELD and last.minutes_state is not MinutesState.APPROVED:
             question = _("Do they reflect what was said and agreed?")
             items.append(ItemText(approval_title(last), question, minutes_planned=5, kind=ItemKind.DECISION))
-        open_tasks = select(Task.id).where(is_open_from(Meeting.body_id == last.body_id))
+        open_tasks = select(Task.id).where(is_of_body(last.body_id), Task.state.in_(UNFINISHED))
         if last.state is not MeetingState.CANCELLED and has_rows(open_tasks):
             title = _("What became of the tasks")
             purpose = _("Go through the open tasks from earlier meetings.")
@@ -64,9 +63,11 @@ def meeting_day_text(meeting: Meeting) -> str:
     return shown(day_of_meeting(meeting))
 
 
-def is_open_from(*meetings: ColumnElement[bool]) -> ColumnElement[bool]:
-    """Return the condition on Task that it is unfinished and was given in a meeting that fulfils these conditions."""
-    return and_(was_given_in(*meetings), Task.state.in_(WAITING), Task.parent_id.is_(None))
+def is_of_body(body_id: int | BindParameter[int]) -> ColumnElement[bool]:
+    """Return the condition on Task that a body gave it in a meeting or through its chair, or that its people do it."""
+    shared = select(PART.parent_id).where(PART.body_id == body_id, PART.parent_id.is_not(None))
+    is_given = or_(was_given_in(Meeting.body_id == body_id), Task.chair_body_id == body_id)
+    return and_(Task.parent_id.is_(None), or_(is_given, Task.body_id == body_id, Task.id.in_(shared)))
 
 
 def was_given_in(*meetings: ColumnElement[bool]) -> ColumnElement[bool]:

@@ -27,6 +27,7 @@ from govern.meetings.routes import (
     replies,
     signatures,
     substitutes,
+    task_list,
     times,
     voting,
     writing,

@@ -2,34 +2,56 @@
 
 from typing import Any
 
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
+from sqlalchemy import select
 from werkzeug.wrappers import Response
 
-from govern.meetings.actions.agreed import change_agreed, names_owner, take_out
+from govern.extensions import db
+from govern.kernel.errors import InputError
+from govern.meetings.actions.agreed import change_agreed, describe_line, names_owner, take_out
 from govern.meetings.models import ActionItem
 from govern.meetings.queries.minutes import get_agreed
 from govern.meetings.routes.blueprint import bp
-from govern.meetings.routes.writing import back_to_item
+from govern.meetings.routes.writing import back_to_item, item_href
 from govern.meetings.rules.access import may_manage_meetings
+from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.minutes import check_tasks
 from govern.services.cluster.queries import today_here
 from govern.tasks.forms import OwnersStayForm, TaskForm, allow_no_date, key_of
+from govern.tasks.models import Task
 from govern.tasks.queries.goals import needs_date
 from govern.tasks.queries.owners import list_other_owners, list_owners, name_of
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.rules import owner_of
+from govern.tasks.signals import MinutedLine
 from govern.web.access import actor, allow
 from govern.web.forms import editing, flash_message, submitted
-from govern.web.pages import page
 
 AS_MINUTED = "minuted"
 """The choice that keeps an owner who is not in the list, such as somebody outside Govern."""
 
 
+def find_minuted_line(task: Task) -> MinutedLine | None:
+    """Return what the form of a task shows of its line in the minutes, unless it has none or they are approved."""
+    line = db.session.scalars(select(ActionItem).filter_by(task_id=task.id)).one_or_none()
+    if line is None or line.item.minutes_state is MinutesState.APPROVED:
+        return None
+    return MinutedLine(
+        words=describe_line(line),
+        is_draft=line.item.minutes_state is MinutesState.DRAFT,
+        page_href=item_href(line.item),
+        remove_href=url_for("meetings.remove_agreed", agreed_id=line.id),
+    )
+
+
 @bp.route("/agreed/<int:agreed_id>/edit", methods=["GET", "POST"])
 @allow(may_manage_meetings, agreed=get_agreed)
 def edit_agreed(agreed: ActionItem) -> Response:
-    """Correct title, owner and day of a task as the minutes give them, and the task itself with them."""
+    """Lead to the task's own form, or take what that of earlier releases sent."""
+    check_tasks(agreed.item.meeting.state, agreed.item.meeting.minutes_state)
+    if request.method != "POST":
+        return redirect(url_for("tasks.edit", task_id=agreed.task_id, minutes=1), code=303)
     form = _agreed_form(agreed)
     task = get_task(agreed.task_id)
     if agreed.due_on is None or not needs_date(task):
@@ -42,9 +64,7 @@ def edit_agreed(agreed: ActionItem) -> Response:
 
     if submitted(form, act, _("The minutes and the task have been changed.")):
         return back_to_item(agreed.item)
-    # Once the minutes are approved, refuse instead of showing the form.
-    check_tasks(agreed.item.meeting.state, agreed.item.meeting.minutes_state)
-    return page("meetings/edit_agreed.html", form=form, agreed=agreed, task=task, meeting=agreed.item.meeting)
+    raise InputError([str(error) for errors in form.errors.values() for error in errors])
 
 
 @bp.post("/agreed/<int:agreed_id>/remove")

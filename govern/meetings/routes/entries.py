@@ -30,7 +30,7 @@ def _describe_entry(entry: ItemDecision | ActionItem) -> EntryLink:
     if isinstance(entry, ActionItem):
         if not actor().is_staff:
             return EntryLink(_("Task"), entry.title, url_for("tasks.show", task_id=entry.task_id))
-        return EntryLink(_("Task"), entry.title, url_for(".edit_agreed", agreed_id=entry.id))
+        return EntryLink(_("Task"), entry.title, url_for("tasks.edit", task_id=entry.task_id, minutes=1))
     if entry.decision is None:
         return EntryLink(_("Decision"), entry.text, url_for(".edit_decided", decided_id=entry.id))
     number = entry.decision.number

@@ -18,7 +18,7 @@ from govern.meetings.queries.lists import count_views, list_meetings
 from govern.meetings.queries.meetings import get_meeting, get_source_item
 from govern.meetings.queries.objections import objections_of
 from govern.meetings.queries.old_minutes import count_old_minutes
-from govern.meetings.queries.open_tasks import list_open_for
+from govern.meetings.queries.open_tasks import list_tasks_for
 from govern.meetings.queries.proposals import count_proposals
 from govern.meetings.queries.reach import reach_of_meeting, was_posted_in_time
 from govern.meetings.routes import labels
@@ -98,7 +98,7 @@ def show(meeting: Meeting) -> Response:
         fragment="items",
         lines=lines,
         given_tasks=list_given_tasks(meeting.id, lines) if with_tasks else (),
-        open_tasks=list_open_for(actor(), meeting),
+        open_tasks=list_tasks_for(actor(), meeting),
         steps=steps_of(meeting, lines, in_room=False),
         **describe_now(get_glance(meeting.id)) | {"meeting": meeting},
         second_call=meeting.second_call_after and meeting.starts_at + timedelta(minutes=meeting.second_call_after),

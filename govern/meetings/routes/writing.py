@@ -17,7 +17,7 @@ from govern.meetings.queries.approval import list_to_approve
 from govern.meetings.queries.item_lines import ItemLine, get_item_line, list_item_lines
 from govern.meetings.queries.meetings import get_item, get_meeting
 from govern.meetings.queries.minutes import get_version, list_versions
-from govern.meetings.queries.open_tasks import list_open_for
+from govern.meetings.queries.open_tasks import list_tasks_for
 from govern.meetings.routes import attendance, labels
 from govern.meetings.routes.ballots import steps_of
 from govern.meetings.routes.blueprint import bp
@@ -131,7 +131,11 @@ def take_back(agenda_item: AgendaItem) -> Response:
 
 
 def back_to_item(item: AgendaItem) -> Response:
-    return redirect(url_for(".edit_minutes", meeting_id=item.meeting_id, _anchor=f"item-{item.id}"), code=303)
+    return redirect(item_href(item), code=303)
+
+
+def item_href(item: AgendaItem) -> str:
+    return url_for("meetings.edit_minutes", meeting_id=item.meeting_id, _anchor=f"item-{item.id}")
 
 
 def _owners(meeting: Meeting) -> Offer:
@@ -236,7 +240,7 @@ def _show_screen(meeting: Meeting, tried: ItemForms | None = None, item_id: int 
         opened=opened,
         steps=steps_of(meeting, lines, in_room=True),
         labels=labels,
-        open_tasks=list_open_for(actor(), meeting),
+        open_tasks=list_tasks_for(actor(), meeting),
         to_approve=list_to_approve(meeting),
         **attendance.describe_register(meeting),
     )

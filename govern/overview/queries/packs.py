@@ -14,7 +14,7 @@ from govern.kernel.writing import MEGABYTE
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.item_lines import list_item_lines
 from govern.meetings.queries.meetings import get_meeting, list_items
-from govern.meetings.queries.open_tasks import list_open_for_all
+from govern.meetings.queries.open_tasks import list_tasks_for_all
 from govern.services.attachments.queries import PackPaper, get_papers, papers_of, prepare_paper
 from govern.services.cluster.queries import get_cluster, translated_for
 from govern.services.viewer.rules.renderer import Renderer
@@ -72,7 +72,7 @@ def describe_pack(actor: Actor, meeting: Meeting) -> dict[str, Any]:
         "told": digest([*heading, *item_words, *vote_words]),
         "drawing": DRAWING,
     }
-    if may_read_tasks_of_others(actor) and (tasks := list_open_for_all(meeting)):
+    if may_read_tasks_of_others(actor) and (tasks := list_tasks_for_all(meeting)):
         with translated_for():
             arguments["tasks"] = digest([[task.title, task.summary] for task in tasks])
     return arguments

@@ -11,7 +11,7 @@ from govern.kernel.actor import SYSTEM
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import Meeting
 from govern.meetings.queries.meetings import get_meeting
-from govern.meetings.queries.open_tasks import list_open_for_all
+from govern.meetings.queries.open_tasks import list_tasks_for_all
 from govern.meetings.rules.access import may_read_meeting
 from govern.overview.queries.packs import describe_pack, read_pack
 from govern.overview.routes.blueprint import bp
@@ -76,7 +76,7 @@ def make_pack_pdf(step: ExportProgress) -> list[ExportFile]:
         address=address,
         meeting=meeting,
         chapters=chapters,
-        open_tasks=list_open_for_all(meeting) if "tasks" in step.arguments else (),
+        open_tasks=list_tasks_for_all(meeting) if "tasks" in step.arguments else (),
         today=today_here(),
         sender=sender,
     )

@@ -23,6 +23,7 @@ from govern.tasks.rules import (
     check_series_day,
     check_title,
     owner_of,
+    share_of,
 )
 
 
@@ -51,7 +52,8 @@ def give_task(  # noqa: PLR0913 - the fields of a source
     task.unannounced = unannounced
     task.given_by = giver_of(actor)
     task.chair_body_id = chaired_body_id(actor)
-    check_person(task, terms.person_id)
+    if terms.person_id is not None:
+        check_share(task, share_of(task))
     shares = []
     if terms.circle:
         shares = list_shares(terms.circle, today)
@@ -62,7 +64,7 @@ def give_task(  # noqa: PLR0913 - the fields of a source
     elif terms.people:
         shares = list(terms.people)
         for share in shares:
-            _check_share(task, share)
+            check_share(task, share)
         task.circle = NAMED_PEOPLE
     if terms.months:
         begin_series(task, terms.months)
@@ -70,13 +72,8 @@ def give_task(  # noqa: PLR0913 - the fields of a source
     return task
 
 
-def check_person(task: Task, person_id: int | None) -> None:
+def check_share(task: Task, share: Share) -> None:
     """Refuse to name somebody who does not answer for the owner, or who may not read the task of its body."""
-    if person_id is not None:
-        _check_share(task, Share(owner_of(task), person_id))
-
-
-def _check_share(task: Task, share: Share) -> None:
     if share.person_id not in {person.id for person in list_people_of(share.owner, today_here())}:
         raise RuleBrokenError(_("This person does not act for the owner. Choose somebody who does, or choose nobody."))
     if is_barred(share, task):

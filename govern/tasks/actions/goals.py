@@ -8,26 +8,15 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.bodies.queries import list_seats
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here, translated_for
 from govern.tasks import signals
 from govern.tasks.actions.tasks import add_history, assign_task
 from govern.tasks.mails import letters
 from govern.tasks.models import Goal, Task, TaskDraft
+from govern.tasks.queries.access import may_judge_goal, represents_owner
 from govern.tasks.queries.goals import get_goal, list_judged_by, list_measurements, list_missed
-from govern.tasks.queries.owners import list_people_of
-from govern.tasks.rules import (
-    Aim,
-    Owner,
-    TaskState,
-    check_closing,
-    check_goal,
-    check_judging,
-    goal_state,
-    judge_of,
-    owner_of,
-)
+from govern.tasks.rules import Aim, Owner, TaskState, check_closing, check_goal, check_judging, goal_state
 
 
 def set_goal(  # noqa: PLR0913 - the fields of a goal
@@ -38,6 +27,7 @@ def set_goal(  # noqa: PLR0913 - the fields of a goal
     judge: Owner,
     target: str = "",
     budget_line: str = "",
+    person_id: int | None = None,
     **draft: Unpack[TaskDraft],
 ) -> Task:
     """Create a goal: a task whose result somebody other than its owner judges by ``measure``."""
@@ -46,7 +36,7 @@ def set_goal(  # noqa: PLR0913 - the fields of a goal
     draft["body_id"] = owner.body_id
     draft["department_id"] = owner.department_id
     values = Aim(measure.strip(), target.strip(), judge, budget_line).columns
-    task = assign_task(actor, goal=Goal(**values), **draft)
+    task = assign_task(actor, goal=Goal(**values), person_id=person_id, **draft)
     record(actor, "goal.set", "task", task.id, after=values)
     return task
 
@@ -60,7 +50,7 @@ def judge_goal(  # noqa: PLR0913 - the fields of a finding
     state = goal_state(task.state, task.due_on, goal, today_here())
     if measurement:
         finding = f"{_quote_measurement(measurement)}\n{finding}".strip()
-    check_judging(actor, judge_of(goal), state, finding, belongs=_also_represents(actor, owner_of(task)))
+    check_judging(state, finding, speaks_for_judge=may_judge_goal(actor, goal), belongs=represents_owner(actor, task))
     # A second press, or a colleague's page that is out of date, must not overwrite the finding.
     if goal.met is not None and not is_correction:
         raise RuleBrokenError(_("This goal has already been assessed. Read the result before you correct it."))
@@ -98,15 +88,6 @@ def follow_measurements(actor: Actor, keys: Collection[str], *, is_struck: bool,
         letters.tell_judge_of_strike(row.Task, row.Goal, is_struck=is_struck, occasion=occasion)
     if any(row.Goal.measurement for row in list_missed()):
         signals.missed_goals_changed.send(actor)
-
-
-def _also_represents(actor: Actor, owner: Owner) -> bool:
-    """Return whether the person acts for this owner in any of its roles."""
-    if owner.member_id in actor.members:
-        return True
-    if not owner.body_id:
-        return any(person.id == actor.user_id for person in list_people_of(owner, today_here()))
-    return any(seat.id in actor.seats for seat in list_seats(owner.body_id))
 
 
 def close_missed_goal(actor: Actor, task: Task, *, reason: str) -> None:

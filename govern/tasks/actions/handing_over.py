@@ -1,9 +1,9 @@
-"""The tasks that name a person who leaves. They keep their owner, and go to the successor or to all its people."""
+"""The tasks that name a person who leaves. They go to the successor, or stay open for somebody else."""
 
 from collections.abc import Iterator
 from functools import partial
 
-from sqlalchemy import and_, exists, or_, select
+from sqlalchemy import and_, or_, select
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
@@ -12,12 +12,14 @@ from govern.kernel.messages import gettext as _
 from govern.people.accounts.models import User
 from govern.people.accounts.rules.leaving import Belonging
 from govern.services.audit.actions import record
-from govern.tasks.actions.giving import check_person
-from govern.tasks.actions.tasks import add_history, drop_task, lock_task, name_sharers, reset_acceptance
+from govern.tasks.actions.giving import check_share
+from govern.tasks.actions.reassigning import change_hands
+from govern.tasks.actions.tasks import drop_task, lock_task
 from govern.tasks.models import Task, TaskSeries
 from govern.tasks.queries.access import is_readable_by
+from govern.tasks.queries.leavers import is_part_for_seat
 from govern.tasks.queries.shared import find_running_series
-from govern.tasks.rules import TO_DO, is_personal
+from govern.tasks.rules import TO_DO, Share, is_personal, may_change_hands, owner_of
 
 
 def list_named_tasks(actor: Actor, user: User) -> Iterator[Belonging]:
@@ -30,8 +32,12 @@ def list_named_tasks(actor: Actor, user: User) -> Iterator[Belonging]:
         statement = statement.where(Task.member_id == (actor.member_id or 0))
     for task in db.session.scalars(statement.where(is_readable_by(actor)).order_by(Task.id)).all():
         detail = _("If no successor can take it, it stays with its owner.")
-        if is_personal(task):
-            detail = _("If no successor can take it, it is cancelled.")
+        if is_part_for_seat(task):
+            detail = _("Their part of a shared task. It will be cancelled.")
+        elif is_personal(task) and task.parent_id is not None:
+            detail = _("Their part of a shared task. It stays open until somebody cancels it or ticks it off.")
+        elif is_personal(task):
+            detail = _("If no successor can take it, it stays open until you choose somebody.")
         yield Belonging(
             key=f"task:{task.id}",
             label=_("Task: %(title)s", title=task.title),
@@ -45,28 +51,30 @@ def list_named_tasks(actor: Actor, user: User) -> Iterator[Belonging]:
 
 def _pass_on(actor: Actor, task: Task, leaver: User, successor_id: int | None) -> bool:
     lock_task(task)
-    person_id = successor_id if _can_take(task, successor_id) else None
     note = _("%(name)s leaves", name=leaver.name)
-    if person_id is None and is_personal(task):
+    if is_part_for_seat(task):
         drop_task(actor, task, reason=note)
         return False
+    share = Share(owner_of(task), successor_id)
+    if not _can_take(task, share):
+        if is_personal(task):
+            # It keeps the name, so that Home asks for somebody else and it does not fall to a whole body.
+            return False
+        share = Share(owner_of(task))
     if task.state in TO_DO and task.person_id == leaver.id:
-        task.person_id = person_id
-        name_sharers(task.parent_id)
-        reset_acceptance(actor, task)
+        change_hands(actor, task, share, note)
     series = find_running_series(task)
     if series is not None and series.person_id == leaver.id:
-        series.person_id = person_id
-    add_history(actor, task, "edited", note)
-    record(actor, "task.edited", "task", task.id, before={"person": leaver.id}, after={"person": person_id})
-    return person_id is not None
+        series.person_id = share.person_id
+    record(actor, "task.edited", "task", task.id, before={"person": leaver.id}, after={"person": share.person_id})
+    return share.person_id is not None
 
 
-def _can_take(task: Task, person_id: int | None) -> bool:
+def _can_take(task: Task, share: Share) -> bool:
+    if share.person_id is None or not may_change_hands(task, share):
+        return False
     try:
-        check_person(task, person_id)
+        check_share(task, share)
     except RuleBrokenError:
         return False
-    # Nobody does two parts of one shared task.
-    has_part = exists().where(Task.parent_id == task.parent_id, Task.person_id == person_id)
-    return not (is_personal(task) and db.session.scalar(select(has_part)))
+    return True

@@ -18,8 +18,9 @@ from govern.tasks.rules import (
     check_request_for_time,
     first_reminded_on,
     may_answer_task,
+    may_comment_on_task,
     may_manage_task,
-    may_report_on_task,
+    speaks_for_giver,
 )
 
 
@@ -66,13 +67,13 @@ def answer_request_for_time(actor: Actor, task: Task, *, granted: bool, reason: 
 
 def comment_on_task(actor: Actor, task: Task, text: str) -> None:
     """Add a comment to the history of a task, and email it to the other side: the owner or the giver."""
-    if not may_report_on_task(actor, task):
+    if not may_comment_on_task(actor, task):
         raise NotAllowedError(_("Only the owner of a task and the secretariat can comment on it."))
     check_comment(text)
     announce_task(task, told=[actor.user_id])
     event = add_history(actor, task, PROGRESS if find_goal(task.id) else "comment", text)
     record(actor, "task.commented", "task", task.id, after={"text": event.note})
-    if may_manage_task(actor, task):
+    if speaks_for_giver(actor, task):
         letters.tell_owner(actor, task, event, letters.COMMENT)
     else:
         letters.tell_givers(actor, task, event, letters.COMMENT)

@@ -14,6 +14,7 @@ from govern.tasks.actions.giving import begin_series, store_with_parts
 from govern.tasks.actions.tasks import add_history, end_series
 from govern.tasks.mails import letters
 from govern.tasks.models import Task, TaskSeries
+from govern.tasks.queries.access import check_not_barred
 from govern.tasks.queries.goals import find_goal
 from govern.tasks.queries.owners import list_people_of, name_of
 from govern.tasks.queries.shared import find_running_series, get_occurrence, list_named_shares, list_shares
@@ -22,7 +23,6 @@ from govern.tasks.rules import (
     Owner,
     TaskState,
     anchor_for,
-    is_personal,
     may_manage_task,
     occurrence_due_on,
     occurrence_given_on,
@@ -61,8 +61,8 @@ def _follow_owner(series: TaskSeries, today: date) -> None:
             if event := end_series(SYSTEM, last, _("Its owner has left the cluster.")):
                 letters.tell_givers(SYSTEM, last, event, letters.STOPPED)
             return
-    # In a body the name stays, so that the giver is asked who takes over.
-    if series.person_id is not None and series.body_id is None:
+    # Only at a member do colleagues stand in. Elsewhere the name stays, so that the giver is asked who takes over.
+    if series.person_id is not None and series.member_id is not None:
         acting = {person.id for person in list_people_of(owner_of(series), today)}
         if series.person_id not in acting:
             series.person_id = None
@@ -102,7 +102,8 @@ def _give_next(series: TaskSeries, today: date) -> Task:
 def stop_series(actor: Actor, task: Task) -> None:
     """Stop a task repeating. The occurrences whose day has come stay as they are."""
     if not may_manage_task(actor, task):
-        raise NotAllowedError(_("Only the secretariat, or the chair who assigned the task, can do this."))
+        raise NotAllowedError(_("Only the secretariat, or the chair of its body, can do this."))
+    check_not_barred(actor, task)
     series = find_running_series(task)
     if series is None:
         raise RuleBrokenError(_("This task does not repeat."))
@@ -114,7 +115,7 @@ def may_repeat(task: Task) -> bool:
     """Tell whether its repetition can be set. What Govern itself gives, a part and a goal happen once."""
     if task.series_id is not None:
         return find_running_series(task) is not None
-    is_plain = task.parent_id is None and task.source_kind in {"", "agenda_item"} and not is_personal(task)
+    is_plain = task.parent_id is None and task.source_kind in {"", "agenda_item"}
     return is_plain and task.state is not TaskState.CANCELLED and find_goal(task.id) is None
 
 

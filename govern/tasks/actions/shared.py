@@ -11,10 +11,11 @@ from govern.tasks.actions.giving import give_parts
 from govern.tasks.actions.tasks import add_history, announce_task, drop_task, lock_task
 from govern.tasks.mails import letters
 from govern.tasks.models import Task
+from govern.tasks.queries.access import check_not_barred
+from govern.tasks.queries.leavers import is_part_for_seat
 from govern.tasks.queries.shared import list_parts, list_shares, list_unasked, list_unfinished_parts
 from govern.tasks.rules import (
     ALL_MEMBERS,
-    SECRETARIAT,
     TO_DO,
     Share,
     is_near,
@@ -28,7 +29,8 @@ from govern.tasks.rules import (
 def remind_the_rest(actor: Actor, task: Task) -> list[Task]:
     """Email the owners of a shared task who have not finished, at most once a day, and return their parts."""
     if not may_manage_task(actor, task):
-        raise NotAllowedError(_("Only the secretariat, or the chair who assigned the task, can do this."))
+        raise NotAllowedError(_("Only the secretariat, or the chair of its body, can do this."))
+    check_not_barred(actor, task)
     lock_task(task)
     today = today_here()
     parts = [part for part in list_parts([task.id]) if part.state in TO_DO]
@@ -51,7 +53,8 @@ def remind_the_rest(actor: Actor, task: Task) -> list[Task]:
 def give_to_unasked(actor: Actor, task: Task) -> list[Task]:
     """Give a shared task to those of its circle who have no part, and return their parts. One that was done reopens."""
     if not may_manage_task(actor, task):
-        raise NotAllowedError(_("Only the secretariat, or the chair who assigned the task, can do this."))
+        raise NotAllowedError(_("Only the secretariat, or the chair of its body, can do this."))
+    check_not_barred(actor, task)
     lock_task(task)
     today = today_here()
     shares = list_unasked(task, today)
@@ -65,7 +68,8 @@ def release_leavers(today: date) -> None:
     """Cancel the unfinished parts of members that have left or merged, and of people who have left their body."""
     shares_of: dict[str, set[Share]] = {}
     for part in list_unfinished_parts():
-        if owner_of(part) == SECRETARIAT:
+        if part.member_id is None and not is_part_for_seat(part):
+            # Somebody who was given a part by name leaves it open.
             continue
         if is_personal(part):
             circle = f"seats:{part.body_id}"

@@ -1,7 +1,7 @@
 """The life of a task. Each action checks, changes the task, adds to its history, and records it in the log."""
 
 from collections.abc import Collection
-from datetime import date
+from datetime import date, datetime
 from typing import Unpack
 
 from sqlalchemy import select
@@ -9,7 +9,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
-from govern.kernel.errors import RuleBrokenError
+from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
@@ -17,7 +17,6 @@ from govern.tasks import signals
 from govern.tasks.mails import letters
 from govern.tasks.models import Goal, Task, TaskDraft, TaskEvent
 from govern.tasks.queries.goals import find_goal, needs_date
-from govern.tasks.queries.leavers import names_leaver
 from govern.tasks.queries.shared import find_running_series, list_later_occurrences, list_names, list_parts
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.rules import (
@@ -26,18 +25,13 @@ from govern.tasks.rules import (
     NAMED_PEOPLE,
     TO_DO,
     TRANSITIONS,
-    Owner,
     Share,
     TaskAction,
     TaskState,
-    answers_for,
     check_action,
-    check_goal,
     check_title,
     first_reminded_on,
     judge_of,
-    may_answer_task,
-    names_colleague,
     owner_of,
     shared_state,
 )
@@ -48,7 +42,6 @@ EVENT_NAMES = {
     TaskAction.COMPLETE: "done",
     TaskAction.REOPEN: "reopened",
     TaskAction.CANCEL: "cancelled",
-    TaskAction.REASSIGN: "reassigned",
 }
 
 
@@ -59,6 +52,7 @@ def assign_task(  # noqa: PLR0913 - where a task comes from
     source_id: int | None = None,
     source_label: str = "",
     goal: Goal | None = None,
+    person_id: int | None = None,
     tells_owner: bool = True,
     **draft: Unpack[TaskDraft],
 ) -> Task:
@@ -67,7 +61,7 @@ def assign_task(  # noqa: PLR0913 - where a task comes from
     ``source_kind`` and ``source_id`` name where it was decided, and ``source_label`` says that in words.
     """
     check_title(draft["title"])
-    task = Task(**draft, source_kind=source_kind, source_id=source_id, given_by=giver_of(actor))
+    task = Task(**draft, source_kind=source_kind, source_id=source_id, person_id=person_id, given_by=giver_of(actor))
     # Tasks that Govern creates itself come with translatable messages, which are stored in the cluster's language.
     task.title = in_cluster_language(task.title).strip()
     task.detail = in_cluster_language(task.detail or "").strip()
@@ -125,31 +119,22 @@ def relabel_tasks(source_kind: str, source_id: int, label: str) -> None:
 
 
 def accept_task(actor: Actor, task: Task) -> None:
-    """Accept a task for its owner. If it names somebody who has left, it becomes the actor's own."""
-    _check_not_colleagues(actor, task)
+    """Note that its owner has seen a task. No page asks for this, and it changes nothing else."""
     _change_state(actor, task, TaskAction.ACCEPT)
-    if answers_for(actor) == owner_of(task) and names_leaver(task, today_here()):
-        before = {"person": task.person_id}
-        task.person_id = actor.user_id
-        name_sharers(task.parent_id)
-        record(actor, "task.edited", "task", task.id, before=before, after={"person": actor.user_id})
 
 
 def decline_task(actor: Actor, task: Task, *, reason: str) -> None:
-    """Decline a task as its owner, with a reason. The secretariat then reassigns or cancels it."""
-    _check_not_colleagues(actor, task)
+    """Decline a task as its owner, with a reason. Whoever gave it then hands it on or cancels it."""
     _change_state(actor, task, TaskAction.DECLINE, reason)
 
 
-def _check_not_colleagues(actor: Actor, task: Task) -> None:
-    """Refuse an answer that would be shown as that of a colleague who is still in the body."""
-    if may_answer_task(actor, task) and names_colleague(actor, task) and not names_leaver(task, today_here()):
-        raise RuleBrokenError(_("Only the person named on this task can accept or decline it."))
+def complete_task(actor: Actor, task: Task, *, note: str = "", meeting_at: datetime | None = None) -> None:
+    """Report a task as done, a shared one with all its parts. ``note`` says where the result is.
 
-
-def complete_task(actor: Actor, task: Task, *, note: str = "") -> None:
-    """Report a task as done. ``note`` says where the result is."""
-    _change_state(actor, task, TaskAction.COMPLETE, note)
+    ``meeting_at``: the start of the meeting at which this was reported.
+    """
+    _change_state(actor, task, TaskAction.COMPLETE, note, meeting_at)
+    _drop_parts(actor, task, note, TaskAction.COMPLETE)
 
 
 def reopen_task(actor: Actor, task: Task, *, reason: str) -> None:
@@ -164,6 +149,8 @@ def cancel_task(actor: Actor, task: Task, *, reason: str, by_mistake: bool = Fal
 
     A shared task takes its unfinished parts with it. A series goes on, unless it was the mistake.
     """
+    if by_mistake and task.source_kind and not actor.is_staff:
+        raise NotAllowedError(_("Only the secretariat can remove a task from the minutes."))
     if by_mistake and not reason:
         reason = _("Entered by mistake.")
     _change_state(actor, task, TaskAction.CANCEL, reason)
@@ -171,29 +158,6 @@ def cancel_task(actor: Actor, task: Task, *, reason: str, by_mistake: bool = Fal
     if by_mistake:
         _drop_series(actor, task, reason)
         signals.given_by_mistake.send(actor, task)
-
-
-def correct_task(actor: Actor, task: Task, *, title: str, due_on: date | None, owner: Owner) -> None:
-    """Correct a task that was written down wrongly, and tell its owners unless it is done or cancelled."""
-    db.session.refresh(task, with_for_update=True)
-    check_title(title)
-    changes_owner = owner != owner_of(task)
-    if title == task.title and due_on == task.due_on and not changes_owner:
-        return
-    before = audit_values(task)
-    is_running = task.state not in {TaskState.DONE, TaskState.CANCELLED}
-    event = add_history(actor, task, "corrected", describe_previous(task))
-    if changes_owner and is_running:
-        # The old owner is told while the task is still theirs. The new one has not accepted it yet.
-        letters.tell_owner(actor, task, event, letters.TAKEN_AWAY)
-        task.state = TaskState.OPEN
-    task.title = title
-    _hand_over(task, owner, due_on)
-    if changes_owner and is_running:
-        letters.mail_assignment(actor, task, event)
-    elif is_running:
-        letters.tell_owner(actor, task, event, letters.CORRECTED)
-    record(actor, "task.corrected", "task", task.id, before=before, after=audit_values(task))
 
 
 def drop_task(
@@ -214,17 +178,26 @@ def drop_task(
     return True
 
 
-def replace_task(actor: Actor, task: Task, successor: Task) -> None:
-    """Cancel an unfinished task because it has been given again as ``successor``. A series goes on."""
+def replace_task(actor: Actor, task: Task, successor: Task, *, meeting_at: datetime) -> None:
+    """Cancel an unfinished task because a meeting has given it again as ``successor``. A series goes on."""
     lock_task(task)
     reason = _("It continues as task %(number)s.", number=str(successor.id))
     # Whoever has the new task would take an email about a cancellation to mean that the work is off.
     keepers = {(owner_of(each), each.person_id) for each in (successor, *list_parts([successor.id]))}
     for each in (task, *list_parts([task.id])):
-        _drop(actor, each, reason, TaskAction.CANCEL, tells_owner=(owner_of(each), each.person_id) not in keepers)
+        tells_owner = (owner_of(each), each.person_id) not in keepers
+        _drop(actor, each, reason, TaskAction.CANCEL, tells_owner=tells_owner, meeting_at=meeting_at)
 
 
-def _drop(actor: Actor, task: Task, reason: str, action: TaskAction, *, tells_owner: bool = True) -> bool:
+def _drop(  # noqa: PLR0913 - the fields of an event
+    actor: Actor,
+    task: Task,
+    reason: str,
+    action: TaskAction,
+    *,
+    tells_owner: bool = True,
+    meeting_at: datetime | None = None,
+) -> bool:
     before = task.state
     allowed, task_state = TRANSITIONS[action]
     if before not in allowed:
@@ -232,7 +205,7 @@ def _drop(actor: Actor, task: Task, reason: str, action: TaskAction, *, tells_ow
     task.state = task_state
     task.asked_until = None
     db.session.flush()
-    event = add_history(actor, task, EVENT_NAMES[action], reason)
+    event = add_history(actor, task, EVENT_NAMES[action], reason, meeting_at)
     after = {"state": task.state, "note": event.note}
     record(actor, f"task.{EVENT_NAMES[action]}", "task", task.id, before={"state": before}, after=after)
     if tells_owner:
@@ -250,11 +223,11 @@ def _drop_series(actor: Actor, task: Task, reason: str) -> None:
             _drop_parts(actor, later, reason)
 
 
-def _drop_parts(actor: Actor, task: Task, reason: str) -> None:
+def _drop_parts(actor: Actor, task: Task, reason: str, action: TaskAction = TaskAction.CANCEL) -> None:
     if not task.circle:
         return
     for part in list_parts([task.id]):
-        _drop(actor, part, reason, TaskAction.CANCEL)
+        _drop(actor, part, reason, action)
 
 
 def follow_parts(task: Task) -> None:
@@ -313,54 +286,6 @@ def question_task(actor: Actor, task: Task, *, reason: str) -> bool:
     return True
 
 
-def reassign_task(  # noqa: PLR0913 - the fields of an owner
-    actor: Actor,
-    task: Task,
-    *,
-    due_on: date | None,
-    member_id: int | None = None,
-    body_id: int | None = None,
-    department_id: int | None = None,
-    note: str = "",
-) -> None:
-    """Give a task to another owner (the secretariat if none is named) with a new due day, and open it again."""
-    db.session.refresh(task, with_for_update=True)
-    before = {"state": task.state} | audit_values(task)
-    owner = Owner(member_id, body_id, department_id)
-    state = check_action(actor, task, task.state, TaskAction.REASSIGN, note)
-    event = add_history(actor, task, EVENT_NAMES[TaskAction.REASSIGN], note)
-    if owner != owner_of(task):
-        letters.tell_owner(actor, task, event, letters.TAKEN_AWAY)
-    task.state = state
-    task.given_by = giver_of(actor)
-    task.chair_body_id = None
-    was_due_on = task.due_on
-    _hand_over(task, owner, due_on)
-    note_moved_goal(actor, task, was_due_on)
-    letters.mail_assignment(actor, task, event)
-    after = {"state": task.state, "note": note} | audit_values(task)
-    record(actor, "task.reassigned", "task", task.id, before=before, after=after)
-
-
-def _hand_over(task: Task, owner: Owner, due_on: date | None) -> None:
-    """Set the owner and the due day of a task. A request for more time lapses, and the reminders start again."""
-    check_date(task, due_on)
-    if owner != owner_of(task):
-        task.person_id = None
-        task.outsider = ""
-        goal = find_goal(task.id)
-        # The new owner of a goal must not be its judge.
-        if goal is not None:
-            check_goal(goal.measure, owner, judge_of(goal))
-    task.member_id = owner.member_id
-    task.body_id = owner.body_id
-    task.department_id = owner.department_id
-    task.due_on = due_on
-    task.asked_until = None
-    task.reminded_on = first_reminded_on(due_on, today_here())
-    db.session.flush()
-
-
 def note_moved_goal(actor: Actor, task: Task, was_due_on: date | None) -> None:
     """Show everybody, and tell the judge, that more time or a new owner has moved the due day of a goal."""
     if task.due_on != was_due_on and (goal := find_goal(task.id)):
@@ -400,7 +325,9 @@ def audit_values(task: Task) -> dict[str, object]:
     return values
 
 
-def _change_state(actor: Actor, task: Task, action: TaskAction, note: str = "") -> None:
+def _change_state(
+    actor: Actor, task: Task, action: TaskAction, note: str = "", meeting_at: datetime | None = None
+) -> None:
     """Check and carry out an action on a task, add it to the history and the log, and email those concerned."""
     lock_task(task)
     before = task.state
@@ -412,7 +339,7 @@ def _change_state(actor: Actor, task: Task, action: TaskAction, note: str = "") 
         # Nobody needs more time for what has ended.
         task.asked_until = None
     db.session.flush()
-    event = add_history(actor, task, EVENT_NAMES[action], note)
+    event = add_history(actor, task, EVENT_NAMES[action], note, meeting_at)
     after = {"state": task.state, "note": event.note}
     record(actor, f"task.{EVENT_NAMES[action]}", "task", task.id, before={"state": before}, after=after)
     if action is TaskAction.COMPLETE and (goal := find_goal(task.id)) is not None:
@@ -428,17 +355,10 @@ def giver_of(actor: Actor) -> int | None:
     return actor.user_id if actor.is_staff else None
 
 
-def add_history(actor: Actor, task: Task, what: str, note: str = "") -> TaskEvent:
-    event = TaskEvent(
-        task_id=task.id, at=clock.now(), by=actor.signature, what=what, note=in_cluster_language(note).strip()
-    )
+def add_history(actor: Actor, task: Task, what: str, note: str = "", meeting_at: datetime | None = None) -> TaskEvent:
+    event = TaskEvent(task_id=task.id, at=clock.now(), by=actor.signature, by_id=actor.user_id, what=what)
+    event.meeting_at = meeting_at
+    event.note = in_cluster_language(note).strip()
     db.session.add(event)
     db.session.flush()
     return event
-
-
-def reset_acceptance(actor: Actor, task: Task) -> None:
-    """Let a task wait to be accepted again, because it goes to another person."""
-    if task.state is TaskState.ACCEPTED:
-        record(actor, "task.edited", "task", task.id, before={"state": task.state}, after={"state": TaskState.OPEN})
-        task.state = TaskState.OPEN

@@ -25,8 +25,7 @@ from govern.tasks.mails.readers import (
     Readers,
     giver_as_reader,
     lacks_its_person,
-    only_named,
-    readers_for_owner,
+    readers_for_judge,
     readers_of,
     secretariat_as_readers,
 )
@@ -34,6 +33,7 @@ from govern.tasks.models import Goal, Task, TaskEvent
 from govern.tasks.queries.goals import describe_aim, find_goal
 from govern.tasks.queries.owners import name_of
 from govern.tasks.rules import (
+    REASONS,
     SECRETARIAT,
     TO_DO,
     Owner,
@@ -45,7 +45,6 @@ from govern.tasks.rules import (
     owner_of,
 )
 
-CORRECTED = _l("Task corrected: %(title)s")
 EDITED = _l("Task changed: %(title)s")
 REMINDED = _l("Reminder: %(title)s")
 STOPPED = _l("Task no longer repeats: %(title)s")
@@ -68,7 +67,6 @@ OF_ACTIONS: Mapping[TaskAction, LazyString] = {
     TaskAction.REOPEN: _l("Task reopened: %(title)s"),
     TaskAction.CANCEL: _l("Task cancelled: %(title)s"),
 }
-"""What people hear of; that a task was accepted stands on its page."""
 
 
 def mail_assignment(actor: Actor, task: Task, event: TaskEvent) -> None:
@@ -103,13 +101,13 @@ def _mail_new_task(
             day = shown(task.due_on)
             title = _title_for(task, reader)
             opening = _("You have a new task: %(title)s", title=title)
-            label = _("Accept or decline the task")
+            label = _("See the task")
             subject = _("Task due %(day)s: %(title)s", day=day, title=title)
             if task.due_on is None:
                 subject = _("Task for the next meeting: %(title)s", title=title)
             if aim:
                 opening = _("You have a new goal: %(title)s", title=title)
-                label = _("Accept or decline the goal")
+                label = _("See the goal")
                 subject = _("Goal due %(day)s: %(title)s", day=day, title=title)
             if reader.stands_in:
                 opening = _opening_for_stand_in(task)
@@ -156,19 +154,36 @@ def why_unreached(task: Task) -> str:
     return str(_("Nobody acts for its owner yet."))
 
 
-def _informed_readers(task: Task) -> Readers:
+def informed_readers(task: Task) -> Readers:
     """Return who hears of a change for the owner: nobody, while they have not heard of the task."""
     return {} if task.unannounced else readers_of(task)
 
 
 def tell_owner(actor: Actor, task: Task, event: TaskEvent, subject: LazyString) -> None:
     """Email what happened to a task, with the reason, to everybody who answers for its owner."""
-    _mail_event(actor, task, event, subject, _informed_readers(task))
+    _mail_event(actor, task, event, subject, informed_readers(task))
 
 
-def tell_named_person(actor: Actor, task: Task, event: TaskEvent, subject: LazyString) -> None:
-    """Email an event to the person whom the task names, if they still answer for its owner."""
-    _mail_event(actor, task, event, subject, only_named(task, _informed_readers(task)))
+def tell_last_owner(actor: Actor, task: Task, event: TaskEvent, last: Readers, title: str) -> None:
+    """Tell the ``last`` readers of a task, who know it by this ``title``, that it has gone to somebody else."""
+    keepers = readers_of(task)
+    for reader in last.values():
+        if reader.user.id in {*keepers, actor.user_id} or reader.stands_in:
+            continue
+        with translated_for(reader.user):
+            # It is no longer theirs to read, so the email has neither its note nor a link to it.
+            headline = str(TAKEN_AWAY) % {"title": title if reader.reads_words else _title_for(task, reader)}
+            button = None
+            if reader.invitation is None:
+                button = (_("See my tasks"), link("/tasks/", reader.role))
+            queue_mail(
+                key=f"task-event:{event.id}:{reader.user.id}",
+                to=reader.user.email,
+                subject=headline,
+                text=[headline, Facts([Fact(_("By"), event.by, wraps=True)])],
+                button=button,
+                user_id=reader.user.id,
+            )
 
 
 def tell_givers(actor: Actor, task: Task, event: TaskEvent, subject: LazyString) -> None:
@@ -179,8 +194,10 @@ def tell_givers(actor: Actor, task: Task, event: TaskEvent, subject: LazyString)
 def tell_concerned(actor: Actor, task: Task, event: TaskEvent, subject: LazyString) -> None:
     """Email an event to whoever gave the task, and also to its owner if the giver acted on another's task."""
     readers = giver_as_reader(task)
-    if may_manage_task(actor, task) and owner_of(task) != SECRETARIAT:
-        readers |= _informed_readers(task)
+    is_for_others = task.person_id is not None or owner_of(task) != SECRETARIAT
+    # A chair may decline a task of her whole body, and her reason is not for the others in it.
+    if may_manage_task(actor, task) and is_for_others and event.what not in REASONS:
+        readers |= informed_readers(task)
     _mail_event(actor, task, event, subject, readers)
 
 
@@ -189,17 +206,17 @@ def tell_secretariat(actor: Actor, task: Task, event: TaskEvent, subject: LazySt
 
 
 def tell_both_sides(actor: Actor, task: Task, event: TaskEvent, subject: LazyString) -> None:
-    _mail_event(actor, task, event, subject, giver_as_reader(task) | _informed_readers(task))
+    _mail_event(actor, task, event, subject, giver_as_reader(task) | informed_readers(task))
 
 
 def tell_judge(actor: Actor, task: Task, event: TaskEvent, subject: LazyString, judge: Owner) -> None:
-    _mail_event(actor, task, event, subject, readers_for_owner(judge))
+    _mail_event(actor, task, event, subject, readers_for_judge(task, judge))
 
 
 def ask_judge(task: Task, goal: Goal) -> None:
     """Ask the people of a goal's judge whether it is reached. Each is asked once for each due day."""
     aim = _aim_of_task(task)
-    for reader in readers_for_owner(judge_of(goal)).values():
+    for reader in readers_for_judge(task, judge_of(goal)).values():
         with translated_for(reader.user):
             subject = _("Has this goal been reached? %(title)s", title=task.title)
             queue_mail(
@@ -214,7 +231,7 @@ def ask_judge(task: Task, goal: Goal) -> None:
 
 def tell_judge_of_strike(task: Task, goal: Goal, *, is_struck: bool, occasion: int) -> None:
     """Tell the judge that the figure it took is struck out, or no longer. Whoever struck it may not know the goal."""
-    for reader in readers_for_owner(judge_of(goal)).values():
+    for reader in readers_for_judge(task, judge_of(goal)).values():
         with translated_for(reader.user):
             text = _("The figure by which this goal was judged is no longer struck out.")
             label = _("See the goal")
@@ -318,13 +335,8 @@ def _mail_event(actor: Actor, task: Task, event: TaskEvent, subject: LazyString,
             if task.state in TO_DO:
                 facts.append(_due_fact(task))
             text: list[Part] = [headline, Facts(facts), Quote(event.note if reader.reads_words else "")]
-            button = None
-            # A task that was taken away is no longer theirs to read.
-            if subject is not TAKEN_AWAY:
-                button = _button(_("See the goal") if aim else _("See the task"), task, reader)
-                text.append(_link_accepts(reader))
-            elif reader.invitation is None:
-                button = (_("See my tasks"), link("/tasks/", reader.role))
+            text.append(_link_accepts(reader))
+            button = _button(_("See the goal") if aim else _("See the task"), task, reader)
             queue_mail(
                 key=f"task-event:{event.id}:{reader.user.id}",
                 to=reader.user.email,

@@ -3,8 +3,10 @@
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
-from sqlalchemy import ColumnElement, and_, false
+from sqlalchemy import ColumnElement, and_, false, select
 
+from govern.database import fetch
+from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.invited import list_invited_to_act
@@ -17,10 +19,13 @@ from govern.people.accounts.queries.people import (
 )
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.rules.appointments import capacity_key
+from govern.people.bodies.models import Body
 from govern.people.bodies.queries import list_seats
+from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import today_here
 from govern.tasks.models import Task
 from govern.tasks.queries.access import find_reach, list_barred_task_ids
+from govern.tasks.queries.owners import list_people_of
 from govern.tasks.rules import ANSWERING_ROLES, SECRETARIAT, Owner, is_personal, owner_of
 from govern.voting.votes.queries.access import seat_holder
 
@@ -54,16 +59,31 @@ Readers = dict[int, Reader]
 def giver_as_reader(task: Task) -> Readers:
     """Return who gave a task. For a task of a chair that is whoever chairs the body today."""
     if task.chair_body_id is not None:
-        holders = list_acting_holders([seat.id for seat in list_seats(task.chair_body_id)], today_here())
-        chairs = [(appointment, user) for appointment, user in holders if appointment.role is Role.CHAIR]
-        return {
-            user.id: Reader(user, capacity_key(Capacity.SEAT, appointment.seat_id), is_giver=True)
-            for appointment, user in chairs
-        }
+        return {user_id: replace(reader, is_giver=True) for user_id, reader in _list_chairs(task.chair_body_id).items()}
     if task.given_by is None or task.given_by not in list_staff():
         return {}
     user = get_user(task.given_by)
     return {user.id: Reader(user, capacity_key(Capacity.STAFF, None), is_giver=True)}
+
+
+def _list_chairs(body_id: int) -> Readers:
+    holders = list_acting_holders([seat.id for seat in list_seats(body_id)], today_here())
+    chairs = [(appointment, user) for appointment, user in holders if appointment.role is Role.CHAIR]
+    return {user.id: Reader(user, capacity_key(Capacity.SEAT, appointment.seat_id)) for appointment, user in chairs}
+
+
+def readers_for_judge(task: Task, judge: Owner) -> Readers:
+    """Return who records the finding on a goal. It must agree with ``queries.goals.awaits_finding_of``."""
+    if judge.body_id is None:
+        return readers_for_owner(judge)
+    chaired = [judge.body_id]
+    if fetch(Body, judge.body_id).kind is BodyKind.ASSEMBLY:
+        chaired += db.session.scalars(select(Body.id).where(Body.kind == BodyKind.BOARD))
+    readers = secretariat_as_readers()
+    for body_id in chaired:
+        readers |= _list_chairs(body_id)
+    owners = {person.id for person in list_people_of(owner_of(task), today_here())}
+    return {user_id: reader for user_id, reader in readers.items() if user_id not in owners}
 
 
 def secretariat_as_readers() -> Readers:
@@ -79,14 +99,18 @@ def readers_of(task: Task) -> Readers:
     # The owners of a shared task hear of their parts.
     if task.circle:
         return {}
+    if owner_of(task) == SECRETARIAT:
+        staff = secretariat_as_readers()
+        return only_named(task, staff) or staff
     readers = _list_acting(owner_of(task))
-    # The others in a body are not asked to do a colleague's work.
+    # Only at a member do the others stand in for a colleague.
     if task.person_id not in readers and lacks_its_person(task):
-        return _list_standing_in(task)
-    if is_personal(task):
+        return _list_standing_in()
+    if is_personal(task) and task.parent_id is not None:
+        # While its person has not accepted the invitation, the secretariat follows up a part.
         readers = only_named(task, readers)
     if not readers:
-        readers = _list_standing_in(task)
+        readers = _list_standing_in()
     elif task.body_id is not None and task.source_kind:
         # A conflict of interest in what the task came from keeps somebody who sits in the body away from it.
         for user_id in list(readers):
@@ -94,9 +118,7 @@ def readers_of(task: Task) -> Readers:
                 del readers[user_id]
                 # The conflict was entered after the task, and the secretariat has to find somebody else.
                 if user_id == task.person_id:
-                    return _list_standing_in(task)
-    if is_personal(task):
-        return only_named(task, _list_invited(task)) | readers
+                    return _list_standing_in()
     everybody = _list_invited(task) | readers
     standing_in = {user_id: reader for user_id, reader in readers.items() if reader.stands_in}
     if named := only_named(task, everybody):
@@ -104,16 +126,15 @@ def readers_of(task: Task) -> Readers:
     return everybody
 
 
-def _list_standing_in(task: Task) -> Readers:
-    stands_in = owner_of(task) != SECRETARIAT
-    return {key: replace(reader, stands_in=stands_in) for key, reader in secretariat_as_readers().items()}
+def _list_standing_in() -> Readers:
+    return {key: replace(reader, stands_in=True) for key, reader in secretariat_as_readers().items()}
 
 
 def lacks_its_person(task: Task) -> bool:
-    """Return whether a body's task names somebody who has left it, or has not been invited yet."""
-    if task.body_id is None or task.person_id is None:
-        return False
+    """Return whether a task names somebody who has left its body or department, or has not been invited yet."""
     owner = owner_of(task)
+    if not is_personal(task) or owner == SECRETARIAT:
+        return False
     return task.person_id not in _list_acting(owner) | _list_invited_for(owner)
 
 

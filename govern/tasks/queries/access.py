@@ -1,20 +1,27 @@
 """Whose a task is, and who may open it. A task reveals no more than the meeting, vote or review it came from."""
 
 from collections.abc import Collection, Mapping, Sequence
+from datetime import date
 from typing import Any, NamedTuple
 
-from sqlalchemy import ColumnElement, Select, and_, false, literal, or_, select, true
+from sqlalchemy import ColumnElement, Select, and_, false, func, literal, or_, select, true
 from sqlalchemy.orm import aliased
 
 from govern.database.roles import in_any_role
+from govern.database.statements import has_rows
 from govern.extensions import db
 from govern.kernel.actor import Actor, Role
-from govern.people.accounts.queries.validity import has_left
+from govern.kernel.errors import NotAllowedError
+from govern.kernel.messages import gettext as _
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.validity import has_left, in_office_on
+from govern.people.bodies.models import Body, Seat
+from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import today_here
 from govern.tasks import signals
 from govern.tasks.models import Goal, Task
+from govern.tasks.queries.leavers import has_person_left
 from govern.tasks.rules import (
-    NAMED_PEOPLE,
     SECRETARIAT,
     Owner,
     answers_for,
@@ -54,32 +61,41 @@ def find_reach(actor: Actor, task: Task) -> Reach:
 
 @in_any_role
 def is_owned_by(actor: Actor) -> ColumnElement[bool]:
-    """Return the SQL condition that a task belongs to whomever the actor represents in its present role."""
+    """Return the SQL condition that a task is the actor's own in its present role: it names her, or nobody."""
+    today = today_here()
     if actor.is_staff:
         # The tasks of a member that has left fall to the secretariat.
-        return or_(belongs_to(SECRETARIAT), has_left(Task.member_id, today_here()))
-    return _is_own(actor, Task)
+        is_own = and_(belongs_to(SECRETARIAT), is_left_to(actor.user_id, today))
+        return or_(is_own, has_left(Task.member_id, today))
+    return and_(is_answered_by(actor), is_left_to(actor.user_id, today))
 
 
-def _is_own(actor: Actor, task: Any) -> ColumnElement[bool]:
+def is_left_to(user_id: int, today: date) -> ColumnElement[bool]:
+    """Return the SQL condition that a task of the person's organisation is not a colleague's to do."""
+    falls_to_colleagues = and_(Task.member_id.is_not(None), has_person_left(today))
+    return or_(Task.person_id.is_(None), Task.person_id == user_id, falls_to_colleagues)
+
+
+def is_answered_by(actor: Actor, task: Any = Task) -> ColumnElement[bool]:
+    """Return the SQL condition that a task is the actor's own, or one on which it can stand in for a colleague."""
     names_owner = _names(stands_for(actor), (task.member_id, task.body_id, task.department_id))
-    return and_(names_owner, is_not_of_colleague(actor.user_id, task))
+    return and_(names_owner, is_open_to_person(actor.user_id, task))
 
 
-def is_not_of_colleague(user_id: int, task: Any = Task) -> ColumnElement[bool]:
-    """Return the SQL condition that a task is not the part of another person in a body. See ``rules.is_personal``."""
-    return or_(task.parent_id.is_(None), task.body_id.is_(None), task.person_id == user_id)
+def is_open_to_person(user_id: int, task: Any = Task) -> ColumnElement[bool]:
+    """Return the SQL condition that a task is not for another person alone. See ``rules.is_personal``."""
+    return or_(task.person_id.is_(None), task.member_id.is_not(None), task.person_id == user_id)
 
 
 @in_any_role
 def has_part_for(actor: Actor) -> ColumnElement[bool]:
     """Return the SQL condition that a task is shared, and one of its parts is the actor's own."""
-    return Task.id.in_(select(PART.parent_id).where(PART.parent_id.is_not(None), _is_own(actor, PART)))
+    return Task.id.in_(select(PART.parent_id).where(PART.parent_id.is_not(None), is_answered_by(actor, PART)))
 
 
 @in_any_role
-def is_managed_by(actor: Actor) -> ColumnElement[bool]:
-    """Return the SQL condition that the actor manages a task. It must agree with ``rules.may_manage_task``."""
+def is_given_by(actor: Actor) -> ColumnElement[bool]:
+    """Return the SQL condition that the actor speaks for a task's giver. See ``rules.speaks_for_giver``."""
     if actor.is_staff:
         return true()
     body_id = chaired_body_id(actor)
@@ -91,7 +107,7 @@ def is_managed_by(actor: Actor) -> ColumnElement[bool]:
 @in_any_role
 def is_followed_by(actor: Actor) -> ColumnElement[bool]:
     """Return the SQL condition that the actor follows a task. It must agree with ``rules.may_follow_task``."""
-    return true() if may_read_all_tasks(actor) else is_managed_by(actor)
+    return true() if may_read_all_tasks(actor) else is_given_by(actor)
 
 
 def readable_tasks(actor: Actor, sources: Sources) -> Select[int]:
@@ -105,15 +121,15 @@ def readable_tasks(actor: Actor, sources: Sources) -> Select[int]:
         return select(Task.id).where(~came_from(sources.conflicts))
     if not may_read_tasks_of_others(actor):
         judged = select(Goal.task_id).where(is_judged_by(actor))
-        return select(Task.id).where(or_(is_owned_by(actor), Task.id.in_(judged)))
+        return select(Task.id).where(or_(is_answered_by(actor), Task.id.in_(judged)))
+    is_own = or_(is_answered_by(actor), has_part_for(actor))
+    if (body_id := chaired_body_id(actor)) is not None:
+        is_own |= Task.managing_body_id == body_id
     # A conflict of interest keeps a person from a task of its body, but never from one that its member has to do.
-    is_of_body = or_(Task.body_id.is_not(None), Task.circle.startswith("seats:"))
     if stands_for(actor).body_id is not None:
-        is_of_body |= Task.circle == NAMED_PEOPLE
-    is_not_barred = or_(~is_of_body, ~came_from(sources.conflicts))
-    is_own = and_(or_(is_owned_by(actor), has_part_for(actor)), is_not_barred)
+        is_own &= ~came_from(sources.conflicts)
     is_open = and_(Task.parent_id.is_(None), or_(Task.source_kind == "", came_from(sources.open)))
-    return select(Task.id).where(or_(is_own, is_open, is_managed_by(actor)))
+    return select(Task.id).where(or_(is_own, is_open))
 
 
 def _reads_every_task(actor: Actor) -> bool:
@@ -137,12 +153,19 @@ def came_from(sources: Mapping[str, Select[int]]) -> ColumnElement[bool]:
 
 
 def list_barred_task_ids(actor: Actor, task_ids: Collection[int]) -> set[int]:
-    """Return those of these tasks that belong to a body and are closed to the actor by a conflict of interest."""
+    """Return those of these tasks that a conflict of interest closes to the actor as the holder of a seat."""
     if not task_ids or may_read_all_tasks(actor):
         return set()
     sources = signals.readable_sources.get()(actor)
-    statement = select(Task.id).where(Task.id.in_(task_ids), Task.body_id.is_not(None), came_from(sources.conflicts))
+    is_of_body = or_(Task.body_id.is_not(None), Task.circle != "")
+    statement = select(Task.id).where(Task.id.in_(task_ids), is_of_body, came_from(sources.conflicts))
     return set(db.session.scalars(statement))
+
+
+def check_not_barred(actor: Actor, task: Task) -> None:
+    """Refuse the holder of a seat, also the chair, a task from a matter in which they have a conflict of interest."""
+    if actor.body_id is not None and task.source_kind and list_barred_task_ids(actor, [task.id]):
+        raise NotAllowedError(_("You cannot open this task because you do not have access to its source."))
 
 
 def is_readable(actor: Actor, task: Task) -> bool:
@@ -170,15 +193,57 @@ def shows_goal_to(actor: Actor) -> ColumnElement[bool]:
 
 
 def is_judged_by(actor: Actor) -> ColumnElement[bool]:
-    """Return the SQL condition that the actor speaks for the judge of a goal."""
+    """Return the SQL condition that the actor is one of the people of a goal's judge."""
     columns = (Goal.judge_member_id, Goal.judge_body_id, Goal.judge_department_id)
     if actor.is_staff:
         return and_(*(column.is_(None) for column in columns))
     return _names(answers_for(actor), columns)
 
 
+def is_recorded_by(actor: Actor) -> ColumnElement[bool]:
+    """Return the SQL condition that the actor may record what the judge of a goal finds, whoever owns the goal.
+
+    For a body that is its chair or the secretariat. The chair of the board also chairs the assembly.
+    """
+    if actor.is_staff:
+        return and_(Goal.judge_member_id.is_(None), Goal.judge_department_id.is_(None))
+    if answers_for(actor).body_id is None:
+        return is_judged_by(actor)
+    body_id = chaired_body_id(actor)
+    if body_id is None:
+        return false()
+    chairs_board = select(Body.id).where(Body.id == body_id, Body.kind == BodyKind.BOARD).correlate(None).exists()
+    assemblies = select(Body.id).where(Body.kind == BodyKind.ASSEMBLY).correlate(None)
+    return or_(Goal.judge_body_id == body_id, and_(Goal.judge_body_id.in_(assemblies), chairs_board))
+
+
+def is_represented_by(actor: Actor, today: date) -> ColumnElement[bool]:
+    """Return the SQL condition, never NULL, that the person acts for the owner of a task in any of their roles."""
+    bodies = select(Seat.body_id).where(Seat.id.in_(sorted(actor.seats))).correlate(None)
+    offices = select(Appointment.id).where(
+        Appointment.user_id == actor.user_id,
+        Appointment.role.in_((Role.SECRETARIAT, Role.LIAISON)),
+        Appointment.department_id.is_not_distinct_from(Task.department_id),
+        in_office_on(today),
+    )
+    is_for_office = and_(Task.member_id.is_(None), Task.body_id.is_(None), offices.correlate(Task).exists())
+    is_for_member = func.coalesce(Task.member_id, 0).in_(sorted(actor.members))
+    return or_(is_for_member, func.coalesce(Task.body_id, 0).in_(bodies), is_for_office)
+
+
+def represents_owner(actor: Actor, task: Task) -> bool:
+    return has_rows(select(Task.id).where(Task.id == task.id, is_represented_by(actor, today_here())))
+
+
+def may_judge_goal(actor: Actor, goal: Goal) -> bool:
+    """The judge of a goal may say whether it is reached: for a body, its chair or the secretariat. Nobody may for a
+    goal of their own."""
+    return has_rows(select(Goal.task_id).where(Goal.task_id == goal.task_id, is_recorded_by(actor)))
+
+
 def is_judge_of(actor: Actor, task: Task) -> bool:
-    return db.session.scalar(select(Goal.task_id).where(Goal.task_id == task.id, is_judged_by(actor))) is not None
+    is_judge = or_(is_judged_by(actor), is_recorded_by(actor))
+    return has_rows(select(Goal.task_id).where(Goal.task_id == task.id, is_judge))
 
 
 def belongs_to(owner: Owner) -> ColumnElement[bool]:

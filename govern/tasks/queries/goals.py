@@ -14,7 +14,7 @@ from govern.kernel.messages import gettext as _
 from govern.services.cluster.queries import today_here
 from govern.tasks import signals
 from govern.tasks.models import Goal, Task
-from govern.tasks.queries.access import shows_goal_to
+from govern.tasks.queries.access import is_recorded_by, is_represented_by, shows_goal_to
 from govern.tasks.queries.owners import name_of
 from govern.tasks.queries.tasks import select_with_owner
 from govern.tasks.rules import FROM_MEETING, TO_DO, Aim, TaskState
@@ -100,6 +100,11 @@ def awaits_judgement(today: date) -> ColumnElement[bool]:
     """Return the SQL condition that a goal awaits its judge. It must agree with ``rules.goal_state``."""
     ended = or_(Task.state == TaskState.DONE, and_(Task.state.in_(TO_DO), Task.due_on < today))
     return and_(Goal.met.is_(None), ended)
+
+
+def awaits_finding_of(actor: Actor, today: date) -> ColumnElement[bool]:
+    """Return the SQL condition that it is for the actor to say whether a goal was reached."""
+    return and_(awaits_judgement(today), is_recorded_by(actor), ~is_represented_by(actor, today))
 
 
 def list_measurements() -> dict[str, str]:

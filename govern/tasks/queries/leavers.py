@@ -4,8 +4,10 @@ from collections.abc import Sequence
 from datetime import date
 from functools import lru_cache
 
-from sqlalchemy import ColumnElement, and_, func, or_, select
+from sqlalchemy import ColumnElement, and_, func, select
+from sqlalchemy.orm import aliased
 
+from govern.database.statements import has_rows
 from govern.extensions import db
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.validity import has_left, in_office_on
@@ -35,15 +37,27 @@ def has_person_left(today: date) -> ColumnElement[bool]:
         .where(is_for_owner, in_office_on(today))
         .correlate(Task)
     )
-    # A person's own part of a body's shared task cannot be passed on: it is cancelled.
-    can_pass_on = or_(Task.parent_id.is_(None), Task.body_id.is_(None))
     return and_(
         Task.person_id.is_not(None),
         Task.state.in_(TO_DO),
-        can_pass_on,
+        ~goes_with_seat(),
         ~appointments.exists(),
         ~has_left(Task.member_id, today),
     )
+
+
+def goes_with_seat() -> ColumnElement[bool]:
+    """Return the SQL condition that somebody has a task only as one of all the people in a body.
+
+    Such a part is cancelled when they leave. Any other task of a leaver stays open.
+    """
+    shared = aliased(Task, name="shared")
+    is_for_all = select(shared.id).where(shared.id == Task.parent_id, shared.circle.startswith("seats:"))
+    return is_for_all.correlate(Task).exists()
+
+
+def is_part_for_seat(task: Task) -> bool:
+    return task.parent_id is not None and has_rows(select(Task.id).where(Task.id == task.id, goes_with_seat()))
 
 
 def names_leaver(task: Task, today: date) -> bool:

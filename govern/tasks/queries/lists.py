@@ -6,7 +6,7 @@ from datetime import date
 from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, Row, Select, and_, case, false, func, literal, or_, select, tuple_
-from sqlalchemy.orm import aliased
+from sqlalchemy.orm import aliased, undefer
 
 from govern.database import in_year
 from govern.database.alphabet import sort_key
@@ -23,12 +23,11 @@ from govern.tasks.queries.access import (
     came_from,
     has_part_for,
     is_followed_by,
-    is_judged_by,
-    is_managed_by,
+    is_given_by,
     is_owned_by,
     is_readable_by,
 )
-from govern.tasks.queries.goals import awaits_judgement
+from govern.tasks.queries.goals import awaits_finding_of
 from govern.tasks.queries.leavers import has_person_left, is_taken_over
 from govern.tasks.queries.tasks import DUE_ORDER, OWNER, Show, conditions_of, matches, select_with_owner, stands_once
 from govern.tasks.rules import SECRETARIAT, TO_DO, Owner, TaskState, answers_for, may_read_all_tasks
@@ -39,7 +38,7 @@ PARENT = aliased(Task, name="parent")
 
 @dataclass(frozen=True, slots=True)
 class TaskFilter:
-    """``mine``: only what the reader answers for, or has to decide. ``year``: in which they are due.
+    """``mine``: only the reader's own tasks, and goals that she has to judge. ``year``: in which they are due.
 
     ``after``: (due day, id) of the last row already shown; ``past_needs``: that row did not need the reader.
     ``each_owner``: the parts of a shared task stand in its place, for those who follow it.
@@ -124,6 +123,7 @@ def select_rows() -> Select[*tuple[Any, ...]]:
         .outerjoin(User, User.id == Task.person_id)
         .outerjoin(PARENT, PARENT.id == Task.parent_id)
         .outerjoin(TaskSeries, and_(TaskSeries.id == series_id, TaskSeries.stopped_on.is_(None)))
+        .options(undefer(Task.managing_body_id))
     )
 
 
@@ -149,15 +149,23 @@ def _needs(reader: Actor, today: date) -> ColumnElement[bool]:
 def _needs_role(actor: Actor, today: date) -> ColumnElement[bool]:
     """Return the SQL condition, never NULL, that a task waits for an answer of the actor.
 
-    That is a task to accept, one that awaits its giver, or a goal to judge.
+    That is a task that awaits its giver, or a goal to judge.
     """
     if not actor.is_staff and answers_for(actor) == SECRETARIAT:
         return literal(0) == 1
-    is_not_colleagues = or_(Task.body_id.is_(None), Task.person_id.is_(None), Task.person_id == actor.user_id)
-    to_accept = and_(Task.state == TaskState.OPEN, is_owned_by(actor), is_not_colleagues)
-    to_decide = and_(is_managed_by(actor), awaits_giver(today))
-    to_judge = select(Goal.task_id).where(Goal.task_id == Task.id, is_judged_by(actor), awaits_judgement(today))
-    return case((or_(to_accept, to_decide, to_judge.correlate(Task).exists()), 1), else_=0) == 1
+    to_decide = and_(is_given_by(actor), awaits_giver(today))
+    return case((or_(to_decide, _is_to_judge(actor, today)), 1), else_=0) == 1
+
+
+def _is_to_judge(actor: Actor, today: date) -> ColumnElement[bool]:
+    goals = select(Goal.task_id).where(Goal.task_id == Task.id, awaits_finding_of(actor, today))
+    return goals.correlate(Task).exists()
+
+
+def _is_mine(actor: Actor, wanted: TaskFilter, today: date) -> ColumnElement[bool]:
+    if wanted.grouped:
+        return or_(and_(is_owned_by(actor), Task.state.in_(TO_DO)), _is_to_judge(actor, today))
+    return is_owned_by(actor)
 
 
 def awaits_giver(today: date) -> ColumnElement[bool]:
@@ -174,10 +182,10 @@ def _filter_conditions(
     if wanted.grouped:
         conditions = [or_(*conditions, waits)]
     if wanted.mine:
-        conditions.append(or_(is_owned_by(actor), waits))
+        conditions.append(or_(*(_is_mine(role, wanted, today) for role in actor.each_role)))
         if actor.other_roles and any(may_read_all_tasks(role) for role in actor.each_role):
             # A task that a conflict keeps from a seat does not become the reader's own because an office may read it.
-            own = [or_(is_owned_by(role), _needs_role(role, today)) & is_readable_by(role) for role in actor.each_role]
+            own = [_is_mine(role, wanted, today) & is_readable_by(role) for role in actor.each_role]
             conditions.append(or_(*own))
     elif wanted.each_owner:
         conditions.append(or_(Task.circle == "", and_(~is_followed_by(actor), ~has_part_for(actor))))

@@ -16,9 +16,9 @@ from govern.people.bodies.queries import list_seats
 from govern.people.members.models import Category, Member
 from govern.people.members.queries.register import on_the_roll
 from govern.tasks.models import Task, TaskSeries
-from govern.tasks.queries.access import has_conflict, is_owned_by
+from govern.tasks.queries.access import has_conflict, is_answered_by, is_owned_by
 from govern.tasks.queries.owners import list_people
-from govern.tasks.rules import ALL_MEMBERS, NAMED_PEOPLE, TO_DO, Owner, Share, TaskState, is_personal, owner_of
+from govern.tasks.rules import ALL_MEMBERS, NAMED_PEOPLE, UNFINISHED, Owner, Share, TaskState, is_personal, owner_of
 from govern.voting.votes.queries.access import seat_holder
 
 
@@ -89,12 +89,12 @@ def list_parts(task_ids: Collection[int]) -> Sequence[Task]:
 
 def list_unfinished_parts() -> Sequence[Task]:
     """Return the parts of all shared tasks that are neither done nor cancelled."""
-    statement = select(Task).where(Task.parent_id.is_not(None), Task.state.in_(TO_DO | {TaskState.DECLINED}))
+    statement = select(Task).where(Task.parent_id.is_not(None), Task.state.in_(UNFINISHED))
     return db.session.scalars(statement.order_by(Task.id)).all()
 
 
 def find_own_part_id(actor: Actor, task: Task) -> int | None:
-    parts = select(Task.id).where(Task.parent_id == task.id, is_owned_by(actor))
+    parts = select(Task.id).where(Task.parent_id == task.id, is_owned_by(actor) | is_answered_by(actor))
     # Two people of one member may have a part each.
     return db.session.scalar(parts.order_by(case((Task.person_id == actor.user_id, 0), else_=1)).limit(1))
 

@@ -15,9 +15,9 @@ from govern.people.bodies.models import Body
 from govern.people.members.queries.register import member_card
 from govern.services.attachments.queries import PaperVersions, group_versions, with_papers
 from govern.services.cluster.models import Department
-from govern.services.cluster.queries import get_cluster
+from govern.services.cluster.queries import get_cluster, today_here
 from govern.tasks.models import Task, TaskEvent
-from govern.tasks.queries.access import belongs_to, has_part_for, is_followed_by, is_not_of_colleague, is_readable_by
+from govern.tasks.queries.access import belongs_to, has_part_for, is_followed_by, is_left_to, is_readable_by
 from govern.tasks.rules import ENDED, SOON, TO_DO, Owner, TaskState, may_read_tasks
 from govern.tasks.signals import Sources
 
@@ -90,7 +90,7 @@ def tasks_of(source_kind: str, *source_ids: int) -> Sequence[Row[*tuple[Any, ...
 def list_owed(user_id: int, owners: Collection[Owner]) -> Sequence[Task]:
     """Return the tasks that a person who answers for these owners still has to do, by due day."""
     conditions = [belongs_to(owner) for owner in owners]
-    statement = select(Task).where(Task.state.in_(TO_DO), or_(false(), *conditions), is_not_of_colleague(user_id))
+    statement = select(Task).where(Task.state.in_(TO_DO), or_(false(), *conditions), is_left_to(user_id, today_here()))
     return db.session.scalars(statement.order_by(DUE_ORDER, Task.id)).all()
 
 

@@ -7,12 +7,13 @@ from werkzeug.wrappers import Response
 from govern.services.cluster.queries import today_here
 from govern.tasks import rules
 from govern.tasks.actions.goals import close_missed_goal, judge_goal, set_goal
-from govern.tasks.forms import GoalForm
+from govern.tasks.forms import GoalForm, offer_to, share_named
 from govern.tasks.models import Goal, Task
+from govern.tasks.queries.access import may_judge_goal
 from govern.tasks.queries.goals import describe_findings, get_goal, list_budget_lines, list_goals
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.routes.blueprint import bp
-from govern.tasks.routes.task_page import offer_owners, submit_note
+from govern.tasks.routes.task_page import submit_note
 from govern.web.access import actor, allow, reader
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
@@ -35,19 +36,21 @@ def goals() -> Response:
 @bp.route("/goals/new", methods=["GET", "POST"])
 @allow(rules.may_assign_tasks)
 def new_goal() -> Response:
-    form = offer_owners(GoalForm())
+    form = GoalForm()
+    form.fill(offer_to(actor()))
 
     def act() -> Task:
-        return set_goal(actor(), owner=form.chosen, **form.aim._asdict(), **form.draft)
+        owner, person_id = share_named(form.owner.data)
+        return set_goal(actor(), owner=owner, person_id=person_id, **form.aim._asdict(), **form.draft)
 
     if form.validate_on_submit() and (task := attempt(form, act)):
-        flash_message(_("The goal has been set. Its owner has been asked to accept it."))
+        flash_message(_("The goal has been set."))
         return redirect(url_for(".show", task_id=task.id), code=303)
     return page("tasks/new_goal.html", form=form)
 
 
 @bp.post("/goals/<int:goal_id>/finding")
-@allow(rules.may_judge_goal, goal=get_goal)
+@allow(may_judge_goal, goal=get_goal)
 def judge(goal: Goal) -> Response:
     task = get_task(goal.task_id)
     met = "met" in request.form

@@ -13,7 +13,7 @@ from govern.services.cluster.queries import today_here
 from govern.tasks import rules
 from govern.tasks.models import Task
 from govern.tasks.queries.lists import get_row
-from govern.web.access import any_role, reader
+from govern.web.access import actor, any_role, reader
 from govern.web.forms import flash_message
 from govern.web.pages import page
 from govern.web.shell import wants_fragment
@@ -36,6 +36,10 @@ def _find_role(rule: Callable[[Actor, Task], bool], task: Task) -> str:
     roles = [role for role in reader().each_role if rule(role, task)]
     roles.sort(key=lambda role: rules.answers_for(role) != rules.owner_of(task))
     return roles[0].capacity_key if roles else ""
+
+
+def may_tick_off_task(task: Task) -> bool:
+    return rules.may_report_on_task(actor(), task)
 
 
 def is_from_row() -> bool:

@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import date
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
@@ -12,15 +12,16 @@ from flask_wtf import FlaskForm
 from sqlalchemy import Row
 from werkzeug.wrappers import Response
 
-from govern.kernel.errors import NotAllowedError
+from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.services.cluster.queries import today_here
 from govern.tasks import rules, signals
 from govern.tasks.actions.editing import edit_task, editable_fields_of
 from govern.tasks.actions.messages import answer_request_for_time, ask_for_time, comment_on_task
-from govern.tasks.actions.tasks import accept_task, cancel_task, complete_task, decline_task, reassign_task, reopen_task
-from govern.tasks.forms import CancelForm, LongerForm, NoteForm, OwnerForm, ReassignForm, allow_no_date, key_of
+from govern.tasks.actions.reassigning import reassign_task
+from govern.tasks.actions.tasks import accept_task, cancel_task, complete_task, decline_task, reopen_task
+from govern.tasks.forms import CancelForm, LongerForm, NoteForm, ReassignForm, allow_no_date
 from govern.tasks.models import Task, TaskEvent
-from govern.tasks.queries.access import find_reach, list_barred_task_ids
+from govern.tasks.queries.access import check_not_barred, find_reach, may_judge_goal, represents_owner
 from govern.tasks.queries.goals import (
     describe_aim,
     describe_findings,
@@ -35,16 +36,15 @@ from govern.tasks.queries.shared import find_own_part_id, find_running_series, l
 from govern.tasks.queries.tasks import get_task, read_task
 from govern.tasks.routes.blueprint import bp
 from govern.tasks.routes.rows import answer_in_row, is_from_row
-from govern.tasks.rules import TaskAction
+from govern.tasks.rules import Share, TaskAction, TaskState
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, date_value, flash_message
 from govern.web.pages import page
 from govern.web.shell import wants_fragment
 
-F = TypeVar("F", bound=OwnerForm)
 SOURCE_PAGES = {"review": "reviews.show", "agenda_item": "meetings.item", "vote": "votes.show"}
 """Endpoint of a source's page by its kind (``agenda_item`` takes ``agenda_item_id``)."""
-SWAPS: dict[str, str] = {TaskAction.ACCEPT: "work", TaskAction.COMPLETE: "work", "comment": "history"}
+SWAPS: dict[str, str] = {TaskAction.COMPLETE: "work", "comment": "history"}
 """The forms that are answered in place, each with the block of the page that it replaces."""
 
 
@@ -60,7 +60,8 @@ def show(task: Row[*tuple[Any, ...]]) -> Response:
         raise NotAllowedError(_("You cannot open this task because you do not have access to its source."))
     # The minutes link to a shared task. Each owner arrives at its own part.
     is_outside = task.Task.circle and not rules.may_follow_task(actor(), task.Task)
-    if is_outside and (part_id := find_own_part_id(actor(), task.Task)):
+    wants_whole = "whole" in request.args and rules.may_manage_task(actor(), task.Task)
+    if is_outside and not wants_whole and (part_id := find_own_part_id(actor(), task.Task)):
         return redirect(url_for(".show", task_id=part_id), code=303)
     return _task_page(task, opens=opens)
 
@@ -74,15 +75,14 @@ def _goal_summary(row: Row[*tuple[Any, ...]]) -> Response:
 @bp.post("/<int:task_id>/accept")
 @allow(rules.may_answer_task, task=get_task)
 def accept(task: Task) -> Response:
+    """Answer the button of earlier releases."""
     return submit_note(task, TaskAction.ACCEPT, lambda _note: accept_task(actor(), task), _("Task accepted"))
 
 
 @bp.post("/<int:task_id>/decline")
 @allow(rules.may_answer_task, task=get_task)
 def decline(task: Task) -> Response:
-    message = _("You have declined the task. The secretariat will reassign or cancel it.")
-    if task.parent_id is not None or task.chair_body_id is not None:
-        message = _("You have declined the task. Whoever assigned it will get an email.")
+    message = _("You have declined the task. Whoever assigned it will get an email.")
     return submit_note(task, TaskAction.DECLINE, lambda note: decline_task(actor(), task, reason=note), message)
 
 
@@ -92,7 +92,7 @@ def complete(task: Task) -> Response:
     """Report a task as done, from its page or from its row in the list."""
 
     def finish() -> str:
-        _check_not_barred(task)
+        check_not_barred(actor(), task)
         complete_task(actor(), task)
         return str(_("Task done: %(title)s", title=task.title))
 
@@ -120,21 +120,25 @@ def cancel(task: Task) -> Response:
 @bp.post("/<int:task_id>/reassign")
 @allow(rules.may_assign_tasks, task=get_task)
 def reassign(task: Task) -> Response:
-    form = _reassign_form(task)
-    due_on = form.due_on.data
-    # The same owner has no new task, and keeps what it has accepted.
-    if task.state in rules.TO_DO and form.owner.data == key_of(rules.owner_of(task)):
-        message = _("Saved. The task has not changed hands.")
-        return submit_note(task, TaskAction.REASSIGN, partial(_move_day, task, due_on), message, form)
-    message = _("The task has a new owner.")
-    give = partial(reassign_task, actor(), task, due_on=due_on)
-    return submit_note(task, TaskAction.REASSIGN, lambda note: give(**form.chosen._asdict(), note=note), message, form)
+    """Hand a task on with the form of earlier releases, which names no person."""
+    form = ReassignForm(prefix="reassign")
+    form.offer([*list_owners(today_here()), *list_other_owners()])
+    if not needs_date(task):
+        allow_no_date(form.due_on)
 
+    def hand_on(note: str) -> None:
+        if task.state not in rules.UNFINISHED:
+            raise RuleBrokenError(_("The task has changed, so this is no longer possible. Reload the page."))
+        if form.chosen != rules.owner_of(task):
+            reassign_task(actor(), task, Share(form.chosen), due_on=form.due_on.data, note=note)
+        elif task.state is TaskState.DECLINED:
+            reassign_task(actor(), task, rules.share_of(task), due_on=form.due_on.data, note=note)
+        else:
+            edit_task(actor(), task, replace(editable_fields_of(task), due_on=form.due_on.data))
+            if note.strip():
+                comment_on_task(actor(), task, note)
 
-def _move_day(task: Task, due_on: date | None, note: str) -> None:
-    edit_task(actor(), task, replace(editable_fields_of(task), due_on=due_on))
-    if note.strip():
-        comment_on_task(actor(), task, note)
+    return submit_note(task, "reassign", hand_on, _("Saved."), form)
 
 
 @bp.post("/<int:task_id>/longer")
@@ -157,7 +161,7 @@ def answer_longer(task: Task) -> Response:
 
 
 @bp.post("/<int:task_id>/comments")
-@allow(rules.may_report_on_task, task=get_task)
+@allow(rules.may_comment_on_task, task=get_task)
 def comment(task: Task) -> Response:
     message = _("Your comment has been saved and sent by email.")
     return submit_note(task, "comment", lambda note: comment_on_task(actor(), task, note), message)
@@ -171,7 +175,7 @@ def submit_note(
     sent: NoteForm | LongerForm | ReassignForm | None = None,
 ) -> Response:
     """Call ``act`` with the note from the form ``name`` of the task's page, or show the page again with its errors."""
-    _check_not_barred(task)
+    check_not_barred(actor(), task)
     form = sent or NoteForm(prefix=name)
     if not (form.validate_on_submit() and accepted(form, lambda: act(form.note.data or ""))):
         return _task_page(get_row(task.id), form, name)
@@ -180,11 +184,6 @@ def submit_note(
     flash_message(message)
     anchor = "history" if name == "comment" else None
     return redirect(url_for(".show", task_id=task.id, _anchor=anchor), code=303)
-
-
-def _check_not_barred(task: Task) -> None:
-    if task.body_id is not None and list_barred_task_ids(actor(), [task.id]):
-        raise NotAllowedError(_("You cannot open this task because you do not have access to its source."))
 
 
 def _task_page(
@@ -212,16 +211,15 @@ def _task_page(
     is_judged = goal is not None and goal["found"].met is not None
     if is_judged:
         allowed -= {TaskAction.REOPEN}
-    if rules.names_colleague(me, task) and not row.person_left:
-        allowed -= {TaskAction.ACCEPT, TaskAction.DECLINE}
-    forms = _build_forms(task, allowed)
+    allowed -= {TaskAction.ACCEPT}
+    forms = _build_forms(allowed)
     if tried is not None:
         forms[action] = tried
     manages = rules.may_manage_task(me, task)
     follows = rules.may_follow_task(me, task)
-    is_judge = goal is not None and rules.may_judge_goal(me, goal["found"])
-    is_fixed = goal is not None and rules.is_goal_fixed(task.state, task.due_on, today)
-    shows_note = rules.readable_notes(me, task, [event.what for event in history], is_judge=is_judge)
+    is_judge = goal is not None and rules.belongs_to_judge(me, goal["found"])
+    is_reported_goal = goal is not None and task.state is TaskState.DONE
+    shows_note = rules.readable_notes(me, task, history, is_judge=is_judge)
     return page(
         "tasks/show.html",
         fragment=SWAPS.get(action),
@@ -238,20 +236,28 @@ def _task_page(
         next_due_on=_next_due_on(task),
         is_overdue=rules.is_overdue,
         may_manage=manages,
-        may_edit=manages and not is_fixed,
-        may_answer=rules.may_answer_task(me, task),
+        may_strike=me.is_staff or not task.source_kind,
+        may_edit=manages and not is_reported_goal,
+        opens_whole=follows or _manages_whole(task),
         owner=row.owner,
         goal=goal,
         history=list(zip(history, shows_note, strict=True)),
         papers=papers,
         allowed=allowed,
-        accepts_first=TaskAction.ACCEPT in allowed and not rules.is_near(task.due_on, today),
         may_ask=rules.may_answer_task(me, task) and not manages and task.state in rules.TO_DO,
-        may_comment=rules.may_report_on_task(me, task),
+        may_report=rules.may_report_on_task(me, task),
+        may_comment=rules.may_comment_on_task(me, task),
         forms=forms,
         overdue=rules.is_overdue(task.state, task.due_on, today),
         source_href=_source_href(task) if opens else None,
     )
+
+
+def _manages_whole(part: Task) -> bool:
+    """Return whether the reader is a chair who manages the shared task of which this is her own part."""
+    if part.parent_id is None or rules.chaired_body_id(actor()) is None:
+        return False
+    return rules.may_manage_task(actor(), get_task(part.parent_id))
 
 
 def _next_due_on(task: Task) -> date | None:
@@ -262,14 +268,12 @@ def _next_due_on(task: Task) -> date | None:
     return rules.occurrence_due_on(series, series.last_number + 1)
 
 
-def _build_forms(task: Task, allowed: frozenset[TaskAction]) -> dict[str, FlaskForm]:
+def _build_forms(allowed: frozenset[TaskAction]) -> dict[str, FlaskForm]:
     """Return the forms of the page by name. The name is also the prefix that keeps their fields apart."""
     with_note_only = (*allowed, "answer", "comment", "finding", "closure")
     forms: dict[str, FlaskForm] = {name: NoteForm(prefix=name, formdata=None) for name in with_note_only}
     forms["longer"] = LongerForm(prefix="longer", formdata=None)
     forms[TaskAction.CANCEL] = CancelForm(prefix=TaskAction.CANCEL.value, formdata=None)
-    if TaskAction.REASSIGN in allowed:
-        forms[TaskAction.REASSIGN] = _reassign_form(task, formdata=None)
     return forms
 
 
@@ -279,7 +283,8 @@ def _describe_goal(task: Task, history: Sequence[TaskEvent]) -> dict[str, Any] |
     if found is None:
         return None
     state = rules.goal_state(task.state, task.due_on, found, today_here())
-    may_judge = rules.may_judge_goal(actor(), found) and state in {rules.GoalState.TO_JUDGE, *rules.JUDGED}
+    is_due = state in {rules.GoalState.TO_JUDGE, *rules.JUDGED}
+    may_judge = is_due and may_judge_goal(actor(), found) and not represents_owner(actor(), task)
     return {
         "measurements": list_measurements() if may_judge else {},
         "aim": describe_aim(rules.aim_of(found)),
@@ -302,17 +307,3 @@ def _source_href(task: Task) -> str | None:
         values: dict[str, Any] = {f"{task.source_kind}_id": task.source_id}
         return url_for(endpoint, **values)
     return None
-
-
-def _reassign_form(task: Task, **sent: Any) -> ReassignForm:
-    """Return the form with the present owner and day, which it does not replace unseen."""
-    stored = {"prefix": "reassign", "owner": key_of(rules.owner_of(task)), "due_on": task.due_on}
-    form = offer_owners(ReassignForm(**stored, **sent))
-    if not needs_date(task):
-        allow_no_date(form.due_on)
-    return form.guard(ReassignForm(formdata=None, **stored))
-
-
-def offer_owners(form: F) -> F:
-    form.offer([*list_owners(today_here()), *list_other_owners()])
-    return form

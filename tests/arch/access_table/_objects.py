@@ -308,5 +308,5 @@ def _asked_review():
     ).first()
     roles = frozenset({Role.LIAISON})
     asker = Actor(liaison.user_id, "A liaison", Capacity.LIAISON, roles=roles, department_id=liaison.department_id)
-    ask_question(asker, running[0], "Who opens the door?")
+    ask_question(asker, running[0], "Who opens the Quincedoor?")
     return running[0].id

@@ -32,6 +32,8 @@ LISTENERS = UNTOUCHED | {"seat", "treasurer", "liaison", "observer"}
 """Those who may follow a meeting of the assembly, and act for no member that is recused."""
 BOARD = KEEPS | {"seat", "chair"}
 MEMBERS = BOARD | {"delegate", "alternate", "dues_contact"}
+INSIDERS = MEMBERS | {"treasurer"}
+WITH_LIAISON = INSIDERS | {"liaison"}
 INVITED = frozenset({"delegate", "seat", "chair"})
 """The person of the delegate has a seat in the board too: its calendar and mails are for both roles."""
 
@@ -40,6 +42,18 @@ TOLD = {
     "Murkwater": Told("why it is suspended", KEEPS, KEEPS, exports=STAFF),
     "Thornfield": Told("why its vote is restricted", KEEPS, KEEPS),
     "Wildbriar": Told("why it declined a task that another member has now", KEEPS, KEEPS, exports=STAFF, mails=STAFF),
+    # Two tasks that name a member of the board: one from the secretariat, and one from the chair.
+    "Aldercomment": Told("what he says about the first", KEEPS, KEEPS, exports=STAFF, mails=STAFF),
+    "Alderreason": Told("why he declined it", KEEPS, KEEPS, exports=STAFF, mails=STAFF),
+    "Birchcomment": Told("what he says about the second", UNTOUCHED, KEEPS, exports={"chair"}, mails={"chair"}),
+    "Birchreason": Told("why he declined that", UNTOUCHED, KEEPS, exports={"chair"}, mails={"chair"}),
+    "Tansydetail": Told("what they are about", INSIDERS),
+    # Its goal.
+    "Tansymeasure": Told("how it is measured", WITH_LIAISON, KEEPS, exports=STAFF, mails=STAFF),
+    "Tansyprogress": Told("how far it has got", KEEPS, KEEPS, exports=STAFF, mails=STAFF),
+    "Tansyfile": Told("the file that it adds", INSIDERS, KEEPS, exports=INSIDERS),
+    # A review.
+    "Quincedoor": Told("what a department asks", WITH_LIAISON, exports=WITH_LIAISON, mails=STAFF),
     # Its part of a task for all members.
     "Sloecomment": Told("what it says about it", KEEPS, KEEPS, exports=STAFF, mails=STAFF),
     "Sloefile": Told("the file that it hands in", KEEPS, KEEPS, exports=KEEPS),
@@ -70,6 +84,7 @@ TOLD = {
     # Who wants to become a member.
     "Aldermoor": Told("its name", STAFF, KEEPS),
     "Coldfinding": Told("what was found about it", STAFF, KEEPS),
+    "Vetchgrounds": Told("why it appeals", STAFF, KEEPS),
     # A committee in which none of them sits.
     "Larkpurpose": Told("what it met for", KEEPS, KEEPS, KEEPS),
     "Gorseminute": Told("a minute that it has not seen itself yet", STAFF, KEEPS, STAFF, STAFF),
@@ -107,3 +122,31 @@ TOLD = {
     "Nettlepass": Told("the password of the call", pages={"secretariat"}, exports=INVITED, mails=INVITED),
 }
 """A pattern -> whose eyes it is for."""
+
+EVERYBODY = WITH_LIAISON | {"observer"}
+RECUSED = frozenset({"delegate", "alternate"})
+PROMISED = {
+    "office": (KEEPS, "Wildbriar", "Alderreason"),
+    "member": (KEEPS, "Murkwater", "Dimanswer"),
+    "money": (MONEY, "Hollowmere", "Lostward", "Ashmandate"),
+    "body": (BOARD, "Moss(?:purpose|text|paper|minute)", "Gorseminute", "Larkpurpose"),
+    "body_without_conflict": (UNTOUCHED, "Thyme(?:purpose|paper|minute)"),
+    "everybody": (EVERYBODY, "Sedgetext"),
+    "everybody_without_conflict": (EVERYBODY - RECUSED, "Sedgetext"),
+    "register": (EVERYBODY, "Sedgetext"),
+    "decision": (EVERYBODY - RECUSED, "Reedpaper", "Reedcomment"),
+    "meeting": (EVERYBODY, "Reedpurpose", "Reedminute"),
+    "assembly": (MEMBERS, "Vetchgrounds"),
+    "ground": (MEMBERS, "Rushground"),
+    "review": (WITH_LIAISON, "Quincedoor"),
+    "task": (INSIDERS - RECUSED, "Reedtask"),
+    "task_open": (INSIDERS, "Tansydetail"),
+    "task_files": (INSIDERS, "Tansyfile"),
+    "task_part": (KEEPS, "Sloefile"),
+    "task_note": (KEEPS, "Aldercomment", "Sloecomment"),
+    "task_note_of_chair": (KEEPS | {"chair"}, "Birchcomment"),
+    "task_reason": (KEEPS | {"chair"}, "Birchreason"),
+    "goal": (WITH_LIAISON, "Tansymeasure"),
+    "goal_progress": (KEEPS, "Tansyprogress"),
+}
+"""Each circle of ``ui.read_by`` -> the roles of others that its sentence allows, and what was written under it."""

@@ -85,6 +85,7 @@ TABLE = {
     "meetings.write_minute": ("may_manage_meetings", STAFF),
     "meetings.assign_task": ("may_manage_meetings", STAFF),
     "meetings.rename_attendee": ("may_manage_meetings", STAFF),
+    "meetings.tick_off_task": ("may_tick_off", STAFF | {"delegate", "alternate"}, {"task_id": "@open_task"}),
     "meetings.edit_agreed": ("may_manage_meetings", STAFF),
     "meetings.remove_agreed": ("may_manage_meetings", STAFF),
     "meetings.new_decided": ("may_manage_meetings", STAFF),

@@ -34,5 +34,5 @@ TABLE = {
     "tasks.reassign": ("may_assign_tasks", STAFF),
     "tasks.ask_longer": ("may_answer_task", OWNERS, OPEN),
     "tasks.answer_longer": ("may_manage_task", STAFF),
-    "tasks.comment": ("may_report_on_task", OWNERS | STAFF, OPEN),
+    "tasks.comment": ("may_comment_on_task", OWNERS | STAFF, OPEN),
 }

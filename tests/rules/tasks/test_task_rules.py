@@ -1,5 +1,6 @@
 """Who may do what to a task, and when."""
 
+from dataclasses import replace
 from datetime import date
 from types import SimpleNamespace
 
@@ -54,7 +55,7 @@ def test_the_owners_moves(action, before, after):
 
 @pytest.mark.parametrize("action", [TaskAction.ACCEPT, TaskAction.DECLINE, TaskAction.COMPLETE])
 def test_an_ended_task_takes_no_answer(action):
-    for state in rules.ENDED:
+    for state in (TaskState.DONE, TaskState.CANCELLED):
         with pytest.raises(RuleBrokenError, match="is no longer possible"):
             rules.check_action(DELEGATE, task_of(5), state, action, "because")
 
@@ -92,7 +93,27 @@ def test_who_reads():
 
 
 def test_what_an_owner_wrote_stays_between_it_and_the_secretariat():
-    happened = ["assigned", "declined", "reassigned", "accepted", "done"]
-    assert rules.readable_notes(STAFF, task_of(5), happened) == [True] * 5
-    assert rules.readable_notes(DELEGATE, task_of(5), happened) == [False, False, True, True, True]
-    assert rules.readable_notes(DELEGATE, task_of(6), happened) == [False, False, False, False, True]
+    happened = ["assigned", "comment", "reassigned", "comment", "asked_longer", "done"]
+    history = [SimpleNamespace(what=what, by=DELEGATE.signature, by_id=99) for what in happened]
+    assert rules.readable_notes(STAFF, task_of(5), history) == [True] * 6
+    assert rules.readable_notes(DELEGATE, task_of(5), history) == [False, False, True, True, False, True]
+    assert rules.readable_notes(DELEGATE, task_of(6), history) == [False, False, False, False, False, True]
+
+
+@pytest.mark.parametrize("stored", ["edited", "corrected"])
+def test_an_edit_of_earlier_releases_may_have_named_another_person(stored):
+    task = task_of()
+    task.body_id, task.person_id = 1, SEAT.user_id
+    history = [
+        SimpleNamespace(what=what, by="Carla", by_id=None) for what in ("assigned", "comment", stored, "comment")
+    ]
+    assert rules.readable_notes(replace(SEAT, body_id=1), task, history) == [False, False, True, True]
+
+
+def test_a_stored_reason_is_read_by_its_writer_and_not_by_the_others_of_its_body():
+    task = task_of()
+    task.body_id = 1
+    history = [SimpleNamespace(what="declined", by=SEAT.signature, by_id=None)]
+    writer = replace(SEAT, body_id=1)
+    readers = (writer, replace(writer, user_id=9, name="Karl"), replace(writer, user_id=9, body_id=2))
+    assert [rules.readable_notes(actor, task, history) for actor in readers] == [[True], [False], [False]]

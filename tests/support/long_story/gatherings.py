@@ -31,8 +31,10 @@ from govern.meetings.rules.corrections import CORRECTION_DAYS
 from govern.meetings.rules.lifecycle import Answer, ItemKind, Mark, Mode, Presence
 from govern.services.attachments.actions import Upload, add_papers, replace_paper
 from govern.services.attachments.queries import find_place, get_paper
-from govern.tasks.actions.tasks import accept_task, complete_task, decline_task, reassign_task
+from govern.tasks.actions.reassigning import reassign_task
+from govern.tasks.actions.tasks import accept_task, complete_task, decline_task
 from govern.tasks.models import Task
+from govern.tasks.rules import Owner, Share
 
 FILES = Path(__file__).parent / "files"
 
@@ -411,7 +413,7 @@ def _answer(story: Story, job: Job) -> None:
 def _pass_on(story: Story, job: Job) -> None:
     heir = story.world.members[job.then].id
     due_on = story.world.timeline.on(job.due)
-    reassign_task(story.clerk, story.tasks[job], member_id=heir, due_on=due_on, note="Agreed by telephone.")
+    reassign_task(story.clerk, story.tasks[job], Share(Owner(heir)), due_on=due_on, note="Agreed by telephone.")
 
 
 def _ask(story: Story) -> None:

@@ -91,7 +91,7 @@ def _forget_in_mails(name: str, new_name: str) -> None:
 def _forget_in_task_edits(name: str, new_name: str) -> None:
     """Take the name out of the notes in which Govern says who had a task. Notes that people typed stay."""
     model = next(mapper.class_ for mapper in Model.registry.mappers if mapper.class_.__tablename__ == "task_event")
-    edits = select(model).where(model.what == "edited", model.note.contains(name, autoescape=True))
+    edits = select(model).where(model.what.in_(("edited", "reassigned")), model.note.contains(name, autoescape=True))
     for event in db.session.scalars(edits):
         event.note = _exchange(event.note, name, new_name)
 
