@@ -7,13 +7,14 @@ import pytest
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
+from govern.meetings.actions import approval
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.models import ItemDecision
 from govern.meetings.queries.approval import revision_mark
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import get_meeting, list_items
-from govern.meetings.queries.seal import parts_of, read_whole
+from govern.meetings.queries.seal import facts_of, parts_of, read_whole
 from govern.meetings.rules.differences import carry_over, follow_passage
 from govern.overview.mails import tell_results
 from govern.people.accounts.models import User
@@ -31,7 +32,7 @@ from tests.support.facts_page import Facts, send_form, upload, written_up
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, circulated, found, hold, minute, plan
 from tests.support.moving_in import faults_of_check, stored
-from tests.support.pages import has, leads_to, refusal, text_in, wrong_fields
+from tests.support.pages import has, leads_to, notices, refusal, text_in, wrong_fields
 from tests.support.seats import press
 from tests.support.votes import simple
 
@@ -148,8 +149,8 @@ def test_minutes_approved_as_corrected_are_sealed_with_the_correction_and_never_
         assert get_meeting(1).approved_at is None
 
         assert irene.get("/meetings/1/decisions").location.startswith("/meetings/1/minutes")
+        assert not Mailbox().take("minutes-to-confirm")
         if chaired == "hana":
-            assert not Mailbox().take("minutes-to-confirm")
             assert has(chair.get("/meetings/1/minutes"), "waits-for-others")
         assert send_form(irene, "/meetings/1/minutes", "confirm-corrections").status_code == 303
         if chaired == "hana":
@@ -192,6 +193,32 @@ def test_a_decision_that_is_not_confirmed_yet_follows_its_paragraph(house, clien
     assert confirm(client_of("irene"), 1, seen).status_code == 422
     confirm(client_of("irene"), 1)
     assert standing() == {"2026-001": "We rent the stand for 84,000."}
+
+
+def test_an_item_that_is_named_after_its_decision_loses_the_old_figure_too(house, client_of):
+    petra = client_of("petra")
+    facts = written_up(petra, hold(house).id, WRONG)
+    facts.mark("Decision", "stand", heading="The stand for 48,000")
+    facts.send()
+    confirm(client_of("irene"), 1)
+    send_version(petra, RIGHT)
+    confirm(client_of("irene"), 1)
+    assert stored(Decision)[-1].title == "The stand for 84,000"
+    assert approve_by_silence(client_of).status_code == 303
+    assert "48,000" not in petra.get("/meetings/1/minutes/print").text
+
+
+def test_minutes_that_an_earlier_release_sealed_with_other_words_keep_their_caveat(client_of, sent, monkeypatch):
+    send_version(sent.client, RIGHT)
+    db.session.execute(db.delete(ItemDecision).filter_by(id=2))
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr(approval, "check_decisions_confirmed", lambda _meeting: None)
+        earlier_release.setattr(approval, "facts_of", lambda minutes: facts_of(minutes) | {"reworded_decisions": [1]})
+        assert approve_by_silence(client_of).status_code == 303
+    minutes = sent.client.get("/meetings/1/minutes")
+    assert not has(minutes, "altered")
+    assert "may say something else" in text_in(minutes, "decided-1")
+    assert notices(sent.client.get("/decisions/2026-001"), "warn")
 
 
 def test_a_wrong_upload_takes_its_correction_with_it(client_of, sent):

@@ -153,13 +153,15 @@ def ask_to_confirm(meeting: Meeting) -> None:
 
 
 def ask_to_confirm_minutes(actor: Actor, meeting: Meeting) -> None:
-    """Ask those who can confirm minutes that were approved as corrected, unless these wait for somebody else."""
-    if meeting.corrected_for_id is None or meeting.approved_at is not None:
+    """Ask those who can confirm minutes that were approved as corrected, once no decision in them waits.
+
+    Whoever can confirm both has been asked about the decision, and finds the minutes on the same page.
+    """
+    if meeting.corrected_for_id is None or meeting.approved_at is not None or list_decided(meeting.id, IS_DRAFT):
         return
     deciding = get_meeting(meeting.corrected_for_id)
-    drafts = list_decided(meeting.id, IS_DRAFT)
     for user, role in list_approval_confirmers(meeting, deciding)[:MOST_ASKED]:
-        if user.id != actor.user_id and all(user.id in draft.asked_ids for draft in drafts):
+        if user.id != actor.user_id:
             mails.send_request_to_confirm_minutes(meeting, deciding, user, role)
 
 

@@ -8,7 +8,9 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions.decided import DecidedDraft, add_decided, ask_to_confirm, drop_draft, store_draft
+from govern.meetings.actions.item_votes import source_label
 from govern.meetings.actions.locks import lock_unapproved
+from govern.meetings.actions.titles import correct_vote_title
 from govern.meetings.models import ItemDecision, Meeting, MinutesDocument
 from govern.meetings.queries.decided import list_decided
 from govern.meetings.queries.decided_corrections import (
@@ -19,8 +21,11 @@ from govern.meetings.queries.decided_corrections import (
     why_not_correctable,
 )
 from govern.meetings.queries.document import has_lost_paragraph, latest_by_item, list_latest_for, list_minuted_documents
+from govern.meetings.queries.hidden_items import SOURCE
+from govern.meetings.rules.differences import follow_figures
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.services.audit.actions import record
+from govern.tasks.actions.tasks import relabel_tasks
 
 
 def follow_minutes(actor: Actor, meeting: Meeting) -> None:
@@ -44,7 +49,9 @@ def follow_minutes(actor: Actor, meeting: Meeting) -> None:
                 proposed = proposed.with_words_of(decided)
             _take_words(actor, _copy(decided), proposed)
         elif proposed.changes(decided):
+            title = decided.title
             _take_words(actor, decided, proposed)
+            _follow_heading(actor, decided, title)
     for correction in corrections:
         _follow_again(actor, correction, latest, written)
     ask_to_confirm(meeting)
@@ -123,10 +130,32 @@ def correct_decided(actor: Actor, earlier: ItemDecision, words: DecidedDraft) ->
             raise RuleBrokenError(why)
         _take_words(actor, _copy(earlier), proposed.with_words_of(earlier))
         return
-    draft = add_decided(actor, earlier.item, replace(words, replaces_number=earlier.decision.number))
+    title = follow_figures(earlier.text, words.text, words.title or earlier.item.shown_title)
+    draft = add_decided(actor, earlier.item, replace(words, title=title, replaces_number=earlier.decision.number))
     draft.paragraphs = proposed.paragraphs
     if DecisionCorrection(earlier, draft).keeps_words and not is_reworded:
         raise InputError(_("The text has not changed."))
+
+
+def follow_titles(actor: Actor, correction: DecisionCorrection) -> None:
+    """Once a correction is confirmed, mend the heading of its item, or keep a title that had been put right."""
+    earlier = correction.earlier
+    confirmed = correction.draft
+    _follow_heading(actor, confirmed, earlier.title)
+    mended = earlier.decision.corrected_title if earlier.decision else None
+    if mended and confirmed.vote and confirmed.title == earlier.title:
+        correct_vote_title(actor, confirmed.vote, follow_figures(earlier.text, confirmed.text, mended))
+
+
+def _follow_heading(actor: Actor, decided: ItemDecision, old_title: str) -> None:
+    """Rename an item that was named after the words of its decision. One that went out with a notice stays."""
+    item = decided.item
+    was_announced = not item.meeting.recorded and not item.unannounced
+    if was_announced or item.title != old_title or decided.title == old_title:
+        return
+    item.title = decided.title
+    relabel_tasks(SOURCE, item.id, source_label(item))
+    record(actor, "agenda_item.changed", "agenda_item", item.id, after={"follows": decided.id})
 
 
 def keep_decision(actor: Actor, correction: DecisionCorrection) -> None:

@@ -13,7 +13,7 @@ from govern.kernel.messages import gettext as _
 from govern.meetings.models import ItemDecision, MinutesDocument
 from govern.meetings.queries.decided import list_decided, mark_of
 from govern.meetings.queries.document import follow_paragraphs
-from govern.meetings.rules.differences import carry_over, list_lines_with_lost_figures
+from govern.meetings.rules.differences import carry_over, follow_figures
 from govern.meetings.rules.document_cues import SuggestedDecision, suggest_decision
 from govern.texts.differences import Difference, list_differences
 from govern.voting.votes.models import Motion, RegisterAct, Subject
@@ -47,13 +47,19 @@ class DecisionCorrection:
 
     @property
     def paragraph_differences(self) -> list[Difference]:
-        return list_differences(self.earlier.paragraphs, self.draft.paragraphs)
+        """What has changed in its paragraphs, unless the decision has exactly the same changes."""
+        differences = list_differences(self.earlier.paragraphs, self.draft.paragraphs)
+        return [] if _list_changed(differences) == _list_changed(self.differences) else differences
 
     @property
     def mark(self) -> str:
         """The mark of the draft as it is stored. It holds as long as a new check of it would find nothing new."""
         draft = self.draft
         return mark_of(draft, draft.profile_id, draft.result, confidential=draft.item.confidential)
+
+
+def _list_changed(differences: Iterable[Difference]) -> list[tuple[str, str]]:
+    return [(kind, words.strip()) for each in differences for kind, words in each.parts if kind != "same"]
 
 
 def _list_stated(decided: ItemDecision) -> list[object]:
@@ -154,9 +160,7 @@ def propose_words(
     if new in {"", old} or is_prepared or _adopts_more_than_words(decided):
         return ProposedWords(new, decided.title, decided.text, decided.result)
 
-    title = decided.title
-    if list_lines_with_lost_figures(old, new, title):
-        title = " ".join(carry_over(old, new, title).split())
+    title = follow_figures(old, new, decided.title)
     text = carry_over(_as_text(old), _as_text(new), decided.text) or decided.text
     before = suggest_decision(old)
     after = suggest_decision(new)

@@ -110,6 +110,13 @@ def list_lines_with_lost_figures(old: str, new: str, words: str) -> list[str]:
     return [line for line in old.splitlines() if not lost.isdisjoint(_FIGURE.findall(line))]
 
 
+def follow_figures(old: str, new: str, title: str) -> str:
+    """Return the title with the changes from ``old`` to ``new`` if it has a figure that goes, or else as it is."""
+    if not list_lines_with_lost_figures(old, new, title):
+        return title
+    return " ".join(carry_over(old, new, title).split())
+
+
 def keeps_old_figure(text: str, old: str, new: str) -> bool:
     """Return whether ``text`` has a figure that was changed from ``old`` to ``new``, and none that took its place."""
     figures = set(_FIGURE.findall(text))

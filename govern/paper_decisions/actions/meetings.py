@@ -11,7 +11,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings.actions.decided_corrections import keep_decision
+from govern.meetings.actions.decided_corrections import follow_titles, keep_decision
 from govern.meetings.actions.item_votes import link_vote
 from govern.meetings.actions.minuted_elections import note_election
 from govern.meetings.models import ItemDecision, Meeting
@@ -73,6 +73,7 @@ def confirm_decisions(actor: Actor, meeting: Meeting, seen: Collection[str], sam
         _confirm(actor, waiting.checked)
         if correction:
             annul_corrected(actor, correction.earlier, by=decided)
+            follow_titles(actor, correction)
 
 
 def _is_answered(checked: CheckedDecision, same: Collection[str]) -> bool:
