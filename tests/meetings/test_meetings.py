@@ -16,6 +16,7 @@ from govern.meetings.actions.calling import call_meeting, cancel_meeting, move_m
 from govern.meetings.actions.corrections import answer_correction, ask_correction
 from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.minutes import circulate, write_minute
+from govern.meetings.actions.revisions import send_corrections
 from govern.meetings.queries.attendance import list_attendance, list_with_movements
 from govern.meetings.queries.item_lines import get_item_line, list_item_lines
 from govern.meetings.queries.lists import find_next_meeting, items_of_vote
@@ -293,6 +294,7 @@ def test_whoever_changes_approved_minutes_is_found_out(house, change):
         item = list_items(meeting.id)[0]
         due = date(2026, 12, 15)
         assign_task(house["staff"], item, title="Sign the lease", due_on=due, member_id=house.members["M01"])
+        send_corrections(house["staff"], meeting)
     with clock.frozen_at(AFTER + timedelta(days=11)):
         approve(house["staff"], meeting)
     assert check_minutes().faults == ()

@@ -78,9 +78,12 @@ def test_a_new_version_is_announced_with_its_words_and_starts_the_days_again(hou
         facts = Facts(petra, sent.meeting)
         facts.send(settles="1")
 
-        mail = Mailbox().one("minutes-revised", to=get_user(house.people["owen"]).email)
+        mailbox = Mailbox()
+        assert mailbox.take("correction-answered") == []
+        mailbox.one("minutes-revised", to=get_user(house.people["hana"]).email).says("accepted", "Vine starts in May.")
+        mail = mailbox.one("minutes-revised", to=get_user(house.people["owen"]).email)
         mail.says("books from May", "books from April", "14 Jan 2027")
-        mail.never_says("catamaran")
+        mail.never_says("catamaran", "Vine starts in May.")
         assert stored(Correction)[0].accepted
         confirm(client_of("irene"), 1)
         assert "14 Jan" in refusal(petra.post("/meetings/1/approve"))

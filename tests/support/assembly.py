@@ -13,6 +13,7 @@ from govern.meetings.actions.attendance import end_meeting, mark_attendee, mark_
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.minutes import circulate, write_minute
+from govern.meetings.actions.revisions import send_corrections
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import get_item, get_meeting, list_items
 from govern.meetings.queries.votes import list_votes
@@ -199,6 +200,9 @@ class Assembly:
         db.session.commit()
 
     def approve(self):
+        if self.meeting.has_unsent_changes:
+            with clock.frozen_at(self.meeting.revised_at):
+                send_corrections(self.house["staff"], self.meeting)
         with self.at(11 * 24 * 60):
             approve(self.house["staff"], self.meeting)
         db.session.commit()

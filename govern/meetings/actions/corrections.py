@@ -1,5 +1,7 @@
 """Corrections to circulated minutes: people of the body ask for them, the secretariat answers."""
 
+from collections.abc import Collection
+
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -74,12 +76,13 @@ def answer_correction(  # noqa: PLR0913 - the parts of an answer
     new_text: str = "",
     seen_mark: str | None = None,
     change: ListChange | None = None,
+    told: Collection[int] = (),
 ) -> None:
     """Accept a correction to the minutes and carry it out, or refuse it with a reason; then tell whoever asked.
 
     For an agenda item, ``new_text`` replaces its minutes. ``seen_mark`` is the hash of the text that the secretariat
     had before it, so that nobody overwrites a change unseen. A correction without an item is about the attendance list,
-    and ``change`` says what changes there.
+    and ``change`` says what changes there. The users who are ``told`` in another way get no email.
     """
     meeting = correction.meeting
     db.session.refresh(meeting, with_for_update=True)
@@ -113,7 +116,7 @@ def answer_correction(  # noqa: PLR0913 - the parts of an answer
     db.session.flush()
     if correction.text_before != correction.text_after:
         announce_change(actor, meeting, correction)
-    if correction.user_id is not None and correction.user_id != actor.user_id:
+    if correction.user_id is not None and correction.user_id not in {actor.user_id, *told}:
         mails.send_correction_answered(meeting, correction, get_user(correction.user_id))
     after = {"accepted": accepted, "answer": correction.answer, "text": correction.text_after}
     before = {"text": correction.text_before}

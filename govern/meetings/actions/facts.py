@@ -23,7 +23,7 @@ from govern.meetings.actions.revisions import send_corrections
 from govern.meetings.actions.substitutes import record_substitutes
 from govern.meetings.actions.task_reports import tick_off
 from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting
-from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.queries.attendance import list_attendance, list_minutes_recipients
 from govern.meetings.queries.item_lines import list_item_lines
 from govern.meetings.queries.meetings import get_item, list_items
 from govern.meetings.queries.readers import get_minutes_readers
@@ -79,10 +79,12 @@ def send_minutes(actor: Actor, meeting: Meeting, facts: EnteredFacts) -> None:
     follow_minutes(actor, meeting)
     if meeting.minutes_state is MinutesState.DRAFT:
         circulate(actor, meeting, approved=[earlier for earlier in facts.approved if earlier.approved_at])
+    # Whoever gets the corrections reads in the same email that their request was accepted.
+    readers = list_minutes_recipients(meeting) if meeting.has_unsent_changes else []
     for correction in facts.settled:
-        answer_correction(actor, correction, accepted=True)
+        answer_correction(actor, correction, accepted=True, told=[reader.user_id for reader in readers])
     if meeting.has_unsent_changes:
-        send_corrections(actor, meeting)
+        send_corrections(actor, meeting, settled=facts.settled)
 
 
 def enter_facts(actor: Actor, meeting: Meeting, facts: EnteredFacts, *, tells_of_approval: bool = True) -> None:

@@ -34,7 +34,7 @@ from govern.services.cluster.queries import in_cluster_language, today_here, tra
 from govern.services.notifications.actions.changes import list_of_changes, quote_difference
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.queue import erase_mails, queue_mail
-from govern.services.notifications.rules.shape import Item, Listing
+from govern.services.notifications.rules.shape import Item, Listing, Quote
 from govern.texts.differences import list_differences
 
 
@@ -64,8 +64,11 @@ def erase_announcement(meeting: Meeting, revision: int) -> None:
     erase_mails(f"minutes-revised:{meeting.id}:{revision}:")
 
 
-def send_corrections(actor: Actor, meeting: Meeting) -> None:
-    """Tell each reader in one email of all that has changed since the last, and start the ten days again."""
+def send_corrections(actor: Actor, meeting: Meeting, *, settled: Sequence[Correction] = ()) -> None:
+    """Tell each reader in one email of all that has changed since the last, and start the ten days again.
+
+    ``settled`` are requests that were accepted just now. Those who made them read that in this email.
+    """
     db.session.refresh(meeting, with_for_update=True)
     check_circulated(meeting.minutes_state)
     if not meeting.has_unsent_changes:
@@ -84,12 +87,17 @@ def send_corrections(actor: Actor, meeting: Meeting) -> None:
         correction.sent_at = meeting.revised_at
     db.session.flush()
     versions = [each for each in pair_versions(documents) if each.document.revision == meeting.revision]
-    _mail_changes(meeting, corrections, versions)
+    _mail_changes(meeting, corrections, versions, settled)
     after = {"corrections_until": meeting.corrections_until}
     record(actor, "minutes.corrections_sent", "meeting", meeting.id, after=after)
 
 
-def _mail_changes(meeting: Meeting, corrections: Sequence[Correction], versions: Sequence[DocumentVersion]) -> None:
+def _mail_changes(
+    meeting: Meeting,
+    corrections: Sequence[Correction],
+    versions: Sequence[DocumentVersion],
+    settled: Sequence[Correction],
+) -> None:
     # Readers have the secretary's file already, unless this is a new one. Typed minutes change with each correction.
     has_new_file = not meeting.has_document or any(version.document.item_id is None for version in versions)
     recipients = get_recipients(meeting)
@@ -99,11 +107,18 @@ def _mail_changes(meeting: Meeting, corrections: Sequence[Correction], versions:
             if reader.locale not in changes_by_locale:
                 changes_by_locale[reader.locale] = _list_changes(meeting, corrections, versions)
             changes = changes_by_locale[reader.locale]
+            accepted = _("Your correction was accepted: %(title)s", title=meeting.shown_title)
+            answers = [Quote(request.text, accepted) for request in settled if request.user_id == reader.user_id]
             queue_mail(
                 key=f"minutes-revised:{meeting.id}:{meeting.revision}:{reader.user_id}",
                 to=reader.email,
                 subject=_name_corrected(meeting),
-                text=[_("The minutes have been corrected."), *changes, describe_silence(meeting.corrections_until)],
+                text=[
+                    _("The minutes have been corrected."),
+                    *answers,
+                    *changes,
+                    describe_silence(meeting.corrections_until),
+                ],
                 button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", reader.role)),
                 user_id=reader.user_id,
                 enclosure=f"{ENCLOSED_MINUTES}:{meeting.id}" if has_new_file else "",
