@@ -151,6 +151,7 @@ def circulate_and_correct(petra, miguel, meeting):
     petra.page.get_by_role("radio", name=re.compile("^Accept")).check()
     petra.page.get_by_label("The item as corrected").fill(CORRECTED)
     petra.press("Send the answer")
+    petra.press("Send the corrections")
 
 
 def approve(petra, irene, house, meeting, day):

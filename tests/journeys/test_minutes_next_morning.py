@@ -66,7 +66,7 @@ def test_eighteen_presses_and_one_by_the_chair(house, visitor):
     petra.check()
     page.get_by_label("All of these readers may read it").check()
     petra.press("Circulate the minutes")
-    assert page.locator("article").first.inner_text().count("Agreed:") == 3
+    assert "Agreed:" not in page.locator("article").first.inner_text()
 
     chair = visitor(width=390).sign_in(names[0])
     chair.goto(f"/meetings/{meeting}/decisions")
