@@ -444,7 +444,7 @@ OFFERED = {
     "dues.plan": ("/dues/invoices/19", "/dues/invoices/19/plan"),
     "dues.record_units dues.record_figures": ("/dues/units", "/dues/units/record"),
     "ledger.close": ("/ledger/closings", "/ledger/closings/1/reopen"),
-    "meetings.assign_task": ("/meetings/3/minutes/edit", "/meetings/agreed/9/edit"),
+    "meetings.assign_task": ("/meetings/3/minutes/edit", "/tasks/{agreed_task}/edit?minutes=1"),
     "meetings.new_decided": ("/meetings/3/minutes/edit", "/meetings/decided/{decided}/edit"),
     "meetings.call": ("/meetings/4", "/meetings/4/title", "/meetings/4/edit", "/meetings/4/cancel"),
     "votes.declare": ("/decisions/2026-001", "/decisions/2026-001/title", "/decisions/2026-001/acts/new"),

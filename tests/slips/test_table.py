@@ -9,7 +9,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.finance.ledger.models import Leg
 from govern.finance.ledger.rules.chart import BANK
-from govern.meetings.models import Meeting
+from govern.meetings.models import ActionItem, Meeting
 from govern.people.accounts.models import Appointment
 from govern.services.attachments.models import Attachment
 from tests.arch.access_table._objects import make_objects
@@ -113,6 +113,7 @@ def test_a_slip_is_put_right(secretary, endpoint):
 def test_the_page_of_every_other_thing_offers_the_way_on(demo_app):
     keys = make_objects()
     keys["item"] = db.session.get_one(Attachment, keys["paper"]).on_id
+    keys["agreed_task"] = db.session.get_one(ActionItem, 9).task_id
     client = secretary_of(demo_app)
     missing = []
     for shown, *ways in OFFERED.values():

@@ -236,7 +236,7 @@ def represents_owner(actor: Actor, task: Task) -> bool:
 
 
 def may_judge_goal(actor: Actor, goal: Goal) -> bool:
-    """The judge of a goal may say whether it is reached: for a body, its chair or the secretariat. Nobody may for a
+    """The judge of a goal, or for a body its chair or the secretariat, may say whether it is reached, but never for a
     goal of their own."""
     return has_rows(select(Goal.task_id).where(Goal.task_id == goal.task_id, is_recorded_by(actor)))
 
