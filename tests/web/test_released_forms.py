@@ -12,6 +12,7 @@ from itertools import groupby
 from pathlib import Path
 
 import pytest
+from lxml import html
 from sqlalchemy import select
 
 from govern.extensions import db
@@ -93,6 +94,10 @@ def replay(release, clients, file="main_job.jsonl"):
                 if release == "376f59b" and step["address"] in {"/standards/editions/1", "/budgets/2027/draft"}:
                     # Its marks against a second writer were made in another way, so today they ask to save again.
                     del step["fields"]["seen"]
+                if release == "e42e6a0" and "settles" in step["fields"]:
+                    # Its mark of the page covers the item "Tasks", which stored minutes keep but new ones do not get.
+                    page = html.fromstring(clients[step["by"]].get(step["address"]).text)
+                    step["fields"]["shown"] = page.get_element_by_id("preview").fields["shown"]
                 for field, (name, text) in step.get("files", {}).items():
                     step["fields"][field] = (BytesIO(text.encode()), name)
                 answer = clients[step["by"]].post(step["address"], data=step["fields"])
