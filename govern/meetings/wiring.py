@@ -17,6 +17,7 @@ from govern.meetings.holdings import list_holdings
 from govern.meetings.pending import MINUTED_ELECTIONS, NOTICES_HELD_UP, OBJECTIONS_TO_RULE_ON, list_pending_items
 from govern.meetings.queries.conflicts import ITEM_CONFLICTS
 from govern.meetings.queries.dues_decisions import list_decisions_on_dues
+from govern.meetings.queries.hidden_items import guarded_tasks
 from govern.meetings.queries.presence import PEOPLE_HERE
 from govern.meetings.queries.reach import premise_of_meeting
 from govern.meetings.queries.schedule import SCHEDULE
@@ -48,7 +49,7 @@ from govern.services.audit.signals import checks
 from govern.services.documents.signals import kinds
 from govern.services.jobs.signals import daily_jobs, jobs
 from govern.services.notifications.signals import enclosures, premises
-from govern.tasks.signals import given_by_mistake, minuted_line, minuted_wrongly, missed_goals_changed
+from govern.tasks.signals import given_by_mistake, guarded_sources, minuted_line, minuted_wrongly, missed_goals_changed
 from govern.voting.votes.routes.page_parts import PagePart
 from govern.voting.votes.signals import (
     before_accepting_amendment,
@@ -98,6 +99,7 @@ def register(app: Flask) -> None:
     opening_parts.fill(app, {"competition": PagePart("meetings/sensitive.html", describe_sensitive_words)})
     closed_to_others.connect(app, hide_item_from_tasks)
     given_by_mistake.connect(app, forget_mistake)
+    guarded_sources.fill(app, guarded_tasks)
     minuted_line.fill(app, find_minuted_line)
     minuted_wrongly.connect(app, correct_line)
     missed_goals_changed.connect(app, update_missed_goals_item)

@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from datetime import date
 from typing import Any, NamedTuple
 
-from sqlalchemy import Select
+from sqlalchemy import ColumnElement, Select
 
 from govern.hooks import KeyedSlot, Signal, Slot
 from govern.kernel.actor import Actor
@@ -37,6 +37,8 @@ minuted_wrongly: Signal[[Actor, Task], None] = Signal()
 """The minutes must give a task as it is now."""
 readable_sources: Slot[Callable[[Actor], Sources]] = Slot()
 """Selects the objects that an actor may open."""
+guarded_sources: Slot[Callable[[], ColumnElement[bool]]] = Slot()
+"""Returns the condition on Task that it came from a closed matter, or one with a conflict of interest."""
 source_links: KeyedSlot[str, Callable[[int], str]] = KeyedSlot()
 """Returns the URL of a task's source, for the kinds whose page is not addressed by the id alone."""
 meeting_items: Slot[Callable[[], Select[*tuple[Any, ...]]]] = Slot()

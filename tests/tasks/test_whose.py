@@ -144,3 +144,15 @@ def test_a_late_goal_can_be_handed_on_but_not_just_moved(small_cluster):
     assert edits.save(secretary, form, due_on="2027-06-01").status_code == 422
     assert edits.save(secretary, form, owner=str(second.member_id)).status_code == 303
     assert (get_task(key).member_id, str(get_task(key).due_on)) == (second.member_id, "2027-06-01")
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+def test_somebody_who_has_not_accepted_their_seat_is_told_the_task_unless_its_item_is_closed(small_cluster, is_closed):
+    director = small_cluster.unaccepted_director
+    meeting = write_up(small_cluster.board_id, today_here() - DAY)
+    item = add_minuted_item(staff_of(small_cluster), meeting, "Proveedores")
+    item.confidential = is_closed
+    source = {"source_kind": "agenda_item", "source_id": item.id}
+    give(small_cluster, Terms(person_id=director.id), body_id=small_cluster.board_id, **source)
+    mail = Mailbox().one("task-assigned")
+    assert (mail.to, "Llamar al banco" in mail.text) == (director.email, not is_closed)

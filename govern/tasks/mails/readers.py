@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from sqlalchemy import ColumnElement, and_, false, select
 
 from govern.database import fetch
+from govern.database.statements import has_rows
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.people.accounts.models import Appointment, User
@@ -23,10 +24,11 @@ from govern.people.bodies.models import Body
 from govern.people.bodies.queries import list_seats
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import today_here
+from govern.tasks import signals
 from govern.tasks.models import Task
 from govern.tasks.queries.access import find_reach, list_barred_task_ids
 from govern.tasks.queries.owners import list_people_of
-from govern.tasks.rules import ANSWERING_ROLES, SECRETARIAT, Owner, is_personal, owner_of
+from govern.tasks.rules import ANSWERING_ROLES, FROM_MEETING, SECRETARIAT, Owner, is_personal, owner_of
 from govern.voting.votes.queries.access import seat_holder
 
 
@@ -212,7 +214,10 @@ def _may_go_to_invited(task: Task) -> bool:
     """Return whether the words of a task may go to an address that nobody has confirmed, as nothing in it is closed."""
     if not task.source_kind:
         return True
-    # What a body or a department was given in a meeting or a review counts as closed.
+    # The email with the minutes names a seat holder's task by the same rule.
+    if task.body_id is not None and task.source_kind == FROM_MEETING:
+        return not has_rows(select(Task.id).where(Task.id == task.id, signals.guarded_sources.get()()))
+    # Anything else that a body or a department was given counts as closed.
     if task.member_id is None:
         return False
     # An observer belongs to no body, so nothing closed opens to it; the delegate has the member's conflicts.
