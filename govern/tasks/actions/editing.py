@@ -174,19 +174,23 @@ def _day_of_part(part: Task, task: Task, edited: TaskEdit) -> date | None:
 def _edit_one(actor: Actor, task: Task, edited: TaskEdit) -> None:
     if edited == editable_fields_of(task):
         return
-    previous = ""
-    if (edited.title, edited.detail, edited.due_on) != (task.title, task.detail, task.due_on):
-        previous = in_cluster_language(describe_previous(task))
     if edited.share != share_of(task) or not edited.keeps_outsider:
-        note = "\n".join([previous, *_describe_handover(task, edited.share)])
-        reassign_task(
-            actor, task, edited.share, due_on=edited.due_on, note=note, title=edited.title, detail=edited.detail
-        )
+        _hand_on(actor, task, edited)
         return
-    event = add_history(actor, task, EDITED, previous)
+    event = add_history(actor, task, EDITED, describe_previous(task))
     _store_edit(actor, task, edited)
     if task.state in TO_DO:
         letters.tell_owner(actor, task, event, letters.EDITED)
+
+
+def _hand_on(actor: Actor, task: Task, edited: TaskEdit) -> None:
+    """Store any new words and day without an email, because the new owner is sent the whole task."""
+    known_as = task.title
+    lines = _describe_handover(task, edited.share)
+    if replace(edited, share=share_of(task), keeps_outsider=True) != editable_fields_of(task):
+        lines.insert(0, in_cluster_language(describe_previous(task)))
+        _store_edit(actor, task, edited)
+    reassign_task(actor, task, edited.share, due_on=task.due_on, note="\n".join(lines), known_as=known_as)
 
 
 def _describe_handover(task: Task, share: Share) -> list[str]:

@@ -29,30 +29,19 @@ from govern.tasks.rules import (
 
 
 def reassign_task(  # noqa: PLR0913 - what changes with the owner
-    actor: Actor,
-    task: Task,
-    share: Share,
-    *,
-    due_on: date | None,
-    note: str = "",
-    title: str = "",
-    detail: str | None = None,
+    actor: Actor, task: Task, share: Share, *, due_on: date | None, note: str = "", known_as: str = ""
 ) -> None:
     """Give a task to ``share`` with this due day, and tell both sides. One that was declined is open again.
 
-    A new ``title`` or ``detail`` goes to the new owner only. A task that has ended is corrected without an email.
+    ``known_as``: its title for the last owner, if that has just been changed. A task that has ended sends no email.
     """
     lock_task(task)
     _check_reassigning(actor, task, share)
     check_date(task, due_on)
-    before = {"state": task.state, "detail": task.detail} | audit_values(task)
+    before = {"state": task.state} | audit_values(task)
     last_readers = letters.informed_readers(task)
-    last_title = task.title
     last_due_on = task.due_on
 
-    task.title = title or task.title
-    if detail is not None:
-        task.detail = detail
     task.due_on = due_on
     if actor.is_staff and task.parent_id is None:
         task.given_by = actor.user_id
@@ -60,9 +49,9 @@ def reassign_task(  # noqa: PLR0913 - what changes with the owner
     note_moved_goal(actor, task, last_due_on)
 
     if task.state in UNFINISHED:
-        letters.tell_last_owner(actor, task, event, last_readers, last_title)
+        letters.tell_last_owner(actor, task, event, last_readers, known_as or task.title)
         letters.mail_assignment(actor, task, event)
-    after = {"state": task.state, "detail": task.detail, "note": event.note} | audit_values(task)
+    after = {"state": task.state, "note": event.note} | audit_values(task)
     record(actor, "task.reassigned", "task", task.id, before=before, after=after)
 
 
