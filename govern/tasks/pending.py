@@ -1,6 +1,7 @@
 """To-do items about tasks: one to do, one that was declined or needs more time or a person, and a goal to judge."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -48,6 +49,7 @@ PERSON_LEFT = PendingKind(
     action=_("Choose somebody"),
     headline_for_many=lambda num: ngettext("%(num)s task needs somebody else", "%(num)s tasks need somebody else", num),
 )
+PART_LEFT = replace(PERSON_LEFT, action=_("Open task"))
 GOAL = PendingKind(
     name="goal",
     menu_entry="tasks",
@@ -80,11 +82,17 @@ def _waiting_tasks(actor: Actor, today: date) -> Iterator[PendingItem]:
             yield _item(TASK_DECLINED, _("Task declined: %(title)s", title=task.title), task, task.owner)
         elif task.to_decide and task.asked_until:
             yield _item(MORE_TIME, _("More time requested: %(title)s", title=task.title), task, task.owner)
+        elif task.to_decide and task.parent_id and not task.member_id:
+            # A person's part cannot change hands.
+            headline = _(
+                "%(name)s has left. Cancel their part of “%(title)s”, or mark it as done.",
+                name=task.person,
+                title=task.title,
+            )
+            yield _item(PART_LEFT, headline, task)
         elif task.to_decide:
             headline = _("%(name)s has left. Who takes over “%(title)s”?", name=task.person, title=task.title)
-            # A person's part cannot change hands. On its page it can be cancelled, or ticked off.
-            endpoint = "tasks.show" if task.parent_id and not task.member_id else "tasks.edit"
-            yield PendingItem(PERSON_LEFT, headline, link_to(endpoint, task_id=task.id), due_on=task.due_on)
+            yield PendingItem(PERSON_LEFT, headline, link_to("tasks.edit", task_id=task.id), due_on=task.due_on)
         else:
             colleague = task.person if task.person_id not in {None, actor.user_id} else task.outsider
             yield _item(TASK, _("Task: %(title)s", title=task.title), task, colleague)

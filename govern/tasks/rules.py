@@ -176,7 +176,10 @@ def is_overdue(state: TaskState, due_on: date | None, today: date) -> bool:
     return state in TO_DO and has_passed(due_on, today)
 
 
-def state_words(state: TaskState, due_on: date | None, today: date) -> str:
+def state_words(state: TaskState, due_on: date | None, today: date, *, met: bool | None = None) -> str:
+    """Return the state in words. ``met``: the finding on a goal, which ends its task even if it was missed."""
+    if met is not None:
+        return _("Reached") if met else _("Missed")
     if is_overdue(state, due_on, today):
         return _("Overdue")
     words = {

@@ -29,12 +29,7 @@ def test_a_task_for_all_members_takes_six_clicks_to_give_and_follow_up(house, vi
     phone = delegate.page
     phone.locator(".tabbar").get_by_role("link", name="Tasks").click()
     delegate.press(TITLE, role="link")
-    accept = phone.locator("#task-accept")
-    expect(accept).to_be_in_viewport(ratio=1)
-    accept.click()
-    expect(phone.locator("#live")).to_have_text("Task accepted")
-    expect(accept).to_have_attribute("aria-pressed", "true")
-    expect(accept).to_be_focused()
+    expect(phone.locator("#task-done")).to_be_in_viewport(ratio=1)
     phone.locator("#comment-note").fill("It is at the notary.")
     phone.locator("#comment-send").click()
     expect(phone.locator("#history ol")).to_contain_text("It is at the notary.")

@@ -83,7 +83,7 @@ def test_the_minutes_do_not_repeat_the_tasks_of_their_document(small_cluster):
     key = get_notes(1).marks[0].key
     facts.send(**{f"{key}-title": "Informe", f"{key}-people": small_cluster.treasurer.id})
     assert (len(stored(Task)), stored(Correction), get_meeting(1).revised_at) == (3, [], None)
-    assert leads_to(facts.page(), "/tasks/3/edit", "entered")
+    assert leads_to(facts.page(), f"/tasks/3/edit?next={facts.address}", "entered")
     with clock.frozen_at(clock.now() + timedelta(days=11)):
         client = small_cluster.secretary.client()
         assert client.post("/meetings/1/approve").status_code == 303
@@ -102,10 +102,12 @@ def test_a_corrected_file_keeps_its_tasks_and_asks_to_check_the_changed_one(smal
         offered = html.fromstring(page.text).xpath("//button[starts-with(@value, 'task 2.')]/@aria-label")
         assert [label for label in offered if "2026" in label and "Stand" not in label] == []
         assert any("Stand" in label for label in offered)
-        assert leads_to(page, "/tasks/2/edit", "task-2")
+        assert leads_to(page, f"/tasks/2/edit?next={facts.address}", "task-2")
         assert "Oficio" not in text_in(page, "tasks-to-check")
         facts.send()
-        assert leads_to(facts.client.get("/meetings/1/minutes"), "/tasks/1/edit", "tasks-to-check")
+        assert leads_to(
+            facts.client.get("/meetings/1/minutes"), "/tasks/1/edit?next=/meetings/1/minutes", "tasks-to-check"
+        )
         edit_task(facts.client, 1, title="Cifras")
     with clock.frozen_at(clock.now() + timedelta(minutes=2)):
         upload(facts.client, 1, HEAD + rows + " o antes")

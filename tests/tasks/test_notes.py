@@ -92,3 +92,11 @@ def test_the_reason_of_a_chair_who_declines_for_her_board_is_not_sent_to_it(smal
     address = give(people["secretary"].client(), f"body:{small_cluster.board_id}")
     people["chair"].client().post(f"{address}/decline", data={"decline-note": "Zarzareason"})
     assert list_readers(people, address, ["Zarzareason"]) == {"Zarzareason": {"chair", "secretary", "auditor"}}
+
+
+def test_the_note_with_which_more_time_is_given_reaches_the_owner(small_cluster, people):
+    secretary = people["secretary"].client()
+    address = give(secretary, f"body:{small_cluster.board_id}/{people['treasurer'].id}")
+    people["treasurer"].client().post(f"{address}/longer", data={"longer-until": "2027-06-01", "longer-note": "Viaje"})
+    secretary.post(f"{address}/longer/answer", data={"grant": "y", "answer-note": "Zarzanote"})
+    assert list_readers(people, address, ["Zarzanote"]) == {"Zarzanote": {"treasurer", "secretary", "auditor"}}

@@ -133,6 +133,10 @@ def test_the_chair_or_the_secretariat_records_a_bodys_finding_but_never_for_her_
         assert get_goal(key).met is None
         people[min(recorders)].client().post(f"/tasks/goals/{key}/finding", data=finding)
         assert get_goal(key).met is False
+        secretary = people["secretary"].client()
+        assert not has(secretary.get(f"/tasks/{key}"), "task-done")
+        for listing in ("/tasks/?owner=all&show=all", "/tasks/export?owner=all&show=all"):
+            assert "No alcanzado" in secretary.get(listing).text
 
 
 def test_a_late_goal_can_be_handed_on_but_not_just_moved(small_cluster):

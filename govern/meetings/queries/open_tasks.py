@@ -118,7 +118,7 @@ def list_tasks_of_body(meeting: Meeting) -> list[ListedTask]:
     tasks = []
     for row in db.session.execute(_select_listed(today), {"body": meeting.body_id, "start": meeting.starts_at}):
         task = row.Task
-        state = state_words(task.state, task.due_on, today)
+        state = state_words(task.state, task.due_on, today, met=row.met)
         if task.circle == NAMED_PEOPLE and row.done and task.state is TaskState.OPEN:
             # All of them are named, so the line must not blame whoever has done their part.
             progress = _("%(done)s of %(given)s done", done=row.done, given=row.given)

@@ -3,6 +3,7 @@
 from dataclasses import dataclass, replace
 from datetime import date
 
+from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotAllowedError
 from govern.kernel.messages import gettext as _
@@ -220,4 +221,5 @@ def _store_edit(actor: Actor, task: Task, edited: TaskEdit) -> None:
     task.title = edited.title
     task.detail = edited.detail
     task.due_on = edited.due_on
+    db.session.flush()
     record(actor, "task.edited", "task", task.id, before=before, after=audit_values(task) | {"detail": task.detail})

@@ -7,7 +7,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.tasks.actions.tasks import add_history, announce_task, note_moved_goal
 from govern.tasks.mails import letters
 from govern.tasks.models import Task
@@ -54,7 +54,8 @@ def answer_request_for_time(actor: Actor, task: Task, *, granted: bool, reason: 
     task.asked_until = None
     db.session.flush()
     if granted:
-        event = add_history(actor, task, "longer", _("Until the end of %(day)s", day=task.due_on))
+        until = in_cluster_language(_("Until the end of %(day)s", day=task.due_on))
+        event = add_history(actor, task, "longer", f"{until}\n{reason}")
         subject = letters.LONGER
     else:
         event = add_history(actor, task, "not_longer", reason)

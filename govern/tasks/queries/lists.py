@@ -107,19 +107,21 @@ def select_rows() -> Select[*tuple[Any, ...]]:
     """Select task, ``owner`` and ``person``, ``months`` while it repeats, and its parts: ``done`` of ``given``.
 
     ``unfinished``: the parts that are still to do. ``taken_over``: the secretariat does it for a member that has left.
-    ``person_left``: whom it names no longer acts for its owner.
+    ``person_left``: whom it names no longer acts for its owner. ``met``: the finding, if it is a goal.
     """
     parts = select(func.count()).select_from(PART).where(PART.parent_id == Task.id)
     done = parts.where(PART.state == TaskState.DONE).scalar_subquery()
     given = parts.where(PART.state != TaskState.CANCELLED).scalar_subquery()
     unfinished = parts.where(PART.state.in_(TO_DO)).scalar_subquery()
     person = func.coalesce(User.name, func.nullif(Task.outsider, ""))
+    met = select(Goal.met).where(Goal.task_id == Task.id).correlate(Task).scalar_subquery()
     series_id = func.coalesce(Task.series_id, PARENT.series_id)
     return (
         select_with_owner()
         .add_columns(person.label("person"), TaskSeries.months, done.label("done"), given.label("given"))
         .add_columns(unfinished.label("unfinished"), is_taken_over(today_here()).label("taken_over"))
         .add_columns(has_person_left(today_here()).label("person_left"))
+        .add_columns(met.label("met"))
         .outerjoin(User, User.id == Task.person_id)
         .outerjoin(PARENT, PARENT.id == Task.parent_id)
         .outerjoin(TaskSeries, and_(TaskSeries.id == series_id, TaskSeries.stopped_on.is_(None)))

@@ -9,6 +9,7 @@ from werkzeug.wrappers import Response
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 
 from govern.people.accounts.queries.people import get_user
+from govern.people.accounts.rules.browsers import local_path
 from govern.services.cluster.queries import today_here
 from govern.tasks import rules, signals
 from govern.tasks.actions.editing import TaskEdit, edit_task, editable_fields_of
@@ -64,7 +65,7 @@ def edit(task: Task) -> Response:
         if minuted and form.minutes.data:
             signals.minuted_wrongly.send(actor(), task)
 
-    back = url_for(".show", task_id=task.id)
+    back = local_path(request.args.get("next")) or url_for(".show", task_id=task.id)
     if minuted and "minutes" in request.args:
         back = minuted.page_href
     if submitted(form, act, _("Saved.")):

@@ -116,7 +116,7 @@ def export() -> Response:
         elif row.person_left:
             person = _("%(name)s (has left)", name=person)
         due = task.due_on or _("By the next meeting")
-        state = str(rules.state_words(task.state, task.due_on, today))
+        state = str(rules.state_words(task.state, task.due_on, today, met=row.met))
         rows.append([task.title, task.source_label, owner, due, state, person])
     return send_table(f"tasks-{today}", head, rows)
 
