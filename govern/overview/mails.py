@@ -169,11 +169,11 @@ def tell_results() -> None:
 
 
 def _list_told_by_minutes(decided: ItemDecision) -> set[int]:
-    """Return the accounts that get this correction with the corrected minutes, and need no second email."""
+    """Return the accounts that hear of this correction with the approval of its minutes, and need no second email."""
     meeting = decided.item.meeting
-    if meeting.circulated_at is None or meeting.revised_at is None or decided.written_at < meeting.circulated_at:
+    if meeting.approved_at is None or meeting.circulated_at is None or decided.written_at < meeting.circulated_at:
         return set()
-    # The email with the minutes does not quote a guarded item.
+    # They had its words with the corrected minutes, unless the item is guarded.
     if decided.result.binds_members or decided.item_id in list_guarded_item_ids(meeting.id):
         return set()
     return {person.user_id for person in list_minutes_recipients(meeting) if person.user_id}

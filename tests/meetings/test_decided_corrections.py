@@ -109,15 +109,16 @@ def test_one_confirmation_corrects_the_decision_with_one_email_for_each_reader(c
     assert "confirmed first" in refusal(approve_by_silence(client_of))
     assert offered(petra, 1) == ""
 
+    assert {name: len(got) for name, got in take_mails().items()} == {"irene": 2, "hana": 1, "owen": 1}
     shown = text_in(irene.get("/meetings/1/decisions"), "decided-2")
     assert ("48,000" in shown, "84,000" in shown) == (True, True)
     send_form(irene, "/meetings/1/decisions", "confirm-decisions")
     assert standing() == {"2026-002": "We rent the stand for 84,000."}
     mails = take_mails()
-    assert {name: len(got) for name, got in mails.items()} == {"irene": 2, "hana": 1, "owen": 1, "audrey": 1}
-    assert mails["audrey"][0].subject.startswith("Corrected: ")
-    mails["audrey"][0].says("48,000", "84,000", "2026-001")
-    mails["hana"][0].says("48,000", "84,000", "2026-001")
+    assert {name: len(got) for name, got in mails.items()} == {"irene": 1, "hana": 1, "owen": 1, "audrey": 1}
+    for [mail] in mails.values():
+        assert mail.subject.startswith("Corrected: ")
+        mail.says("48,000", "84,000", "2026-001")
     assert leads_to(petra.get("/decisions/2026-001"), "/decisions/2026-002", "replacement")
     assert "Book it" in text_in(petra.get("/decisions/2026-002"), "after")
 
@@ -132,6 +133,19 @@ def test_one_confirmation_corrects_the_decision_with_one_email_for_each_reader(c
     assert not leads_to(petra.get("/decisions/2026-002"), "/meetings/decided/2/edit")
     assert "undo-request" not in petra.get("/votes/on-paper/2").text
     assert faults_of_check() == []
+
+
+def test_a_correction_that_still_waits_does_not_hold_up_the_next_minutes(house, client_of, sent):
+    send_version(sent.client, RIGHT)
+    with clock.frozen_at(NEXT + timedelta(days=1)):
+        facts = written_up(client_of("petra"), hold(house, body=get_meeting(1).body, start=NEXT).id, "We met.")
+        facts.send(approves=1)
+        assert get_meeting(1).approved_at is None
+        take_mails()
+        assert send_form(client_of("irene"), "/meetings/1/minutes", "confirm-corrections").status_code == 303
+        assert (get_meeting(1).approved_in_id, standing()) == (2, {"2026-002": "We rent the stand for 84,000."})
+        [mail] = take_mails()["owen"]
+        mail.says("2026-001 has been corrected, and is now 2026-002")
 
 
 @pytest.mark.parametrize("chaired", ["irene", "hana"])

@@ -24,6 +24,7 @@ from govern.meetings.queries.approval import (
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.confirmers import list_approval_confirmers
 from govern.meetings.queries.conflicts import check_objections_ruled
+from govern.meetings.queries.decided import IS_DRAFT, list_decided
 from govern.meetings.queries.decided_checks import check_corrections_confirmed, check_decisions_confirmed
 from govern.meetings.queries.document import check_documents_sent, get_notes
 from govern.meetings.queries.meetings import day_of_meeting, get_meeting, list_items
@@ -59,11 +60,18 @@ def approve(actor: Actor, meeting: Meeting, *, decided_in: Meeting | None = None
     _check_approvable(meeting, decided_in)
     if decided_in is not None and meeting.corrected_for_id != decided_in.id:
         _announce_on_sheet(actor, meeting, decided_in)
-    if decided_in is not None and meeting.revised_at is not None and meeting.revised_at >= decided_in.starts_at:
+    if decided_in is not None and _needs_confirming(meeting, decided_in):
         _ask_to_confirm_corrections(actor, meeting, decided_in)
     else:
         meeting.corrected_for_id = None
         _seal(actor, meeting, decided_in, tells_readers=tells_readers)
+
+
+def _needs_confirming(meeting: Meeting, decided_in: Meeting) -> bool:
+    """Return whether the minutes have changed since that meeting began, or the correction of a decision still waits."""
+    if meeting.revised_at is not None and meeting.revised_at >= decided_in.starts_at:
+        return True
+    return bool(list_decided(meeting.id, IS_DRAFT))
 
 
 def _announce_on_sheet(actor: Actor, meeting: Meeting, decided_in: Meeting) -> None:

@@ -10,9 +10,10 @@ from flask_babel import ngettext
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.actions.task_lists import list_invited_tasks, list_own_tasks, tasks_by_reader
-from govern.meetings.models import Correction, Meeting
+from govern.meetings.models import Correction, ItemDecision, Meeting
 from govern.meetings.queries.approval import revision_mark
 from govern.meetings.queries.attendance import list_minutes_recipients
+from govern.meetings.queries.decided import list_decided
 from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.queries.next_agenda import meeting_day_text
 from govern.meetings.queries.participants import list_invited_readers, list_participants
@@ -97,7 +98,18 @@ def _describe_circulated(meeting: Meeting, approved: Sequence[Meeting]) -> list[
 
 
 def _describe_approval(meeting: Meeting) -> str:
-    return str(_("The minutes of %(day)s are approved.", day=meeting_day_text(meeting)))
+    """Say that minutes are approved, and which of their decisions were corrected. It quotes nothing."""
+    sentences = [_("The minutes of %(day)s are approved.", day=meeting_day_text(meeting))]
+    for decided in list_decided(meeting.id, ItemDecision.replaces_number.is_not(None)):
+        if decided.decision is not None and not decided.annulled_at:
+            sentences.append(
+                _(
+                    "Decision %(old)s has been corrected, and is now %(new)s.",
+                    old=decided.replaces_number,
+                    new=decided.decision.number,
+                )
+            )
+    return " ".join(sentences)
 
 
 def send_to_invited(meeting: Meeting, invitation: Appointment, *, key: str, subject: str, text: Sequence[Part]) -> None:
@@ -246,8 +258,7 @@ def send_request_to_confirm_minutes(meeting: Meeting, decided_in: Meeting, reade
             subject=_("Confirm the corrected minutes: %(title)s", title=meeting.shown_title),
             text=[
                 _(
-                    "These minutes were corrected after the meeting of %(day)s began. Check that they say what it "
-                    "approved.",
+                    "These minutes have been corrected. Check that they say what the meeting of %(day)s approved.",
                     day=meeting_day_text(decided_in),
                 ),
                 Facts([Fact(_("Meeting"), meeting.shown_title, wraps=True), Fact(_("Day"), meeting_day_text(meeting))]),

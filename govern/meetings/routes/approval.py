@@ -22,7 +22,7 @@ from govern.web.forms import PlainForm, accepted, flash_message, run_and_flash, 
 from govern.web.pages import page
 
 AWAITS_CONFIRMATION = lazy(
-    "The approved minutes were corrected after the meeting began. They will be sealed once its chair confirms them."
+    "The approved minutes have been corrected. They will be sealed once the chair of the meeting confirms them."
 )
 
 
