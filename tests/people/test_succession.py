@@ -23,6 +23,7 @@ from govern.services.cluster.queries import get_cluster, today_here
 from govern.tasks.actions.editing import edit_task, editable_fields_of
 from govern.tasks.mails.readers import readers_of
 from govern.tasks.models import Task
+from govern.tasks.rules import Share, owner_of
 from govern.voting.elections.rules.contests import OptionDraft
 from govern.voting.votes.models import Ballot
 from tests.support import factories, votes
@@ -75,9 +76,9 @@ def test_one_press_hands_everything_over_with_one_email_each(small, andres):
     assert sorted(mail.to for mail in Mailbox().take()) == sorted([andres.email, NORA["email"], small.chair.email])
 
 
-def test_without_a_successor_nothing_names_the_person(small, andres):
+def test_without_a_successor_only_the_task_of_the_board_still_names_the_person(small, andres):
     leave(small.secretary.client(), andres.id)
-    assert named_in_tasks() == [None, None]
+    assert named_in_tasks() == [None, andres.id]
     assert billed(andres.member_id) == []
 
 
@@ -252,7 +253,7 @@ def test_a_task_that_names_an_invited_holder_goes_to_them_alone(small, andres):
 def test_a_task_that_was_left_behind_is_new_to_whoever_gets_it(small, andres):
     task = db.session.get_one(Task, 2)
     secretary = find_actor(small.secretary.id, "staff")
-    edit_task(secretary, task, replace(editable_fields_of(task), person_id=small.treasurer.id))
+    edit_task(secretary, task, replace(editable_fields_of(task), share=Share(owner_of(task), small.treasurer.id)))
     Mailbox().one("task-assigned", to=small.treasurer.email).says("Ask the lawyer")
 
 

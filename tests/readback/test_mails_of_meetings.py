@@ -34,7 +34,7 @@ from govern.tasks.actions.goals import set_goal
 from govern.tasks.actions.messages import answer_request_for_time, ask_for_time
 from govern.tasks.actions.reminders import remind_of_tasks
 from govern.tasks.actions.shared import remind_the_rest
-from govern.tasks.rules import Owner, Terms
+from govern.tasks.rules import Owner, Terms, share_of
 from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
@@ -245,7 +245,7 @@ def test_a_shared_task_that_is_edited_and_reminded_of(house):
     box, hana = Mailbox(), house.to["hana"]
     task = give_task(house["staff"], Terms("all"), title="Send licence 9", due_on=date(2026, 12, 4))
     box.one("task-assigned", to=hana).says("Send licence 9", "Fri 4 Dec 2026")
-    edit_task(house["staff"], task, TaskEdit("Send licence 10", "", date(2026, 12, 11), None))
+    edit_task(house["staff"], task, TaskEdit("Send licence 10", "", date(2026, 12, 11), share_of(task)))
     box.one("task-event", to=hana).says(
         "Task changed: Send licence 10", "Previously: Send licence 9, due Fri 4 Dec 2026."
     )
