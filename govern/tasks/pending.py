@@ -49,7 +49,7 @@ PERSON_LEFT = PendingKind(
     action=_("Choose somebody"),
     headline_for_many=lambda num: ngettext("%(num)s task needs somebody else", "%(num)s tasks need somebody else", num),
 )
-PART_LEFT = replace(PERSON_LEFT, action=_("Open task"))
+PART_LEFT = replace(PERSON_LEFT, name="task_part_left", action=_("Open task"))
 GOAL = PendingKind(
     name="goal",
     menu_entry="tasks",
