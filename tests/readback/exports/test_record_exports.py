@@ -27,7 +27,7 @@ from govern.services.cluster.models import Department
 from govern.services.cluster.queries import today_here
 from govern.services.notifications.actions.calendar_feed import feed_address, renew_feed
 from govern.standards.models import Edition, Standard
-from govern.tasks.models import Task
+from govern.tasks.models import Goal, Task
 from govern.voting.votes.models import Ballot, Decision, Elector, Motion, TextVersion, Vote
 from tests.support.audit import seal_all
 from tests.support.sheets import columns, read_sheet, read_xlsx
@@ -107,7 +107,12 @@ def test_votes_decisions_tasks_and_complaints(staff):
     assert sorted(columns(rows, "Task", "Owner", "Due")) == sorted(
         (task.title, owner_of(task), str(task.due_on)) for task in every(Task)
     )
-    assert sum(row["State"] == "Done" for row in rows) == len(every(Task, Task.state == "done"))
+    findings = {goal.task_id: "Reached" if goal.met else "Missed" for goal in every(Goal, Goal.met.is_not(None))}
+    assert findings
+    finished = [row for row in rows if row["State"] in {"Done", "Reached", "Missed"}]
+    assert sorted(columns(finished, "Task", "State")) == sorted(
+        (task.title, findings.get(task.id, "Done")) for task in every(Task, Task.state == "done")
+    )
     rows = read_sheet(staff, "/cases/figures?file=csv", "/cases/figures?file=xlsx")
     cases = every(Case)
     assert {row["Clause"]: int(row["Complaints"]) for row in rows} == Counter(case.clause for case in cases)
