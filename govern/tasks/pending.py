@@ -1,7 +1,6 @@
 """To-do items about tasks: one to do, one that was declined or needs more time or a person, and a goal to judge."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -49,7 +48,6 @@ PERSON_LEFT = PendingKind(
     action=_("Choose somebody"),
     headline_for_many=lambda num: ngettext("%(num)s task needs somebody else", "%(num)s tasks need somebody else", num),
 )
-PART_LEFT = replace(PERSON_LEFT, name="task_part_left", action=_("Open task"))
 GOAL = PendingKind(
     name="goal",
     menu_entry="tasks",
@@ -89,7 +87,7 @@ def _waiting_tasks(actor: Actor, today: date) -> Iterator[PendingItem]:
                 name=task.person,
                 title=task.title,
             )
-            yield _item(PART_LEFT, headline, task)
+            yield _item(TASK, headline, task)
         elif task.to_decide:
             headline = _("%(name)s has left. Who takes over “%(title)s”?", name=task.person, title=task.title)
             yield PendingItem(PERSON_LEFT, headline, link_to("tasks.edit", task_id=task.id), due_on=task.due_on)

@@ -113,7 +113,8 @@ def test_a_successor_gets_no_part_and_one_that_was_given_by_name_stays_open(smal
         repeat_tasks()
         assert db.session.scalars(parts).all() == [TaskState.OPEN, TaskState.CANCELLED]
         assert count_asked(small_cluster) == 0
-        assert len(waiting_for(find_actor(small_cluster.secretary.id, "staff"), "task_part_left")) == 1
+        [item] = waiting_for(staff, "task")
+        assert small_cluster.chair.name in str(item.headline)
 
 
 def test_the_next_task_of_a_series_goes_to_the_secretariat_and_one_edit_hands_on_all(small_cluster):
