@@ -15,6 +15,7 @@ from govern.tasks.actions.reminders import remind_of_tasks, repeat_tasks
 from govern.tasks.handlers import follow_objections, meet_objections, send_missed_tasks, task_of_vacancy
 from govern.tasks.holdings import list_holdings
 from govern.tasks.pending import list_pending_items
+from govern.tasks.queries.words import state_of, who_does_it
 from govern.tasks.routes.blueprint import bp
 from govern.tasks.routes.rows import may_tick_off_task
 from govern.tasks.rules import due_words
@@ -24,6 +25,8 @@ from govern.voting.votes.signals import settled
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
     app.add_template_filter(due_words)
+    app.add_template_filter(state_of)
+    app.add_template_filter(who_does_it)
     app.add_template_global(may_tick_off_task)
     daily_jobs.fill(app, {"tasks.repeat": repeat_tasks, "tasks.remind": remind_of_tasks})
     settled.connect(app, task_of_vacancy, meet_objections)

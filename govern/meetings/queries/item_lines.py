@@ -18,7 +18,8 @@ from govern.services.attachments.queries import PaperVersions as PaperLine
 from govern.services.attachments.queries import group_versions, with_papers
 from govern.tasks.models import Task
 from govern.tasks.queries.access import came_from
-from govern.tasks.queries.tasks import DUE_ORDER, STATES, select_with_owner
+from govern.tasks.queries.lists import list_rows
+from govern.tasks.queries.tasks import STATES
 from govern.tasks.rules import TaskState
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.access import Barred, barred_for
@@ -250,11 +251,10 @@ def _build_line(item: AgendaItem, votes: Sequence[VoteLine], read: ItemDetails) 
 
 
 def list_given_tasks(meeting_id: int, lines: Sequence[ItemLine]) -> Sequence[Row[*tuple[Any, ...]]]:
-    """Return (task, owner) for the tasks that the meeting gave, except under an item that is hidden in ``lines``."""
+    """Return the rows of the tasks that the meeting gave, except under an item that is hidden in ``lines``."""
     hidden_ids = [line.item.id for line in lines if line.hidden]
     items = select(AgendaItem.id).where(AgendaItem.meeting_id == meeting_id, AgendaItem.id.not_in(hidden_ids))
-    statement = select_with_owner().where(came_from({SOURCE: items}), Task.parent_id.is_(None))
-    return db.session.execute(statement.order_by(DUE_ORDER, Task.id)).all()
+    return list_rows(came_from({SOURCE: items}), Task.parent_id.is_(None))
 
 
 def agreed_by_item(item_ids: Collection[int]) -> dict[int, list[ActionItem]]:

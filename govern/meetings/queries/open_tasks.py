@@ -22,15 +22,8 @@ from govern.tasks.models import Task, TaskEvent
 from govern.tasks.queries.access import is_readable_by
 from govern.tasks.queries.lists import select_rows
 from govern.tasks.queries.tasks import DUE_ORDER
-from govern.tasks.rules import (
-    ENDING_EVENTS,
-    NAMED_PEOPLE,
-    UNFINISHED,
-    TaskState,
-    due_words,
-    may_read_tasks_of_others,
-    state_words,
-)
+from govern.tasks.queries.words import state_of, who_does_it
+from govern.tasks.rules import ENDING_EVENTS, NAMED_PEOPLE, UNFINISHED, TaskState, due_words, may_read_tasks_of_others
 
 
 class ListedTask(NamedTuple):
@@ -118,14 +111,14 @@ def list_tasks_of_body(meeting: Meeting) -> list[ListedTask]:
     tasks = []
     for row in db.session.execute(_select_listed(today), {"body": meeting.body_id, "start": meeting.starts_at}):
         task = row.Task
-        state = state_words(task.state, task.due_on, today, met=row.met)
+        state = state_of(row, today)
         if task.circle == NAMED_PEOPLE and row.done and task.state is TaskState.OPEN:
             # All of them are named, so the line must not blame whoever has done their part.
             progress = _("%(done)s of %(given)s done", done=row.done, given=row.given)
             state = f"{state}, {progress}"
         age = today - day_here(_given_at(row))
         is_from_elsewhere = bool(row.is_from_elsewhere)
-        tasks.append(ListedTask(task, _who_does_it(row), state, age.days, bool(row.is_guarded), is_from_elsewhere))
+        tasks.append(ListedTask(task, who_does_it(row), state, age.days, bool(row.is_guarded), is_from_elsewhere))
     return tasks
 
 
@@ -166,13 +159,3 @@ def _ended_since_last_meeting(body_id: BindParameter[int], start: BindParameter[
     # A slip in draft minutes was removed before anybody heard of it.
     was_slip = and_(Task.unannounced, Task.state == TaskState.CANCELLED)
     return and_(has_ended, ~was_slip)
-
-
-def _who_does_it(row: Row[*tuple[Any, ...]]) -> str:
-    if row.taken_over:
-        return _("Secretariat, for %(owner)s", owner=row.owner)
-    if row.person_left:
-        return _("%(name)s (has left)", name=row.person)
-    if row.person and row.Task.member_id:
-        return f"{row.person}, {row.owner}"
-    return row.person or row.owner or _("Secretariat")

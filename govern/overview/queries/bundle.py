@@ -27,6 +27,7 @@ from govern.services.audit.queries.heads import list_head_sizes, load_tree, prov
 from govern.services.audit.queries.payloads import find_objects
 from govern.services.audit.rules.gaps import GAP_OBJECT
 from govern.services.audit.rules.heads import Head, head_document, public_bytes
+from govern.tasks.models import Goal
 from govern.voting.bylaws.rules.roll import Block
 from govern.voting.elections.queries.contests import get_contest, lot_of
 from govern.voting.secret_ballots.queries.boxes import find_box
@@ -278,7 +279,12 @@ def _recusals(detail: VoteDetail) -> list[dict[str, object]]:
 
 def _task(line: Any) -> dict[str, object]:
     task = line.Task
-    return {"title": task.title, "owner": line.owner or "Secretariat", "due_on": task.due_on, "state": task.state}
+    listed = {"title": task.title, "owner": line.owner or "Secretariat", "due_on": task.due_on, "state": task.state}
+    goal = db.session.get(Goal, task.id)
+    if goal is not None:
+        # A finding ends the task of a goal as "done", even if the goal was missed.
+        listed["met"] = goal.met
+    return listed
 
 
 def _item(item: Any) -> dict[str, object]:

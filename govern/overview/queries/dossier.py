@@ -21,7 +21,10 @@ from govern.reviews.queries.letters import Reservation, read_with_reservations
 from govern.reviews.queries.reviews import ReviewLine
 from govern.reviews.rules.effects import Effect
 from govern.tasks.models import Task
-from govern.tasks.queries.tasks import list_readable, tasks_from
+from govern.tasks.queries.access import is_readable_by
+from govern.tasks.queries.lists import list_rows
+from govern.tasks.queries.tasks import tasks_from
+from govern.tasks.rules import may_read_tasks
 from govern.voting.votes.models import Decision, Motion, RegisterAct
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.dossiers import DossierContents, read_dossier_contents
@@ -184,7 +187,7 @@ def tasks_behind(decision: Decision, reviews: Sequence[ReviewLine], items: Seque
 
 
 def _readable_among(actor: Actor, tasks: Sequence[Any]) -> Sequence[Any]:
-    if not tasks:
+    if not tasks or not may_read_tasks(actor):
         return ()
     task_ids = [row.Task.id for row in tasks]
-    return list_readable(actor, Task.id.in_(task_ids))
+    return list_rows(Task.id.in_(task_ids), is_readable_by(actor))

@@ -222,6 +222,7 @@ def _on_paper(declared: DeclaredVote, reader: Actor, *, official: bool = False) 
     values["replaces"] = declared.replaces
     values["replaced_by"] = declared.replaced_by
     values["sender"] = sender_on(today)
+    values["today"] = today
     values["language"] = get_cluster().locale
     return values
 

@@ -129,6 +129,11 @@ def select_rows() -> Select[*tuple[Any, ...]]:
     )
 
 
+def list_rows(*which: ColumnElement[bool]) -> Sequence[Row[*tuple[Any, ...]]]:
+    """Return the rows of ``select_rows`` that meet the conditions, by due day."""
+    return db.session.execute(select_rows().where(*which).order_by(DUE_ORDER, Task.id)).all()
+
+
 def get_row(task_id: int) -> Row[*tuple[Any, ...]]:
     """Return one row of ``select_rows``, or raise NotFoundError."""
     found = db.session.execute(select_rows().where(Task.id == task_id)).one_or_none()

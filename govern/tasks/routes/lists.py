@@ -25,6 +25,7 @@ from govern.tasks.queries.access import is_readable_by
 from govern.tasks.queries.goals import has_goals
 from govern.tasks.queries.lists import TaskFilter, count_tasks, list_listed_meetings, list_listed_owners, list_tasks
 from govern.tasks.queries.shared import list_parts
+from govern.tasks.queries.words import state_of
 from govern.tasks.routes.blueprint import bp
 from govern.tasks.routes.editing import nobody_acts
 from govern.tasks.routes.rows import row_context
@@ -116,7 +117,7 @@ def export() -> Response:
         elif row.person_left:
             person = _("%(name)s (has left)", name=person)
         due = task.due_on or _("By the next meeting")
-        state = str(rules.state_words(task.state, task.due_on, today, met=row.met))
+        state = str(state_of(row, today))
         rows.append([task.title, task.source_label, owner, due, state, person])
     return send_table(f"tasks-{today}", head, rows)
 
