@@ -7,6 +7,8 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.insights.queries.activity import list_done_tasks, list_own_work
+from govern.insights.queries.engagement import _tasks_by_member
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
@@ -25,6 +27,7 @@ from govern.tasks.actions.messages import comment_on_task
 from govern.tasks.actions.reassigning import reassign_task
 from govern.tasks.actions.tasks import add_history, complete_task, reopen_task
 from govern.tasks.queries.goals import get_goal
+from govern.tasks.queries.tasks import tasks_done
 from govern.tasks.rules import GoalState, Owner, Share, aim_of, goal_state
 from tests.support import factories as make
 from tests.support.commitments import mails
@@ -182,6 +185,18 @@ def test_a_goal_is_judged_when_it_is_reported(world):
     judge_goal(world["judge"], task, met=True, finding="The page counted 512 requests.")
     assert stands(task) is GoalState.MET
     assert list_pending(world["judge"]) == []
+
+
+@pytest.mark.parametrize("met", [True, False])
+def test_figures_count_a_goal_as_done_unless_it_was_missed(world, met):
+    task = set_goal(world)
+    complete_task(world["owner"], task, note="512 requests")
+    judge_goal(world["judge"], task, met=met, finding="Counted.")
+    later = task.due_on + timedelta(days=1)
+    assert [item.part for item in list_done_tasks(later)] == [int(met)]
+    assert len(list_own_work(later)) == int(met)
+    assert db.session.execute(tasks_done(task.member_id, TODAY, later)).one() == (int(met), 1)
+    assert db.session.execute(_tasks_by_member(later)).one() == (task.member_id, int(met), 1)
 
 
 def test_what_was_missed_stays_on_the_agenda_until_it_is_closed(world):

@@ -18,7 +18,7 @@ from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import get_cluster
 from govern.tasks.models import Goal, Task
-from govern.tasks.queries.tasks import DUE_ORDER, counts_between
+from govern.tasks.queries.tasks import COUNTS_AS_DONE, DUE_ORDER, counts_between
 from govern.tasks.rules import TO_DO, TaskState
 from govern.voting.votes.models import Decision, Elector, Vote
 from govern.voting.votes.queries.electors import TOOK_PART
@@ -137,13 +137,13 @@ def was_due(day: date) -> ColumnElement[bool]:
 
 def list_done_tasks(day: date) -> Sequence[Item]:
     """Return the tasks that were due in the year. Those that are done count."""
-    return _tasks(was_due(day), Task.state == TaskState.DONE)
+    return _tasks(was_due(day), COUNTS_AS_DONE)
 
 
 def list_own_work(day: date) -> Sequence[Item]:
     """Return the tasks that were due in the year and are done. Those of members and bodies count."""
     theirs = Task.member_id.is_not(None) | Task.body_id.is_not(None) | (Task.circle != "")
-    return _tasks(was_due(day) & (Task.state == TaskState.DONE), theirs)
+    return _tasks(was_due(day) & COUNTS_AS_DONE, theirs)
 
 
 def list_planned_tasks(day: date) -> Sequence[Item]:

@@ -22,7 +22,7 @@ from govern.people.members.models import Member
 from govern.people.members.queries.register import on_the_roll
 from govern.services.notifications.queries import failed_to_reach
 from govern.tasks.models import Task
-from govern.tasks.rules import TaskState
+from govern.tasks.queries.tasks import COUNTS_AS_DONE
 from govern.voting.votes.models import Elector, Vote
 from govern.voting.votes.queries.electors import TOOK_PART
 from govern.voting.votes.queries.reach import had_a_chance
@@ -99,7 +99,7 @@ def _meetings_by_member(day: date) -> Select[*tuple[Any, ...]]:
 
 def _tasks_by_member(day: date) -> Select[*tuple[Any, ...]]:
     return (
-        select(Task.member_id, func.count().filter(Task.state == TaskState.DONE), func.count())
+        select(Task.member_id, func.count().filter(COUNTS_AS_DONE), func.count())
         .where(Task.member_id.is_not(None), Task.state.not_in(GIVEN_UP), was_due(day))
         .group_by(Task.member_id)
     )

@@ -16,7 +16,7 @@ from govern.people.members.queries.register import member_card
 from govern.services.attachments.queries import PaperVersions, group_versions, with_papers
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.tasks.models import Task, TaskEvent
+from govern.tasks.models import Goal, Task, TaskEvent
 from govern.tasks.queries.access import belongs_to, has_part_for, is_followed_by, is_left_to, is_readable_by
 from govern.tasks.rules import ENDED, SOON, TO_DO, Owner, TaskState, may_read_tasks
 from govern.tasks.signals import Sources
@@ -29,6 +29,9 @@ OWNER: ColumnElement[Any] = func.coalesce(
 """Whom a task belongs to or who shares it, None for the secretariat."""
 DUE_ORDER = func.coalesce(Task.due_on, date.max)
 """Sorts a task without a date last. SQLite and PostgreSQL put NULL at opposite ends."""
+_IS_MISSED_GOAL = select(Goal.task_id).where(Goal.task_id == Task.id, Goal.met.is_(False)).correlate(Task).exists()
+COUNTS_AS_DONE = and_(Task.state == TaskState.DONE, ~_IS_MISSED_GOAL)
+"""What figures count as done. A finding also ends the task of a goal that was missed."""
 
 
 class Show(StrEnum):
@@ -159,7 +162,7 @@ def counts_between(first: date, last: date) -> ColumnElement[bool]:
 def tasks_done(member_id: int, first: date, last: date) -> Select[int, int]:
     """Select one row, (done, given), for a member's tasks due in a period. Declined and cancelled ones are left out."""
     given = Task.state.not_in((TaskState.DECLINED, TaskState.CANCELLED))
-    done = Task.state == TaskState.DONE
-    return select(func.count().filter(done).label("done"), func.count().filter(given).label("given")).where(
+    done = func.count().filter(COUNTS_AS_DONE)
+    return select(done.label("done"), func.count().filter(given).label("given")).where(
         Task.member_id == member_id, counts_between(first, last)
     )
