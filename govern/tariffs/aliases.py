@@ -82,6 +82,7 @@ KEYS: dict[str, dict[str, str]] = {
         "valid_from": "date from",
         "valid_to": "date to until",
         "year_start": "day year_starts fiscal_year_start",
+        "period": "fee_period per",
         "units": "{unit}",
         "attributes": "{attribute}",
         "rules": "[rule]",
@@ -175,6 +176,8 @@ WORDS: dict[str, dict[str, Any]] = {
     "exemption": {"zero": "zero", "none": "zero", "free": "zero", "in_kind": "in_kind", "kind": "in_kind"},
     "rounded": {"nearest": "half_up", "half": "half_up", "bankers": "half_even", "ceil": "up", "floor": "down"}
     | {word: word for word in ("half_up", "half_even", "half_down", "up", "down")},
+    "fee_period": {word: word for word in ("year", "half_year", "quarter", "month")}
+    | {"yearly": "year", "half_yearly": "half_year", "quarterly": "quarter", "monthly": "month"},
     "period": {
         **{word: word for word in ("none", "day", "month", "quarter", "half_year", "steps")},
         "no": "none",

@@ -10,6 +10,7 @@ from govern.kernel.messages import gettext as _
 from govern.tariffs.components import Worker
 from govern.tariffs.model import Component, Formula, Proration, Relief, Rule, Tariff
 from govern.tariffs.payers import Facts, Payer, first_day
+from govern.tariffs.periods import WHOLE_YEAR, all_periods, periods_between
 from govern.tariffs.places import short
 from govern.tariffs.years import add_months, factor, first_share, last_day, left_share
 
@@ -34,7 +35,8 @@ class Case:
     """A member in a year under a rule.
 
     ``named``: the relief that matches; ``relief``: the same where it changes the fee and not only from when it is paid.
-    ``share``: how much of the year is paid, from ``joined`` on. ``pots``: the totals it may share in.
+    ``share``: how much of the year is paid, from ``joined`` on. ``pots``: the totals it may share in. In a tariff
+    that is not yearly, ``periods`` says which are paid, each in full.
     """
 
     tariff: Tariff
@@ -47,6 +49,7 @@ class Case:
     share: Fraction
     joined: date | None
     pots: Mapping[str, Pot] = field(default_factory=dict)
+    periods: range = WHOLE_YEAR
 
     @property
     def proration(self) -> Proration:
@@ -73,7 +76,7 @@ class Case:
 
     def whole(self) -> "Case":
         """Return the same case for a whole year, which is what a joining fee counts by."""
-        return replace(self, share=ONE)
+        return replace(self, share=ONE, periods=all_periods(self.tariff))
 
     def relieved(self, one: Component) -> Fraction:
         """Return the share of a part of the fee that the relief leaves."""
@@ -107,7 +110,7 @@ def case_of(tariff: Tariff, payer: Payer, year: int, on: date | None = None) -> 
     proration_on_joining = proration
     pays_from = payer.joined_on
     is_free_all_year = False
-    if named is not None and named.months is not None and _gives_nothing(named):
+    if named is not None and named.months is not None and named.is_free:
         # Free months do not lower the fee. The member pays as if it had joined when they end.
         proration_on_joining = _after_free_months(proration)
         if pays_from is not None:
@@ -115,9 +118,13 @@ def case_of(tariff: Tariff, payer: Payer, year: int, on: date | None = None) -> 
             is_free_all_year = pays_from > last_day(tariff, year)
         if not is_free_all_year:
             relief = None
+    periods = all_periods(tariff)
     if is_free_all_year:
         # The relief itself brings the fee to nothing, and says so in the steps.
         share = ONE
+    elif not tariff.is_yearly:
+        share = ONE
+        periods = periods_between(tariff, year, pays_from, payer.left_on)
     else:
         missed_before = 1 - first_share(tariff, proration_on_joining, year, pays_from)
         missed_after = 1 - left_share(tariff, proration, year, payer.left_on)
@@ -132,7 +139,15 @@ def case_of(tariff: Tariff, payer: Payer, year: int, on: date | None = None) -> 
         worker=worker,
         share=share,
         joined=pays_from,
+        periods=periods,
     )
+
+
+def periods_of(tariff: Tariff, payer: Payer, year: int) -> range:
+    """Return the periods of ``year`` that a member pays, counted from 0. A yearly tariff has just one."""
+    if tariff.is_yearly:
+        return WHOLE_YEAR
+    return case_of(tariff, payer, year).periods
 
 
 def _after_free_months(proration: Proration) -> Proration:
@@ -140,10 +155,6 @@ def _after_free_months(proration: Proration) -> Proration:
     if proration.by in ("none", "steps"):
         return replace(proration, by="month")
     return proration
-
-
-def _gives_nothing(relief: Relief) -> bool:
-    return relief.amount is None and relief.fixed == relief.variable == 0
 
 
 def _find_rule(tariff: Tariff, facts: Facts, worker: Worker) -> Rule:

@@ -1,7 +1,8 @@
 """What a member owes for a year, step by step; all members at once or nobody. Pure, exact; results in minor units.
 
 Order (docs/reference/tariff.md): parts, each shared for relief and a first year and then rounded;
-sites; floor and cap; what comes after the cap; indexation of the whole; sharing of the whole; rounding; the cap again.
+sites; floor and cap; what comes after the cap; indexation of the whole; sharing of the whole; rounding; the cap again;
+times the periods.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -16,6 +17,7 @@ from govern.tariffs.cases import Case, Pot, belongs, case_of
 from govern.tariffs.components import Worked, labelled, money
 from govern.tariffs.model import SHARE, Component, Exempt, Formula, Joining, Relief, Rule, Sites, Tariff, worth_showing
 from govern.tariffs.payers import Payer, first_day
+from govern.tariffs.periods import WHOLE_YEAR, count_in_words, days_of
 from govern.tariffs.rounding import figure
 from govern.tariffs.sharing import portion, pots_of
 from govern.tariffs.years import first_share, last_day
@@ -48,6 +50,8 @@ class Fee:
     relief: str = ""
     exempt: Exempt | None = None
     votes: Formula | None = None
+    periods: range = WHOLE_YEAR
+    """The periods that the amount is for, counted from 0."""
 
 
 class _Steps:
@@ -103,7 +107,8 @@ def compute_fee(
         return _exempted(case, case.rule.exempt)
     steps = _work_out(case)
     # A relief of free months changes no amount, only the day from which the member pays.
-    if case.named is not None and case.relief is None and case.share != 1:
+    is_part_year = case.share != 1 or case.periods.start > 0
+    if case.named is not None and case.relief is None and is_part_year:
         values = {"relief": case.named.name, "months": case.named.months, "day": case.joined}
         steps.add(_("%(relief)s: the first %(months)s months are free, it pays from %(day)s", **values))
     joining_minor, joining_steps = _joining_if_due(case)
@@ -116,6 +121,7 @@ def compute_fee(
         joining_steps=joining_steps,
         relief=case.named.name if case.named else "",
         votes=case.votes,
+        periods=case.periods,
     )
 
 
@@ -160,6 +166,28 @@ def _work_out(case: Case) -> _Steps:
     if case.share != 1 and not case.proration.before_cap:
         _prorate_whole(case, steps)
     _round(case, steps)
+    if case.tariff.is_yearly:
+        return steps
+    return _multiply_for_periods(case, steps)
+
+
+def _multiply_for_periods(case: Case, one_period: _Steps) -> _Steps:
+    """Return the steps of the year's sum. Those of one period only explain it, so that no amount counts twice."""
+    tariff = case.tariff
+    steps = _Steps(tariff)
+    for step in one_period.rows:
+        steps.add(step.text)
+    amount = one_period.total * len(case.periods)
+    text = _(
+        "%(count)s x %(price)s = %(amount)s",
+        count=count_in_words(tariff, len(case.periods)),
+        price=money(one_period.total, tariff),
+        amount=money(amount, tariff),
+    )
+    if case.periods:
+        first, last = days_of(tariff, case.year, case.periods)
+        text = _("From %(first)s to %(last)s: %(step)s", first=first, last=last, step=text)
+    steps.add(text, amount)
     return steps
 
 

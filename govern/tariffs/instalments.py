@@ -3,15 +3,25 @@
 from datetime import date, timedelta
 
 from govern.kernel.currency import round_half_up
-from govern.tariffs.model import Tariff
-from govern.tariffs.rounding import split
+from govern.tariffs.model import ONE, Tariff
+from govern.tariffs.periods import all_periods, due_day_in
+from govern.tariffs.rounding import apportion, split
 from govern.tariffs.years import day_in
 
 
-def instalments_of(tariff: Tariff, amount_minor: int, year: int) -> list[tuple[date, int]]:
-    """Return (due day, minor units) of each part of a fee, by day. Return none for 0, or where no day is stated."""
+def instalments_of(
+    tariff: Tariff, amount_minor: int, year: int, periods: range | None = None
+) -> list[tuple[date, int]]:
+    """Return (due day, minor units) of each part of a fee, by day. Return none for 0, or where no day is stated.
+
+    In a tariff that is not yearly, ``periods`` are those that the fee is for: all of the year unless it is said.
+    """
     if amount_minor == 0:
         return []
+    if not tariff.is_yearly:
+        days = [due_day_in(tariff, year, period) for period in periods or all_periods(tariff)]
+        minors = apportion(amount_minor, [ONE] * len(days))
+        return [(day, minor) for day, minor in zip(days, minors, strict=True) if minor]
     if tariff.instalments and amount_minor * tariff.minor.step >= tariff.instalments_from:
         minors = split(amount_minor, [part.share for part in tariff.instalments])
         days = [day_in(tariff, part.due, year) for part in tariff.instalments]

@@ -17,6 +17,8 @@ FORMAT = "govern-tariff/1"
 SHARE = "share_of"
 """The kind of a component that is a part of a total which members share."""
 ONE = Fraction(1)
+YEAR = "year"
+"""The period of a tariff that names none."""
 DAYS = (
     _("%(day)s January"),
     _("%(day)s February"),
@@ -215,6 +217,11 @@ class Relief:
     joining: Joining | None = None
     votes: Formula | None = None
 
+    @property
+    def is_free(self) -> bool:
+        """Whether it leaves nothing to pay."""
+        return self.amount is None and self.fixed == self.variable == 0
+
 
 @dataclass(frozen=True, slots=True)
 class Exempt:
@@ -309,6 +316,18 @@ class Tariff:
     exclude_after: int | None = None
     limits: Mapping[str, Fraction] = field(default_factory=dict)
     """By figure, the highest number that the rules compare it with."""
+    period: str = YEAR
+    """What the amounts of a fee are for: a year, half_year, quarter or month."""
+
+    @property
+    def is_yearly(self) -> bool:
+        return self.period == YEAR
+
+
+def has_joining_fee(tariff: Tariff) -> bool:
+    """Return whether the tariff, or any of its rules or reliefs, says something about a joining fee."""
+    own = [*(rule.joining for rule in tariff.rules), *(relief.joining for relief in tariff.reliefs)]
+    return any(joining not in (None, Joining()) for joining in [tariff.joining, *own])
 
 
 def components_of(tariff: Tariff) -> Iterator[Component]:

@@ -30,6 +30,7 @@ from govern.tariffs.model import (
     Tariff,
     Votes,
     YearDay,
+    components_of,
 )
 from govern.tariffs.places import ZERO, Faults, read_formula, slug
 from govern.tariffs.rounding import Rounding
@@ -408,7 +409,31 @@ def tariff_of(row: Row, minor: Rounding, faults: Faults) -> Tariff:
     if made.valid_from and made.valid_to and made.valid_to < made.valid_from:
         faults.add("valid_to", _("the fee scale ends before it begins"))
     _check_shares(made, faults)
+    _check_periods(made, faults)
     return made
+
+
+def _check_periods(tariff: Tariff, faults: Faults) -> None:
+    """Note the terms with which a member would not pay the same amount for each of its periods."""
+    if tariff.is_yearly:
+        return
+    places = []
+    if tariff.instalments:
+        places.append("instalments")
+    if tariff.early:
+        places.append("early_payment")
+    if tariff.proration.by != "none":
+        places.append("proration.by")
+    for number, rule in enumerate(tariff.rules, 1):
+        if rule.proration is not None:
+            places.append(f"rules[{number}].proration.by")
+    for number, relief in enumerate(tariff.reliefs, 1):
+        if relief.months is not None and not relief.is_free:
+            places.append(f"reliefs[{number}].months")
+    if any(component.kind == SHARE for component in components_of(tariff)):
+        places.append(SHARE)
+    for place in places:
+        faults.add(place, _("only a fee scale by the year can have this; remove it, or choose a year as the period"))
 
 
 def _check_shares(tariff: Tariff, faults: Faults) -> None:

@@ -112,7 +112,7 @@ def _member(found: Preview, fee: Fee, votes: int) -> dict[str, Any]:
         "joining_steps": [_step(step, currency) for step in fee.joining_steps],
         "instalments": [
             {"due": day.isoformat(), "amount": major_text(minor, currency)}
-            for day, minor in instalments_of(found.tariff, fee.amount_minor, found.year)
+            for day, minor in instalments_of(found.tariff, fee.amount_minor, found.year, fee.periods)
         ],
         "early_payment": [
             {"until": day.isoformat(), "amount": major_text(fee.amount_minor - off, currency)}
@@ -139,7 +139,7 @@ def as_text(found: Preview) -> str:
         lines += [_row(step, currency) for step in fee.steps]
         if fee.joining_minor:
             lines.append(f"  joining fee {major_text(fee.joining_minor, currency)}")
-        for day, minor in instalments_of(found.tariff, fee.amount_minor, found.year):
+        for day, minor in instalments_of(found.tariff, fee.amount_minor, found.year, fee.periods):
             lines.append(f"  due {day.isoformat()}: {major_text(minor, currency)}")
         for day, off in offers_of(found.tariff, fee.amount_minor, found.year):
             lines.append(f"  all paid by {day.isoformat()}: {major_text(fee.amount_minor - off, currency)}")

@@ -7,6 +7,7 @@ from fractions import Fraction
 
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext, shown
+from govern.tariffs.aliases import LEAP_YEAR
 from govern.tariffs.components import labelled, money, span
 from govern.tariffs.computing import share_words
 from govern.tariffs.model import (
@@ -22,8 +23,10 @@ from govern.tariffs.model import (
     Rule,
     Step,
     Tariff,
+    YearDay,
     worth_showing,
 )
+from govern.tariffs.periods import due_day_in
 from govern.tariffs.places import slug
 from govern.tariffs.reading import unit_of
 from govern.tariffs.rounding import figure
@@ -335,6 +338,28 @@ def part_in_words(share: Fraction) -> str:
     if "/" in str(percent):
         return str(share)
     return _("%(share)s %%", share=percent)
+
+
+def due_in_words(tariff: Tariff) -> str:
+    """Return when the periods of a tariff that is not yearly are due, such as ``10 January, then every month``."""
+    first = due_day_in(tariff, LEAP_YEAR, 0)
+    # Not the day of ``first``, which a short month may have changed.
+    day = YearDay(first.month, (tariff.due or tariff.year_start).day).words
+    if tariff.period == "month":
+        return _("%(day)s, then every month", day=day)
+    if tariff.period == "quarter":
+        return _("%(day)s, then every quarter", day=day)
+    return _("%(day)s, then every half-year", day=day)
+
+
+def amounts_in_words(tariff: Tariff) -> str:
+    """Return what the amounts of a tariff are for, such as ``monthly amounts in EUR``."""
+    return {
+        "year": _("annual amounts in %(currency)s", currency=tariff.currency),
+        "half_year": _("half-yearly amounts in %(currency)s", currency=tariff.currency),
+        "quarter": _("quarterly amounts in %(currency)s", currency=tariff.currency),
+        "month": _("monthly amounts in %(currency)s", currency=tariff.currency),
+    }[tariff.period]
 
 
 def first_year_in_words(rule: Proration) -> str:

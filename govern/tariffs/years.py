@@ -7,7 +7,7 @@ from govern.tariffs.model import Indexation, Proration, Tariff, YearDay
 from govern.tariffs.payers import first_day
 
 ONE = Fraction(1)
-MONTHS = {"month": 1, "quarter": 3, "half_year": 6}
+MONTHS = {"month": 1, "quarter": 3, "half_year": 6, "year": 12}
 IN_A_YEAR = 12
 
 
@@ -28,7 +28,7 @@ def day_in(tariff: Tariff, day: YearDay, year: int) -> date:
     return day.in_year(year)
 
 
-def _months(start: date, day: date) -> int:
+def whole_months(start: date, day: date) -> int:
     """Return the whole months from ``start`` to ``day``."""
     months = (day.year - start.year) * IN_A_YEAR + day.month - start.month
     if day.day < start.day:
@@ -50,7 +50,7 @@ def first_share(tariff: Tariff, rule: Proration, year: int, joined: date | None)
         return Fraction((end - joined).days + 1, (end - start).days + 1)
     months_in_period = MONTHS[rule.by]
     periods = IN_A_YEAR // months_in_period
-    missed = _months(start, joined) // months_in_period
+    missed = whole_months(start, joined) // months_in_period
     day_of_period = (joined - add_months(start, missed * months_in_period)).days + 1
     # The period of joining is paid, unless the tariff charges only full ones, or a month only up to a certain day.
     only_full_periods = not rule.started and day_of_period > 1
@@ -82,7 +82,7 @@ def left_share(tariff: Tariff, rule: Proration, year: int, left: date | None) ->
     if rule.by == "day":
         return Fraction((left - start).days + 1, (last_day(tariff, year) - start).days + 1)
     size = MONTHS[rule.by]
-    return Fraction(_months(start, left) // size + 1, IN_A_YEAR // size)
+    return Fraction(whole_months(start, left) // size + 1, IN_A_YEAR // size)
 
 
 def factor(rules: Indexation, year: int) -> Fraction:

@@ -11,6 +11,7 @@ from itertools import pairwise
 from typing import Any
 
 from govern.tariffs.aliases import KEYS, WORDS, Node, kind_of, strict
+from govern.tariffs.model import YEAR
 from govern.tariffs.rounding import plain
 
 OPENED = "_opened"
@@ -22,6 +23,8 @@ def opened(document: Mapping[str, Any]) -> Node:
     """Return a document, as ``places.load`` gives it, in the shape of the form."""
     found: Node = open_row(strict(_texts(document)), "tariff")
     found["reliefs"] += found.pop("start_up")
+    if found.get("period") == YEAR:
+        del found["period"]
     return found
 
 
