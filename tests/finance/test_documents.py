@@ -162,6 +162,11 @@ def _taxed(keys):
     return get_paper(correct_invoice(SYSTEM, cancelled, Basis.TARIFF, reason="Wrong", on=date(2026, 11, 20))).e_invoice
 
 
+def _with_more_tax(invoice, minor):
+    ((due_on, asked_minor),) = invoice.parts
+    return replace(invoice, tax_minor=invoice.tax_minor + minor, parts=[(due_on, asked_minor + minor)])
+
+
 def _exempt_member(keys):
     address = {"street": "Seestrasse 5", "postcode": "8002", "town": "Zürich", "country": "CH"}
     tax = {"tax_number": "CHE-123.456.788 MWST", "tax_exemption": "Supplied outside the Union"}
@@ -191,7 +196,8 @@ def _credit_note(keys):
 
 
 VARIANTS = {
-    "taxed": _taxed,
+    # Twelve roundings can put the tax of dues by the month six cents above that of their sum.
+    "taxed": lambda keys: _with_more_tax(_taxed(keys), 6),
     "exempt member": _exempt_member,
     "prepaid": lambda keys: _with(keys, prepaid_minor=560_00, parts=[(date(2026, 3, 1), 1000_00)]),
     "paid": lambda keys: _with(keys, prepaid_minor=1560_00, parts=[]),

@@ -258,7 +258,7 @@ def test_a_new_member_is_charged_once(app, keys):
     report_units(SYSTEM, studio, year=2026, units=5, reported_on=TODAY)
     key, client = studio.id, browse(app, keys["staff"])
     assert "First dues" in client.get(f"/members/{key}").text
-    assert client.get(f"/dues/joiners/{key}").status_code == 200
+    assert client.get(f"/dues/joiners/{key}").location == "/dues/years/2026"
     assert client.post(f"/dues/joiners/{key}", data={"issued_on": "2026-11-20"}).status_code == 303
     assert client.post(f"/dues/joiners/{key}", data={"issued_on": "2026-11-20"}).status_code == 422
     assert standing_of(key, TODAY).owed_minor == 750_00 + 1500_00

@@ -124,7 +124,7 @@ def test_a_joiner_is_charged_once(petra):
     key = db.session.scalars(select(Member.id).where(Member.code == "M90")).one()
     factories.add(UnitReport(member_id=key, year=2026, units=10, evidence="Licence", reported_on=DAY))
     url = f"/dues/joiners/{key}"
-    fields = fields_of(petra, url, issued_on="2026-09-02")
+    fields = {"once": "a" * 32, "issued_on": "2026-09-02"}
     first = petra.post(url, data=fields)
     assert first.status_code == 303, first.text
     made = count(Invoice, Invoice.member_id == key)

@@ -91,7 +91,7 @@ def test_the_page_begins_with_a_table_and_shows_little_more(page_of):
     staff, url, _draft_id = page_of
     shown = fields_of(staff.get(url).text)
     typed = [name for name in shown if name not in ("base", "csrf_token", "as")]
-    assert typed[:3] == ["rules-1-fixed", "rules-1-each", "rules-1-cap"]
+    assert typed[:4] == ["period", "rules-1-fixed", "rules-1-each", "rules-1-cap"]
     assert len(typed) < 60
     more = fields_of(staff.post(url, data=shown | {"rules-1-fixed": "2,500", "do": "more rules-1"}).text)
     assert more["rules-1-fixed"] == "2500"

@@ -18,7 +18,7 @@ from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import today_here
 from tests.support.dues import SENDER, on_day
 from tests.support.factories import actor_of
-from tests.support.online import read_english
+from tests.support.online import read_english, work
 from tests.support.pages import refusal
 
 JANUARY = date(2027, 1, 10)
@@ -70,6 +70,12 @@ def submit(client, address, form_id="confirm", **typed):
     answer = client.post(action, data=data)
     assert answer.status_code == 303, refusal(answer)
     return answer
+
+
+def send_bills(client, year=2027, **typed):
+    """Press the button of the year's page, and let the worker issue and send."""
+    submit(client, f"/dues/years/{year}", "bill", **typed)
+    work()
 
 
 def open_parts(member_id):

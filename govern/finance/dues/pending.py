@@ -10,6 +10,7 @@ from govern.database.statements import build_once, fetch_rows
 from govern.extensions import db
 from govern.finance.dues.models import DuesRequest, YearToCorrect
 from govern.finance.dues.queries.asking import ask_account
+from govern.finance.dues.queries.joiners import first_year_of
 from govern.finance.dues.queries.unbilled import DECEMBER, is_unbilled
 from govern.finance.dues.queries.unsent import IS_UNDELIVERED, count_undelivered
 from govern.finance.dues.rules.access import may_manage_dues
@@ -106,7 +107,7 @@ def _first_invoices(today: date) -> Iterator[PendingItem]:
         yield PendingItem(
             FIRST_INVOICE,
             headline=_("First bill for %(name)s", name=member.name),
-            link=link_to("dues.joiner", member_id=member.id),
+            link=link_to("dues.year", year_id=first_year_of(member.joined_on, today)),
             detail=member.code,
         )
 
@@ -116,7 +117,7 @@ def _select_never_billed(today: date) -> Select[*tuple[Any, ...]]:
     """Select the members that are admitted and have no valid invoice, and so cannot pay and become active."""
     has_invoice = exists().where(Invoice.member_id == Member.id, live_on(today))
     return (
-        select(Member.id, Member.name, Member.code)
+        select(Member.name, Member.code, Member.joined_on)
         .where(Member.status == MemberStatus.ADMITTED, ~has_invoice)
         .order_by(Member.id)
     )

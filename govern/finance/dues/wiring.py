@@ -3,7 +3,7 @@
 from flask import Flask
 
 from govern.finance.dues.actions.accounts import book_mergers, follow_merger
-from govern.finance.dues.actions.assessing import look_for_differences
+from govern.finance.dues.actions.assessing import follow_departure, look_for_differences
 from govern.finance.dues.actions.declarations import follow_register
 from govern.finance.dues.actions.notices import INVITED, NOTICE, rewrite_invited, rewrite_notice
 from govern.finance.dues.actions.resending import resend_invoices
@@ -26,7 +26,7 @@ from govern.finance.ledger.signals import entry_proof, income_years
 from govern.pending import pending_items, rare_items
 from govern.people.accounts.routes.stand_in import allow_stand_ins
 from govern.people.accounts.signals import address_corrected
-from govern.people.members.signals import DuesReader, dues_reader, merger_changed, units_reported
+from govern.people.members.signals import DuesReader, departure_changed, dues_reader, merger_changed, units_reported
 from govern.second_person import add_request_kinds
 from govern.services.audit.signals import checks
 from govern.services.files.signals import makers
@@ -40,6 +40,7 @@ def register(app: Flask) -> None:
     makers.fill(app, MAKERS)
     dues_reader.fill(app, DuesReader(standing_of, list_standing, list_invoices_of, list_payments, warn_of_differences))
     units_reported.connect(app, follow_register)
+    departure_changed.connect(app, follow_departure)
     daily_jobs.fill(app, {"dues.look_for_differences": look_for_differences})
     address_corrected.connect(app, resend_invoices)
     merger_changed.connect(app, follow_merger)

@@ -32,6 +32,8 @@ shortfall: Signal[[Actor, ShortfallAlert], object] = Signal()
 """The composition has fallen below a minimum."""
 standing_changed: Signal[[int], None] = Signal()
 """The status or a licence of a member (by key) has changed."""
+departure_changed: Signal[[Actor, int, date], None] = Signal()
+"""A member (by key) leaves from a day, or is back from it."""
 roll_changed: Signal[[], None] = Signal()
 """Members were added or edited, so a category may have other members."""
 category_renamed: Signal[[Category, str], None] = Signal()

@@ -24,7 +24,8 @@ from govern.finance.banking.rules.access import may_manage_bank
 from govern.finance.banking.rules.parts import EntryPart, MemberPart, Part, ReturnPart
 from govern.finance.dues.forms.payments import ReversalForm, UndoForm
 from govern.finance.dues.models import Payment
-from govern.finance.dues.queries.accounts import list_activations, owes_first_dues, was_refunded
+from govern.finance.dues.queries.accounts import list_activations, was_refunded
+from govern.finance.dues.queries.first_dues import owes_first_dues
 from govern.finance.dues.queries.forecast import Forecast
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.dues.queries.recoveries import list_recoveries_of

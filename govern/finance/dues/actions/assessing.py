@@ -1,5 +1,8 @@
 """Apply the tariff to the members of a year, and follow a change of their figures."""
 
+from dataclasses import replace
+from datetime import date
+
 from sqlalchemy import delete, insert, select
 
 from govern.extensions import db
@@ -7,10 +10,12 @@ from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.models import Assessment, AssessmentVotes, Tariff, YearToCorrect
 from govern.finance.dues.queries.calculating import calculate, recalculate
 from govern.finance.dues.queries.differences import list_differences
+from govern.finance.dues.queries.joiners import list_billable
 from govern.finance.dues.queries.tariffs import (
     engine_of,
     find_assessment,
-    list_assessable,
+    find_payer,
+    find_running,
     list_assessments,
     tariff_of_year,
     weights,
@@ -21,30 +26,48 @@ from govern.finance.invoices.rules.claims import lines_text
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError
+from govern.people.members.models import Member
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, today_here
 
 
 def open_year(actor: Actor, year: int) -> list[Assessment]:
-    """Assess every member that belongs to the cluster in ``year`` and has no assessment yet; return the new ones.
+    """Assess everybody whom ``year`` bills and who has no assessment yet; return the new ones.
 
     If the data of any member do not allow it, nothing is stored, and an InputError names all such members.
     """
     lock_accounts()
     tariff = tariff_of_year(year)
     assessed_ids = {assessment.member_id for assessment in list_assessments(year)}
-    members = [member for member in list_assessable(year) if member.member_id not in assessed_ids]
+    billable = list_billable(year)
+    members = [member for member in billable.payers if member.member_id not in assessed_ids]
     if not members:
         return []
     calculation = calculate(engine_of(tariff), members, year)
     if calculation.faults:
         raise InputError(calculation.faults)
     assessments = [_add_assessment(actor, tariff, dues, year) for dues in calculation.dues.values()]
+    for assessment in assessments:
+        if assessment.member_id in billable.undated:
+            assessment.joined_on = today_here()
     if assessments:
         total_minor = sum(assessment.amount_minor for assessment in assessments)
         after = {"assessments": len(assessments), "total_minor": total_minor}
         record(actor, "year.opened", "fiscal_year", year, after=after)
     return assessments
+
+
+def assess_joiner(actor: Actor, member: Member, on: date) -> Assessment:
+    """Assess one member for the year of ``on``. Without a day of joining, it is charged from that day."""
+    year = on.year
+    tariff = tariff_of_year(year)
+    payer = find_payer(member.id, year)
+    payer = replace(payer, joined_on=payer.joined_on or on)
+    calculation = calculate(engine_of(tariff), [payer], year)
+    assessment = store_assessment(actor, tariff, calculation.dues_of(member.id), year, reason="First dues")
+    if member.joined_on is None:
+        assessment.joined_on = on
+    return assessment
 
 
 def renew_unbilled(actor: Actor, year: int, member_id: int | None = None) -> None:
@@ -62,6 +85,15 @@ def renew_unbilled(actor: Actor, year: int, member_id: int | None = None) -> Non
     tariff = tariff_of_year(year)
     for dues in recalculate(engine_of(tariff), unbilled, year).dues.values():
         store_assessment(actor, tariff, dues, year, reason="A figure or a relief has changed")
+
+
+def follow_departure(actor: Actor, member_id: int, on: date) -> None:
+    """Bring the dues of a member that leaves, or stays after all, up to date, or note that their invoices differ."""
+    years = select(Assessment.year).where(Assessment.member_id == member_id, Assessment.year >= on.year)
+    for year in db.session.scalars(years.order_by(Assessment.year)).all():
+        if find_running(year)[0] is not None:
+            renew_unbilled(actor, year, member_id)
+            note_differences(year)
 
 
 def reassess_everybody(actor: Actor, tariff: Tariff, year: int) -> None:

@@ -15,6 +15,7 @@ from wtforms.widgets import CheckboxInput, ListWidget
 from govern.finance.dues.forms.shapes import (
     COMPONENTS,
     ENDS,
+    FEE_PERIODS,
     JOINING,
     KIND_NAMES,
     MODES,
@@ -49,8 +50,9 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
         _l("Fee scale"),
         Shape(
             (
+                Spot("period", _l("The amounts are for"), "choice", FEE_PERIODS),
                 Spot("name", _l("Name")),
-                Spot("due", _l("Due"), "day", hint=_l("For example, 1 March.")),
+                Spot("due", _l("Due"), "day", hint=_l("For example, 1 March. For monthly dues, a day such as 10.")),
                 Spot(
                     "vote_suspended_after",
                     _l("Days overdue before the vote is suspended"),
@@ -392,6 +394,9 @@ class _Walk:
                     self.unread[name] = list(unclear.faults)
 
     def read_day(self, typed: str) -> str:
+        if typed.isascii() and typed.isdigit() and self.node.get("period"):
+            # A day without a month is that day of the first month of each period.
+            return f"01-{typed:0>2}"
         day = read_year_day(typed, country_here())
         if day.is_ambiguous:
             doubt = _(

@@ -21,6 +21,12 @@ PERIODS = (
     ("half_year", _l("By the half-year")),
     ("steps", _l("By the dates listed")),
 )
+FEE_PERIODS = (
+    ("", _l("A year")),
+    ("half_year", _l("A half-year")),
+    ("quarter", _l("A quarter")),
+    ("month", _l("A month")),
+)
 ASKED = (("", _l("As stated in the fee scale")), ("no", _l("None")), ("yes", _l("As stated here")))
 NO_YES = (("", _l("No")), ("yes", _l("Yes")))
 YES_NO = (("", _l("Yes")), ("no", _l("No")))

@@ -14,7 +14,10 @@ INVOICES_A_STEP = 50
 def next_invoices(step: ExportProgress) -> int:
     """Issue some invoices of the year's run, for an export of kind ``YEARS_RUN``; a second run finds nothing to do."""
     issued_on = date.fromisoformat(step.arguments["issued_on"])
-    return len(issue_invoices(step.actor, step.arguments["year"], issued_on=issued_on, most=INVOICES_A_STEP))
+    # A run that an earlier version started has no joining fees.
+    joining_for = step.arguments.get("joining_for", [])
+    year = step.arguments["year"]
+    return len(issue_invoices(step.actor, year, issued_on=issued_on, joining_for=joining_for, most=INVOICES_A_STEP))
 
 
 def next_mails(step: ExportProgress) -> int:

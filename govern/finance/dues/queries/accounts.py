@@ -26,17 +26,7 @@ from govern.finance.dues.models import (
     SmallAmount,
     Tariff,
 )
-from govern.finance.dues.rules.account import (
-    NEVER,
-    Facts,
-    Item,
-    LiveInstalment,
-    MovementKind,
-    Named,
-    Span,
-    history,
-    reckon,
-)
+from govern.finance.dues.rules.account import NEVER, Facts, Item, LiveInstalment, MovementKind, Named, Span, history
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.standing import MOVED, Due, Policy, Standing, after_deferral, label_of, standing
 from govern.finance.invoices.models import Instalment, Invoice, Replacement
@@ -45,7 +35,7 @@ from govern.finance.ledger.models import EntryCorrection
 from govern.kernel.errors import NotFoundError
 from govern.people.members.models import Member, StatusChange, Succession
 from govern.people.members.rules.status import MemberStatus
-from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.cluster.queries import get_cluster
 
 DAY = timedelta(days=1)
 
@@ -422,12 +412,3 @@ def list_activations(after_entry_id: int) -> Sequence[StatusChange]:
         )
     )
     return db.session.scalars(statement).unique().all()
-
-
-def owes_first_dues(activation: StatusChange) -> bool:
-    """Return whether more than the small amount is still asked of what a member was billed before it became active."""
-    today = today_here()
-    facts = load_facts([activation.member_id])[activation.member_id]
-    first = {part.id for part in facts.parts if part.issued_on <= activation.valid_from}
-    asked_minor = sum(item.asked_minor for item in reckon(facts, today).items if item.instalment_id in first)
-    return asked_minor > get_policy(today).small_minor

@@ -7,7 +7,7 @@ from datetime import date
 from govern import tariffs as engine
 from govern.finance.dues.models import Assessment, Tariff
 from govern.finance.dues.queries.tariffs import find_payer, list_assessable, reliefs_of_year, sharing_with
-from govern.finance.dues.rules.assessment import Assessed, Computation, assess_all, lines_of_steps
+from govern.finance.dues.rules.assessment import Assessed, Computation, assess_all, compute_joining_fee
 from govern.finance.invoices.rules.claims import DUES, Line
 from govern.finance.ledger.queries.periods import closed_through
 from govern.kernel.errors import InputError
@@ -29,15 +29,18 @@ class Calculation:
     faults: list[str]
     sharing: Sequence[engine.Payer]
 
-    def of(self, member_id: int, kind: str) -> Computation:
-        """Return a member's dues or its joining fee; InputError if they cannot be calculated."""
+    def dues_of(self, member_id: int) -> Assessed:
+        """Return a member's dues and votes; InputError if they cannot be calculated."""
         if member_id not in self.dues:
             raise InputError(self.faults or [_NO_MEMBER_THEN])
-        dues = self.dues[member_id]
+        return self.dues[member_id]
+
+    def of(self, member_id: int, kind: str) -> Computation:
+        """Return a member's dues or its joining fee; InputError if they cannot be calculated."""
+        dues = self.dues_of(member_id)
         if kind == DUES:
             return dues.computation
-        fee_minor, steps = engine.joining_fee(self.document, dues.payer, self.year, self.sharing)
-        return Computation(lines_of_steps(steps), fee_minor)
+        return compute_joining_fee(self.document, dues.payer, self.year, self.sharing)
 
 
 def calculate(document: engine.Tariff, payers: Sequence[engine.Payer], year: int) -> Calculation:
@@ -46,8 +49,8 @@ def calculate(document: engine.Tariff, payers: Sequence[engine.Payer], year: int
     return Calculation(document, year, {dues.payer.member_id: dues for dues in assessed}, faults, sharing)
 
 
-def recalculate(document: engine.Tariff, assessments: Sequence[Assessment], year: int) -> Calculation:
-    """Calculate these assessments of one year again, also those of members that have gone since."""
+def list_assessed(assessments: Sequence[Assessment], year: int) -> list[engine.Payer]:
+    """Return the members of these assessments as they are today, in the same order; also those that have gone."""
     belonging = {}
     if len(assessments) > 1:
         belonging = {payer.member_id: payer for payer in list_assessable(year)}
@@ -57,6 +60,12 @@ def recalculate(document: engine.Tariff, assessments: Sequence[Assessment], year
         if assessment.joined_on:
             payer = replace(payer, joined_on=min(assessment.joined_on, payer.joined_on or date.max))
         payers.append(payer)
+    return payers
+
+
+def recalculate(document: engine.Tariff, assessments: Sequence[Assessment], year: int) -> Calculation:
+    """Calculate these assessments of one year again, also those of members that have gone since."""
+    payers = list_assessed(assessments, year)
     calculation = calculate(document, payers, year)
     for payer in payers:
         # It was billed in advance, and has left before the year began.

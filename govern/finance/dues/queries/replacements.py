@@ -4,6 +4,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from enum import StrEnum
 from fractions import Fraction
+from functools import partial
 
 from sqlalchemy import select
 
@@ -20,12 +21,12 @@ from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.assessment import Assessed
 from govern.finance.dues.rules.billing import (
     Bill,
-    bill_by_tariff,
+    YearTerms,
     corrected_offers,
     corrected_parts,
-    draft_invoice,
+    corrected_periods,
     not_before,
-    with_tax,
+    plan_bill,
 )
 from govern.finance.invoices.models import Invoice, Replacement
 from govern.finance.invoices.queries.invoices import is_cancelled, list_current_instalments, list_offers, remainder_of
@@ -103,11 +104,12 @@ def plan_replacements(invoice: Invoice, on: date) -> Replacements:
     due_on = due_day_of(tariff, document, year)
     (found.difference,) = compare_invoices(calculation, due_on, Invoice.id == invoice.id)
     found.dues = calculation.dues[invoice.member_id]
-    draft = draft_invoice(invoice.kind, invoice.member_id, year, computation, invoice.currency)
+    terms = YearTerms(document, year, due_on)
+    plan = partial(plan_bill, terms, found.dues.payer, invoice.kind, computation)
     tax_today = tax_of(invoice.member_id, on)
     if unchanged is None:
         # The member was told that it owes nothing, so it gets the time to pay of a new invoice.
-        found.bills[Basis.TARIFF] = bill_by_tariff(with_tax(draft, tax_today), document, due_on, on)
+        found.bills[Basis.TARIFF] = plan(tax=tax_today, issued_on=on)
         return found
 
     if found.difference.is_due_too_early:
@@ -117,7 +119,12 @@ def plan_replacements(invoice: Invoice, on: date) -> Replacements:
     if tax_today != tax_then:
         taxes[Basis.NEW_TAX] = tax_today
     for basis, tax in taxes.items():
-        bill = _with_amount(invoice, unchanged, with_tax(draft, tax), document, on)
+        # The old bill has given the time to pay, so this one is planned with the tariff's own due days.
+        by_tariff = plan(tax=tax, issued_on=date.min)
+        if document.is_yearly or invoice.kind != DUES:
+            bill = _with_amount(invoice, unchanged, by_tariff.draft, document, on)
+        else:
+            bill = replace(by_tariff, parts=corrected_periods(unchanged.parts, by_tariff.parts, on))
         if not any(_say_the_same(bill, other) for other in found.bills.values()):
             found.bills[basis] = bill
     return found

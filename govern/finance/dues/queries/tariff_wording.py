@@ -33,6 +33,8 @@ class TariffWords:
     rules: list[words.RuleWords]
     votes: list[tuple[str, str]]
     terms: list[tuple[str, str]]
+    amounts: str
+    """What the amounts are for, such as "monthly amounts in EUR"."""
     about_rises: str = ""
 
 
@@ -68,6 +70,14 @@ def text_of_draft(draft: TariffDraft) -> str:
             year=str(draft.from_year),
             currency=document.currency,
         )
+        if not document.is_yearly:
+            begins = _(
+                "The fee scale %(name)s is in force from %(year)s on. It has %(amounts)s; the first line that fits a "
+                "member counts.",
+                name=document.name,
+                year=str(draft.from_year),
+                amounts=tariff_words.amounts,
+            )
         pays = _who_pays_what(tariff_words)
         terms = list(tariff_words.terms)
         small = find_drafted_amount(draft)
@@ -117,13 +127,17 @@ def _words(tariff: Tariff, made: engine.Tariff) -> TariffWords:
     names = {category.code.casefold(): f"{category.name} ({category.code})" for category in list_categories()}
     bands = made.votes.bands if made.votes else ()
     votes = [(words.upper(band), band.amount.text) for band in bands]
-    return TariffWords(words.rules_in_words(made, names), votes, [term for term in _terms(tariff, made) if term[1]])
+    terms = [term for term in _terms(tariff, made) if term[1]]
+    return TariffWords(words.rules_in_words(made, names), votes, terms, words.amounts_in_words(made))
 
 
 def _terms(tariff: Tariff, document: engine.Tariff) -> Iterator[tuple[str, str]]:
     """Yield (heading, text) for each general term of a tariff, such as its due day. One that it lacks has no text."""
-    parts = [f"{words.part_in_words(part.share)} {part.due.words}" for part in document.instalments]
-    yield _("Due"), ", ".join(parts) or (document.due or YearDay(tariff.due_month, tariff.due_day)).words
+    if document.is_yearly:
+        parts = [f"{words.part_in_words(part.share)} {part.due.words}" for part in document.instalments]
+        yield _("Due"), ", ".join(parts) or (document.due or YearDay(tariff.due_month, tariff.due_day)).words
+    else:
+        yield _("Due"), words.due_in_words(document)
     yield from ((_("Paying early"), words.early_in_words(offer, document)) for offer in document.early)
     late = tariff.suspend_after_days
     yield _("Vote suspended"), ngettext("after more than %(num)s day late", "after more than %(num)s days late", late)

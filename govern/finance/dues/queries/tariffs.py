@@ -4,7 +4,7 @@ import json
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 from fractions import Fraction
 from functools import lru_cache
 from typing import Any
@@ -71,9 +71,14 @@ def engine_of(tariff: Tariff, text: str | None = None) -> engine.Tariff:
 
 
 def list_assessable(year: int) -> list[engine.Payer]:
-    """Members to be assessed for ``year`` with their approved figures, by code."""
+    """Members that belong to the cluster in ``year`` with their approved figures, by code."""
+    return describe_payers(list_payers(year), year)
+
+
+def describe_payers(rows: Iterable[Any], year: int) -> list[engine.Payer]:
+    """Describe rows of ``list_payers`` to the tariff engine, with their approved figures."""
     declared = _declared(year)
-    return [_payer(row, declared.get(row.id, {})) for row in list_payers(year)]
+    return [_payer(row, declared.get(row.id, {})) for row in rows]
 
 
 def sharing_with(document: engine.Tariff, members: Sequence[engine.Payer], year: int) -> Sequence[engine.Payer]:
@@ -113,13 +118,15 @@ def _payer(row: Any, declared: dict[str, str]) -> engine.Payer:
         # A formula may use any of the names of the count, such as "beds" or "units".
         units = dict.fromkeys(engine.names_of_count(row.unit), str(row.units))
     flags = {"start_up": "yes" if row.start_up else "no", "public_body": "yes" if row.public_body else "no"}
+    # The register has a leaver's first day outside the cluster, and the engine wants its last day inside.
+    last_day = row.left_on - timedelta(days=1) if row.left_on else None
     return engine.Payer(
         code=row.code,
         name=row.name,
         category=(row.category_code, row.category),
         kind=row.kind or "",
         joined_on=row.joined_on,
-        left_on=row.left_on,
+        left_on=last_day,
         founded_on=found_day(declared.get("founded", "")),
         facts={"country": row.country, **flags, **units, **declared},
         member_id=row.id,

@@ -1,7 +1,7 @@
 """A fiscal year before it is billed: its members, their dues, and the figures that are missing."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
@@ -13,6 +13,7 @@ from govern.extensions import db
 from govern.finance.dues.models import Assessment, Tariff, TariffDraft, UnitDeclaration
 from govern.finance.dues.queries.figures import with_separators
 from govern.finance.dues.queries.invoices import is_to_send
+from govern.finance.dues.queries.joiners import JoiningFee, list_billable, list_joining_fees
 from govern.finance.dues.queries.tariffs import (
     engine_of,
     find_running,
@@ -135,7 +136,21 @@ class FiscalYear:
     billed_earlier: frozenset[int] = frozenset()
     """The ids of the members that were invoiced for it before Govern."""
     newcomers: Sequence[engine.Payer] = ()
-    """Those added since the year was billed, for whom billing it again would miss the terms for new members."""
+    """Those added without a day of joining since the year was billed, although that day changes what they pay."""
+    joining_fees: Sequence[JoiningFee] = ()
+    admitted: frozenset[int] = frozenset()
+    """The ids of those that become members by paying."""
+
+    @property
+    def proposed_fees(self) -> list[JoiningFee]:
+        return [fee for fee in self.joining_fees if fee.is_proposed]
+
+    @property
+    def admitted_for_nothing(self) -> list[engine.Payer]:
+        """Those not assessed yet that become members without any bill."""
+        charged = {fee.payer.member_id for fee in self.joining_fees}
+        free = [one.member for one in self.projected if not one.computation.amount_minor]
+        return [payer for payer in free if payer.member_id in self.admitted - charged]
 
     @property
     def to_bill(self) -> list[Projected]:
@@ -199,15 +214,18 @@ def get_year(year: int) -> FiscalYear:
     if tariff is None:
         return nothing_to_add
     assessed_ids = {row.Assessment.member_id for row in done}
-    everybody = list_assessable(year)
+    billable = list_billable(year)
+    everybody = billable.payers
     members = [member for member in everybody if member.member_id not in assessed_ids]
-    if not members:
-        return nothing_to_add
-
     document = engine_of(tariff, document_text)
+    joining_fees, joining_faults = list_joining_fees(document, billable, year)
+    if not members:
+        return replace(nothing_to_add, joining_fees=joining_fees, faults=joining_faults, admitted=billable.admitted)
+
     reliefs = list_reliefs_for(year)
     granted = granted_of(reliefs)
     assessed, faults = assess_all(document, members, year, granted, among=everybody)
+    faults += [fault for fault in joining_faults if fault not in faults]
     missing = []
     if faults:
         missing = list_missing(document, members, year, granted)
@@ -227,6 +245,8 @@ def get_year(year: int) -> FiscalYear:
         faults=[fault for fault in faults if fault not in faults_with_field],
         missing=missing,
         newcomers=_list_newcomers(document, members, year) if done else [],
+        joining_fees=joining_fees,
+        admitted=billable.admitted,
         billed_earlier=earlier,
         # Once the year is billed, what is left to send is compared with the same members only.
         lost=[] if done else lost,
@@ -239,12 +259,10 @@ def get_year(year: int) -> FiscalYear:
 def _list_newcomers(document: engine.Tariff, members: Sequence[engine.Payer], year: int) -> list[engine.Payer]:
     if year != today_here().year:
         return []
-    has_fee = bool(words.joining_in_words(document.joining, document))
-    is_prorated = bool(words.first_year_in_words(document.proration))
-    undated = [member for member in members if member.joined_on is None]
-    if has_fee:
-        return undated + [member for member in members if member.joined_on and member.joined_on.year == year]
-    return undated if is_prorated else []
+    is_prorated = not document.is_yearly or bool(words.first_year_in_words(document.proration))
+    if not (is_prorated or engine.has_joining_fee(document)):
+        return []
+    return [member for member in members if member.joined_on is None]
 
 
 def list_no_longer_billed(year: int) -> Sequence[Any]:

@@ -30,6 +30,7 @@ from govern.finance.dues.queries.unbilled import first_unbilled, may_be_billed_e
 from govern.finance.dues.queries.years import FiscalYear, Missing, get_year, list_no_longer_billed
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger, may_read_tariffs
+from govern.finance.dues.rules.billing import AMOUNTS_CHANGED
 from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.invoices.actions.numbering import confirm_numbering
 from govern.finance.invoices.handlers.papers import INVOICES_ZIP
@@ -42,7 +43,7 @@ from govern.finance.invoices.rules.sender import Sender, check_payable, may_be_p
 from govern.finance.ledger.queries.periods import closed_through
 from govern.finance.ledger.rules.periods import check_open
 from govern.kernel import messages
-from govern.kernel.errors import InputError
+from govern.kernel.errors import InputError, RuleBrokenError
 from govern.services.cluster.queries import country_here, get_cluster, today_here
 from govern.services.files.actions.exports import start_export
 from govern.services.files.models import ExportJob
@@ -77,10 +78,10 @@ def go_to_year() -> Response:
 @allow(may_read_ledger, year=get_fiscal_year)
 def year(year: FiscalYear) -> Response:
     """What the invoices of the year will say before anything is written, what is still missing, and what was sent."""
-    return _year_page(year, PlainForm(formdata=None))
+    return year_page(year, PlainForm(formdata=None))
 
 
-def _year_page(fiscal_year: FiscalYear, form: FlaskForm, figures: FlaskForm | None = None) -> Response:
+def year_page(fiscal_year: FiscalYear, form: FlaskForm, figures: FlaskForm | None = None) -> Response:
     """Show a fiscal year: what its invoices will say, which figures are missing, and what was sent.
 
     ``form`` is the one that was sent, with its errors. ``figures`` is the form of missing figures if it was refused;
@@ -108,6 +109,7 @@ def _year_page(fiscal_year: FiscalYear, form: FlaskForm, figures: FlaskForm | No
         issue=form if isinstance(form, YearIssueForm) or fiscal_year.missing else issue_form(formdata=None),
         figures=figures or figures_form(fiscal_year.missing, formdata=None, data=proposed),
         found=fiscal_year,
+        ticked=_list_ticked(fiscal_year),
         differences=list_differences(fiscal_year.year, [row.Assessment for row in fiscal_year.done]),
         unclear=list_unclear_amounts(fiscal_year.year) if fiscal_year.done else [],
         no_longer_billed=list_no_longer_billed(fiscal_year.year) if fiscal_year.waiting else [],
@@ -119,6 +121,23 @@ def _year_page(fiscal_year: FiscalYear, form: FlaskForm, figures: FlaskForm | No
         currency=get_cluster().currency,
         manages=may_manage_dues(actor()),
     )
+
+
+def _list_ticked(year: FiscalYear) -> list[int]:
+    """Return the ids of the members whose joining fee is ticked: as it was sent, or else as it is proposed."""
+    if "offered" not in request.form:
+        return [fee.payer.member_id for fee in year.proposed_fees]
+    sent = request.form.getlist("joining", type=int)
+    return [fee.payer.member_id for fee in year.joining_fees if fee.payer.member_id in sent]
+
+
+def _check_fees_were_seen(year: FiscalYear) -> None:
+    """Refuse a page that is older than a new member. Its dues would go out, and its joining fee be forgotten."""
+    if "offered" not in request.form:
+        return
+    offered = request.form["offered"].split()
+    if any(str(fee.payer.member_id) not in offered for fee in year.proposed_fees):
+        raise RuleBrokenError(AMOUNTS_CHANGED)
 
 
 def _list_exempt(year: FiscalYear, sender: Sender) -> list[str]:
@@ -154,6 +173,10 @@ def figures_form(missing: Sequence[Missing], **given: Any) -> FlaskForm:
 @bp.post("/years/<int:year_id>/figures")
 @allow(may_manage_dues, year=get_fiscal_year)
 def record_figures(year: FiscalYear) -> Response:
+    return save_figures(year)
+
+
+def save_figures(year: FiscalYear) -> Response:
     """Record the figures that were typed for members that had not declared theirs; empty fields stay missing."""
     form = figures_form(year.missing)
     filled = [(figure, value) for figure in year.missing if (value := text_value(form[figure.field]))]
@@ -163,14 +186,14 @@ def record_figures(year: FiscalYear) -> Response:
 
     if form.validate_on_submit() and accepted(form, keep):
         return redirect(url_for("dues.year", year_id=year.year), code=303)
-    return _year_page(year, form, figures=form)
+    return year_page(year, form, figures=form)
 
 
 def _in_background(year: FiscalYear, form: FlaskForm, start: Callable[[], ExportJob]) -> Response:
     """Go to the progress of what ``start`` gives to the worker, or show why it was refused."""
     if form.validate_on_submit() and (export := attempt(form, start)):
         return redirect(url_for("files.show", export_id=export.id), code=303)
-    return _year_page(get_year(year.year), form)
+    return year_page(get_year(year.year), form)
 
 
 @bp.post("/years/<int:year_id>/bill")
@@ -196,9 +219,12 @@ def _start(year: FiscalYear, form: YearIssueForm, kind: str, *, total: int, back
     What would make it fail is refused first. ``total`` is for its progress bar, ``back`` the page to return to.
     """
     prepare_issue(form)
+    _check_fees_were_seen(year)
+    joining_for = _list_ticked(year)
+    total += len(joining_for)
     # Figures or reliefs may have changed since the dues were calculated.
     renew_unbilled(actor(), year.year)
-    arguments = {"year": year.year, "issued_on": date_value(form.issued_on).isoformat()}
+    arguments = {"year": year.year, "issued_on": date_value(form.issued_on).isoformat(), "joining_for": joining_for}
     title = messages.gettext("Bills for %(year)s", year=str(year.year))
     return start_export(actor(), kind, title, arguments=arguments, total=total, back=back, for_staff=True)
 
@@ -232,7 +258,7 @@ def open_year(year: FiscalYear) -> Response:
     form = PlainForm()
     assessments = attempt(form, lambda: _open(year)) if form.validate_on_submit() else None
     if assessments is None:
-        return _year_page(get_year(year.year), form)
+        return year_page(get_year(year.year), form)
     flash_message(
         ngettext(
             "Dues have been calculated for %(num)s member.",

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from govern.finance.dues.rules.declarations import GrantedRelief, ReliefKind, apply_reliefs
 from govern.finance.invoices.rules.claims import Line
 from govern.kernel.errors import InputError
-from govern.tariffs import Fee, Payer, Step, Tariff, compute_all, spared_fee, votes_of
+from govern.tariffs import Fee, Payer, Step, Tariff, compute_all, joining_fee, spared_fee, votes_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,7 +72,8 @@ def is_spared(granted: Sequence[GrantedRelief]) -> bool:
 
 def _assess_with_reliefs(tariff: Tariff, fee: Fee, year: int, granted: Sequence[GrantedRelief]) -> Assessed:
     """Take a member's granted reliefs off its fee by the tariff, and return its dues with their lines and its votes."""
-    amount_minor, relief_lines = apply_reliefs(fee.amount_minor, granted, tariff.currency)
+    periods = len(fee.periods) or 1
+    amount_minor, relief_lines = apply_reliefs(fee.amount_minor, granted, tariff.currency, periods)
     computation = Computation(
         lines=(*lines_of_steps(fee.steps), *relief_lines),
         amount_minor=amount_minor,
@@ -81,6 +82,12 @@ def _assess_with_reliefs(tariff: Tariff, fee: Fee, year: int, granted: Sequence[
     # Votes follow from what the member really pays, after its reliefs.
     votes = votes_of(tariff, fee, year, amount_minor)
     return Assessed(fee.payer, computation, votes)
+
+
+def compute_joining_fee(tariff: Tariff, payer: Payer, year: int, among: Sequence[Payer]) -> Computation:
+    """Return a member's joining fee, whenever it joined. ``among`` is as in ``assess_all``."""
+    fee_minor, steps = joining_fee(tariff, payer, year, among)
+    return Computation(lines_of_steps(steps), fee_minor)
 
 
 def lines_of_steps(steps: Iterable[Step]) -> tuple[Line, ...]:

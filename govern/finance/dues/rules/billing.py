@@ -50,7 +50,10 @@ def draft_invoice(kind: str, member_id: int, year: int, computation: Computation
 
 
 def with_tax(draft: InvoiceDraft, tax: MemberTax) -> InvoiceDraft:
-    tax_minor = tax_on(draft.amount_minor, tax.rate)
+    return _with_tax_of(draft, tax, tax_on(draft.amount_minor, tax.rate))
+
+
+def _with_tax_of(draft: InvoiceDraft, tax: MemberTax, tax_minor: int) -> InvoiceDraft:
     gross_minor = draft.amount_minor + tax_minor
     return replace(draft, amount_minor=gross_minor, tax_minor=tax_minor, tax_rate=tax.rate, tax_exemption=tax.exemption)
 
@@ -59,14 +62,36 @@ def bill_in_one_part(draft: InvoiceDraft, issued_on: date) -> Bill:
     return Bill(draft, [(time_to_pay(issued_on), draft.amount_minor)])
 
 
-def bill_by_tariff(draft: InvoiceDraft, document: engine.Tariff, due_on: date, issued_on: date) -> Bill:
-    """Give dues the tariff's instalments and its discounts for paying early. ``due_on``: if it has no instalments."""
-    if draft.kind != DUES:
-        return bill_in_one_part(draft, issued_on)
-    year = draft.fiscal_year
-    parts = engine.instalments_of(document, draft.amount_minor, year) or [(due_on, draft.amount_minor)]
-    offers = engine.offers_of(document, draft.amount_minor, year, issued_on)
-    return Bill(replace(draft, offers=offers), not_before(parts, time_to_pay(issued_on)))
+@dataclass(frozen=True, slots=True)
+class YearTerms:
+    """What the bills of a year go by. ``due_on``: when dues are due if the tariff's ``document`` names no day."""
+
+    document: engine.Tariff
+    year: int
+    due_on: date
+
+
+def plan_bill(  # noqa: PLR0913 - all that a bill depends on
+    terms: YearTerms, payer: engine.Payer, kind: str, computation: Computation, *, tax: MemberTax, issued_on: date
+) -> Bill:
+    """Return the bill for a member's dues or its joining fee, with its tax, instalments and discounts."""
+    document = terms.document
+    year = terms.year
+    draft = draft_invoice(kind, payer.member_id, year, computation, document.currency)
+    if kind != DUES:
+        return bill_in_one_part(with_tax(draft, tax), issued_on)
+    if document.is_yearly:
+        draft = with_tax(draft, tax)
+        parts = engine.instalments_of(document, draft.amount_minor, year) or [(terms.due_on, draft.amount_minor)]
+        draft = replace(draft, offers=engine.offers_of(document, draft.amount_minor, year, issued_on))
+    else:
+        periods = engine.periods_of(document, payer, year)
+        net_parts = engine.instalments_of(document, draft.amount_minor, year, periods)
+        # The tax is rounded for each period, so that a standing order for the same amount pays every one.
+        parts = [(day, minor + tax_on(minor, tax.rate)) for day, minor in net_parts]
+        gross_minor = sum(minor for _day, minor in parts)
+        draft = _with_tax_of(draft, tax, gross_minor - draft.amount_minor)
+    return Bill(draft, not_before(parts, time_to_pay(issued_on)))
 
 
 def time_to_pay(issued_on: date) -> date:
@@ -94,6 +119,33 @@ def corrected_parts(parts: Parts, amount_minor: int, today: date, *, earned_mino
     kept_minor = old_minor - earned_minor
     increase = not_before(_in_proportion(parts, amount_minor - kept_minor), time_to_pay(today))
     return not_before([*_in_proportion(parts, kept_minor), *increase], date.min)
+
+
+def corrected_periods(parts: Parts, by_tariff: Parts, today: date) -> Parts:
+    """Return the instalments of an invoice for periods whose amount changes. Nothing becomes overdue that was not.
+
+    They become those ``by_tariff``, so that a leaver loses the last ones. But by no day is more asked than the old
+    ``parts`` asked by then, except for an increase, which gets time to pay.
+    """
+    wanted = not_before(by_tariff, min(day for day, _minor in parts))
+    days = sorted({day for day, _minor in [*parts, *wanted]})
+    kept: list[tuple[date, int]] = []
+    kept_minor = 0
+    for day in days:
+        due_by_then = min(_sum_due_by(parts, day), _sum_due_by(wanted, day))
+        kept.append((day, due_by_then - kept_minor))
+        kept_minor = due_by_then
+    increase_minor = _sum_due_by(wanted, date.max) - kept_minor
+    if not increase_minor:
+        return not_before(kept, date.min)
+    asked_before = dict(parts)
+    dearer = [(day, max(0, minor - asked_before.get(day, 0))) for day, minor in wanted]
+    increase = not_before(_in_proportion(dearer, increase_minor), time_to_pay(today))
+    return not_before([*kept, *increase], date.min)
+
+
+def _sum_due_by(parts: Parts, last_day: date) -> int:
+    return sum(minor for day, minor in parts if day <= last_day)
 
 
 def _in_proportion(parts: Parts, amount_minor: int) -> Parts:

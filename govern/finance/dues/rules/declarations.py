@@ -97,8 +97,13 @@ def sum_to_defer(asked_minor: int, percent: int, amount_minor: int) -> int:
     return min(asked_minor, granted_minor)
 
 
-def apply_reliefs(amount_minor: int, granted: Sequence[GrantedRelief], currency: str) -> tuple[int, list[Line]]:
-    """Return what remains of the dues after each relief in turn, and for each a line that the invoice prints."""
+def apply_reliefs(
+    amount_minor: int, granted: Sequence[GrantedRelief], currency: str, periods: int = 1
+) -> tuple[int, list[Line]]:
+    """Return what remains of the dues after each relief in turn, and for each a line that the invoice prints.
+
+    A percentage is rounded for one of the ``periods`` that the dues are for, so that all of them cost the same.
+    """
     lines = []
     for relief in granted:
         why = {"reason": relief.reason, "by": relief.approved_by}
@@ -109,7 +114,7 @@ def apply_reliefs(amount_minor: int, granted: Sequence[GrantedRelief], currency:
             taken_off = amount_minor
             text = _("Nothing to pay: %(reason)s, approved by %(by)s", **why)
         else:
-            share_minor = round_half_up(Fraction(amount_minor * relief.percent, 100))
+            share_minor = periods * round_half_up(Fraction(amount_minor * relief.percent, 100 * periods))
             taken_off = min(amount_minor, relief.amount_minor or share_minor)
             size: str | Money = Money(relief.amount_minor, currency)
             if relief.percent:

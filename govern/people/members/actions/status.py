@@ -98,6 +98,8 @@ def move_member(  # noqa: PLR0913 - the facts of a change of status
     elif is_returning:
         end_before_return(actor, lost_appointments, on)
     _follow_change(actor, member, on)
+    if is_leaving or is_returning:
+        signals.departure_changed.send(actor, member.id, on)
     if to in {MemberStatus.SUSPENDED, MemberStatus.EXCLUDED}:
         signals.sanctioned.send(change)
 

@@ -17,9 +17,14 @@ def list_payers(year: int) -> Sequence[Row[Any]]:
     """Return the members that owe dues for ``year``, with the facts from which those are computed, by code.
 
     Columns: id, code, name, category_id, category, joined_on, start_up, units (None when none were declared),
-    category_code, unit, left_on, public_body, country, kind (its class at the end of the year, None without one).
+    category_code, unit, status, left_on, public_body, country, kind (its class at the end of the year, or None).
     """
-    return db.session.execute(_payers(year).where(belongs_in(year)).order_by(Member.code)).all()
+    return list_payers_where(year, belongs_in(year))
+
+
+def list_payers_where(year: int, condition: ColumnElement[bool]) -> Sequence[Row[Any]]:
+    """Return the columns of ``list_payers`` for the members that meet a condition, by code."""
+    return db.session.execute(_payers(year).where(condition).order_by(Member.code)).all()
 
 
 def belongs_in(year: int) -> ColumnElement[bool]:
@@ -63,6 +68,7 @@ def _payers(year: int) -> Any:
             UnitReport.units,
             Category.code.label("category_code"),
             Category.unit.label("unit"),
+            Member.status,
             Member.left_on,
             Member.public_body,
             Member.country,

@@ -95,7 +95,7 @@ def show(member: Card) -> Response:
         if sees_money:
             invoices = dues.list_invoices(reader, member_id)
             payments = dues.list_payments(reader, member_id)
-    has_joining_invoice = any(invoice.kind == "joining" for invoice in invoices)
+    is_billed = any(invoice.live and invoice.kind in ("dues", "joining") for invoice in invoices)
     # Appointments that still wait for a consent concern only the member itself and the secretariat.
     representatives = list_representatives(member_id, today, awaited=is_own or manages)
     return page(
@@ -105,7 +105,7 @@ def show(member: Card) -> Response:
         today=today,
         standing=standing,
         invoices=invoices,
-        asks_first_dues=_is_new(member.member, today) and not has_joining_invoice,
+        asks_first_dues=_is_new(member.member, today) and not is_billed,
         payments=payments,
         sees_money=sees_money,
         sees_reasons=may_see_reasons(reader, member_id),

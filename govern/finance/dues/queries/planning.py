@@ -1,0 +1,46 @@
+"""The bills that members get for a year. Whatever issues dues or a joining fee for the first time asks here."""
+
+from collections.abc import Collection, Sequence
+from datetime import date
+
+from govern.finance.dues.models import Assessment
+from govern.finance.dues.queries.calculating import due_day_of, list_assessed
+from govern.finance.dues.queries.tariffs import engine_of, sharing_with, tariff_of_year
+from govern.finance.dues.rules.assessment import Computation, compute_joining_fee
+from govern.finance.dues.rules.billing import Bill, YearTerms, plan_bill
+from govern.finance.invoices.queries.papers import sender_on
+from govern.finance.invoices.queries.taxes import taxes_of
+from govern.finance.invoices.rules.claims import DUES, JOINING, lines_of
+
+
+def plan_bills(
+    year: int,
+    assessments: Sequence[Assessment],
+    *,
+    dues_for: Collection[int],
+    joining_for: Collection[int],
+    issued_on: date,
+) -> list[Bill]:
+    """Return the bills of these assessed members, each one's dues before its joining fee. None is for nothing.
+
+    ``dues_for`` and ``joining_for`` are the ids of those among them that are to be asked for each.
+    """
+    tariff = tariff_of_year(year)
+    document = engine_of(tariff)
+    terms = YearTerms(document, year, due_day_of(tariff, document, year))
+    payers = list_assessed(assessments, year)
+    sharing = sharing_with(document, payers, year) if joining_for else []
+    taxes = taxes_of([payer.member_id for payer in payers], sender_on(issued_on))
+    bills = []
+    for assessment, payer in zip(assessments, payers, strict=True):
+        charges = {}
+        if payer.member_id in dues_for:
+            charges[DUES] = Computation(tuple(lines_of(assessment.computation)), assessment.amount_minor)
+        if payer.member_id in joining_for:
+            charges[JOINING] = compute_joining_fee(document, payer, year, sharing)
+        for kind, computation in charges.items():
+            if computation.amount_minor:
+                bills.append(
+                    plan_bill(terms, payer, kind, computation, tax=taxes[payer.member_id], issued_on=issued_on)
+                )
+    return bills
