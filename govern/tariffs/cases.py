@@ -124,7 +124,7 @@ def case_of(tariff: Tariff, payer: Payer, year: int, on: date | None = None) -> 
         share = ONE
     elif not tariff.is_yearly:
         share = ONE
-        periods = periods_between(tariff, year, pays_from, payer.left_on)
+        periods = periods_between(tariff, year, payer.returned_on or pays_from, payer.left_on)
     else:
         missed_before = 1 - first_share(tariff, proration_on_joining, year, pays_from)
         missed_after = 1 - left_share(tariff, proration, year, payer.left_on)

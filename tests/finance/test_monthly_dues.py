@@ -108,6 +108,16 @@ def test_who_is_out_from_1_july_pays_six_months_and_home_says_so_at_once(cluster
         assert open_parts(2) == expected
 
 
+def test_who_comes_back_pays_from_the_month_of_its_return(cluster):
+    leave(2, date(2026, 12, 1))
+    bill_year(cluster, **monthly(300))
+    with on_day(date(2027, 10, 1)):
+        move_member(SYSTEM, get_member(2), MemberStatus.ACTIVE, on=date(2027, 10, 1), reason="It is back")
+        db.session.commit()
+        send_bills(cluster.secretary.client())
+        assert open_parts(2) == [(date(2027, 10, 31), 300_00), *months(11, 12, 300_00)]
+
+
 def test_home_is_quiet_again_when_a_leaver_stays(cluster):
     bill_year(cluster, **monthly(300))
     with on_day(date(2027, 5, 3)):

@@ -130,6 +130,7 @@ def _payer(row: Any, declared: dict[str, str]) -> engine.Payer:
         founded_on=found_day(declared.get("founded", "")),
         facts={"country": row.country, **flags, **units, **declared},
         member_id=row.id,
+        returned_on=row.returned_on,
     )
 
 
