@@ -49,7 +49,7 @@ from govern.finance.dunning.queries import list_cases
 from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.invoices.handlers.papers import list_copies
 from govern.finance.invoices.models import Invoice
-from govern.finance.invoices.queries.invoices import never_cancelled
+from govern.finance.invoices.queries.invoices import list_current_instalments, never_cancelled
 from govern.finance.invoices.rules.claims import NOTES
 from govern.finance.invoices.rules.references import reference_of
 from govern.finance.ledger.actions.periods import close_period
@@ -60,7 +60,7 @@ from govern.finance.ledger.rules.chart import BANK, PREPAYMENTS, RECEIVABLES, WR
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.texts import in_fours
-from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.models import Appointment
 from govern.people.members.actions.mergers import merge_member
 from govern.people.members.actions.register import report_units
 from govern.people.members.actions.status import move_member
@@ -77,8 +77,6 @@ from tests.support.bookings import book_members, book_return, confirm_entry, reo
 from tests.support.dues import OTHER, SENDER, STAFF, on_day
 from tests.support.mailbox import Mailbox
 from tests.support.payers import without_printing
-
-STEPS = 75
 
 
 class Model:
@@ -97,6 +95,9 @@ class Model:
 
 class Life:
     """Each step does one thing that people do, and tells the model what that means."""
+
+    steps = 75
+    about_bills = ("pay_by_name", "pay_short", "readdress", "bill_next_year", "correct_scale", "correct_bills")
 
     def __init__(self, seed):
         self.chance, self.day = Random(seed), date(2026, 11, 20)  # noqa: S311 - the same life in every run
@@ -120,6 +121,15 @@ class Life:
         set_billing(SYSTEM, SENDER, from_day=date(2026, 1, 1))
         for one in self.members[:2]:
             add_mandate(SYSTEM, one, scheme=Scheme.CORE, iban=SENDER.iban, holder="", signed_on=self.day)
+        self.contacts = {}
+        self.addresses = {}
+        for one in self.members:
+            self.appoint_contact(one)
+
+    def appoint_contact(self, member):
+        person = factories.delegate(member, role=Role.DUES_CONTACT)
+        self.contacts[member.id] = person.id
+        self.addresses[member.id] = person.email
 
     @property
     def members(self):
@@ -461,6 +471,70 @@ class Life:
         close_period(SYSTEM, name="Last year", last_on=date(self.day.year - 1, 12, 31), today=self.day)
 
 
+class MonthlyLife(Life):
+    """The same in 2027, whose dues are by the month, while members join and leave."""
+
+    steps = 48
+    about_bills = ("pay_month", "readdress", "join", "leave_soon", "correct_scale", "correct_bills")
+
+    def __init__(self, seed):
+        super().__init__(seed)
+        self.day = date(2027, 1, 15)
+        with on_day(self.day):
+            self.adopt(130_01)
+            self.model.own.update(self.bill_next_year(None))
+
+    def adopt(self, minor):
+        rules = [{"components": [f"{minor // 100}.{minor % 100:02}"]}]
+        document = {"format": "govern-tariff/1", "period": "month", "due": "01-10", "rules": rules}
+        adopt_document(SYSTEM, json.dumps(document), from_year=2027, adopted_by="A vote")
+        self.monthly_minor = minor
+
+    def dues_of(self, member_id):
+        return self.monthly_minor * len(self.months_of(member_id))
+
+    def months_of(self, member_id):
+        """Those on whose last day it had joined, and on whose first day it had not left."""
+        member = db.session.get(Member, member_id)
+        joined = (member.joined_on.year, member.joined_on.month)
+        begun = [month for month in range(1, 13) if joined <= (2027, month)]
+        return [month for month in begun if date(2027, month, 1) < (member.left_on or date.max)]
+
+    def bill_next_year(self, _member):
+        open_year(SYSTEM, 2027)
+        invoices = issue_invoices(SYSTEM, 2027, issued_on=self.day)
+        for invoice in invoices:
+            *_first, last = list_current_instalments(invoice)
+            assert last.amount_minor == self.monthly_minor
+        return {invoice.member_id: self.dues_of(invoice.member_id) for invoice in invoices}
+
+    def join(self, member):
+        self.appoint_contact(factories.member(member.category, joined_on=self.day))
+        return self.bill_next_year(member)
+
+    def leave_soon(self, member):
+        on = date(2027, self.chance.randint(self.day.month + 1, 12), self.chance.choice([1, 2]))
+        move_member(SYSTEM, member, MemberStatus.RESIGNED, on=on, reason="Letter", notice_on=date(2026, 1, 1))
+        return self.correct_bills(member)
+
+    def correct_scale(self, _member):
+        self.adopt(self.chance.choice([13_00, 99_99, 150_00]))
+
+    def correct_bills(self, _member):
+        """Nothing becomes overdue that was not."""
+        before = list_standing(self.day)
+        chosen = [one for one in list_differences(2027) if one.is_plain][:2]
+        correct_together(SYSTEM, 2027, {one.fingerprint for one in chosen}, reason="Left, or mistyped")
+        for key, after in list_standing(self.day).items():
+            assert after.overdue_minor <= before[key].overdue_minor
+        return {one.invoice.member_id: self.dues_of(one.invoice.member_id) - one.billed_minor for one in chosen}
+
+    def pay_month(self, member):
+        record_payment(SYSTEM, member, received_on=self.day, amount_minor=self.monthly_minor)
+        self.note_payment(member.id)
+        return {member.id: -self.monthly_minor}
+
+
 DEEDS = [
     "charge",
     "charge",
@@ -509,7 +583,6 @@ DEEDS = [
     "leave",
     "close_year",
 ]
-ABOUT_BILLS = ["pay_by_name", "pay_short", "readdress", "bill_next_year", "correct_scale", "correct_bills"]
 REOPENING = {"take_payment_back", "take_credit_back", "come_back"}
 """These can undo a payment by name, or raise the invoice that it paid."""
 
@@ -576,8 +649,9 @@ def euros(minor):
     return f"EUR {minor // 100:,}.{minor % 100:02}"
 
 
-def compare_mails(life, addresses):
+def compare_mails(life):
     """Whom the step concerns got one notice with the model's balance, and no email asks for more than is open."""
+    addresses = life.addresses
     notices = life.mailbox.take("account-notice")
     assert sorted(mail.to for mail in notices) == sorted(addresses[key] for key in life.told)
     members = {address: key for key, address in addresses.items()}
@@ -624,12 +698,12 @@ def note_new_papers(life):
         life.tells(note.member_id)
 
 
-def compare_pages(app, life, contacts):
+def compare_pages(app, life):
     key = life.chance.choice([one.id for one in life.members if one.left_on is None] or [None])
     if key is not None:
         minor = standing_of(key, life.day).next_minor
         asked = [f"{minor // 100:,}.{minor % 100:02}"] if minor else []
-        client = app.test_client().as_user(contacts[key], f"member:{key}")
+        client = app.test_client().as_user(life.contacts[key], f"member:{key}")
         assert (
             re.findall(r"(?:Pay|We will collect) EUR\s([\d,.]+\d)(?: by direct debit)?<", client.get("/").text) == asked
         )
@@ -638,23 +712,23 @@ def compare_pages(app, life, contacts):
 
 
 @pytest.mark.parametrize(
-    ("engine_name", "seed"),
+    ("engine_name", "kind", "seed"),
     [
-        ("sqlite", 0),
-        pytest.param("sqlite", 1, marks=pytest.mark.sweep),
-        pytest.param("postgresql", 2, marks=pytest.mark.sweep),
+        ("sqlite", Life, 0),
+        ("sqlite", MonthlyLife, 0),
+        pytest.param("sqlite", Life, 1, marks=pytest.mark.sweep),
+        pytest.param("postgresql", Life, 2, marks=pytest.mark.sweep),
+        pytest.param("postgresql", MonthlyLife, 1, marks=pytest.mark.sweep),
     ],
 )
 @pytest.mark.slow
-def test_everything_names_the_same_sum_after_every_step(app, at_d, seed, monkeypatch):
+def test_everything_names_the_same_sum_after_every_step(app, at_d, kind, seed, monkeypatch):
     without_printing(monkeypatch)
-    life, done = Life(seed), Counter()
-    contacts = {one.id: factories.delegate(one, role=Role.DUES_CONTACT).id for one in life.members}
-    addresses = {key: db.session.get(User, person).email for key, person in contacts.items()}
+    life, done = kind(seed), Counter()
     note_new_papers(life)
-    for step in range(STEPS):
+    for step in range(life.steps):
         life.day += timedelta(days=life.chance.choice([0, 0, 1, 3, 12]))
-        deed = life.chance.choice(ABOUT_BILLS if step % 3 == 0 else DEEDS)
+        deed = life.chance.choice(life.about_bills if step % 3 == 0 else DEEDS)
         life.told = []
         life.told_of = life.day
         with on_day(life.day):
@@ -672,8 +746,8 @@ def test_everything_names_the_same_sum_after_every_step(app, at_d, seed, monkeyp
             compare_past(life)
             compare_totals(life)
             note_new_papers(life)
-            compare_mails(life, addresses)
-            compare_pages(app, life, contacts)
+            compare_mails(life)
+            compare_pages(app, life)
     with on_day(life.day):
         get_cluster().locale = "pt_PT"
         set_billing(SYSTEM, replace(SENDER, seller="Renamed"), from_day=date(2026, 1, 1))
@@ -682,5 +756,6 @@ def test_everything_names_the_same_sum_after_every_step(app, at_d, seed, monkeyp
             fault for check in checks.receivers() if "finance" in check.__module__ for fault in check().faults
         ] == []
     assert len(done) >= 10
-    assert len(done.keys() & set(ABOUT_BILLS)) >= 5
+    assert len(done.keys() & set(life.about_bills)) >= 5
+    assert kind is Life or {"join", "leave_soon"} <= done.keys()
     assert life.day.year == 2027
