@@ -161,6 +161,12 @@ def test_home_lists_a_bill_until_it_has_gone_by_email_or_by_post(clerk):
     assert "/dues/unsent" not in to_do(clerk.get("/"))
 
 
+def test_the_year_lists_both_bills_of_a_new_member_without_an_address(clerk):
+    admit(email="")
+    send_bills(clerk)
+    assert figures_in(clerk.get(YEAR), "post") == ["2027-0013", "2027-0014"]
+
+
 def test_the_year_asks_for_the_date_of_a_latecomer_before_it_bills_it_in_full(clerk):
     add(joined_on=None)
     assert leads_to(clerk.get(YEAR), "/members/13/edit", within="newcomers")

@@ -66,6 +66,7 @@ def test_the_tax_is_rounded_for_each_month_and_the_votes_go_by_the_year(cluster)
         assert open_parts(1) == first_bill(966_71)
     invoice = db.session.scalars(select(Invoice).filter_by(member_id=1)).one()
     assert (invoice.amount_minor, invoice.tax_minor) == (11600_52, 1600_08)
+    assert "rounded" in invoice.computation
     assert weights(2027)[1] == 3
 
 

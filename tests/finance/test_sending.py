@@ -12,7 +12,7 @@ from govern.extensions import Model, db
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.sending import send_invoice, send_invoices
 from govern.finance.dues.queries.invoices import list_unsent
-from govern.finance.dues.queries.years import get_year
+from govern.finance.dues.queries.unsent import list_unreached
 from govern.finance.invoices.models import Invoice
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
@@ -20,6 +20,7 @@ from govern.people.accounts.actions.erasure import confirm_erasure, request_eras
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.privacy import collect
 from govern.people.members.models import Member
+from govern.services.cluster.queries import today_here
 from govern.services.jobs.actions.queue import run_chains
 from govern.services.notifications.actions.sending import send_due
 from govern.services.notifications.models import Mail
@@ -48,7 +49,9 @@ def test_open_invoices_are_sent_once_to_whom_bills_go(keys):
     (mail,) = mails()
     assert (mail.user_id, mail.subject) == (keys["contact"], "Invoice 2026-0004: EUR 1,560.00")
     assert "/dues/invoices/4" in mail.text
-    assert [(row.invoice_number, row.name) for row in get_year(2026).unreached] == [("2026-0002", second.name)]
+    assert [(invoice.number, name) for invoice, name in list_unreached(2026, today_here())] == [
+        ("2026-0002", second.name)
+    ]
     invoice = db.session.scalar(select(Invoice).where(Invoice.number == "2026-0002"))
     with pytest.raises(RuleBrokenError, match="no email address"):
         send_invoice(SYSTEM, invoice, on=TODAY)
@@ -59,7 +62,7 @@ def test_the_address_of_the_organisation_serves_where_nobody_is_appointed(keys):
     invoice = db.session.scalar(select(Invoice).where(Invoice.number == "2026-0002"))
     assert send_invoice(SYSTEM, invoice, on=TODAY).sent_to == "pay@spa.example, info@spa.example"
     assert [mail.to for mail in mails()] == ["pay@spa.example", "info@spa.example"]
-    assert get_year(2026).unreached == []
+    assert list_unreached(2026, today_here()) == []
 
 
 def test_the_bill_names_an_address_that_refused_it_until_it_is_sent_again(app, keys, at_d):

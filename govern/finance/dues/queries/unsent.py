@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from datetime import date
 
-from sqlalchemy import Row, func, select
+from sqlalchemy import ColumnElement, Row, func, select
 
 from govern.extensions import db
 from govern.finance.dues.queries.invoices import is_to_send
@@ -16,10 +16,16 @@ _delivered = select(InvoiceSending.invoice_id).where((InvoiceSending.sent_to != 
 IS_UNDELIVERED = Invoice.kind.not_in([OPENING, *NOTES]) & Invoice.id.not_in(_delivered) & never_cancelled()
 
 
-def list_undelivered(on: date) -> Sequence[Row[Invoice, str]]:
+def list_undelivered(on: date, *only: ColumnElement[bool]) -> Sequence[Row[Invoice, str]]:
     """Return the invoices that have yet to reach their members, each with its member's name."""
     statement = select(Invoice, Member.name).join(Member, Member.id == Invoice.member_id)
-    return db.session.execute(statement.where(IS_UNDELIVERED, is_to_send(on)).order_by(Invoice.id)).all()
+    return db.session.execute(statement.where(IS_UNDELIVERED, is_to_send(on), *only).order_by(Invoice.id)).all()
+
+
+def list_unreached(year: int, on: date) -> Sequence[Row[Invoice, str]]:
+    """Return those of a fiscal year that were to be emailed, and had no address to go to."""
+    was_tried = Invoice.id.in_(select(InvoiceSending.invoice_id))
+    return list_undelivered(on, Invoice.fiscal_year == year, was_tried)
 
 
 def count_undelivered(on: date) -> int:

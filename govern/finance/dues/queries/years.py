@@ -195,11 +195,6 @@ class FiscalYear:
         return [row for row in self.done if row.is_to_send and not row.sent]
 
     @property
-    def unreached(self) -> list[Any]:
-        """Those whose invoice is to be sent and had nobody to go to."""
-        return [row for row in self.done if row.is_to_send and row.sent and not row.reached]
-
-    @property
     def done_minor(self) -> int:
         return sum(row.Assessment.amount_minor for row in self.done)
 

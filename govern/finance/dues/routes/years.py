@@ -27,6 +27,7 @@ from govern.finance.dues.queries.tariff_corrections import list_corrected_years
 from govern.finance.dues.queries.tariff_wording import words_of
 from govern.finance.dues.queries.tariffs import find_tariff, list_tariffs
 from govern.finance.dues.queries.unbilled import first_unbilled, may_be_billed_earlier
+from govern.finance.dues.queries.unsent import list_unreached
 from govern.finance.dues.queries.years import FiscalYear, Missing, get_year, list_no_longer_billed
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger, may_read_tariffs
@@ -114,6 +115,7 @@ def year_page(fiscal_year: FiscalYear, form: FlaskForm, figures: FlaskForm | Non
         unclear=list_unclear_amounts(fiscal_year.year) if fiscal_year.done else [],
         no_longer_billed=list_no_longer_billed(fiscal_year.year) if fiscal_year.waiting else [],
         by_post=_list_by_post(fiscal_year),
+        unreached=list_unreached(fiscal_year.year, today_here()) if fiscal_year.done else [],
         sender=sender,
         exempt=_list_exempt(fiscal_year, sender),
         # The page warns of names with letters that no installed font has.

@@ -8,7 +8,7 @@ from fractions import Fraction
 from govern import tariffs as engine
 from govern.finance.dues.rules.assessment import Computation
 from govern.finance.dues.rules.standing import DAYS_TO_PAY
-from govern.finance.invoices.rules.claims import DUES, InvoiceDraft, Parts, parts_left
+from govern.finance.invoices.rules.claims import DUES, InvoiceDraft, Line, Parts, parts_left
 from govern.finance.invoices.rules.tax import MemberTax, tax_on
 from govern.finance.ledger.rules.booking_texts import compose_text
 from govern.kernel.canonical import digest
@@ -89,8 +89,11 @@ def plan_bill(  # noqa: PLR0913 - all that a bill depends on
         net_parts = engine.instalments_of(document, draft.amount_minor, year, periods)
         # The tax is rounded for each period, so that a standing order for the same amount pays every one.
         parts = [(day, minor + tax_on(minor, tax.rate)) for day, minor in net_parts]
-        gross_minor = sum(minor for _day, minor in parts)
-        draft = _with_tax_of(draft, tax, gross_minor - draft.amount_minor)
+        tax_minor = sum(minor for _day, minor in parts) - draft.amount_minor
+        if tax_minor != tax_on(draft.amount_minor, tax.rate):
+            why = Line(_("The tax is rounded for each period."), None)
+            draft = replace(draft, lines=[*draft.lines, why])
+        draft = _with_tax_of(draft, tax, tax_minor)
     return Bill(draft, not_before(parts, time_to_pay(issued_on)))
 
 
