@@ -132,7 +132,7 @@ def test_after_the_last_reminder_the_secretariat_reads_what_it_can_do(app, late)
     send()
     shown = app.test_client().as_user(staff, "staff").get("/reminders/").text
     assert "Fri 20 Nov 2026" in text_in(shown, "others")
-    assert leads_to(shown, "/dues/statements/1/write-off", "others")
+    assert leads_to(shown, "/dues/statements/1/reduce", "others")
     assert f'<a href="/members/{key}">agree on instalments</a>' in shown
 
 

@@ -207,7 +207,7 @@ def test_a_relief_that_comes_late_names_the_invoice_it_is_not_on(app, keys):
         other.post(f"/dues/reliefs/{made}/approve")
         told = other.get("/dues/reliefs").text
     assert figures(flashed(told, "warn")) == ["2026-0002"]
-    assert leads_to(told, f"/dues/invoices/{keys['invoice']}/cancel")
+    assert leads_to(told, f"/dues/invoices/{keys['invoice']}/correct")
     assert leads_to(other.get("/dues/reliefs"), f"/dues/invoices/{keys['invoice']}", "reliefs"), "also later"
     with clock.frozen_at(datetime(2026, 11, 22, 9, tzinfo=UTC)):
         cancel_invoice(SYSTEM, get_invoice(keys["invoice"]), reason="Relief", on=date(2026, 11, 22))

@@ -14,6 +14,7 @@ from govern.finance.dues.rules.naming import OpenPart
 from govern.finance.invoices.rules.references import reference_of
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules.chart import BANK, BANK_CHARGES, TAX_WITHHELD
+from tests.support import factories
 from tests.support.bookings import save, shown_values
 from tests.support.dues import OTHER, set_small_amount
 from tests.support.office import correction_of
@@ -68,6 +69,7 @@ def test_a_fee_stays_when_the_day_is_corrected_and_goes_when_the_payment_comes_b
 
 @pytest.mark.parametrize("pay", [type_short, import_short])
 def test_a_larger_fee_waits_for_a_second_person(office, pay):
+    factories.staff("Olga Other")
     pay(office, 1539, "fee")
     assert outcome(office) == (21, 0, 0)
     assert "second person" in flashed(office.get("/dues/reliefs"), "warn")

@@ -12,7 +12,7 @@ from govern.finance.dues.models import Relief
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.asking import ask_account
 from govern.finance.dues.queries.declarations import get_draft
-from govern.finance.dues.queries.small_amount import find_small_amount, most_to_write_off_alone
+from govern.finance.dues.queries.small_amount import find_small_amount, small_amount_left
 from govern.finance.dues.queries.tariff_wording import text_of_draft
 from govern.finance.dues.queries.totals import open_figures
 from govern.finance.dunning.actions.exclusions import propose_exclusions
@@ -26,7 +26,7 @@ from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import today_here
 from tests.support import factories
 from tests.support.bookings import save, shown_values
-from tests.support.dues import STAFF, set_small_amount
+from tests.support.dues import set_small_amount
 from tests.support.pages import text_in
 from tests.support.payers import secretariat
 
@@ -68,13 +68,14 @@ def test_old_small_change_does_not_make_a_new_debt_very_late(office):
 
 def test_one_person_writes_off_that_much_a_year_and_never_for_her_own_member(office):
     set_small_amount(20_00)
+    factories.staff("Olga Other")
     secretary = db.session.scalars(select(User).filter_by(name="Petra Lund")).one()
     factories.appointment(secretary, Capacity.MEMBER, Role.DELEGATE, member_id=2)
     for member_id, amount in [(1, "15"), (1, "6"), (1, "5"), (2, "1")]:
         office.save(f"/dues/statements/{member_id}/write-off", amount=amount, reason="Small change")
     assert office.owed()[:2] == [1540, 1560]
     assert db.session.scalars(select(Relief.amount_minor).order_by(Relief.id)).all() == [6_00, 1_00]
-    assert [most_to_write_off_alone(STAFF, 1, year) for year in (2026, 2027)] == [0, 20_00]
+    assert [small_amount_left([1], year) for year in (2026, 2027)] == [0, 20_00]
     assert office.faults() == []
 
 

@@ -251,9 +251,9 @@ THINGS = {
         "/dues/reliefs",
         Way("/dues/reliefs/{id}/refuse"),
     ),
-    "dues.write_off": Thing(
+    "dues.reduce": Thing(
         "relief",
-        Way("/dues/statements/11/write-off", amount="5", reason=TYPO),
+        Way("/dues/statements/11/reduce", cause="write_off", amount="5", reason=TYPO),
         "/dues/reliefs",
         Way("/dues/reliefs/{id}/refuse"),
     ),

@@ -10,6 +10,7 @@ from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.declarations import DeclarationState, ReliefKind, RequestState
+from govern.finance.dues.rules.reductions import Cause
 from govern.finance.invoices.models import Instalment, Invoice
 from govern.kernel.messages import packed, unpacked
 from govern.people.members.models import Member
@@ -492,6 +493,43 @@ class Relief(Model):
     refused_at: Mapped[datetime | None] = mapped_column(Instant)
 
     member: Mapped[Member] = relationship()
+
+
+@certified()
+class ReductionRequest(Model):
+    """Why a relief of kind write-off is asked for, and of which bill. Those of releases up to 0.5.0 have no row.
+
+    ``was_due``: all of the amount had fallen due when it was asked for.
+    """
+
+    __tablename__ = "reduction_request"
+
+    relief_id: Mapped[int] = mapped_column(ForeignKey("relief.id"), primary_key=True, autoincrement=False)
+    cause: Mapped[Cause] = mapped_column(choice_type(Cause))
+    invoice_id: Mapped[int | None] = mapped_column(ForeignKey("invoice.id"))
+    was_due: Mapped[bool]
+
+
+@certified()
+class ForgivenAlone(Model):
+    """An entry by which one person lowered a member's debt, with what was true on that day.
+
+    ``restored_vote`` and ``is_own_member`` are None for entries of releases up to 0.5.0. ``relief_id``: the request
+    that nobody was left to answer.
+    """
+
+    __tablename__ = "forgiven_alone"
+
+    entry_id: Mapped[int] = mapped_column(ForeignKey("entry.id"), primary_key=True, autoincrement=False)
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"), index=True)
+    cause: Mapped[Cause] = mapped_column(choice_type(Cause))
+    on: Mapped[date]
+    amount_minor: Mapped[int] = mapped_column(BigInteger)
+    reason: Mapped[str]
+    forgiven_by: Mapped[str]
+    restored_vote: Mapped[bool | None]
+    is_own_member: Mapped[bool | None]
+    relief_id: Mapped[int | None] = mapped_column(ForeignKey("relief.id"))
 
 
 @certified()

@@ -1,4 +1,4 @@
-"""Giving up money takes two people: reliefs, payment plans, write-offs, and the small amount."""
+"""What takes two people in dues: reliefs, payment plans, larger reductions, and the small amount."""
 
 from collections.abc import Iterable, Mapping
 
@@ -9,7 +9,7 @@ from govern.extensions import db
 from govern.finance.dues.models import Relief, SmallAmount, TariffCorrection, TariffDraft
 from govern.finance.dues.queries.small_amount import IS_REQUESTED, find_requested_amount
 from govern.finance.dues.rules.declarations import ReliefKind
-from govern.kernel.actor import STAFF_ROLES, Role
+from govern.kernel.actor import STAFF_ROLES, Actor, Role
 from govern.kernel.currency import Money
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
@@ -43,10 +43,35 @@ def _find_conflicted(
     relief: Relief, members_by_user: Mapping[int, frozenset[int]], answerers: Answerers
 ) -> frozenset[int]:
     """Return those who act for the member. Where not even a stand-in could agree, they may, after a warning."""
-    conflicted = frozenset(user_id for user_id, members in members_by_user.items() if relief.member_id in members)
+    conflicted = _find_acting_for(relief.member_id, members_by_user)
     if conflicted and answerers.list_for(_describe(relief, conflicted)):
         return conflicted
     return frozenset()
+
+
+def has_second_person(actor: Actor, member_id: int, *, impartial: bool = False) -> bool:
+    """Return whether anybody could agree if this person asked to reduce the member's debt.
+
+    With ``impartial``, those who act for the member do not count.
+    """
+    conflicted: frozenset[int] = frozenset()
+    if impartial:
+        conflicted = _find_acting_for(member_id, list_members_of_answerers(RELIEF))
+    request = OpenRequest(
+        RELIEF,
+        headline="",
+        link=link_to("dues.reliefs"),
+        asked_by_id=actor.user_id,
+        asked_by=actor.name,
+        conflicted_ids=conflicted,
+        key=0,  # it has no row yet, but will have one, so that somebody can stand in
+        about_member_id=member_id,
+    )
+    return bool(Answerers().list_for(request))
+
+
+def _find_acting_for(member_id: int, members_by_user: Mapping[int, frozenset[int]]) -> frozenset[int]:
+    return frozenset(user_id for user_id, members in members_by_user.items() if member_id in members)
 
 
 def _describe(relief: Relief, conflicted: frozenset[int]) -> OpenRequest:

@@ -22,6 +22,7 @@ from govern.finance.dues.routes.replacements import warn_of_differences
 from govern.finance.dues.routes.small_amount import ask_about_small_amount
 from govern.finance.dues.routes.tariff_corrections import ask_about_correction
 from govern.finance.dues.second_person import RELIEF, SMALL_AMOUNT, TARIFF_CORRECTION
+from govern.finance.dues.waiting import WAITING_REDUCTIONS
 from govern.finance.ledger.signals import entry_proof, income_years
 from govern.pending import pending_items, rare_items
 from govern.people.accounts.routes.stand_in import allow_stand_ins
@@ -56,5 +57,6 @@ def register(app: Flask) -> None:
     rare_items.fill(app, {"dues_request": MEMBERS_REQUESTS})
     add_request_kinds(app, RELIEF)
     allow_stand_ins(app, RELIEF, ask_about_relief)
+    rare_items.fill(app, {"waiting_reduction": WAITING_REDUCTIONS})
     add_request_kinds(app, SMALL_AMOUNT)
     allow_stand_ins(app, SMALL_AMOUNT, ask_about_small_amount)

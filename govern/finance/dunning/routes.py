@@ -8,6 +8,7 @@ from flask_login import current_user
 from werkzeug.wrappers import Response
 
 from govern.finance.banking.actions.quiet import confirm_quiet
+from govern.finance.dues.queries.reductions import sum_waiting
 from govern.finance.dues.queries.small_amount import find_small_amount
 from govern.finance.dunning import queries
 from govern.finance.dunning.actions import terms as terms_actions
@@ -40,6 +41,7 @@ def index() -> Response:
     return page(
         "dunning/index.html",
         found=found,
+        waiting=sum_waiting(),
         contacts=contacts_of([one.case.member_id for one in found.due], today),
         today=today,
         currency=cluster.currency,

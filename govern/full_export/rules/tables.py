@@ -79,7 +79,7 @@ AREAS = (
         invoice_replacement accountant_number kept_invoice tariff_correction
         open_item member_credit account_movement recovery relief dues_request mandate debit debit_batch reminder
         dunning_terms dunning_text dunning_run dunning_notice dunning_item dunning_letter dunning_override dunning_hold
-        exclusion_proposal earlier_billing named_invoice deduction small_amount""",
+        exclusion_proposal earlier_billing named_invoice deduction small_amount reduction_request forgiven_alone""",
     ),
     Area(
         "bank",

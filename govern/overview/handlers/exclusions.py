@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from govern.finance.dues.queries.reductions import sum_waiting
 from govern.finance.dunning.actions.exclusions import withdraw_exclusions
 from govern.finance.dunning.rules.exclusions import Exclusion
 from govern.kernel.actor import SYSTEM, Actor
@@ -58,6 +59,9 @@ def propose_exclusions(actor: Actor, late: Sequence[Exclusion]) -> None:
     sentences = [_("In arrears for longer than the fee scale allows: %(names)s.", names=_names(subjects[:NAMED]))]
     if len(subjects) > NAMED:
         sentences.append(_("%(number)s more are on the reminders page.", number=len(subjects) - NAMED))
+    waiting = sum_waiting()
+    if names := [payer.name for payer in subjects[:NAMED] if payer.member_id in waiting]:
+        sentences.append(_("First get the answer to the reduction that is waiting for %(names)s.", names=names))
     sentences.append(advice)
     if members and former:
         sentences.append(

@@ -10,6 +10,7 @@ from sqlalchemy import CompoundSelect, select, union
 
 from govern.extensions import db
 from govern.finance.dues.models import AccountMovement, Payment, Tariff
+from govern.finance.dues.queries.reductions import list_forgiven_alone
 from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.rules.sender import Sender
 from govern.finance.ledger.models import Entry
@@ -62,6 +63,8 @@ class AnnualAccounts:
     booked: Sequence[AccountLines]
     opened_later: int
     """The opening balances of bank and cash that stand among the movements of the year."""
+    forgiven_alone: Sequence[Any]
+    """What one person took off members' debts without a second."""
 
 
 def list_budget_lines(year: int, day: date) -> Sequence[Any]:
@@ -121,6 +124,7 @@ def read_annual_accounts(year: int, today: date, result_label: str) -> AnnualAcc
         owed=owed_by_member(last),
         booked=booked,
         opened_later=opened_later,
+        forgiven_alone=list_forgiven_alone(year),
     )
 
 

@@ -7,6 +7,7 @@ from flask_babel import force_locale
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
+from govern.finance.dues.rules.reductions import CAUSE_NAMES
 from govern.finance.ledger.queries.reports import count_lines
 from govern.finance.ledger.rules.access import may_read_books
 from govern.kernel import messages
@@ -44,7 +45,7 @@ def _context(year: int) -> dict[str, Any]:
     with force_locale(language):
         result_label = str(_("Result for %(year)s", year=year))
         annual_accounts = read_annual_accounts(year, today_here(), result_label)
-    return {"language": language, "found": annual_accounts, "sender": annual_accounts.sender}
+    return {"language": language, "found": annual_accounts, "sender": annual_accounts.sender, "causes": CAUSE_NAMES}
 
 
 @bp.get("/ledger/years/<int:year_id>")

@@ -20,6 +20,8 @@ KEPT = (
     "refund",
     "withheld",
     "write_off",
+    "reduce",
+    "reduce_alone",
     "recovery",
     "reverse_movement",
     "open_year",

@@ -5,6 +5,7 @@ from collections.abc import Mapping, Sequence
 from sqlalchemy import Select, delete, select
 
 from govern.extensions import db
+from govern.finance.banking.actions.kept_fees import note_kept_fee
 from govern.finance.banking.actions.posting import LONGEST_TEXT, Origin, Posted, post_for_line, post_parts
 from govern.finance.banking.models import AccountMemory, BankLine, Clearing, LineBooking
 from govern.finance.banking.queries.candidates import list_candidates
@@ -27,6 +28,7 @@ def book_line(actor: Actor, line: BankLine, parts: Sequence[Part], *, reason: st
     row = _lock_open_line(line)
     check_parts(parts, line.amount_minor, row.movement.currency)
     posted = add_parts(actor, row, parts, reason=reason)
+    note_kept_fee(actor, line, parts)
     if not line.charge:
         _book_charges_beside(actor, row)
     return posted

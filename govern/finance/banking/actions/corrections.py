@@ -6,6 +6,7 @@ from datetime import date
 
 from govern.finance.banking import signals
 from govern.finance.banking.actions.booking import add_parts
+from govern.finance.banking.actions.kept_fees import note_kept_fee
 from govern.finance.banking.actions.posting import Origin, Posted, post_parts, return_payment, unpost
 from govern.finance.banking.actions.reopening import follow_reversals, remove_parts
 from govern.finance.banking.models import BankLine
@@ -71,6 +72,7 @@ def correct_line(
         _note_replacements(actor, mistakes, posted)
         _follow_payments(actor, mistakes, posted)
         _name_typed_invoices(actor, parts, [booking.payment_id for booking in list_bookings(line)])
+    note_kept_fee(actor, line, parts)
     return posted
 
 

@@ -11,6 +11,7 @@ from werkzeug.wrappers import Response
 
 from govern.extensions import db
 from govern.finance.banking.actions.corrections import NeedlessFeesError, correct_line, correct_typed, take_back_payment
+from govern.finance.banking.actions.kept_fees import check_kept_fee
 from govern.finance.banking.actions.posting import Origin, Posted
 from govern.finance.banking.forms.booking import BookingForm, TypedForm
 from govern.finance.banking.queries.bookings import find_booking_of, find_line_of, find_typed, list_booked_parts
@@ -139,6 +140,8 @@ def line(line: LineRow) -> Response:
             form.ask_once(
                 _("This transaction is for several members. To reverse it for all of them, press the button again.")
             )
+        if form.limits_fee.data:
+            check_kept_fee(actor(), right, booked=parts)
         return correct_line(actor(), line.line, right, cancel_fees=cancel_fees)
 
     if not form.is_submitted():

@@ -9,6 +9,7 @@ from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.finance.banking.actions.booking import book_line, set_aside
+from govern.finance.banking.actions.kept_fees import check_kept_fee
 from govern.finance.banking.actions.posting import Posted
 from govern.finance.banking.forms.booking import BookingForm
 from govern.finance.banking.forms.statements import AsideForm
@@ -47,7 +48,7 @@ def line(line: LineRow) -> Response:
     proposal = _offer(line, form)
     if "more" in request.form:
         form.add_row()
-    elif submitted(form, lambda: book_parts(line, form.read_line(line.line)), _("Bank transaction booked")):
+    elif submitted(form, lambda: _book_form(line, form), _("Bank transaction booked")):
         return after_booking(line)
     return _show(load_row(line.line.id), form, proposal, list_bookings(line.line))
 
@@ -103,6 +104,13 @@ def _show(
         booking_day=first_bookable_day(row.movement.booked_on),
         batch=get_collector().waiting(received_of(row).text),
     )
+
+
+def _book_form(row: LineRow, form: BookingForm) -> None:
+    parts = form.read_line(row.line)
+    if form.limits_fee.data:
+        check_kept_fee(actor(), parts)
+    book_parts(row, parts)
 
 
 def book_parts(row: LineRow, parts: Sequence[Part]) -> None:

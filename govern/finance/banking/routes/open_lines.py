@@ -1,5 +1,6 @@
 """The list of lines that wait to be booked, and booking many of them at once."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from flask import redirect, request, url_for
@@ -9,14 +10,16 @@ from werkzeug.wrappers import Response
 
 from govern.finance.banking.actions.proposals import book_chosen, start_booking
 from govern.finance.banking.queries.booked import name_bookings
-from govern.finance.banking.queries.lines import PER_PAGE, list_open, load_row, next_open
+from govern.finance.banking.queries.lines import PER_PAGE, list_open, load_row, next_open, open_among
 from govern.finance.banking.queries.payees import list_line_choices, may_choose_account
 from govern.finance.banking.queries.proposals import propose_bookings
 from govern.finance.banking.routes.blueprint import bp
 from govern.finance.banking.rules.access import may_manage_bank
+from govern.finance.dues.actions.forgiving import judge_reduction
 from govern.finance.dues.routes.marking import pointing_out_fees
 from govern.finance.dues.rules.differences import DIFFERENCES, Difference
-from govern.people.members.queries.register import list_names
+from govern.finance.dues.rules.reductions import Verdict, explain_own_member
+from govern.people.members.queries.register import get_member, list_names
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, flash_message
 from govern.web.pages import page
@@ -89,7 +92,20 @@ def book_certain() -> Response:
             left,
         )
         flash_message(refused, kind="warn")
+        for refusal in _list_refused_fees([key for key, answer in differences.items() if answer is Difference.FEE]):
+            flash_message(refusal, kind="warn")
     return redirect(url_for("banking.queue", after=request.form.get("after", type=int) or None), code=303)
+
+
+def _list_refused_fees(line_ids: Sequence[int]) -> list[str]:
+    """Say for which of these lines the answer "Bank fee" is refused. The line's own page would not show it."""
+    refusals = []
+    for proposal in propose_bookings(open_among(line_ids)).values():
+        if proposal.short_minor:
+            member_id, _minor = proposal.parts[0]
+            if judge_reduction(actor(), member_id, proposal.short_minor) is Verdict.REFUSED:
+                refusals.append(explain_own_member(get_member(member_id).name))
+    return refusals
 
 
 def _show_row(line_id: int, *, is_booked: bool) -> Response:
@@ -104,6 +120,8 @@ def _show_row(line_id: int, *, is_booked: bool) -> Response:
         said = _("Choose an account, or open the transaction.")
     elif request.form.get(f"difference-{line_id}") == "":
         said = _("Choose why it is short")
+    elif request.form.get(f"difference-{line_id}") == Difference.FEE and (refusals := _list_refused_fees([line_id])):
+        said = refusals[0]
     else:
         said = _("It was not booked. Open it to see why.")
     return page(

@@ -5,7 +5,7 @@ Each part has ``minor``, signed as on a bank statement: above 0 for money in, be
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
-from typing import ClassVar
+from typing import ClassVar, NamedTuple
 
 from govern.finance.ledger.rules.chart import BANK_CHARGES, DUES_FUND
 from govern.finance.ledger.rules.entries import Use
@@ -107,6 +107,24 @@ def with_charges(parts: Sequence[Part], total_minor: int) -> list[Part]:
     if not rest_minor:
         return list(parts)
     return [*parts, AccountPart(BANK_CHARGES, rest_minor)]
+
+
+class KeptFee(NamedTuple):
+    member_id: int
+    minor: int
+
+
+def find_kept_fee(parts: Sequence[Part]) -> KeptFee | None:
+    """Return the charges by which one member is credited with more than arrived.
+
+    Those of a payout for several members, of direct debits or of money that is in the books already are nobody's debt.
+    """
+    payers = [part for part in parts if isinstance(part, MemberPart) and part.minor > 0]
+    charges = [part for part in parts if isinstance(part, AccountPart) and part.is_charge and part.minor < 0]
+    is_ours = any(isinstance(part, ReturnPart | DebitPart | EntryPart) for part in parts)
+    if len(payers) != 1 or not charges or is_ours:
+        return None
+    return KeptFee(payers[0].member_id, -sum_parts(charges))
 
 
 def confirm_in_part(parts: Sequence[Part], total_minor: int) -> list[Part]:

@@ -10,8 +10,9 @@ from govern import tariffs as engine
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import lock_accounts, store_open_items
 from govern.finance.dues.actions.assessing import note_differences, renew_unbilled
-from govern.finance.dues.actions.movements import check_write_off, start_deferral, write_off
+from govern.finance.dues.actions.movements import start_deferral
 from govern.finance.dues.actions.notices import has_vote
+from govern.finance.dues.actions.reducing import book_reduction, check_still_wanted
 from govern.finance.dues.actions.requests import reschedule, tell_granted, tell_refused
 from govern.finance.dues.models import Assessment, DuesRequest, InvoicePlan, Relief, UnitDeclaration
 from govern.finance.dues.queries.accounts import has_waiting_plan, standing_of
@@ -234,8 +235,6 @@ def propose_relief(  # noqa: PLR0913 - the fields of a relief
     check_relief(kind, percent, amount_minor, valid_from, valid_to)
     if not reason.strip():
         raise RuleBrokenError(_("Give a reason. It will be shown with the dues."))
-    if kind is ReliefKind.WRITE_OFF:
-        check_write_off(member, amount_minor)
     relief = Relief(
         member_id=member.id,
         kind=kind,
@@ -336,7 +335,7 @@ def approve_relief(actor: Actor, relief: Relief) -> Relief:
     elif relief.kind is ReliefKind.WAIVER:
         start_deferral(actor, relief)
     elif relief.kind is ReliefKind.WRITE_OFF:
-        write_off(actor, relief)
+        book_reduction(actor, check_still_wanted(relief), relief_id=relief.id)
     # These kinds lower the dues themselves, as far as no invoice asks for them yet.
     elif relief.kind in AT_ASSESSMENT:
         _compute_again(actor, relief.member_id, relief.valid_from.year, relief.valid_to.year)

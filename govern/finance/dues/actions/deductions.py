@@ -3,52 +3,32 @@
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.dues.actions.declarations import propose_relief, refuse_relief
+from govern.finance.dues.actions.declarations import refuse_relief
+from govern.finance.dues.actions.forgiving import reduce_debt
 from govern.finance.dues.actions.movements import book_deduction, undo_movement
 from govern.finance.dues.models import Deduction, Payment, Relief
 from govern.finance.dues.queries.accounts import get_movement
-from govern.finance.dues.queries.asking import payer_of
-from govern.finance.dues.queries.small_amount import most_to_write_off_alone
+from govern.finance.dues.queries.reductions import Reduction
 from govern.finance.dues.rules.account import MovementKind
-from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.differences import Difference
+from govern.finance.dues.rules.reductions import Cause
 from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.kernel.actor import Actor
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
-from govern.people.members.queries.register import get_member
-from govern.services.cluster.queries import in_cluster_language, today_here
+from govern.services.cluster.queries import in_cluster_language
 
 
 def settle_difference(actor: Actor, payment: Payment, minor: int, difference: Difference) -> None:
-    """Count the missing sum as withheld tax or a bank's fee. A fee beyond the small amount needs a second person."""
-    if difference is Difference.OWED:
-        return
-    deduction = Deduction(payment_id=payment.id)
-    year = first_bookable_day(payment.received_on).year
+    """Count the missing sum as withheld tax, or forgive it as a bank's fee."""
     if difference is Difference.TAX:
-        book_deduction(actor, deduction, MovementKind.WITHHELD, minor)
-    elif minor <= most_to_write_off_alone(actor, payment.member_id, year):
-        book_deduction(actor, deduction, MovementKind.BANK_FEE, minor)
-    else:
-        deduction.relief_id = _propose_fee(actor, payment, minor).id
-        db.session.add(deduction)
-        db.session.flush()
-
-
-def _propose_fee(actor: Actor, payment: Payment, minor: int) -> Relief:
-    today = today_here()
-    paid = Money(payment.amount_minor, payment.currency)
-    reason = _("Bank fee on the payment of %(amount)s dated %(day)s", amount=paid, day=payment.received_on)
-    return propose_relief(
-        actor,
-        get_member(payer_of(payment.member_id, today)),
-        kind=ReliefKind.WRITE_OFF,
-        valid_from=today,
-        valid_to=today,
-        reason=in_cluster_language(reason),
-        amount_minor=minor,
-    )
+        book_deduction(actor, Deduction(payment_id=payment.id), MovementKind.WITHHELD, minor)
+    elif difference is Difference.FEE:
+        paid = Money(payment.amount_minor, payment.currency)
+        reason = _("Bank fee on the payment of %(amount)s dated %(day)s", amount=paid, day=payment.received_on)
+        fee = Reduction(Cause.BANK_FEE, payment.member, minor, in_cluster_language(reason), payment=payment)
+        # A payment that settles a bill sends no email.
+        reduce_debt(actor, fee, is_told=False)
 
 
 def hand_over_deduction(old: Payment, new: Payment) -> None:

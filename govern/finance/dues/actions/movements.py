@@ -1,6 +1,7 @@
 """Record what moves an account besides payments: refunds, tax withheld, write-offs and deferrals."""
 
 from collections import Counter
+from collections.abc import Sequence
 from datetime import date, timedelta
 
 from govern.extensions import db
@@ -13,14 +14,12 @@ from govern.finance.dues.actions.notices import (
     movement_taken_back,
     tell_member,
     withheld_words,
-    write_off_words,
 )
 from govern.finance.dues.actions.payments import activate_paid_members, review_discounts
 from govern.finance.dues.actions.recoveries import undo_recoveries
-from govern.finance.dues.models import AccountMovement, Deduction, Payment, Recovery, Relief
-from govern.finance.dues.queries.accounts import find_fee_of, list_open_items, load_facts, standing_of
+from govern.finance.dues.models import AccountMovement, Deduction, OpenItem, Payment, Recovery, Relief
+from govern.finance.dues.queries.accounts import load_facts, standing_of
 from govern.finance.dues.queries.naming import find_paid_short, list_named, list_open_parts
-from govern.finance.dues.queries.small_amount import most_to_write_off_alone
 from govern.finance.dues.rules.account import MovementKind, history, reckon, unrefunded_credit
 from govern.finance.dues.rules.declarations import sum_to_defer
 from govern.finance.invoices.models import Invoice
@@ -35,7 +34,6 @@ from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
-from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.jobs.actions.submissions import find_made, note_made
 
@@ -122,7 +120,7 @@ def record_withheld(  # noqa: PLR0913 - the fields of a movement
     # The cluster never had this money, so it must not become credit: neither on its own day nor today.
     owed_then = standing_of(member.id, on).owed_minor
     owed_today = standing_of(member.id, today_here()).owed_minor
-    _check_within_debt(member, amount_minor, min(owed_then, owed_today))
+    check_within_debt(member, amount_minor, min(owed_then, owed_today))
     movement = AccountMovement(
         member_id=member.id, kind=MovementKind.WITHHELD, on=on, amount_minor=-amount_minor, text=reason
     )
@@ -144,7 +142,7 @@ def _record_movement(
     review_discounts(actor, movement.member_id, on=movement.on)
 
 
-def _check_within_debt(member: Member, minor: int, owed_minor: int) -> None:
+def check_within_debt(member: Member, minor: int, owed_minor: int) -> None:
     if not 0 < minor <= owed_minor:
         raise RuleBrokenError(
             _("%(name)s owes %(amount)s. The amount cannot be higher.", name=member.name, amount=_money(owed_minor))
@@ -155,45 +153,13 @@ def _money(minor: int) -> Money:
     return Money(minor, get_cluster().currency)
 
 
-def check_write_off(member: Member, amount_minor: int) -> None:
-    """Refuse to write off more than the member owes today."""
-    _check_within_debt(member, amount_minor, standing_of(member.id, today_here()).owed_minor)
-
-
-def write_off(actor: Actor, relief: Relief) -> None:
-    """Give up the sum of an approved write-off."""
-    if fee := find_fee_of(relief):
-        book_deduction(actor, fee, MovementKind.BANK_FEE, relief.amount_minor)
-    else:
-        _write_off_oldest(actor, relief.member, relief.amount_minor, relief.id)
-
-
-def write_off_alone(actor: Actor, member: Member, *, amount_minor: int, reason: str, key: str = "") -> bool:
-    """Write off small change at once and tell the member. Return False if that needs a second person."""
-    lock_accounts()
-    if find_made(key) is not None:  # the form was sent twice
-        return True
-    today = today_here()
-    if not 0 < amount_minor <= most_to_write_off_alone(actor, member.id, today.year):
-        return False
-    had_vote = has_vote(member.id, today)
-    _write_off_oldest(actor, member, amount_minor, relief_id=None)
-    note_made(key, member.id)
-    after = {"amount_minor": amount_minor, "reason": reason}
-    record(actor, "small_amount.written_off", "member", member.id, after=after)
-    tell_member(Change("", member.id, today, *write_off_words(amount_minor)), had_vote=had_vote)
-    return True
-
-
-def book_deduction(actor: Actor, deduction: Deduction, kind: MovementKind, minor: int) -> None:
-    """Count a bank's fee or withheld tax as paid, on the day of its payment and for the same invoice."""
+def book_deduction(
+    actor: Actor, deduction: Deduction, kind: MovementKind, minor: int, invoice: Invoice | None = None
+) -> AccountMovement:
+    """Count a bank's fee or withheld tax as paid on the day of its payment, for ``invoice`` or else the payment's."""
     payment = db.session.get_one(Payment, deduction.payment_id)
-    invoice = list_named([payment.entry_id]).get(payment.entry_id)
-    owed = list_open_parts([payment.member_id])[payment.member_id]
-    if deduction.relief_id and invoice and payment.amount_minor < invoice.amount_minor:
-        # The member may have paid the rest while the fee waited. It must not come off another invoice then.
-        owed = [part for part in owed if part.invoice_id == invoice.id]
-    if minor > sum(part.open_minor for part in owed):
+    invoice = invoice or list_named([payment.entry_id]).get(payment.entry_id)
+    if minor > sum(part.open_minor for part in list_open_parts([payment.member_id])[payment.member_id]):
         raise RuleBrokenError(_("This difference is no longer owed."))
     day = first_bookable_day(payment.received_on)
     movement = AccountMovement(
@@ -210,23 +176,26 @@ def book_deduction(actor: Actor, deduction: Deduction, kind: MovementKind, minor
     db.session.add(deduction)
     db.session.flush()
     activate_paid_members(actor, {payment.member_id: day})
+    return movement
 
 
-def _write_off_oldest(actor: Actor, member: Member, amount_minor: int, relief_id: int | None) -> None:
-    """Give up a sum today, the oldest debt first, with one movement for each invoice."""
-    # The member may have paid since the write-off was proposed.
-    check_write_off(member, amount_minor)
+def write_off_items(
+    actor: Actor, items: Sequence[OpenItem], amount_minor: int, relief_id: int | None
+) -> list[AccountMovement]:
+    """Give up so much of one member's open instalments today, in their order, with one movement for each invoice."""
     today = today_here()
+    payer_id = items[0].member_id
     left_minor = amount_minor
     by_invoice = Counter[Invoice]()
-    for item in list_open_items(today, member.id):
+    for item in items:
         minor = min(left_minor, item.open_minor)
         if minor > 0:
             by_invoice[item.invoice] += minor
             left_minor -= minor
+    movements = []
     for invoice, minor in by_invoice.items():
         movement = AccountMovement(
-            member_id=invoice.member_id,  # after a merger this is not the member of the relief
+            member_id=invoice.member_id,  # after a merger this is not the member that owes it
             kind=MovementKind.WRITE_OFF,
             on=today,
             amount_minor=-minor,
@@ -235,8 +204,10 @@ def _write_off_oldest(actor: Actor, member: Member, amount_minor: int, relief_id
             text=invoice.number,
         )
         _record_movement(actor, movement, WRITTEN_OFF)
+        movements.append(movement)
     # A new member that owes nothing more now becomes active.
-    activate_paid_members(actor, {member.id: today})
+    activate_paid_members(actor, {payer_id: today})
+    return movements
 
 
 def start_deferral(actor: Actor, relief: Relief) -> None:

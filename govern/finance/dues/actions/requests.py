@@ -11,6 +11,7 @@ from govern.finance.dues.models import AccountMovement, DuesRequest, Relief
 from govern.finance.dues.queries.accounts import find_fee_of, list_open_items, standing_of
 from govern.finance.dues.queries.declarations import find_waiting, first_day_of
 from govern.finance.dues.queries.invoices import list_instalments
+from govern.finance.dues.queries.reductions import reduction_of
 from govern.finance.dues.rules.declarations import (
     ASKED_FOR,
     WAITING,
@@ -20,6 +21,7 @@ from govern.finance.dues.rules.declarations import (
     months_from,
     spread,
 )
+from govern.finance.dues.rules.reductions import Cause
 from govern.finance.invoices.actions.issuing import agree_plan
 from govern.finance.invoices.queries.payers import Contact
 from govern.kernel import clock
@@ -129,6 +131,8 @@ def _close(actor: Actor, request: DuesRequest, remark: str) -> None:
 
 def tell_granted(relief: Relief, *, had_vote: bool) -> None:
     """Tell the member what an approved relief changes. For whoever asked for it, the same email is the answer."""
+    if relief.kind is ReliefKind.WRITE_OFF and reduction_of(relief).cause is Cause.CREDIT:
+        return  # the credit note is its own notice
     subject, text = _granted_words(relief)
     asker = []
     request = _request_for(relief)

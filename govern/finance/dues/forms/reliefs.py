@@ -27,7 +27,7 @@ RELIEF_KINDS = {
     ReliefKind.WRITE_OFF: _l("Write-off"),
 }
 PROPOSED = tuple(kind for kind in RELIEF_KINDS if kind not in (ReliefKind.PLAN, ReliefKind.WRITE_OFF))
-"""Monthly parts begin with a request of the member, a write-off on its statement."""
+"""Monthly parts begin with a request of the member, a write-off with *Reduce*."""
 
 
 class ReliefForm(FlaskForm):

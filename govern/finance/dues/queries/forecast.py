@@ -12,9 +12,10 @@ from functools import cached_property
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.dues.models import AccountMovement, Deduction, InvoicePlan, Payment, Relief
+from govern.finance.dues.models import AccountMovement, Deduction, InvoicePlan, Payment, ReductionRequest, Relief
 from govern.finance.dues.queries.accounts import get_policy, load_facts
 from govern.finance.dues.queries.declarations import first_day_of
+from govern.finance.dues.queries.reductions import IS_WAITING
 from govern.finance.dues.rules.account import Facts, MovementKind, Span, reckon
 from govern.finance.dues.rules.declarations import ReliefKind, sum_to_defer
 from govern.finance.dues.rules.standing import Due, Standing, standing
@@ -101,6 +102,12 @@ class Forecast:
         statement = select(Deduction.relief_id, Payment.entry_id).join_from(Deduction, Payment)
         return dict(db.session.execute(statement.where(Deduction.movement_id.is_(None))).all())
 
+    @cached_property
+    def requested_bills(self) -> dict[int, Invoice]:
+        """By the relief that waits to reduce one bill, that bill."""
+        statement = select(ReductionRequest.relief_id, Invoice).join_from(ReductionRequest, Invoice).join(Relief)
+        return dict(db.session.execute(statement.where(IS_WAITING)).all())
+
     def of_money(self, member_id: int, minor: int) -> Effect:
         """Forecast that so much is paid or written off; below 0, that it is owed again."""
         return self._effect(member_id, lambda own: own.money.append(Span(minor, self.today)))
@@ -129,8 +136,12 @@ class Forecast:
         return self._of_forgiving(credit_note.member_id, credit_note.corrects_id or 0, credit_note.amount_minor)
 
     def _of_forgiving(self, member_id: int, invoice_id: int, minor: int) -> Effect:
-        span = Span(minor, self.today)
-        return self._effect(member_id, lambda own: own.forgiven.setdefault(invoice_id, []).append(span))
+        return self._effect(member_id, lambda own: self._forgive(own, invoice_id, minor))
+
+    def _forgive(self, own: Facts, invoice_id: int, minor: int) -> None:
+        # The bill may be that of a member which has merged into this one.
+        for relative in own.family(self.today):
+            relative.forgiven.setdefault(invoice_id, []).append(Span(minor, self.today))
 
     def of_refused_debit(self, member_id: int, minor: int) -> Effect:
         """Forecast what becomes of the member's vote if the bank refuses its running direct debit of ``minor``."""
@@ -168,6 +179,8 @@ class Forecast:
         first = first_day_of(relief, self.today)
         until = relief.valid_to + timedelta(days=1)
         if relief.kind is ReliefKind.WRITE_OFF:
+            if bill := self.requested_bills.get(relief.id):
+                return self._effect(member_id, lambda own: self._forgive(own, bill.id, relief.amount_minor))
             entry_id = self.short_payments.get(relief.id)
             return self._effect(member_id, lambda own: self._add_money(own, entry_id, relief.amount_minor))
         # A hold is a period in which late dues do not cost the vote. A waiver defers a sum.

@@ -1,16 +1,15 @@
 """The small amount: arrears up to it cost no reminder, no vote and no membership, and one person may write it off."""
 
+from collections.abc import Collection
 from datetime import date
 
 from sqlalchemy import exists, func, select
-from sqlalchemy.orm import aliased
 
 from govern.database import fetch
 from govern.extensions import db
-from govern.finance.dues.models import AccountMovement, SmallAmount, Tariff, TariffDraft
+from govern.finance.dues.models import ForgivenAlone, SmallAmount, Tariff, TariffDraft
 from govern.finance.dues.queries.accounts import list_mergers, small_amount_on, with_relatives
-from govern.finance.dues.rules.account import MovementKind
-from govern.kernel.actor import Actor
+from govern.finance.dues.queries.reductions import is_forgiven_in, is_taken_back
 from govern.services.cluster.queries import today_here
 
 IS_REQUESTED = SmallAmount.valid_from.is_(None) & SmallAmount.draft_id.is_(None) & SmallAmount.refused_on.is_(None)
@@ -41,19 +40,15 @@ def find_drafted_amount(draft: TariffDraft) -> SmallAmount | None:
     return drafted if drafted and comes_with_tariff() else None
 
 
-def most_to_write_off_alone(actor: Actor, member_id: int, year: int) -> int:
-    """Return how much of a member's debt this person can still give up in a year without a second one."""
-    family = with_relatives([member_id], list_mergers())
-    if not actor.members.isdisjoint(family):
-        return 0
-    counter = aliased(AccountMovement)
-    given_up = select(func.coalesce(func.sum(-AccountMovement.amount_minor), 0)).where(
-        AccountMovement.member_id.in_(family),
-        AccountMovement.kind.in_([MovementKind.WRITE_OFF, MovementKind.BANK_FEE]),
-        AccountMovement.on.between(date(year, 1, 1), date(year, 12, 31)),
-        AccountMovement.relief_id.is_(None),
-        AccountMovement.reverses_id.is_(None),
-        ~exists().where(counter.reverses_id == AccountMovement.id),
+def list_family(member_id: int) -> set[int]:
+    """Return the member and all that mergers join to it. They share one small amount."""
+    return with_relatives([member_id], list_mergers())
+
+
+def small_amount_left(family: Collection[int], year: int) -> int:
+    """Return how much of the small amount one person can still forgive these members in a year."""
+    forgiven = select(func.coalesce(func.sum(ForgivenAlone.amount_minor), 0)).where(
+        ForgivenAlone.member_id.in_(family), is_forgiven_in(year), ~is_taken_back()
     )
-    small_minor = find_small_amount(today_here()) or 0
-    return max(0, small_minor - int(db.session.scalars(given_up).one()))
+    small_minor = func.coalesce(small_amount_on(today_here()), 0)
+    return max(0, int(db.session.scalars(select(small_minor - forgiven.scalar_subquery())).one()))

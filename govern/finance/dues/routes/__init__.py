@@ -11,6 +11,7 @@ from govern.finance.dues.routes import (
     new_account,
     payments,
     recoveries,
+    reductions,
     replacements,
     sending,
     small_amount,

@@ -23,8 +23,10 @@ from govern.finance.dues.queries.asking import ask_account
 from govern.finance.dues.queries.declarations import find_last, find_waiting, get_request, list_requests
 from govern.finance.dues.queries.figures import list_figures, with_separators
 from govern.finance.dues.queries.forecast import Effect, Forecast
+from govern.finance.dues.queries.reductions import list_requested, reduction_of
 from govern.finance.dues.queries.unbilled import OCTOBER, first_unbilled
 from govern.finance.dues.routes.blueprint import bp
+from govern.finance.dues.routes.reductions import point_out_credit_note
 from govern.finance.dues.routes.replacements import warn_of_differences
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger, may_read_units, may_restore_vote
 from govern.finance.dues.rules.declarations import (
@@ -35,6 +37,7 @@ from govern.finance.dues.rules.declarations import (
     may_ask_relief,
     may_declare_units,
 )
+from govern.finance.dues.rules.reductions import CAUSE_NAMES
 from govern.finance.dues.second_person import describe_reliefs
 from govern.finance.invoices.queries.payers import get_payer
 from govern.people.members.models import Member
@@ -198,6 +201,8 @@ def _reliefs_page(form: ReliefForm) -> Response:
         manages=may_manage_dues(who),
         approves=may_approve_relief(who),
         awaiting=describe_reliefs(unanswered),
+        requested=list_requested([row.Relief.id for row in rows]),
+        causes=CAUSE_NAMES,
     )
 
 
@@ -244,15 +249,17 @@ def approve_relief(relief: Relief) -> Response:
     form = PlainForm()
     if form.validate_on_submit() and attempt(form, lambda: actions.approve_relief(actor(), relief)):
         earlier_invoice = queries.find_invoice_before(relief)
-        if earlier_invoice is None:
-            is_write_off = relief.kind is ReliefKind.WRITE_OFF
-            flash_message(_("The debt has been written off.") if is_write_off else _("The relief is in force."))
+        if relief.kind is ReliefKind.WRITE_OFF:
+            flash_message(_("The debt has been reduced."))
+            point_out_credit_note(reduction_of(relief))
+        elif earlier_invoice is None:
+            flash_message(_("The relief is in force."))
         else:
             flash_message(
                 _("The relief is in force. Bill %(number)s was issued without it.", number=earlier_invoice.number),
                 kind="warn",
-                href=url_for("dues.cancel", invoice_id=earlier_invoice.id) if may_manage_dues(actor()) else None,
-                href_text=_("Cancel and reissue it"),
+                href=url_for("dues.correct", invoice_id=earlier_invoice.id) if may_manage_dues(actor()) else None,
+                href_text=_("Correct"),
             )
     elif form.form_errors:
         flash_message(str(form.form_errors[0]), kind="warn")

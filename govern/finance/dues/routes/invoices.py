@@ -1,21 +1,16 @@
-"""One invoice: why this amount, its instalments, cancelling, payment plans."""
+"""One invoice: why this amount, its instalments, sending, payment plans."""
 
 from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.finance.dues.actions import declarations
-from govern.finance.dues.actions.invoicing import cancel_invoice
 from govern.finance.dues.actions.sending import send_invoice as send_one
 from govern.finance.dues.forms.invoices import PlanForm
-from govern.finance.dues.forms.payments import CreditNoteForm
 from govern.finance.dues.queries.accounts import has_waiting_plan
 from govern.finance.dues.queries.asking import ask_invoice
-from govern.finance.dues.queries.discounts import find_earned_offer
-from govern.finance.dues.queries.forecast import Forecast
 from govern.finance.dues.queries.invoices import InvoiceFilter, list_instalments, list_invoices, sum_movements
 from govern.finance.dues.routes.blueprint import bp
-from govern.finance.dues.routes.sending import remind_of_accountant
 from govern.finance.dues.rules.access import may_manage_dues
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.invoices.models import Invoice
@@ -27,7 +22,6 @@ from govern.finance.invoices.queries.invoices import (
     list_related,
     list_replaced,
     may_open_invoice,
-    remainder_of,
 )
 from govern.finance.invoices.queries.numbers import find_accountant_number
 from govern.finance.invoices.queries.papers import parties_of, tax_name_of
@@ -41,8 +35,7 @@ from govern.people.members.queries.register import get_card
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.notifications.queries import list_undelivered_addresses
 from govern.web.access import actor, allow
-from govern.web.amounts import read_amount
-from govern.web.forms import PlainForm, attempt, date_value, flash_message, prefilled, submitted, text_value
+from govern.web.forms import PlainForm, attempt, flash_message, submitted, text_value
 from govern.web.pages import page
 from govern.web.pdf import list_unprintable
 
@@ -114,36 +107,6 @@ def send_invoice(invoice: Invoice) -> Response:
         return _invoice_page(invoice, form)
     flash_message(_("The bill will be sent to %(address)s.", address=sent.sent_to))
     return _to(invoice.id)
-
-
-@bp.route("/invoices/<int:invoice_id>/cancel", methods=["GET", "POST"])
-@allow(may_manage_dues, invoice=get_invoice)
-def cancel(invoice: Invoice) -> Response:
-    """Answer the invoice, or a part of it, with a credit note; a credit note over a part with a debit note."""
-    form = prefilled(CreditNoteForm, on=today_here())
-
-    def act() -> Invoice:
-        # With this key, a form that is sent twice issues one note.
-        key = form.key("credit note", actor().user_id, invoice.id)
-        minor = read_amount(text_value(form.amount), invoice.currency)
-        reason = text_value(form.reason)
-        on = date_value(form.on)
-        return cancel_invoice(actor(), invoice, reason=reason, on=on, amount_minor=minor, key=key)
-
-    if form.validate_on_submit() and (note := attempt(form, act)):
-        whole = note.corrects_id is None
-        issued = _("%(name)s has been issued.", name=note.document_name)
-        flash_message(
-            _("The bill has been cancelled by correction %(number)s.", number=note.number) if whole else issued
-        )
-        remind_of_accountant([note])
-        return _to(note.corrects_id or invoice.id)
-    # The page says what is left after earlier credit notes, and what a note would do to the member's vote.
-    left = remainder_of(invoice).amount_minor
-    forecast = Forecast([invoice.member_id], today_here())
-    effect = forecast.of_debit_note(invoice) if invoice.kind in NOTES else forecast.of_credit_note(invoice, left)
-    earned = find_earned_offer(invoice)
-    return page("dues/cancel.html", form=form, invoice=invoice, left=left, effect=effect, earned=earned)
 
 
 @bp.route("/invoices/<int:invoice_id>/plan", methods=["GET", "POST"])

@@ -1,4 +1,4 @@
-"""A member's account: its statement and receipts; payments, refunds, tax withheld, write-offs, and taking each back."""
+"""A member's account: its statement and receipts; payments, refunds, tax withheld, and taking each back."""
 
 from datetime import date
 from typing import Any
@@ -9,10 +9,9 @@ from werkzeug.wrappers import Response
 
 from govern.finance.dues.actions import movements
 from govern.finance.dues.actions.accounts import lock_accounts
-from govern.finance.dues.actions.declarations import propose_relief
 from govern.finance.dues.actions.deductions import settle_difference
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.forms.payments import MovementForm, PaymentForm, RefundForm, UndoForm, WriteOffForm
+from govern.finance.dues.forms.payments import MovementForm, PaymentForm, RefundForm, UndoForm
 from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.dues.queries.accounts import get_movement, standing_of
 from govern.finance.dues.queries.discounts import is_discount
@@ -21,14 +20,12 @@ from govern.finance.dues.queries.forecast import Effect, Forecast
 from govern.finance.dues.queries.invoices import InvoiceFilter, InvoiceRow, get_payment, list_invoices, sum_movements
 from govern.finance.dues.queries.naming import list_named, list_open_parts
 from govern.finance.dues.queries.recoveries import find_debtor, list_recoverable, list_recoveries_of
-from govern.finance.dues.queries.small_amount import most_to_write_off_alone
 from govern.finance.dues.queries.statements import NAMES, Statement, get_statement
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.routes.marking import back_to_list, list_arguments, pointing_out_fees
 from govern.finance.dues.routes.recoveries import flash_recovery
 from govern.finance.dues.rules.access import may_manage_dues, may_read_dues_of, may_read_ledger
 from govern.finance.dues.rules.account import MovementKind
-from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.differences import find_shortfall, sum_to_settle
 from govern.finance.invoices.queries.invoices import get_invoice
 from govern.finance.invoices.queries.papers import is_billed_by_notice, party_of, sender_on
@@ -114,7 +111,7 @@ def _to_statement(member_id: int) -> Response:
     return redirect(url_for("dues.statement", member_id=member_id), code=303)
 
 
-def _movement_page(form: WriteOffForm | UndoForm, member: Member, **words: Any) -> Response:
+def _movement_page(form: UndoForm, member: Member, **words: Any) -> Response:
     return page("dues/movement.html", form=form, member=member, currency=get_cluster().currency, **words)
 
 
@@ -171,39 +168,6 @@ def withheld(member: Member) -> Response:
         return _to_statement(member.id)
     lead = _("For any part of the dues that the member paid to the tax office. It counts as paid.")
     return _movement_page(form, member, title=_("Tax withheld by the payer"), lead=lead, submit=_("Record the tax"))
-
-
-@bp.route("/statements/<int:member_id>/write-off", methods=["GET", "POST"])
-@allow(may_manage_dues, member=get_member)
-def write_off(member: Member) -> Response:
-    """Give up small change at once, or ask a second person to approve giving up a debt."""
-    today = today_here()
-    currency = get_cluster().currency
-    found = standing_of(member.id, today)
-    form = prefilled(WriteOffForm, amount=major_text(found.overdue_minor or found.owed_minor, currency))
-
-    def act() -> Response:
-        minor = minor_typed(text_value(form.amount), currency)
-        reason = text_value(form.reason)
-        key = form.key("write_off", actor().user_id, member.id)
-        if movements.write_off_alone(actor(), member, amount_minor=minor, reason=reason, key=key):
-            flash_message(_("The amount has been written off."))
-            return _to_statement(member.id)
-        kind = ReliefKind.WRITE_OFF
-        propose_relief(actor(), member, kind=kind, valid_from=today, valid_to=today, reason=reason, amount_minor=minor)
-        flash_message(_("A second person has to approve the write-off."))
-        return redirect(url_for("dues.reliefs"), code=303)
-
-    if form.validate_on_submit() and (answer := attempt(form, act)):
-        return answer
-    lead = _("For a debt that will never be paid. The oldest part is written off first, and is booked as a loss.")
-    submit = _("Propose it")
-    if alone_minor := most_to_write_off_alone(actor(), member.id, today.year):
-        alone = formats.current().money(alone_minor, currency)
-        lead += " " + _("You can write off up to %(amount)s yourself. More needs a second person.", amount=alone)
-        submit = _("Write off")
-    effect = Forecast([member.id], today).of_write_off(member.id)
-    return _movement_page(form, member, title=_("Write off a debt"), lead=lead, submit=submit, effect=effect)
 
 
 @bp.route("/movements/<int:movement_id>/reverse", methods=["GET", "POST"])

@@ -8,7 +8,9 @@ from govern.finance.dues.forms.reliefs import RELIEF_KINDS
 from govern.finance.dues.models import InvoicePlan, Relief
 from govern.finance.dues.queries.declarations import get_relief
 from govern.finance.dues.queries.forecast import Forecast
-from govern.finance.dues.rules.declarations import AT_ASSESSMENT
+from govern.finance.dues.queries.reductions import reduction_of
+from govern.finance.dues.rules.declarations import AT_ASSESSMENT, ReliefKind
+from govern.finance.dues.rules.reductions import CAUSE_NAMES
 from govern.finance.invoices.queries.invoices import get_invoice
 from govern.kernel.currency import Money
 from govern.kernel.messages import shown
@@ -36,6 +38,13 @@ def ask_about_relief(relief_id: int) -> Question:
 
 def _list_facts(relief: Relief, plan: InvoicePlan | None) -> list[Fact]:
     currency = get_cluster().currency
+    if relief.kind is ReliefKind.WRITE_OFF:
+        reduction = reduction_of(relief)
+        return [
+            Fact(_("Why"), CAUSE_NAMES[reduction.cause]),
+            Fact(_("Amount"), Money(reduction.minor, currency)),
+            Fact(_("Bill"), reduction.invoice.number if reduction.invoice else ""),
+        ]
     facts = [Fact(_("Relief"), str(RELIEF_KINDS[relief.kind]))]
     if relief.percent:
         facts.append(Fact(_("Amount"), f"{relief.percent} %"))

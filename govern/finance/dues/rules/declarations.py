@@ -34,7 +34,7 @@ class ReliefKind(StrEnum):
 
     reduction: less dues at the assessment. zero, in_kind: no dues. waiver: a deferral; a fixed sum is not asked for
     while it lasts. hold: lateness does not suspend the vote while it lasts. plan: what is late falls due in monthly
-    parts instead. write_off: a sum is given up for good.
+    parts instead. write_off: a sum is given up for good, for one of the causes in ``reductions``.
     """
 
     REDUCTION = "reduction"

@@ -207,6 +207,7 @@ ACTIONS = {
     "small_amount.asked": _("Small amount proposed"),
     "small_amount.refused": _("Small amount refused"),
     "small_amount.set": _("Small amount set"),
+    "debt.reduced_alone": _("Debt reduced by one person"),
     "small_amount.written_off": _("Small amount written off"),
     "standard.checker_named": _("Checker appointed for a standard"),
     "evidence.added": _("Evidence added"),

@@ -14,6 +14,7 @@ from werkzeug.wrappers import Response
 
 from govern.counting.electors import Elector
 from govern.counting.motion import count_motion
+from govern.finance.dues.queries.reductions import sum_waiting
 from govern.finance.dunning.queries import bank_known_until
 from govern.people.accounts.queries.people import list_invited, list_seat_holders
 from govern.people.members.rules.admission import SUBJECT as ADMISSION
@@ -256,6 +257,7 @@ def _check_page_values(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
             *_remark_on_unreachable(planned, reviewing),
             *_remark_on_no_effect(planned),
             *_remark_on_arrears(planned),
+            *_remark_on_waiting_reductions(planned),
             *_remark_on_missing_delegates(planned),
             *list_notice_remarks(vote.vote),
             *list_closing_remarks(planned.closes_at, days_proposed(vote)),
@@ -307,6 +309,17 @@ def _remark_on_arrears(planned: Opening) -> list[Remark]:
         read = _("You have bank statements up to %(day)s.", day=formats.current().day(known))
     since = _("First book any recent payments, so that these members can vote.")
     return [Remark(title, f"{read} {since}")]
+
+
+def _remark_on_waiting_reductions(planned: Opening) -> list[Remark]:
+    """Name the members without a vote for late dues whose debt a second person has yet to reduce."""
+    suspended = [line for line in planned.roll if is_for_late_dues(line.reason)]
+    waiting = sum_waiting() if suspended else {}
+    names = [line.label for line in suspended if line.member_id in waiting]
+    if not names:
+        return []
+    title = _("A reduction is waiting for a second person: %(names)s", names=formats.current().value(names))
+    return [Remark(title, _("Get the answer before you open the vote, because it may restore the right to vote."))]
 
 
 def _remark_on_missing_delegates(planned: Opening) -> list[Remark]:
