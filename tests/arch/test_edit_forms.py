@@ -16,7 +16,7 @@ WHY_UNGUARDED = {
             "bylaws.retire",
             "discussion.new_amendment",
         ),
-        *("dues.plan", "dues.recovery", "dues.refund", "dues.write_off"),
+        *("dues.plan", "dues.recovery", "dues.refund", "dues.reduce"),
         *("dues.new_draft", "dues.new_draft_text", "dues.record_units", "elections.new", "meetings.new_item"),
         *("members.invitations", "members.new_class", "members.new_units", "members.renew_licence"),
         "patients.new_round",

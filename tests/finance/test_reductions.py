@@ -4,8 +4,10 @@ import re
 from datetime import date
 
 import pytest
+from flask_migrate import downgrade, upgrade
 from sqlalchemy import select
 
+from govern import config
 from govern.extensions import db
 from govern.finance.banking.queries.lines import count_open
 from govern.finance.dues.actions.declarations import propose_relief
@@ -14,6 +16,7 @@ from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.models import ForgivenAlone, Relief
 from govern.finance.dues.queries.accounts import list_open_items, standing_of
 from govern.finance.dues.queries.invoices import get_payment
+from govern.finance.dues.queries.reductions import list_forgiven_alone
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dunning.actions.exclusions import propose_exclusions
 from govern.finance.invoices.actions.issuing import agree_plan
@@ -28,7 +31,7 @@ from govern.tasks.models import Task
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.bookings import save, shown_values
-from tests.support.dues import TODAY, set_small_amount
+from tests.support.dues import TODAY, set_small_amount, write_off
 from tests.support.office import correction_of
 from tests.support.pages import flashed, has, leads_to, notices, refusal, text_in
 
@@ -293,3 +296,21 @@ def test_from_the_statement_she_chooses_among_the_member_s_own_bills(office):
     assert office.unpaid() == {"2026-0001": 1560, "2026-0005": 30}
     office.save(address, cause="write_off", reason="Insolvent")
     assert office.unpaid() == {}
+
+
+@pytest.mark.sweep
+def test_the_upgrade_lists_what_one_person_forgave_before_it(office):
+    pay(1525_00)
+    for cause, amount in [("credit", "8"), ("bank_fee", "7"), ("write_off", "5")]:
+        office.save(REDUCE, cause=cause, amount=amount, reason="Small change")
+    write_off(get_member(2), 100_00)
+    office.save("/dues/invoices/3/correct", reason="Wrong address", billing_name="Borealis Lda")
+    db.session.remove()
+    downgrade(directory=str(config.MIGRATIONS), revision="0156")
+    upgrade(directory=str(config.MIGRATIONS))
+    found = [(one.cause, one.amount_minor, one.forgiven_by, one.restored_vote) for one, *_ in list_forgiven_alone(2026)]
+    assert sorted(found) == [
+        ("bank_fee", 7_00, "Petra Lund", None),
+        ("credit", 8_00, "Petra Lund", None),
+        ("write_off", 5_00, "Petra Lund", None),
+    ]

@@ -438,7 +438,7 @@ OFFERED = {
     "discussion.new_comment": ("/votes/{discussed_vote}/discussion", "/votes/{discussed_vote}/comments/{comment}/edit"),
     "dues.bill dues.issue dues.joiner dues.reissue opening_address.take": (
         "/dues/invoices/19",
-        "/dues/invoices/19/cancel",
+        "/dues/invoices/19/correct",
     ),
     "dues.new_draft_text": ("/dues/tariffs/drafts/1", "/dues/tariffs/drafts/1/edit"),
     "dues.plan": ("/dues/invoices/19", "/dues/invoices/19/plan"),
