@@ -1,20 +1,23 @@
 """What takes two people in dues: reliefs, payment plans, larger reductions, and the small amount."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import date
 
 from sqlalchemy import exists, select
 from sqlalchemy.orm import joinedload
 
 from govern.extensions import db
 from govern.finance.dues.models import Relief, SmallAmount, TariffCorrection, TariffDraft
+from govern.finance.dues.queries.reductions import IS_WAITING, list_waiting
 from govern.finance.dues.queries.small_amount import IS_REQUESTED, find_requested_amount
+from govern.finance.dues.rules.access import may_manage_dues
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.kernel.actor import STAFF_ROLES, Actor, Role
 from govern.kernel.currency import Money
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.pending import PendingKind
+from govern.pending import PendingItem, PendingKind, RareItems
 from govern.people.accounts.queries.answerers import Answerers, list_members_of_answerers
 from govern.second_person import SECRETARIAT_OR_TREASURER, OpenRequest, RequestKind
 from govern.services.cluster.queries import get_cluster
@@ -109,6 +112,35 @@ RELIEF = RequestKind(
     any_waits=exists().where(_WAITS),
     list_waiting=_list_reliefs,
 )
+
+
+WAITING_REDUCTION = PendingKind(
+    name="waiting_reduction",
+    menu_entry="dues",
+    icon="hourglass",
+    action=_("See the request"),
+    personal=True,
+    headline_for_many=lambda num: ngettext(
+        "%(num)s reduction is waiting for a second person", "%(num)s reductions are waiting for a second person", num
+    ),
+)
+
+
+def _list_own_reductions(actor: Actor, _today: date) -> Iterator[PendingItem]:
+    """Keep a request before whoever made it, because the member is reminded and can lose its vote meanwhile."""
+    own = [relief for relief in list_waiting() if relief.proposed_by_id == actor.user_id]
+    requests = describe_reliefs(own)
+    answerers = Answerers()
+    for relief in own:
+        request = requests[relief.id]
+        amount = Money(relief.amount_minor, get_cluster().currency)
+        headline = _("A reduction of %(amount)s is waiting for a second person", amount=amount)
+        if not answerers.list_for(request):
+            headline = _("Nobody can agree to your reduction of %(amount)s", amount=amount)
+        yield PendingItem(WAITING_REDUCTION, headline, request.link, detail=relief.member.name)
+
+
+WAITING_REDUCTIONS = RareItems(may_manage_dues, exists().where(IS_WAITING), _list_own_reductions)
 
 
 # A decision on paper can put the same draft in force meanwhile.

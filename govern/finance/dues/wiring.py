@@ -21,8 +21,7 @@ from govern.finance.dues.routes.questions import ask_about_relief
 from govern.finance.dues.routes.replacements import warn_of_differences
 from govern.finance.dues.routes.small_amount import ask_about_small_amount
 from govern.finance.dues.routes.tariff_corrections import ask_about_correction
-from govern.finance.dues.second_person import RELIEF, SMALL_AMOUNT, TARIFF_CORRECTION
-from govern.finance.dues.waiting import WAITING_REDUCTIONS
+from govern.finance.dues.second_person import RELIEF, SMALL_AMOUNT, TARIFF_CORRECTION, WAITING_REDUCTIONS
 from govern.finance.ledger.signals import entry_proof, income_years
 from govern.pending import pending_items, rare_items
 from govern.people.accounts.routes.stand_in import allow_stand_ins
