@@ -21,7 +21,7 @@ from govern.people.members.models import Member
 from tests.support import factories
 from tests.support.banking import billed
 from tests.support.dues import TODAY, browse, write_off
-from tests.support.pages import text_in
+from tests.support.pages import leads_to, text_in
 
 DAY = date(2026, 1, 15)
 
@@ -36,6 +36,16 @@ def books(app, cluster):
     holder = factories.seat_holder(factories.seat(body, 1, "Board: chair", votes=True))
     db.session.commit()
     return app, holder.id
+
+
+def test_the_treasurer_finds_the_summary_and_the_annual_accounts_from_the_dues(books):
+    app, holder_id = books
+    treasurer = factories.officer(Role.TREASURER)
+    db.session.commit()
+    client = app.test_client().as_user(treasurer)
+    assert leads_to(client.get("/dues/"), "/dues/totals")
+    assert leads_to(client.get("/dues/totals"), "/ledger/years/2026/pdf")
+    assert not leads_to(app.test_client().as_user(holder_id).get("/dues/totals"), "/ledger/years/2026/pdf")
 
 
 def test_sums_agree_with_each_other(books):

@@ -15,11 +15,11 @@ from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.invoicing import cancel_invoice, issue_invoices
 from govern.finance.dues.actions.payments import record_payment, reverse_payment
 from govern.finance.dues.actions.tariffs import adopt_document
+from govern.finance.dues.handlers.receipts import RECEIPT, receipt_paper
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invoices import list_payments
 from govern.finance.dues.queries.statements import get_statement
 from govern.finance.dues.queries.totals import year_figures
-from govern.finance.dues.routes.payments import RECEIPT, receipt_paper
 from govern.finance.invoices.handlers.papers import get_copy
 from govern.finance.invoices.queries.papers import get_paper
 from govern.finance.ledger.models import Entry

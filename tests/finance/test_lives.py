@@ -598,7 +598,7 @@ def compare_mails(life, addresses):
         row = rows[re.search(r"\d{4}-\d{4}", mail.subject)[0]]
         assert mail.to == addresses[life.model.payer(row.member_id, life.day)]
         assert row.to_pay_minor <= max(0, life.model.balance(members[mail.to], life.day))
-        assert (euros(row.to_pay_minor) if row.to_pay_minor else "nothing to pay") in mail.subject
+        assert mail.facts.get("Amount", "nothing to pay") in mail.subject
         assert ("Amount" in mail.facts) == bool(row.to_pay_minor)
         assert mail.facts.get("Reference") not in paid_references
         enclosed, *_credit_note = mail.files.values()

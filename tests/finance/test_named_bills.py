@@ -131,7 +131,9 @@ def test_known_money_and_a_future_day_mark_nothing(office):
     assert balance_of(BANK) == 500_00
 
 
-def test_marking_takes_off_the_discount_that_the_day_earns(office):
+def test_a_discount_that_has_ended_since_the_payment_is_taken_off_only_by_a_post_without_amounts(office):
     factories.add(EarlyOffer(invoice_id=2, until_on=date.fromisoformat(DAY), minor=60_00))
-    mark(office.client, invoice=2)
+    assert "2026-0002" in flashed(mark(office.client, invoice=2), "warn")
+    assert balance_of(BANK) == 0
+    office.client.post("/dues/invoices/paid", data={"invoice": 2, "received_on": DAY})
     assert (office.owed()[1], balance_of(BANK)) == (0, 1500_00)

@@ -1,17 +1,27 @@
 """One secretary without bank files bills 30 members by Health Cluster Portugal's fee scale, for two years."""
 
+import json
 from datetime import date
 
 import pytest
+from sqlalchemy import select
 
 from govern import database
 from govern.extensions import db
+from govern.finance.dues.actions.assessing import open_year
+from govern.finance.dues.actions.invoicing import issue_invoices
+from govern.finance.dues.actions.payments import record_payment
+from govern.finance.dues.actions.tariffs import adopt_document
+from govern.finance.dues.models import Payment
+from govern.finance.invoices.actions.billing import set_billing
 from govern.kernel.actor import SYSTEM
 from govern.people.members.actions.register import report_units
+from govern.people.members.queries.register import get_member
 from tests.journeys.treasurer import Treasurer, at
 from tests.support import factories
 from tests.support.browsing import said
-from tests.support.payers import without_printing
+from tests.support.dues import SENDER
+from tests.support.payers import monthly_scale, without_printing
 
 EMPLOYEES = [number * number for number in range(1, 31)]
 TOTAL = sum(min(600 + 11 * count, 7200) for count in EMPLOYEES)
@@ -80,3 +90,31 @@ def test_the_first_year_takes_45_presses_and_the_second_billing_5(founded, ada):
     ada.press("Issue and send")
     assert count_mails(house, "Payment notice 2028") == 30
     assert ada.presses <= 5
+
+
+@pytest.mark.ci
+def test_a_months_payments_of_30_members_with_two_missing_take_6_presses(founded, ada):
+    house, _invitation = founded
+    at(house, date(2027, 3, 17))
+    with house.app.app_context():
+        database.set_mode(database.WRITE)
+        set_billing(SYSTEM, SENDER, from_day=date(2027, 1, 1))
+        scale = monthly_scale(format="govern-tariff/1", currency="EUR")
+        adopt_document(SYSTEM, json.dumps(scale), from_year=2027, adopted_by="General assembly")
+        open_year(SYSTEM, 2027)
+        for invoice in issue_invoices(SYSTEM, 2027, issued_on=date(2027, 1, 12)):
+            # All have paid January and February, and the last one up to April.
+            minor = 160_00 if invoice.id == 30 else 80_00
+            record_payment(SYSTEM, get_member(invoice.member_id), received_on=date(2027, 2, 15), amount_minor=minor)
+        db.session.commit()
+
+    ada.come_back()
+    ada.press("Dues", role="link")
+    ada.tick("[data-all]")
+    ada.untick("[name=invoice][value='7']")
+    ada.untick("[name=invoice][value='19']")
+    ada.press("Mark as paid")
+    assert ada.presses + ada.choices <= 6
+    with house.app.app_context():
+        of_march = select(Payment.member_id, Payment.amount_minor).filter_by(received_on=date(2027, 3, 17))
+        assert sorted(db.session.execute(of_march)) == [(key, 40_00) for key in range(1, 30) if key not in (7, 19)]

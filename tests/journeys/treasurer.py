@@ -23,6 +23,10 @@ class Treasurer(Visitor):
         self.choices += 1
         self.page.locator(selector).check()
 
+    def untick(self, selector):
+        self.choices += 1
+        self.page.locator(selector).uncheck()
+
     def type_in(self, **fields):
         for name, text in fields.items():
             self.page.locator(f"main [name={name}]").first.fill(text)

@@ -20,7 +20,7 @@ STEPS = {
     "dues": """adopt_draft approve_relief approve_units cancel decline earlier_billing edit_draft
         edit_draft_text new_account open_year query_units recovery refuse_relief reverse_movement
         agree_correction ask_correction correct differences joiner_figures refuse_correction
-        send_chosen send_invoice send_year take_up zip_invoices
+        send_chosen send_invoice send_receipt send_year take_up zip_invoices
         agree_small_amount mark_paid named_invoice refuse_small_amount small_amount""",
     "dunning": "lift post_letter quiet set_override set_text terms",
     "elections": "edit nomination",

@@ -76,6 +76,12 @@ def two_hotels(**terms):
     return payers
 
 
+def monthly_scale(**terms):
+    """The terms of 480.00 a year, of which 40.00 is due on the 15th of each month."""
+    parts = [{"share": "1/12", "due": f"{month:02}-15"} for month in range(1, 13)]
+    return {"rules": [{"components": [480]}], "instalments": {"parts": parts}} | terms
+
+
 def bill():
     """Issue 2026-0001 to Aurora and 2026-0002 to Borealis."""
     return issue_invoices(SYSTEM, 2026, issued_on=ISSUED)

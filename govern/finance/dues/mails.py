@@ -2,21 +2,26 @@
 
 from datetime import date
 
-from govern.finance.dues.models import AccountNotice
+from markupsafe import escape
+
+from govern.finance.dues.models import AccountNotice, Payment
 from govern.finance.dues.queries.accounts import standing_of, warn_of_deferral
 from govern.finance.dues.queries.asking import NextPayment, PaymentRequest, ask_account
 from govern.finance.dues.queries.invoices import asks_refund_back
 from govern.finance.dues.rules.standing import MOVED, Standing
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import Replaced, list_offers
-from govern.finance.invoices.rules.claims import CHARGE
+from govern.finance.invoices.queries.papers import get_paper
+from govern.finance.invoices.rules.claims import CHARGE, DOCUMENT
 from govern.kernel.actor import Capacity
 from govern.kernel.currency import Money
+from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import in_fours
 from govern.people.accounts.rules.appointments import capacity_key
 from govern.people.members.queries.register import get_card
 from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.documents.queries.issued import get_issued
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Outcome, Part, Quote, Words
 
@@ -39,10 +44,9 @@ def invoice_words(
         text.append(_("You took over this bill when %(member)s merged into your organisation.", member=billed))
     if not open_minor:
         text.append(_("The bill is for %(amount)s. Nothing is outstanding, so you do not need to pay.", amount=whole))
-    elif open_minor != invoice.amount_minor:
-        text.append(
-            _("The bill is for %(amount)s, of which %(rest)s is outstanding.", amount=whole, rest=_money(open_minor))
-        )
+    in_all = _("The bill is for %(amount)s, of which %(rest)s is outstanding.", amount=whole, rest=_money(open_minor))
+    if 0 < open_minor < invoice.amount_minor and not asked.next_part_minor:
+        text.append(in_all)
     if not open_minor and (credit_minor := standing_of(asked.member_id, today_here()).credit_minor):
         text.append(
             _(
@@ -53,13 +57,16 @@ def invoice_words(
     if correction:
         text.append(correction)
     text += payment_parts(asked)
+    if asked.next_part_minor:
+        # A bookkeeper pays the first amount that she reads, so the sum of all instalments comes after them.
+        text.append(in_all)
     if asked.others_minor:
         others = _money(asked.others_minor)
         text.append(_("You owe %(amount)s on other bills.", amount=others))
         if asked.payment and not asked.payment.offer and _has_running_offer(invoice):
             text.append(_("The discount on this bill applies only if earlier bills are also paid in time."))
     role = capacity_key(Capacity.MEMBER, asked.member_id)
-    to_pay_minor = asked.to_pay_minor
+    to_pay_minor = asked.next_part_minor or asked.to_pay_minor
     if asked.payment and _is_discounted_until_due(asked):
         to_pay_minor = asked.payment.minor
     return {
@@ -68,6 +75,32 @@ def invoice_words(
         "button": (_("See the bill"), link(f"/dues/invoices/{invoice.id}", role)),
         "small": _("The bill itself stays as it was issued. This email shows what is outstanding today."),
     }
+
+
+def correct_paper(invoice: Invoice, payment: NextPayment | None) -> str:
+    """Return the sentence that corrects the enclosed invoice if the mail asks for a transfer to another account.
+
+    The invoice stays as it was issued, while the bank account or the direct debit may have changed. Otherwise "".
+    """
+    if payment is None or payment.debit is not None or not payment.sender.pay_to:
+        return ""
+    # The paper itself is asked: who bills can be changed on the day of issue, or dated back.
+    try:
+        wording = get_issued(DOCUMENT, invoice.id).wording
+    except RuleBrokenError:  # it was altered, so the email leaves without it
+        return ""
+    if escape(payment.sender.pay_to) in wording.parts["main"]:
+        return ""
+    paper = get_paper(invoice)
+    if paper.debit is not None:
+        return _("The bill says that we will collect the amount. That no longer applies: please pay by bank transfer.")
+    # The invoice asked for no payment, so it names no account that could mislead.
+    if not paper.payable_minor:
+        return ""
+    return _(
+        "Our bank account has changed since the bill was issued. Pay into the account below. "
+        "Do not use the account or the codes on the bill."
+    )
 
 
 def _has_running_offer(invoice: Invoice) -> bool:
@@ -123,6 +156,19 @@ def cancelled_invoice_words(invoice: Invoice, replacement: Invoice | None) -> Wo
 
 def note_subject(note: Invoice) -> str:
     return _("%(document)s: %(amount)s", document=note.document_name, amount=_money(abs(note.amount_minor)))
+
+
+def receipt_words(payment: Payment) -> Words:
+    facts = [
+        Fact(_("Amount"), Money(payment.amount_minor, payment.currency)),
+        Fact(_("Received on"), payment.received_on),
+        Fact(_("Reference"), payment.reference, wraps=True),
+    ]
+    return {
+        "subject": _("Receipt for payment %(number)s", number=payment.id),
+        "text": [_("We have received this payment for %(member)s.", member=payment.member.name), Facts(facts)],
+        "button": dues_button(payment.member_id),
+    }
 
 
 def notice_words(notice: AccountNotice, today: date) -> Words:
@@ -190,7 +236,10 @@ def account_parts(member_id: int, standing: Standing, on: date) -> list[Part]:
     if standing is MOVED or not standing.owed_minor:
         return [standing.reason]
     owed = _("You owe %(amount)s in total.", amount=_money(standing.owed_minor))
-    return [owed, *payment_parts(ask_account(member_id, on))]
+    asked = ask_account(member_id, on)
+    if asked.next_part_minor:
+        return [*payment_parts(asked), owed]
+    return [owed, *payment_parts(asked)]
 
 
 def payment_parts(asked: PaymentRequest) -> list[Part]:

@@ -6,9 +6,11 @@ from govern.finance.dues.actions.accounts import book_mergers, follow_merger
 from govern.finance.dues.actions.assessing import look_for_differences
 from govern.finance.dues.actions.declarations import follow_register
 from govern.finance.dues.actions.notices import INVITED, NOTICE, rewrite_invited, rewrite_notice
+from govern.finance.dues.actions.receipts import RECEIPT_MAIL, rewrite_receipt_mail
 from govern.finance.dues.actions.resending import resend_invoices
 from govern.finance.dues.actions.sending import SENDING, rewrite_invoice_mail
 from govern.finance.dues.actions.votes import TELL_HELD_JOB, tell_changed_votes, tell_held_suspensions
+from govern.finance.dues.handlers.receipts import receipt_enclosure
 from govern.finance.dues.handlers.runs import MAKERS
 from govern.finance.dues.pending import DIFFERING_BILLS, MEMBERS_REQUESTS, UNSENT_BILLS, list_pending_items
 from govern.finance.dues.queries.accounts import list_standing, standing_of
@@ -31,7 +33,7 @@ from govern.second_person import add_request_kinds
 from govern.services.audit.signals import checks
 from govern.services.files.signals import makers
 from govern.services.jobs.signals import daily_jobs, jobs
-from govern.services.notifications.signals import rewriters
+from govern.services.notifications.signals import enclosures, rewriters
 
 
 def register(app: Flask) -> None:
@@ -46,6 +48,8 @@ def register(app: Flask) -> None:
     daily_jobs.fill(app, {"dues.book_mergers": book_mergers, "dues.tell_changed_votes": tell_changed_votes})
     jobs.fill(app, {TELL_HELD_JOB: tell_held_suspensions})
     rewriters.fill(app, {SENDING: rewrite_invoice_mail, NOTICE: rewrite_notice, INVITED: rewrite_invited})
+    rewriters.fill(app, {RECEIPT_MAIL: rewrite_receipt_mail})
+    enclosures.fill(app, {RECEIPT_MAIL: receipt_enclosure})
     entry_proof.fill(app, proof_href)
     income_years.fill(app, years_of_entries)
     checks.connect(app, *CHECKS)

@@ -2,11 +2,11 @@
 
 from datetime import date, timedelta
 
-from govern.finance.dues.mails import next_payment_parts
+from govern.finance.dues.mails import correct_paper, next_payment_parts
 from govern.finance.dues.queries.accounts import get_policy, standing_of
 from govern.finance.dues.queries.asking import ask_account, ask_invoice
 from govern.finance.dues.rules.standing import Standing
-from govern.finance.dunning.queries import find_text
+from govern.finance.dunning.queries import find_oldest_late, find_text
 from govern.finance.dunning.rules.schedule import Case, LateInstalment
 from govern.finance.dunning.rules.texts import SUSPENDED, default_text, text_of
 from govern.finance.invoices.models import Invoice
@@ -31,6 +31,7 @@ class ReminderText:
     def __init__(self, case: Case, *, level: int, fee: Invoice | None, language: str, on: date) -> None:
         self.case = case
         self.on = on
+        self.enclosed = fee or find_oldest_late(case)
         standing = standing_of(case.member_id, on)
         self.values = _values(case, standing, fee.amount_minor if fee else 0, on)
         subject, body = find_text(level, language)
@@ -64,6 +65,8 @@ class ReminderText:
     def as_mail(self) -> Words:
         payment = ask_account(self.case.member_id, self.on).payment
         box = next_payment_parts(payment) if payment else []
+        if self.enclosed and (correction := correct_paper(self.enclosed, payment)):
+            box.insert(0, correction)
         text: list[Part] = []
         for paragraph in self.paragraphs:
             if paragraph.strip() == "{items}":

@@ -47,6 +47,7 @@ from govern.finance.dunning.rules.schedule import (
 from govern.finance.dunning.rules.texts import default_text, find_language
 from govern.finance.invoices.models import Instalment, Invoice
 from govern.finance.invoices.queries.invoices import never_cancelled
+from govern.finance.invoices.rules.claims import OPENING
 from govern.finance.ledger.rules.booking_texts import read_text
 from govern.kernel.findings import Finding, of_certified_rows
 from govern.kernel.messages import gettext as _
@@ -164,6 +165,18 @@ def list_cases(on: date, of_member: int | None = None) -> list[Case]:
         )
         cases.append(case)
     return cases
+
+
+def find_oldest_late(case: Case) -> Invoice | None:
+    """Return the oldest of a member's late invoices that Govern issued. Of an imported one it lacks the real paper."""
+    statement = (
+        select(Invoice)
+        .join(Instalment, Instalment.invoice_id == Invoice.id)
+        .where(Instalment.id.in_([part.instalment_id for part in case.parts]))
+        .where(Invoice.kind != OPENING, Invoice.sequence > 0)
+        .order_by(Instalment.due_on, Instalment.id)
+    )
+    return db.session.scalars(statement.limit(1)).first()
 
 
 def _late_instalment(row: Any, what: str) -> LateInstalment:

@@ -80,7 +80,7 @@ class OnceForm(FlaskForm):
 
     once = HiddenField(default=lambda: token_hex(KEY_BYTES))
 
-    def key(self, kind: str, user_id: int, object_id: int = 0) -> str:
+    def key(self, kind: str, user_id: int, object_id: int | list[int] = 0) -> str:
         """What ``jobs.actions.find_made`` is asked with; whoever changes a field asks for something else."""
         apart = {"once", "csrf_token", "file"}
         content = {field.name: str(field.data) for field in self if field.name not in apart}

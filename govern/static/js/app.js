@@ -119,6 +119,9 @@
   const forgetAll = () => Object.keys(store || {}).filter((name) => name.startsWith(DRAFT) || name.startsWith(SENT)).forEach((name) => store.removeItem(name));
 
   // ---- selecting rows
+  function selectAll(form, wanted) {
+    all(".sel input[type='checkbox']", form).forEach((box) => { box.checked = wanted && !box.matches("[data-apart]"); });
+  }
   function countSelected(form) {
     const output = find("[data-selected]", form);
     if (!output) return;
@@ -127,8 +130,8 @@
     output.textContent = chosen;
     const master = find("[data-all]", form);
     if (master) {
-      master.checked = chosen > 0 && chosen === boxes.length;
-      master.indeterminate = chosen > 0 && chosen < boxes.length;
+      master.checked = chosen > 0 && boxes.every((box) => box.checked || box.matches("[data-apart]"));
+      master.indeterminate = chosen > 0 && !master.checked;
     }
   }
 
@@ -169,7 +172,7 @@
     if (!form) return;
     if (event.target.matches("[data-largest]")) nameLarge(event.target);
     if (form.matches("[data-keep]")) keep(form);
-    if (event.target.matches("[data-all]")) all(".sel input[type='checkbox']", form).forEach((box) => { box.checked = event.target.checked; });
+    if (event.target.matches("[data-all]")) selectAll(form, event.target.checked);
     if (event.target.matches("[data-ticks]")) find(".sel input", event.target.closest("tr")).checked = Boolean(event.target.value);
     if (event.target.closest(".sel, [data-ticks]")) countSelected(form);
   });

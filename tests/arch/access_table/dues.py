@@ -30,6 +30,7 @@ KEPT = (
     "send_invoice",
     "new_account",
     "send_chosen",
+    "send_receipt",
     "approve_units",
     "record_units",
     "query_units",

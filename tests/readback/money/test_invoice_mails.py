@@ -1,5 +1,6 @@
 """A bookkeeper pays from the email, so it asks for what the account asks for on the day it leaves."""
 
+from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -9,21 +10,25 @@ from govern.finance.direct_debits.actions.outcomes import refuse_debit
 from govern.finance.direct_debits.queries.batches import list_debits
 from govern.finance.direct_debits.rules.mandates import Scheme
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs
+from govern.finance.dues.actions.opening import book_open_items
 from govern.finance.dues.actions.sending import send_invoice, send_invoices
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invoices import list_unsent
 from govern.finance.dues.queries.years import get_year
 from govern.finance.dues.rules.declarations import ReliefKind
+from govern.finance.dues.rules.opening import OpenItem
 from govern.finance.dunning.actions.sending import ask_sending, send_in_worker
 from govern.finance.dunning.actions.terms import set_terms, set_text
 from govern.finance.dunning.rules.schedule import Level, Terms
+from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.invoices.handlers import payment_codes
 from govern.kernel.actor import SYSTEM
 from govern.people.members.actions.mergers import merge_member
 from govern.services.cluster.queries import today_here
+from tests.support.dues import SENDER
 from tests.support.mailbox import Mailbox
-from tests.support.pages import figures_in, has, leads_to, text_in, to_do
-from tests.support.payers import ACCOUNT, ISSUED, again, bill, two_hotels, without_printing
+from tests.support.pages import figures, figures_in, has, leads_to, text_in, to_do
+from tests.support.payers import ACCOUNT, ISSUED, again, bill, monthly_scale, two_hotels, without_printing
 
 REFERENCE = "RF31 2026 0001"
 
@@ -197,6 +202,17 @@ def test_nobody_is_asked_for_what_is_collected_until_the_debit_fails(go_to):
     asks(invoice, aurora, "750.00").never_says("You do not need to pay")
 
 
+def test_a_monthly_bill_leads_with_its_next_instalment(go_to):
+    aurora, _borealis = two_hotels(**monthly_scale())
+    invoice, _other = bill()
+    go_to(date(2026, 2, 20))
+    aurora.pays(80_00)
+    mail = asks(invoice, aurora, "40.00")
+    assert figures(mail.subject)[-1] == "40.00"
+    amounts = [figure for figure in figures(mail.text) if figure.endswith(".00")]
+    assert (amounts[0], amounts[-2:]) == ("40.00", ["480.00", "400.00"])
+
+
 def remind():
     send_in_worker({"run": ask_sending(SYSTEM).id})
 
@@ -215,6 +231,8 @@ def test_a_reminder_asks_for_what_is_late_when_it_leaves(go_to):
     assert mail.items == ["- Dues 2026, bill 2026-0001, due on Sat 28 Feb 2026: EUR 900.00", "- Pay online"]
     assert (mail.facts["Amount"], mail.facts["Account"], mail.facts["Reference"]) == ("EUR 900.00", ACCOUNT, REFERENCE)
     mail.says("To Hotel Aurora", "The fee for this reminder is EUR 5.00.")
+    (enclosed,) = mail.files
+    assert "2026-0003" in enclosed
 
     go_to(date(2026, 4, 15))
     set_text(SYSTEM, level=2, language="en", subject="Still {amount}", body="Pay {amount} to {iban} by {suspended_on}.")
@@ -223,3 +241,18 @@ def test_a_reminder_asks_for_what_is_late_when_it_leaves(go_to):
     mail = Mailbox().one("dunning")
     assert (mail.subject, mail.facts["Amount"]) == ("Still EUR 500.00", "EUR 500.00")
     mail.says(f"Pay EUR 500.00 to {ACCOUNT} by Fri 29 May 2026.", "written on Wed 15 Apr 2026 for EUR 900.00")
+
+
+def test_a_reminder_without_a_fee_attaches_the_oldest_late_bill_that_was_issued_here(go_to):
+    aurora, _borealis = two_hotels()
+    bill()
+    book_open_items(SYSTEM, [OpenItem(1, aurora.id, date(2025, 3, 1), 70_00, "")], on=ISSUED)
+    charge_costs(SYSTEM, aurora.member, amount_minor=25_00, text="Fair", issued_on=date(2026, 2, 10))
+    go_to(date(2026, 3, 20))
+    set_billing(SYSTEM, replace(SENDER, iban="DE89370400440532013000"), from_day=today_here())
+    set_terms(SYSTEM, Terms((Level(15),), bank_days=None))
+    remind()
+    mail = Mailbox().one("dunning", to=aurora.email)
+    (enclosed,) = mail.files
+    assert "2026-0001" in enclosed
+    mail.says("Do not use the account or the codes on the bill.")

@@ -3,24 +3,27 @@
 from collections.abc import Sequence
 from datetime import date
 
-from markupsafe import escape
-
 from govern.extensions import db
 from govern.finance.dues.actions.notices import Change, has_vote, tell_member
-from govern.finance.dues.mails import cancelled_invoice_words, invoice_words, moved_invoice_words, note_subject
-from govern.finance.dues.queries.asking import NextPayment, ask_invoice, ask_invoices
+from govern.finance.dues.mails import (
+    cancelled_invoice_words,
+    correct_paper,
+    invoice_words,
+    moved_invoice_words,
+    note_subject,
+)
+from govern.finance.dues.queries.asking import ask_invoice, ask_invoices
 from govern.finance.invoices.actions.sending import ENCLOSURE, note_sendings
 from govern.finance.invoices.models import Invoice, InvoiceSending
 from govern.finance.invoices.queries.invoices import find_replacement, get_invoice, is_cancelled, list_replaced
-from govern.finance.invoices.queries.papers import get_paper, parties_of
+from govern.finance.invoices.queries.papers import parties_of
 from govern.finance.invoices.queries.payers import contacts_of
-from govern.finance.invoices.rules.claims import DEBIT_NOTE, DOCUMENT, NOTES
+from govern.finance.invoices.rules.claims import DEBIT_NOTE, NOTES
 from govern.kernel.actor import Actor
 from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.cluster.queries import today_here, translated_for
-from govern.services.documents.queries.issued import get_issued
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Words
 
@@ -98,33 +101,7 @@ def rewrite_invoice_mail(key: Sequence[str]) -> Words:
         return moved_invoice_words(invoice)
     billed = parties_of([invoice])[invoice.id].name
     replaced = list_replaced([invoice.id]).get(invoice.id)
-    return invoice_words(invoice, billed, asked, replaced=replaced, correction=_correction(invoice, asked.payment))
-
-
-def _correction(invoice: Invoice, payment: NextPayment | None) -> str:
-    """Return the sentence that corrects the enclosed invoice if the mail asks for a transfer to another account.
-
-    The invoice stays as it was issued, while the bank account or the direct debit may have changed. Otherwise "".
-    """
-    if payment is None or payment.debit is not None or not payment.sender.pay_to:
-        return ""
-    # The paper itself is asked: who bills can be changed on the day of issue, or dated back.
-    try:
-        wording = get_issued(DOCUMENT, invoice.id).wording
-    except RuleBrokenError:  # it was altered, so the email leaves without it
-        return ""
-    if escape(payment.sender.pay_to) in wording.parts["main"]:
-        return ""
-    paper = get_paper(invoice)
-    if paper.debit is not None:
-        return _("The bill says that we will collect the amount. That no longer applies: please pay by bank transfer.")
-    # The invoice asked for no payment, so it names no account that could mislead.
-    if not paper.payable_minor:
-        return ""
-    return _(
-        "Our bank account has changed since the bill was issued. Pay into the account below. "
-        "Do not use the account or the codes on the bill."
-    )
+    return invoice_words(invoice, billed, asked, replaced=replaced, correction=correct_paper(invoice, asked.payment))
 
 
 def send_note(actor: Actor, note: Invoice, *, had_vote: bool) -> InvoiceSending:

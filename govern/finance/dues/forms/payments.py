@@ -22,6 +22,7 @@ class PaymentForm(MoneyForm):
     received_on = DateField(_l("Received on"), [Required(), until_today])
     account = MoneyAccountField(_l("Paid into"))
     reference = StringField(_l("Reference"), [Length(max=LONG)])
+    receipt = BooleanField(_l("Email a receipt"))
     difference = RadioField(_l("Difference"), [Optional()])
     short = HiddenField(default="0")
     """The missing sum that the page has asked about. Scripts do not send it, and are not asked."""
@@ -41,9 +42,10 @@ class PaymentForm(MoneyForm):
         raise QuestionError(ask_about_difference(short_minor, currency))
 
 
-class MarkForm(FlaskForm):
+class MarkForm(OnceForm):
     received_on = DateField(_l("Received on"), [Required(), until_today])
     account = MoneyAccountField(_l("Paid into"))
+    receipt = BooleanField(_l("Email a receipt"))
 
 
 class NamedInvoiceForm(FlaskForm):

@@ -34,6 +34,7 @@ from govern.finance.dues.rules.account import (
     MovementKind,
     Named,
     Span,
+    claims_on,
     history,
     reckon,
 )
@@ -427,7 +428,19 @@ def list_activations(after_entry_id: int) -> Sequence[StatusChange]:
 def owes_first_dues(activation: StatusChange) -> bool:
     """Return whether more than the small amount is still asked of what a member was billed before it became active."""
     today = today_here()
-    facts = load_facts([activation.member_id])[activation.member_id]
-    first = {part.id for part in facts.parts if part.issued_on <= activation.valid_from}
-    asked_minor = sum(item.asked_minor for item in reckon(facts, today).items if item.instalment_id in first)
-    return asked_minor > get_policy(today).small_minor
+    return sum_first_dues(activation.member_id, activation.valid_from, today) > get_policy(today).small_minor
+
+
+def sum_first_dues(member_id: int, begins_on: date, on: date) -> int:
+    """Return what is still asked on a day of the dues that a membership from ``begins_on`` has to wait for.
+
+    Of each invoice issued by then, that is the first instalment and all that is due by then: a member that pays by
+    the month does not wait until December.
+    """
+    facts = load_facts([member_id])[member_id]
+    parts = [part for one in facts.family(on) for part in claims_on(one, on) if part.issued_on <= begins_on]
+    first_due: dict[int, date] = {}
+    for part in parts:  # those of an invoice come oldest first
+        first_due.setdefault(part.invoice_id, part.due_on)
+    awaited = {part.id for part in parts if part.due_on <= max(begins_on, first_due[part.invoice_id])}
+    return sum(item.asked_minor for item in reckon(facts, on).items if item.instalment_id in awaited)

@@ -4,6 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from typing import Protocol
 
 from sqlalchemy import select
 
@@ -54,22 +55,61 @@ class NextPayment:
 
 
 @dataclass(frozen=True, slots=True)
+class Expected:
+    """The money that is expected next for an invoice: lists show it, and a tick or a new payment records it.
+
+    ``is_paid_ahead``: an earlier instalment is settled, and the next falls due only after this month.
+    ``is_collected``: a direct debit for some of the invoice is under way.
+    """
+
+    minor: int
+    due_on: date
+    is_paid_ahead: bool
+    is_collected: bool
+
+    @property
+    def fingerprint(self) -> str:
+        """What a form sends back to prove what it showed. Each month has the same amount, so the day is part of it."""
+        return f"{self.minor}:{self.due_on}"
+
+
+class Billed(Protocol):
+    """What is read of an invoice, or of its row in a list."""
+
+    @property
+    def id(self) -> int: ...
+    @property
+    def member_id(self) -> int: ...
+    @property
+    def issued_on(self) -> date: ...
+
+
+@dataclass(frozen=True, slots=True)
 class PaymentRequest:
     """What ``member_id`` is asked for, of its whole account or of one invoice.
 
     ``figures``: what is open, deferred and under way. ``parts``: what is to pay, by due day. ``payment``: None when
     nothing is to pay. ``others_minor``: what its other invoices ask for besides.
+    ``expected``: None when nothing is open.
     """
 
     member_id: int
     figures: Standing
     parts: Parts
     payment: NextPayment | None
+    expected: Expected | None
     others_minor: int = 0
 
     @property
     def to_pay_minor(self) -> int:
         return sum(minor for _day, minor in self.parts)
+
+    @property
+    def next_part_minor(self) -> int:
+        """What the next payment asks for if further instalments follow it; otherwise 0."""
+        if self.payment is None or self.payment.offer is not None or self.payment.minor == self.to_pay_minor:
+            return 0
+        return self.payment.minor
 
 
 def payer_of(member_id: int, on: date) -> int:
@@ -87,9 +127,9 @@ def ask_invoice(invoice: Invoice, today: date) -> PaymentRequest:
     return ask_invoices([invoice], today)[invoice.id]
 
 
-def ask_invoices(invoices: Sequence[Invoice], today: date) -> dict[int, PaymentRequest]:
+def ask_invoices(invoices: Sequence[Billed], today: date) -> dict[int, PaymentRequest]:
     """Return what each invoice asks for today, and of whom. One that is dated ahead is read on its day of issue."""
-    by_day: dict[date, list[Invoice]] = defaultdict(list)
+    by_day: dict[date, list[Billed]] = defaultdict(list)
     for invoice in invoices:
         by_day[max(today, invoice.issued_on)].append(invoice)
     found = {}
@@ -140,7 +180,27 @@ class _Accounts:
             figures=figures,
             parts=sorted(by_day.items()),
             payment=payment,
+            expected=self._expected(items, payment),
             others_minor=in_all - by_day.total(),
+        )
+
+    def _expected(self, items: Sequence[OpenItem], payment: NextPayment | None) -> Expected | None:
+        if not items:
+            return None
+        first = items[0]
+        if payment is not None:
+            minor = payment.minor
+            due_on = payment.due_on
+        else:
+            # All is deferred or being collected, so nothing is asked for. Money that comes anyway is for what is due.
+            due_on = first.due_on
+            minor = sum(item.open_minor for item in items if item.due_on < self.on or item.due_on == due_on)
+        is_due_after_this_month = due_on.replace(day=1) > self.on
+        return Expected(
+            minor=minor,
+            due_on=due_on,
+            is_paid_ahead=is_due_after_this_month and first.instalment.position > 1,
+            is_collected=any(item.collect_on for item in items),
         )
 
     def _next_payment(self, member_id: int, items: Sequence[OpenItem], figures: Standing) -> NextPayment | None:

@@ -10,6 +10,7 @@ from govern.finance.dues.routes import (
     marking,
     new_account,
     payments,
+    receipts,
     recoveries,
     replacements,
     sending,

@@ -14,6 +14,7 @@ from govern.finance.dues.queries.asking import ask_invoice
 from govern.finance.dues.queries.discounts import find_earned_offer
 from govern.finance.dues.queries.forecast import Forecast
 from govern.finance.dues.queries.invoices import InvoiceFilter, list_instalments, list_invoices, sum_movements
+from govern.finance.dues.queries.paying import list_payments_for
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.routes.sending import remind_of_accountant
 from govern.finance.dues.rules.access import may_manage_dues
@@ -70,6 +71,7 @@ def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
     party = parties_of([invoice])[invoice.id]
     row = next(row for row in rows if row.id == invoice.id)
     sending = find_sending(invoice)
+    replaced = list_replaced([invoice.id]).get(invoice.id)
     return page(
         "dues/invoice.html",
         form=form,
@@ -90,11 +92,12 @@ def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
         lines=lines_of(invoice.computation),
         parts=list_instalments(invoice, today),
         offers=list_offers([invoice.id])[invoice.id],
+        payments=list_payments_for(actor(), invoice, replaced) if row.paid_minor and not row.moved else [],
         recovered=sum_movements(invoice, MovementKind.RECOVERY),
         proposed=has_waiting_plan(invoice),
         related=related,
         replacement=None if row.live else find_replacement(invoice),
-        replaced=list_replaced([invoice.id]).get(invoice.id),
+        replaced=replaced,
         # A note is paid under the reference of the invoice that it answers, which is the first related one.
         reference=reference_of((related[0] if invoice.kind in NOTES else invoice).number),
         cluster=get_cluster(),

@@ -12,7 +12,14 @@ from govern.finance.dues import signals
 from govern.finance.dues.forms.payments import MarkForm
 from govern.finance.dues.queries.accounts import list_open_items, standing_of
 from govern.finance.dues.queries.asking import ask_account
-from govern.finance.dues.queries.invoices import InvoiceFilter, InvoiceRow, list_invoices, list_payments
+from govern.finance.dues.queries.invoices import (
+    InvoiceFilter,
+    InvoiceRow,
+    list_invoices,
+    list_invoices_of,
+    list_payments,
+    with_expected,
+)
 from govern.finance.dues.queries.receipts import list_receipts
 from govern.finance.dues.queries.receivables import by_band, list_receivables
 from govern.finance.dues.queries.tariffs import find_share
@@ -30,6 +37,7 @@ from govern.finance.invoices.rules.claims import lines_of
 from govern.finance.invoices.rules.tax import rate_text
 from govern.finance.ledger.routes.exports import Table, amount_cell
 from govern.finance.ledger.routes.spans import day_of
+from govern.finance.ledger.rules.access import may_read_books
 from govern.people.members.queries.categories import list_categories
 from govern.people.members.queries.register import get_card
 from govern.services.cluster.queries import get_cluster, today_here
@@ -68,10 +76,11 @@ def index() -> Response:
     return page(
         "dues/index.html",
         fragment="list",
-        found=cut(rows, backwards=backwards, key="cursor"),
+        found=cut(with_expected(rows), backwards=backwards, key="cursor"),
         chosen=chosen,
         marking=MarkForm() if rows and may_manage_dues(actor()) else None,
         kept=list_arguments(),
+        selects_all=request.args.get("select") == "all",
         approves=may_approve_relief(actor()),
         today=today,
         figures=open_figures(today),
@@ -93,7 +102,7 @@ def mine() -> Response:
     member_id = actor().pays_for or 0
     share = find_share(member_id, today.year)
     standing = standing_of(member_id, today)
-    invoices = list_invoices(actor(), InvoiceFilter(member_id=member_id), on=today)
+    invoices = list_invoices_of(actor(), member_id)
     invoice = find_live_invoice(member_id, today.year)
     lines = []
     if invoice:
@@ -256,6 +265,16 @@ def receivables_file() -> Response:
     return send_table(f"receivables-{on}", HEAD, rows)
 
 
+def _list_accounts_years() -> list[int]:
+    """Return the years whose accounts the summary offers, since the menu may hide the books: this one and the last."""
+    if not may_read_books(actor()):
+        return []
+    this_year = today_here().year
+    if any(year < this_year for year in list_fiscal_years()):
+        return [this_year, this_year - 1]
+    return [this_year]
+
+
 @bp.get("/totals")
 @allow(may_read_totals)
 def totals() -> Response:
@@ -266,6 +285,7 @@ def totals() -> Response:
     on, fewest = as_read_by(actor(), today_here())
     return page(
         "dues/totals.html",
+        accounts_years=_list_accounts_years(),
         years=list_year_totals(on, fewest),
         on=on,
         fewest=fewest,

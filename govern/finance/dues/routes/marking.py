@@ -1,6 +1,6 @@
 """Which invoice is paid: marking invoices in the list, and changing the one that a payment names."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from typing import Any
 
@@ -18,6 +18,7 @@ from govern.finance.dues.queries.accounts import count_unbooked_fees
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.dues.queries.naming import list_nameable, list_named
 from govern.finance.dues.routes.blueprint import bp
+from govern.finance.dues.routes.receipts import send_and_say
 from govern.finance.dues.rules.access import may_manage_dues
 from govern.kernel.errors import InputError
 from govern.services.cluster.queries import get_cluster
@@ -44,25 +45,47 @@ def mark_paid() -> Response:
     """Mark the ticked invoices as paid, and show the same list again."""
     form = MarkForm()
     chosen = set(request.form.getlist("invoice", type=int))
+    shown = _read_shown(chosen)
 
-    def act() -> Marked:
+    def act() -> None:
         if not chosen:
             raise InputError(_("Select the bills first."))
-        return mark_as_paid(actor(), chosen, received_on=date_value(form.received_on), into=text_value(form.account))
-
-    if form.validate_on_submit() and (marked := attempt(form, act)):
+        marked = mark_as_paid(
+            actor(),
+            chosen,
+            shown=shown,
+            received_on=date_value(form.received_on),
+            into=text_value(form.account),
+            key=form.key("mark_paid", actor().user_id, sorted(chosen)),
+        )
+        if marked is None:
+            flash_message(_("These payments have already been recorded."), kind="info")
+            return
         _flash_marked(marked)
+        _flash_left(marked)
+        if form.receipt.data:
+            send_and_say(marked.payments)
+
+    if form.validate_on_submit():
+        attempt(form, act)
     for errors in form.errors.values():
         flash_message(_("Nothing was marked as paid. %(why)s", why=errors[0]), kind="warn")
     return back_to_list()
+
+
+def _read_shown(chosen: Collection[int]) -> dict[int, str]:
+    """Return by invoice what the list showed, or nothing for a post without amounts."""
+    if not any(name.startswith("shown-") for name in request.form):
+        return {}
+    return {invoice_id: request.form.get(f"shown-{invoice_id}", "") for invoice_id in chosen}
 
 
 def _flash_marked(marked: Marked) -> None:
     if marked.payments:
         total_minor = sum(payment.amount_minor for payment in marked.payments)
         done = ngettext(
-            "%(num)s bill marked as paid: %(amount)s received.",
-            "%(num)s bills marked as paid: %(amount)s received.",
+            "%(num)s payment recorded: %(amount)s received.",
+            "%(num)s payments recorded: %(amount)s received.",
             len(marked.payments),
             amount=formats.current().money(total_minor, get_cluster().currency),
         )
@@ -72,15 +95,35 @@ def _flash_marked(marked: Marked) -> None:
         else:
             href = url_for("corrections.correct", entry_id=first.entry_id)
             flash_message(f"{first.member.name}: {done}", href=href, href_text=_("Correct"))
-    elif not marked.doubted:
+    elif not (marked.stale or marked.discounted or marked.doubted):
         flash_message(_("These bills have already been settled."), kind="info")
+
+
+def _flash_left(marked: Marked) -> None:
+    """Name the invoices that were not marked, with the reason and the way on."""
+    if marked.stale:
+        changed = _(
+            "Not marked: %(numbers)s. What is due has changed since you opened the list. Check it, then try again.",
+            numbers=", ".join(marked.stale),
+        )
+        flash_message(changed, kind="warn")
+    if marked.discounted:
+        lower = _(
+            "Not marked: %(numbers)s. A discount for early payment applied on that date. Enter the amount received.",
+            numbers=", ".join(marked.discounted),
+        )
+        _flash_way_to_record(lower, marked.discounted[0])
     if marked.doubted:
         doubt = _(
             "Not marked: %(numbers)s. The money may already be recorded, or is being collected by direct debit.",
             numbers=", ".join(marked.doubted),
         )
-        href = url_for("dues.new_payment", invoice=marked.doubted[0], list=1)
-        flash_message(doubt, kind="warn", href=href, href_text=_("Record a payment"))
+        _flash_way_to_record(doubt, marked.doubted[0])
+
+
+def _flash_way_to_record(text: str, number: str) -> None:
+    href = url_for("dues.new_payment", invoice=number, list=1)
+    flash_message(text, kind="warn", href=href, href_text=_("Record a payment"))
 
 
 @contextmanager

@@ -1,4 +1,4 @@
-"""A member's account: its statement and receipts; payments, refunds, tax withheld, write-offs, and taking each back."""
+"""A member's account: its statement; payments, refunds, tax withheld, write-offs, and taking each back."""
 
 from datetime import date
 from typing import Any
@@ -15,25 +15,30 @@ from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.forms.payments import MovementForm, PaymentForm, RefundForm, UndoForm, WriteOffForm
 from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.dues.queries.accounts import get_movement, standing_of
-from govern.finance.dues.queries.discounts import is_discount
 from govern.finance.dues.queries.entries import find_proof
 from govern.finance.dues.queries.forecast import Effect, Forecast
-from govern.finance.dues.queries.invoices import InvoiceFilter, InvoiceRow, get_payment, list_invoices, sum_movements
+from govern.finance.dues.queries.invoices import (
+    InvoiceFilter,
+    InvoiceRow,
+    get_payment,
+    list_invoices,
+    sum_movements,
+    with_expected,
+)
 from govern.finance.dues.queries.naming import list_named, list_open_parts
-from govern.finance.dues.queries.recoveries import find_debtor, list_recoverable, list_recoveries_of
+from govern.finance.dues.queries.recoveries import find_debtor, list_recoverable
 from govern.finance.dues.queries.small_amount import most_to_write_off_alone
 from govern.finance.dues.queries.statements import NAMES, Statement, get_statement
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.routes.marking import back_to_list, list_arguments, pointing_out_fees
+from govern.finance.dues.routes.receipts import send_and_say
 from govern.finance.dues.routes.recoveries import flash_recovery
 from govern.finance.dues.rules.access import may_manage_dues, may_read_dues_of, may_read_ledger
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.declarations import ReliefKind
-from govern.finance.dues.rules.differences import find_shortfall, sum_to_settle
+from govern.finance.dues.rules.differences import find_shortfall
 from govern.finance.invoices.queries.invoices import get_invoice
-from govern.finance.invoices.queries.papers import is_billed_by_notice, party_of, sender_on
 from govern.finance.invoices.queries.payers import get_payer
-from govern.finance.invoices.rules.access import may_read_invoice
 from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.routes.spans import day_of
 from govern.kernel.currency import major_text
@@ -51,19 +56,17 @@ from govern.web.pages import page
 from govern.web.pdf import Document, render_document, render_print
 
 STATEMENT = "dues/documents/statement.html"
-RECEIPT = "dues/documents/receipt.html"
 
 
 @bp.route("/payments/new", methods=["GET", "POST"])
 @allow(may_manage_dues)
 def new_payment() -> Response:
-    """Record money that came in, and ask about any that is missing. ``?invoice=`` fills in what is open of it."""
+    """Record money that came in, and ask about any that is missing. ``?invoice=`` fills in what it asks for."""
     form = prefilled(PaymentForm, received_on=today_here())
     if not form.is_submitted() and (row := _row_of(request.args.get("invoice", ""))):
         # The field for the payer also takes the number of an invoice.
         form.member.data = form.reference.data = row.number
-        settling_minor = sum_to_settle(list_open_parts([row.member_id])[row.member_id], row.id, today_here())
-        form.amount.data = major_text(min(row.to_pay_minor or row.open_minor, settling_minor), row.currency)
+        form.amount.data = major_text(row.expected_minor, row.currency)
 
     def act() -> Payment:
         member = get_payer(text_value(form.member))
@@ -91,6 +94,8 @@ def new_payment() -> Response:
         )
         with pointing_out_fees():
             settle_difference(actor(), payment, short_minor, difference)
+        if form.receipt.data:
+            send_and_say([payment])
         return payment
 
     if form.validate_on_submit() and (payment := attempt(form, act)):
@@ -107,7 +112,8 @@ def new_payment() -> Response:
 def _row_of(number: str) -> InvoiceRow | None:
     found = list_invoices(actor(), InvoiceFilter(text=number)) if number else []
     # The newest, because an undone import may have had the number before.
-    return max((row for row in found if row.number == number), key=lambda row: row.id, default=None)
+    numbered = with_expected([row for row in found if row.number == number])
+    return max(numbered, key=lambda row: row.id, default=None)
 
 
 def _to_statement(member_id: int) -> Response:
@@ -299,33 +305,6 @@ def statement_pdf(member: Card) -> Response:
     print_href = url_for("dues.print_statement", member_id=member.member.id, first=first, last=last)
     name = f"statement-{found.party.code}-{found.first}-{found.last}"
     return send_pdf(Document(render_document(STATEMENT, **_statement_paper(found))), name, print_href)
-
-
-def receipt_paper(payment: Payment) -> dict[str, Any]:
-    """Return the template values of a payment's receipt, which is in the cluster's language."""
-    return {
-        "language": get_cluster().locale,
-        "payment": payment,
-        # A discount for paying early is stored as a payment, though no money came.
-        "credited": is_discount(payment.id),
-        "recoveries": list_recoveries_of(payment),
-        "sender": sender_on(payment.received_on),
-        "answers_notice": is_billed_by_notice(payment.member_id, payment.received_on),
-        "party": party_of(payment.member_id),
-    }
-
-
-@bp.get("/payments/<int:payment_id>/receipt")
-@allow(may_read_invoice, payment=get_payment)
-def receipt(payment: Payment) -> Response:
-    instead = url_for("dues.print_receipt", payment_id=payment.id)
-    return send_pdf(Document(render_document(RECEIPT, **receipt_paper(payment))), f"receipt-{payment.id}", instead)
-
-
-@bp.get("/payments/<int:payment_id>/receipt/print")
-@allow(may_read_invoice, payment=get_payment)
-def print_receipt(payment: Payment) -> Response:
-    return make_response(render_print(RECEIPT, notice=why_no_pdf(), **receipt_paper(payment)))
 
 
 def proof_href(entry_id: int) -> str | None:

@@ -85,11 +85,9 @@ def _send(actor: Actor, run: DunningRun, step: DunningStep, people: list[Contact
     case = step.case
     language = find_language(case.language) or cluster.locale
     fee = None
-    enclosure = ""
     if step.fee_minor:
         text = compose_text("reminder_fee", level=step.level)
         fee = charge_costs(actor, get_member(case.member_id), amount_minor=step.fee_minor, text=text, issued_on=on)
-        enclosure = f"{ENCLOSURE}:{fee.id}"
         note_sendings(actor, {fee: people})
     party = party_of(case.member_id)
     country = country_names(language).get(party.country, party.country)
@@ -119,6 +117,7 @@ def _send(actor: Actor, run: DunningRun, step: DunningStep, people: list[Contact
     ]
     db.session.add_all(items)
     db.session.flush()
+    enclosure = f"{ENCLOSURE}:{reminder.enclosed.id}" if reminder.enclosed else ""
     with force_locale(language):
         for person in people:
             words = reminder.as_mail()

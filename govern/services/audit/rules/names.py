@@ -367,6 +367,7 @@ ACTIONS = {
     "patient_round.struck": _("Year of patient figures struck out"),
     "patient_round.unanswered": _("Patient figures withdrawn"),
     "patient_round.withdrawn": _("Reporting round for patient figures withdrawn"),
+    "payment.receipt_sent": _("Receipt sent"),
     "payment.recorded": _("Payment recorded"),
     "payment.restored": _("Return of a payment reversed"),
     "payment.reversed": _("Payment reversed"),

@@ -1,0 +1,47 @@
+"""The payments that went to an invoice."""
+
+from collections import Counter
+from datetime import date
+
+from sqlalchemy import select
+from sqlalchemy.orm import joinedload
+
+from govern.extensions import db
+from govern.finance.dues.models import NamedInvoice, OpenItem, Payment
+from govern.finance.dues.rules.paying import Paid, find_paying
+from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries.invoices import Replaced
+from govern.finance.invoices.rules.access import may_read_invoice
+from govern.kernel.actor import Actor
+
+
+def list_payments_for(actor: Actor, invoice: Invoice, replaced: Replaced | None) -> list[Payment]:
+    """Return the money that went to an invoice, the oldest first, as far as ``actor`` may read its receipts.
+
+    ``replaced``: the invoice whose place it has taken, and whose payments count for it.
+    """
+    payer_ids = {invoice.member_id}
+    settled = Counter[date]({invoice.issued_on: invoice.amount_minor})
+    for item in db.session.execute(select(OpenItem.__table__).where(OpenItem.invoice_id == invoice.id)):
+        payer_ids.add(item.member_id)  # after a merger it is the successor's
+        settled[item.first_on] -= item.open_minor
+        settled[item.until_on] += item.open_minor
+
+    statement = (
+        select(Payment, NamedInvoice.invoice_id)
+        .outerjoin(NamedInvoice, NamedInvoice.entry_id == Payment.entry_id)
+        .where(Payment.member_id.in_(payer_ids), Payment.reversed_on.is_(None))
+        .options(joinedload(Payment.discount))
+        .order_by(Payment.received_on, Payment.id)
+    )
+    rows = db.session.execute(statement).all()
+    own_ids = {invoice.id, replaced.invoice.id} if replaced else {invoice.id}
+    paid = []
+    for payment, named_id in rows:
+        names_it = named_id in own_ids
+        names_another = named_id is not None and not names_it
+        paid.append(Paid(payment.id, payment.received_on, payment.amount_minor, names_it, names_another))
+    # The unary plus keeps the days on which the invoice fell.
+    found = find_paying(paid, +settled, invoice.issued_on)
+    money = [payment for payment, _named_id in rows if payment.id in found and not payment.discount]
+    return [payment for payment in money if may_read_invoice(actor, payment)]

@@ -1,0 +1,159 @@
+"""A tick pays what the list shows: of monthly dues, what is late or else the next instalment."""
+
+from datetime import date
+
+import lxml.html
+import pytest
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.finance.banking.actions.accounts import add_account
+from govern.finance.banking.queries.lines import list_open
+from govern.finance.banking.queries.proposals import propose_bookings
+from govern.finance.dues.models import Payment
+from govern.finance.dues.rules.declarations import ReliefKind
+from govern.finance.invoices.models import EarlyOffer
+from govern.finance.invoices.rules.references import reference_of
+from govern.kernel.actor import SYSTEM
+from govern.people.members.rules.status import MemberStatus
+from tests.support import factories
+from tests.support.banking import IBAN, bring_in, camt, transaction
+from tests.support.bookings import save, shown_values
+from tests.support.pages import figures_in, flashed, to_do
+from tests.support.payers import bill, monthly_scale, secretariat, two_hotels
+
+LIST = "/dues/?show=open"
+
+
+@pytest.fixture
+def hotels(app, go_to):
+    """It is 10 March. Both hotels pay 40.00 on the 15th of each month; Aurora has paid two months, Borealis none."""
+    go_to(date(2026, 2, 15))
+    aurora, borealis = two_hotels(**monthly_scale())
+    bill()
+    aurora.pays(80_00)
+    go_to(date(2026, 3, 10))
+    return aurora, borealis
+
+
+def press(client, page, **fields):
+    values = shown_values(page).to_dict(flat=False) | fields
+    return client.post("/dues/invoices/paid", data=values, follow_redirects=True)
+
+
+def paid():
+    """The payments since the first, as (member, euros)."""
+    payments = db.session.scalars(select(Payment).where(Payment.id > 1).order_by(Payment.id))
+    return sorted((payment.member_id, payment.amount_minor / 100) for payment in payments)
+
+
+def first_amount(page, within):
+    return next(figure for figure in figures_in(page, within) if "." in figure)
+
+
+@pytest.mark.parametrize(("key", "amount"), [(1, "40.00"), (2, "80.00")])
+def test_each_page_leads_with_the_amount_that_a_tick_records(hotels, key, amount):
+    member = hotels[key - 1].browser()
+    office = secretariat()
+    listed = office.get(f"{LIST}&q=2026-000{key}")
+    assert first_amount(listed, "list") == amount
+    assert first_amount(office.get(f"/members/{key}"), "invoices") == amount
+    assert first_amount(member.get("/dues/mine"), "invoices") == amount
+    assert first_amount(member.get("/dues/mine"), "pay") == amount
+    assert amount in to_do(member.get("/"))["/dues/mine"]
+    assert shown_values(office.get(f"/dues/payments/new?invoice=2026-000{key}"))["amount"] == amount
+    press(office, listed, invoice=key)
+    assert paid() == [(key, float(amount))]
+
+
+def test_a_double_press_records_once_and_warns_of_nothing(hotels):
+    office = secretariat()
+    listed = office.get(LIST)
+    press(office, listed, invoice=[1, 2])
+    second = press(office, listed, invoice=[1, 2])
+    assert (paid(), flashed(second, "warn")) == ([(1, 40), (2, 80)], "")
+
+
+def test_a_list_of_last_month_is_refused_although_the_amount_is_the_same(hotels):
+    office = secretariat()
+    old = office.get(LIST)
+    press(office, office.get(LIST), invoice=1, received_on="2026-02-25")
+    assert "2026-0001" in flashed(press(office, old, invoice=[1, 2]), "warn")
+    assert paid() == [(1, 40), (2, 80)]
+
+
+def test_an_amount_that_has_grown_is_refused(hotels, go_to):
+    go_to(date(2026, 3, 15))
+    office = secretariat()
+    old = office.get(LIST)
+    go_to(date(2026, 3, 16))
+    assert "2026-0002" in flashed(press(office, old, invoice=2), "warn")
+    assert paid() == []
+
+
+def test_the_same_amount_is_recorded_each_month_but_doubted_within_a_week(hotels, go_to):
+    office = secretariat()
+    press(office, office.get(LIST), invoice=1)
+    assert "2026-0001" in flashed(press(office, office.get(LIST), invoice=1), "warn")
+    go_to(date(2026, 4, 10))
+    office = secretariat()
+    press(office, office.get(LIST), invoice=1)
+    assert paid() == [(1, 40), (1, 40)]
+
+
+@pytest.mark.parametrize(("day", "selected"), [(date(2026, 2, 28), ["2"]), (date(2026, 3, 1), ["2", "1"])])
+def test_select_all_needs_no_script_and_skips_who_has_nothing_due_this_month(hotels, go_to, day, selected):
+    go_to(day)
+    office = secretariat()
+    (link,) = lxml.html.fromstring(office.get("/dues/").text).xpath("//*[@class='select-all']/a/@href")
+    assert shown_values(office.get(link)).getlist("invoice") == selected
+
+
+def test_select_all_takes_a_yearly_bill_long_before_it_is_due_and_a_tick_pays_it_when_deferred(app, go_to):
+    go_to(date(2026, 1, 20))
+    aurora, borealis = two_hotels()
+    bill()
+    aurora.pays(300_00)
+    borealis.is_granted(ReliefKind.WAIVER, date(2026, 6, 30), amount_minor=1000_00)
+    office = secretariat()
+    press(office, office.get(f"{LIST}&select=all"))
+    assert paid() == [(1, 700), (2, 1000)]
+
+
+def test_a_running_discount_is_taken_off_what_is_shown_and_what_is_recorded(hotels):
+    factories.add(EarlyOffer(invoice_id=1, until_on=date(2026, 3, 10), minor=20_00))
+    office = secretariat()
+    listed = office.get(f"{LIST}&q=2026-0001")
+    press(office, listed, invoice=1)
+    assert (first_amount(listed, "list"), paid()) == ("380.00", [(1, 20), (1, 380)])
+
+
+def test_an_admitted_member_becomes_active_with_its_first_instalment(app, go_to):
+    go_to(date(2026, 1, 20))
+    aurora, borealis = two_hotels(**monthly_scale())
+    bill()
+    aurora.member.status = borealis.member.status = MemberStatus.ADMITTED
+    borealis.pays(39_00)
+    office = secretariat()
+    press(office, office.get(LIST), invoice=1)
+    assert paid() == [(1, 40)]
+    assert (aurora.member.status, borealis.member.status) == (MemberStatus.ACTIVE, MemberStatus.ADMITTED)
+
+
+def test_a_post_without_amounts_pays_all_that_is_unpaid(hotels):
+    secretariat().post("/dues/invoices/paid", data={"invoice": 1, "received_on": "2026-03-10"})
+    assert paid() == [(1, 400)]
+
+
+def test_one_month_is_not_taken_for_a_short_payment_but_less_than_a_month_is(hotels):
+    office = secretariat()
+    assert save(office, office.get("/dues/payments/new?invoice=2026-0002"), amount="40").status_code == 303
+    asked = save(office, office.get("/dues/payments/new?invoice=2026-0001"), amount="38")
+    assert shown_values(asked)["short"] == "200"
+
+
+def test_one_month_on_a_bank_statement_is_certain(hotels):
+    add_account(SYSTEM, name="Main account", number=IBAN, currency="EUR")
+    bring_in(camt(transaction("40.00", reference_of("2026-0001"), day="2026-03-09", name="Hotel Aurora")))
+    (proposal,) = propose_bookings(list_open()).values()
+    assert (proposal.parts, proposal.short_minor, proposal.certain) == (((1, 40_00),), 0, True)
