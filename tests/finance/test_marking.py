@@ -105,7 +105,7 @@ def test_the_same_amount_is_recorded_each_month_but_doubted_within_a_week(hotels
 def test_select_all_needs_no_script_and_skips_who_has_nothing_due_this_month(hotels, go_to, day, selected):
     go_to(day)
     office = secretariat()
-    (link,) = lxml.html.fromstring(office.get("/dues/").text).xpath("//*[@class='select-all']/a/@href")
+    (link,) = lxml.html.fromstring(office.get("/dues/").text).xpath("//a[contains(@class, 'select-all')]/@href")
     assert shown_values(office.get(link)).getlist("invoice") == selected
 
 
