@@ -9,7 +9,7 @@ from govern.tariffs.cases import periods_of
 from govern.tariffs.computing import Fee, Step, compute_all, compute_fee, joining_fee, spared_fee
 from govern.tariffs.gaps import Gap, gaps_of
 from govern.tariffs.instalments import instalments_of, offers_of
-from govern.tariffs.model import FORMAT, Tariff, has_joining_fee
+from govern.tariffs.model import FORMAT, Tariff
 from govern.tariffs.payers import Payer
 from govern.tariffs.places import names_of_count, slug
 from govern.tariffs.preview import as_json, as_text, preview
@@ -32,7 +32,6 @@ __all__ = [
     "facts_read",
     "figures_read",
     "gaps_of",
-    "has_joining_fee",
     "instalments_of",
     "joining_fee",
     "names_of_count",

@@ -7,10 +7,10 @@ from fractions import Fraction
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.tariffs._periods import WHOLE_YEAR, all_periods, periods_between
 from govern.tariffs.components import Worker
 from govern.tariffs.model import Component, Formula, Proration, Relief, Rule, Tariff
 from govern.tariffs.payers import Facts, Payer, first_day
-from govern.tariffs.periods import WHOLE_YEAR, all_periods, periods_between
 from govern.tariffs.places import short
 from govern.tariffs.years import add_months, factor, first_share, last_day, left_share
 

@@ -13,11 +13,11 @@ from fractions import Fraction
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.tariffs._periods import WHOLE_YEAR, count_in_words, days_of
 from govern.tariffs.cases import Case, Pot, belongs, case_of
 from govern.tariffs.components import Worked, labelled, money
 from govern.tariffs.model import SHARE, Component, Exempt, Formula, Joining, Relief, Rule, Sites, Tariff, worth_showing
 from govern.tariffs.payers import Payer, first_day
-from govern.tariffs.periods import WHOLE_YEAR, count_in_words, days_of
 from govern.tariffs.rounding import figure
 from govern.tariffs.sharing import portion, pots_of
 from govern.tariffs.years import first_share, last_day

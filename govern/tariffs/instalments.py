@@ -3,8 +3,8 @@
 from datetime import date, timedelta
 
 from govern.kernel.currency import round_half_up
+from govern.tariffs._periods import all_periods, due_day_in
 from govern.tariffs.model import ONE, Tariff
-from govern.tariffs.periods import all_periods, due_day_in
 from govern.tariffs.rounding import apportion, split
 from govern.tariffs.years import day_in
 

@@ -324,12 +324,6 @@ class Tariff:
         return self.period == YEAR
 
 
-def has_joining_fee(tariff: Tariff) -> bool:
-    """Return whether the tariff, or any of its rules or reliefs, says something about a joining fee."""
-    own = [*(rule.joining for rule in tariff.rules), *(relief.joining for relief in tariff.reliefs)]
-    return any(joining not in (None, Joining()) for joining in [tariff.joining, *own])
-
-
 def components_of(tariff: Tariff) -> Iterator[Component]:
     for rule in tariff.rules:
         yield from rule.components

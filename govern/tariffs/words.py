@@ -7,6 +7,7 @@ from fractions import Fraction
 
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext, shown
+from govern.tariffs._periods import due_day_in
 from govern.tariffs.aliases import LEAP_YEAR
 from govern.tariffs.components import labelled, money, span
 from govern.tariffs.computing import share_words
@@ -26,7 +27,6 @@ from govern.tariffs.model import (
     YearDay,
     worth_showing,
 )
-from govern.tariffs.periods import due_day_in
 from govern.tariffs.places import slug
 from govern.tariffs.reading import unit_of
 from govern.tariffs.rounding import figure

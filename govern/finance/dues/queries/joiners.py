@@ -11,7 +11,7 @@ from govern import tariffs as engine
 from govern.extensions import db
 from govern.finance.dues.models import Assessment, EarlierBilling
 from govern.finance.dues.queries.tariffs import describe_payers
-from govern.finance.dues.rules.assessment import Computation, compute_joining_fee
+from govern.finance.dues.rules.assessment import Computation, compute_joining_fee, has_joining_fee
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import never_cancelled
 from govern.finance.invoices.rules.claims import DUES, JOINING
@@ -97,7 +97,7 @@ def list_joining_fees(document: engine.Tariff, billable: Billable, year: int) ->
         is_recent = payer.joined_on is not None and payer.joined_on.year >= year - 1
         if is_recent or payer.member_id in billable.admitted:
             new[payer.member_id] = payer
-    if not new or not engine.has_joining_fee(document):
+    if not new or not has_joining_fee(document):
         return [], []
 
     fees = []

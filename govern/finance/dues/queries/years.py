@@ -23,7 +23,7 @@ from govern.finance.dues.queries.tariffs import (
     read_document,
 )
 from govern.finance.dues.queries.unbilled import list_billed_earlier
-from govern.finance.dues.rules.assessment import Assessed, Computation, assess_all, is_spared
+from govern.finance.dues.rules.assessment import Assessed, Computation, assess_all, has_joining_fee, is_spared
 from govern.finance.dues.rules.declarations import DeclarationState, GrantedRelief
 from govern.finance.invoices.models import Invoice, InvoiceSending
 from govern.finance.invoices.queries.invoices import never_cancelled
@@ -255,7 +255,7 @@ def _list_newcomers(document: engine.Tariff, members: Sequence[engine.Payer], ye
     if year != today_here().year:
         return []
     is_prorated = not document.is_yearly or bool(words.first_year_in_words(document.proration))
-    if not (is_prorated or engine.has_joining_fee(document)):
+    if not (is_prorated or has_joining_fee(document)):
         return []
     return [member for member in members if member.joined_on is None]
 

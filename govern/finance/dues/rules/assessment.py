@@ -7,6 +7,7 @@ from govern.finance.dues.rules.declarations import GrantedRelief, ReliefKind, ap
 from govern.finance.invoices.rules.claims import Line
 from govern.kernel.errors import InputError
 from govern.tariffs import Fee, Payer, Step, Tariff, compute_all, joining_fee, spared_fee, votes_of
+from govern.tariffs.model import Joining
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,6 +83,12 @@ def _assess_with_reliefs(tariff: Tariff, fee: Fee, year: int, granted: Sequence[
     # Votes follow from what the member really pays, after its reliefs.
     votes = votes_of(tariff, fee, year, amount_minor)
     return Assessed(fee.payer, computation, votes)
+
+
+def has_joining_fee(tariff: Tariff) -> bool:
+    """Return whether the tariff, or any of its rules or reliefs, says something about a joining fee."""
+    own = [*(rule.joining for rule in tariff.rules), *(relief.joining for relief in tariff.reliefs)]
+    return any(joining not in (None, Joining()) for joining in [tariff.joining, *own])
 
 
 def compute_joining_fee(tariff: Tariff, payer: Payer, year: int, among: Sequence[Payer]) -> Computation:
