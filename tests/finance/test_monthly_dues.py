@@ -9,13 +9,17 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.finance.banking.actions.corrections import take_back_payment
 from govern.finance.dues.actions.declarations import approve_relief, propose_relief
+from govern.finance.dues.actions.invoicing import cancel_invoice
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.tariffs import adopt_document
 from govern.finance.dues.models import TariffDraft
+from govern.finance.dues.queries.differences import list_differences
 from govern.finance.dues.queries.tariff_wording import text_of_draft
 from govern.finance.dues.queries.tariffs import read_document, weights
 from govern.finance.dues.rules.declarations import ReliefKind
+from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries.invoices import get_invoice
 from govern.finance.invoices.rules.tax import TAXED
 from govern.kernel.actor import SYSTEM
 from govern.people.members.actions.status import move_member
@@ -25,7 +29,7 @@ from tests.support import factories
 from tests.support.bills import bill_year, fill, open_parts, scale, send_bills, submit
 from tests.support.dues import OTHER, SENDER, STAFF, on_day
 from tests.support.online import read_english
-from tests.support.pages import text_in, to_do, wrong_fields
+from tests.support.pages import figures_in, has, text_in, to_do, wrong_fields
 from tests.support.payers import without_printing
 
 JULY = date(2027, 7, 1)
@@ -143,6 +147,57 @@ def test_a_corrected_fee_changes_every_month(cluster, fee, expected):
         db.session.commit()
         submit(cluster.secretary.client(), DIFFERENCES, "differences", reason="Mistyped")
         assert open_parts(1) == expected
+
+
+def test_a_forgiven_month_stays_forgiven_through_two_corrections(cluster):
+    bill_year(cluster, WITH_TAX, **monthly("166.67"))
+    with on_day(date(2027, 5, 3)):
+        clerk = cluster.secretary.client()
+        cancel_invoice(SYSTEM, get_invoice(2), reason="The board", on=date(2027, 5, 3), amount_minor=193_34)
+        leave(2, JULY)
+        assert "833.35" in figures_in(clerk.get(DIFFERENCES), "bills")
+        correct(clerk, 2)
+        assert open_parts(2) == months(2, 6, 193_34)
+        assert list_differences(2027) == []
+        adopt_document(SYSTEM, scale(**monthly(100)), from_year=2027, adopted_by="A vote")
+        db.session.commit()
+        correct(clerk, 2)
+        # Six months of 116.00, less the same 193.34.
+        assert open_parts(2) == [(date(2027, 2, 15), 38_66), *months(3, 6, 116_00)]
+
+
+def correct(clerk, member_id):
+    (difference,) = [one for one in list_differences(2027) if one.invoice.member_id == member_id]
+    submit(clerk, DIFFERENCES, "differences", reason="Left", bill=difference.fingerprint)
+
+
+def test_a_cluster_that_moves_in_during_july_bills_from_july(cluster):
+    before_govern = "/dues/years/2027/before-govern"
+    everybody = list(range(1, 13))
+    read_english()
+    with on_day(date(2027, 7, 5)):
+        set_billing(SYSTEM, SENDER, from_day=JULY)
+        adopt_document(SYSTEM, scale(**monthly(900)), from_year=2027, adopted_by="A vote")
+        leave(3, JULY)
+        clerk = cluster.secretary.client()
+        assert clerk.post(before_govern, data={"members": everybody}).status_code == 303
+        assert has(clerk.get("/dues/years/2027"), "whole-year")
+        assert clerk.post(before_govern, data={"members": []}).status_code == 303
+        action, data = fill(clerk.get(before_govern), "earlier")
+        assert data["resumes_on"] == "2027-07-01"
+        assert clerk.post(action, data=data).status_code == 303
+        assert "59,400.00" in figures_in(clerk.get("/dues/years/2027"), "send")
+        send_bills(clerk, last_number="0")
+        assert open_parts(1) == [(date(2027, 8, 4), 900_00), *months(8, 12, 900_00)]
+        assert open_parts(3) == []
+        assert weights(2027)[1] == 3
+        assert "/dues/years/2027" not in to_do(clerk.get("/"))
+        # Saving the page again forgets nothing about those who have their bills.
+        submit(clerk, before_govern, "earlier")
+        assert list_differences(2027) == []
+        leave(2, date(2027, 10, 1))
+        correct(clerk, 2)
+        assert open_parts(2) == [(date(2027, 8, 4), 900_00), *months(8, 9, 900_00)]
 
 
 def test_a_relief_in_percent_leaves_the_months_equal(cluster):

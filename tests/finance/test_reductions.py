@@ -27,6 +27,7 @@ from govern.finance.ledger.rules.chart import BANK_CHARGES, WRITTEN_OFF
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.people.accounts.models import User
 from govern.people.members.queries.register import get_member
+from govern.services.cluster.queries import today_here
 from govern.tasks.models import Task
 from tests.support import factories
 from tests.support import votes as story
@@ -87,6 +88,9 @@ def test_a_lone_secretary_acts_at_once_and_the_annual_accounts_say_so(office, ca
     entry_id = db.session.scalars(select(ForgivenAlone.entry_id)).one()
     accounts = office.get(ACCOUNTS)
     assert all(fact in text_in(accounts, "forgiven-alone") for fact in ("Petra Lund", "As agreed", "35.00"))
+    assert all(
+        fact in text_in(office.get("/dues/totals"), f"alone-{today_here().year}") for fact in ("Petra Lund", "35.00")
+    )
     assert [has(accounts, f"{mark}-{entry_id}") for mark in ("restored", "own", "reversed")] == [True, False, False]
 
     undo = "/dues/invoices/5/cancel" if cause == "credit" else "/dues/movements/1/reverse"

@@ -601,3 +601,5 @@ class EarlierBilling(Model):
 
     year: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
     member_id: Mapped[int] = mapped_column(ForeignKey("member.id"), primary_key=True)
+    # Where only the first periods were invoiced, the first day of those that Govern asks for.
+    resumes_on: Mapped[date | None]

@@ -6,7 +6,7 @@ from flask import url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.finance.dues.queries.unbilled import list_billed_earlier
+from govern.finance.dues.queries.unbilled import list_earlier_billing
 from govern.finance.invoices.queries.numbering import is_numbering_confirmed
 from govern.moving_in.queries import count_imported, list_kinds
 from govern.moving_in.routes.blueprint import bp
@@ -62,7 +62,7 @@ def list_steps() -> list[Step]:
             steps.append(Step(kind.title, kind.lead, href, imported.get(kind.key, 0)))
     title = _("Dues already billed for %(year)s", year=today.year)
     href = url_for("dues.earlier_billing", year_id=today.year)
-    steps.append(Step(title, _("So that nobody is billed twice."), href, len(list_billed_earlier(today.year))))
+    steps.append(Step(title, _("So that nobody is billed twice."), href, len(list_earlier_billing(today.year))))
     hint = _("The minutes of meetings before Govern, as they were written.")
     steps.append(Step(_("Old minutes"), hint, url_for("moving_in.minutes"), imported.get("minutes", 0)))
     hint = _("Upload the file, then choose “It was adopted on paper”.")

@@ -1,13 +1,15 @@
 """What members that are assessed already would owe by a tariff and today's figures. Nothing is written."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
 from govern import tariffs as engine
 from govern.finance.dues.models import Assessment, Tariff
 from govern.finance.dues.queries.tariffs import find_payer, list_assessable, reliefs_of_year, sharing_with
+from govern.finance.dues.queries.unbilled import list_resuming
 from govern.finance.dues.rules.assessment import Assessed, Computation, assess_all, compute_joining_fee
+from govern.finance.dues.rules.earlier_billing import less_earlier
 from govern.finance.invoices.rules.claims import DUES, Line
 from govern.finance.ledger.queries.periods import closed_through
 from govern.kernel.errors import InputError
@@ -21,13 +23,17 @@ _FILLS_EVERY_INSTALMENT = 1_000_000
 
 @dataclass(frozen=True, slots=True)
 class Calculation:
-    """The ``dues`` of a year by member, and a fault for each member that has none. ``sharing``: who shares a total."""
+    """The ``dues`` of a year by member, and a fault for each member that has none.
+
+    ``sharing``: who shares a total. ``resuming``: as in ``YearTerms``.
+    """
 
     document: engine.Tariff
     year: int
     dues: dict[int, Assessed]
     faults: list[str]
     sharing: Sequence[engine.Payer]
+    resuming: Mapping[int, date]
 
     def dues_of(self, member_id: int) -> Assessed:
         """Return a member's dues and votes; InputError if they cannot be calculated."""
@@ -36,17 +42,18 @@ class Calculation:
         return self.dues[member_id]
 
     def of(self, member_id: int, kind: str) -> Computation:
-        """Return a member's dues or its joining fee; InputError if they cannot be calculated."""
+        """Return what a bill asks for a member's dues or its joining fee; InputError if that cannot be calculated."""
         dues = self.dues_of(member_id)
         if kind == DUES:
-            return dues.computation
+            return less_earlier(self.document, dues.payer, self.year, dues.computation, self.resuming.get(member_id))
         return compute_joining_fee(self.document, dues.payer, self.year, self.sharing)
 
 
 def calculate(document: engine.Tariff, payers: Sequence[engine.Payer], year: int) -> Calculation:
     sharing = sharing_with(document, payers, year)
     assessed, faults = assess_all(document, payers, year, reliefs_of_year(year), among=sharing)
-    return Calculation(document, year, {dues.payer.member_id: dues for dues in assessed}, faults, sharing)
+    by_member = {dues.payer.member_id: dues for dues in assessed}
+    return Calculation(document, year, by_member, faults, sharing, list_resuming(document, year))
 
 
 def list_assessed(assessments: Sequence[Assessment], year: int) -> list[engine.Payer]:

@@ -38,6 +38,21 @@ class Difference:
     is_cancelled: bool
     is_kept: bool
     has_write_off: bool
+    is_by_periods: bool
+
+    @property
+    def kept_credit_minor(self) -> int:
+        """How much of the credit notes a correction carries over: a month that was forgiven stays forgiven.
+
+        A yearly bill loses them, and so does one that they have brought to the right amount already.
+        """
+        if not self.is_by_periods or self.is_cancelled or self.computation.amount_minor == self.billed_minor:
+            return 0
+        return min(self.credited_minor, self.computation.amount_minor)
+
+    @property
+    def corrected_minor(self) -> int:
+        return self.computation.amount_minor - self.kept_credit_minor
 
     @property
     def has_other_amount(self) -> bool:
@@ -134,6 +149,7 @@ def compare_invoices(calculation: Calculation, due_on: date, which: ColumnElemen
             due_on=due_on,
             is_due_too_early=invoice.kind == DUES and row.first_due is not None and row.first_due < due_on,
             has_write_off=bool(row.written_off),
+            is_by_periods=invoice.kind == DUES and not calculation.document.is_yearly,
             is_cancelled=not row.is_live,
             is_kept=kept is not None and (kept.calculated_minor, kept.due_on) == (computation.amount_minor, due_on),
         )

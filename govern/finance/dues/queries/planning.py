@@ -6,8 +6,10 @@ from datetime import date
 from govern.finance.dues.models import Assessment
 from govern.finance.dues.queries.calculating import due_day_of, list_assessed
 from govern.finance.dues.queries.tariffs import engine_of, sharing_with, tariff_of_year
+from govern.finance.dues.queries.unbilled import list_resuming
 from govern.finance.dues.rules.assessment import Computation, compute_joining_fee
 from govern.finance.dues.rules.billing import Bill, YearTerms, plan_bill
+from govern.finance.dues.rules.earlier_billing import less_earlier
 from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.queries.taxes import taxes_of
 from govern.finance.invoices.rules.claims import DUES, JOINING, lines_of
@@ -27,7 +29,7 @@ def plan_bills(
     """
     tariff = tariff_of_year(year)
     document = engine_of(tariff)
-    terms = YearTerms(document, year, due_day_of(tariff, document, year))
+    terms = YearTerms(document, year, due_day_of(tariff, document, year), list_resuming(document, year))
     payers = list_assessed(assessments, year)
     sharing = sharing_with(document, payers, year) if joining_for else []
     taxes = taxes_of([payer.member_id for payer in payers], sender_on(issued_on))
@@ -35,7 +37,8 @@ def plan_bills(
     for assessment, payer in zip(assessments, payers, strict=True):
         charges = {}
         if payer.member_id in dues_for:
-            charges[DUES] = Computation(tuple(lines_of(assessment.computation)), assessment.amount_minor)
+            dues = Computation(tuple(lines_of(assessment.computation)), assessment.amount_minor)
+            charges[DUES] = less_earlier(document, payer, year, dues, terms.resuming.get(payer.member_id))
         if payer.member_id in joining_for:
             charges[JOINING] = compute_joining_fee(document, payer, year, sharing)
         for kind, computation in charges.items():

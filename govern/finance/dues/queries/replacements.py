@@ -25,6 +25,7 @@ from govern.finance.dues.rules.billing import (
     corrected_offers,
     corrected_parts,
     corrected_periods,
+    less_credited,
     not_before,
     plan_bill,
 )
@@ -104,7 +105,7 @@ def plan_replacements(invoice: Invoice, on: date) -> Replacements:
     due_on = due_day_of(tariff, document, year)
     (found.difference,) = compare_invoices(calculation, due_on, Invoice.id == invoice.id)
     found.dues = calculation.dues[invoice.member_id]
-    terms = YearTerms(document, year, due_on)
+    terms = YearTerms(document, year, due_on, calculation.resuming)
     plan = partial(plan_bill, terms, found.dues.payer, invoice.kind, computation)
     tax_today = tax_of(invoice.member_id, on)
     if unchanged is None:
@@ -124,6 +125,7 @@ def plan_replacements(invoice: Invoice, on: date) -> Replacements:
         if document.is_yearly or invoice.kind != DUES:
             bill = _with_amount(invoice, unchanged, by_tariff.draft, document, on)
         else:
+            by_tariff = less_credited(by_tariff, found.difference.kept_credit_minor)
             bill = replace(by_tariff, parts=corrected_periods(unchanged.parts, by_tariff.parts, on))
         if not any(_say_the_same(bill, other) for other in found.bills.values()):
             found.bills[basis] = bill

@@ -1,9 +1,12 @@
 """Which members have not been invoiced for a year."""
 
+from collections.abc import Sequence
 from datetime import date
 
 from sqlalchemy import ColumnElement, Select, and_, exists, extract, select
+from sqlalchemy.orm import aliased
 
+from govern import tariffs as engine
 from govern.extensions import db
 from govern.finance.dues.models import Assessment, EarlierBilling, Tariff
 from govern.finance.invoices.models import Instalment, Invoice
@@ -37,12 +40,28 @@ def first_unbilled(today: date) -> int:
 
 
 def _billed_earlier(year: int) -> Select[int]:
-    return select(EarlierBilling.member_id).where(EarlierBilling.year == year)
+    """Select the members that were invoiced before Govern for all that they owe for ``year``."""
+    payer = aliased(Member)
+    nothing_is_left = EarlierBilling.resumes_on.is_(None) | (payer.left_on <= EarlierBilling.resumes_on)
+    statement = select(EarlierBilling.member_id).join(payer, payer.id == EarlierBilling.member_id)
+    return statement.where(EarlierBilling.year == year, nothing_is_left)
 
 
 def list_billed_earlier(year: int) -> frozenset[int]:
-    """Return the ids of the members that were invoiced for ``year`` before Govern."""
+    """Return the ids of the members that were invoiced for all of ``year`` before Govern."""
     return frozenset(db.session.scalars(_billed_earlier(year)))
+
+
+def list_earlier_billing(year: int) -> Sequence[EarlierBilling]:
+    """Return who was invoiced before Govern for ``year``, or for its first periods."""
+    return db.session.scalars(select(EarlierBilling).filter_by(year=year).order_by(EarlierBilling.member_id)).all()
+
+
+def list_resuming(document: engine.Tariff, year: int) -> dict[int, date]:
+    """Return by member the day from which Govern bills, where the periods before it were invoiced elsewhere."""
+    if document.is_yearly:
+        return {}
+    return {earlier.member_id: earlier.resumes_on for earlier in list_earlier_billing(year) if earlier.resumes_on}
 
 
 def may_be_billed_earlier(year: int) -> bool:
@@ -55,4 +74,5 @@ def may_be_billed_earlier(year: int) -> bool:
         is_due_then = extract("year", Instalment.due_on) == year
         has_past = exists().where(Invoice.kind == OPENING, Instalment.invoice_id == Invoice.id, is_due_then)
     is_billed_here = exists().where(Invoice.kind == DUES, Invoice.fiscal_year == year)
-    return bool(db.session.scalar(select(has_past & ~is_billed_here & ~_billed_earlier(year).exists())))
+    is_answered = exists().where(EarlierBilling.year == year)
+    return bool(db.session.scalar(select(has_past & ~is_billed_here & ~is_answered)))

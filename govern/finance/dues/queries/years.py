@@ -1,7 +1,7 @@
 """A fiscal year before it is billed: its members, their dues, and the figures that are missing."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Any
 
@@ -22,9 +22,10 @@ from govern.finance.dues.queries.tariffs import (
     list_reliefs_for,
     read_document,
 )
-from govern.finance.dues.queries.unbilled import list_billed_earlier
+from govern.finance.dues.queries.unbilled import list_billed_earlier, list_resuming
 from govern.finance.dues.rules.assessment import Assessed, Computation, assess_all, has_joining_fee, is_spared
 from govern.finance.dues.rules.declarations import DeclarationState, GrantedRelief
+from govern.finance.dues.rules.earlier_billing import less_earlier
 from govern.finance.invoices.models import Invoice, InvoiceSending
 from govern.finance.invoices.queries.invoices import never_cancelled
 from govern.finance.invoices.rules.claims import DUES
@@ -134,7 +135,12 @@ class FiscalYear:
     skips: bool = False
     lost: Sequence[int] = ()
     billed_earlier: frozenset[int] = frozenset()
-    """The ids of the members that were invoiced for it before Govern."""
+    """The ids of the members that were invoiced for all of it before Govern."""
+    resuming: Mapping[int, date] = field(default_factory=dict)
+    """By member, the day from which Govern bills, where its earlier periods were invoiced elsewhere."""
+    earlier_minor: Mapping[int, int] = field(default_factory=dict)
+    """By member, how much of its dues those earlier periods are."""
+    is_by_periods: bool = False
     newcomers: Sequence[engine.Payer] = ()
     """Those added without a day of joining since the year was billed, although that day changes what they pay."""
     joining_fees: Sequence[JoiningFee] = ()
@@ -165,8 +171,9 @@ class FiscalYear:
     @property
     def waiting_minor(self) -> int:
         """What will be asked for that no invoice asks yet."""
-        unbilled: int = sum(row.Assessment.amount_minor for row in self.unbilled)
-        return unbilled + sum(one.computation.amount_minor for one in self.to_bill)
+        dues = {row.Assessment.member_id: row.Assessment.amount_minor for row in self.unbilled}
+        dues |= {one.member.member_id: one.computation.amount_minor for one in self.to_bill}
+        return sum(minor - self.earlier_minor.get(member_id, 0) for member_id, minor in dues.items())
 
     @property
     def before_minor(self) -> int:
@@ -214,8 +221,18 @@ def get_year(year: int) -> FiscalYear:
     members = [member for member in everybody if member.member_id not in assessed_ids]
     document = engine_of(tariff, document_text)
     joining_fees, joining_faults = list_joining_fees(document, billable, year)
+    resuming = list_resuming(document, year)
+    dues = {row.Assessment.member_id: row.Assessment.amount_minor for row in done}
+    assessed_so_far = replace(
+        nothing_to_add,
+        faults=joining_faults,
+        joining_fees=joining_fees,
+        admitted=billable.admitted,
+        resuming=resuming,
+        is_by_periods=not document.is_yearly,
+    )
     if not members:
-        return replace(nothing_to_add, joining_fees=joining_fees, faults=joining_faults, admitted=billable.admitted)
+        return replace(assessed_so_far, earlier_minor=_sum_earlier(document, everybody, year, dues, resuming))
 
     reliefs = list_reliefs_for(year)
     granted = granted_of(reliefs)
@@ -232,23 +249,37 @@ def get_year(year: int) -> FiscalYear:
     staying = {member.member_id for member in everybody}
     lost = [minor for member_id, minor in dues_before.items() if minor and member_id not in staying]
     could_bill_year_before = tariff.from_year < year and year > today_here().year and not list_billed_earlier(year - 1)
-    return FiscalYear(
-        year=year,
-        tariff=tariff,
-        done=done,
+    dues |= {one.payer.member_id: one.computation.amount_minor for one in assessed}
+    return replace(
+        assessed_so_far,
+        earlier_minor=_sum_earlier(document, everybody, year, dues, resuming),
         projected=_project(assessed, dues_before),
         faults=[fault for fault in faults if fault not in faults_with_field],
         missing=missing,
         newcomers=_list_newcomers(document, members, year) if done else [],
-        joining_fees=joining_fees,
-        admitted=billable.admitted,
-        billed_earlier=earlier,
         # Once the year is billed, what is left to send is compared with the same members only.
         lost=[] if done else lost,
         reliefs_waiting=sum(1 for relief in reliefs if relief.approved_at is None),
         # The page warns when a future year is about to be billed while the year before is not.
         skips=could_bill_year_before and not any(_is_seen_to(row) for row in year_before),
     )
+
+
+def _sum_earlier(
+    document: engine.Tariff,
+    payers: Sequence[engine.Payer],
+    year: int,
+    dues: Mapping[int, int],
+    resuming: Mapping[int, date],
+) -> dict[int, int]:
+    """Return by member how much of its ``dues`` was invoiced before Govern, where that is only a part."""
+    earlier = {}
+    for payer in payers:
+        member_id = payer.member_id
+        if member_id in resuming and member_id in dues:
+            left = less_earlier(document, payer, year, Computation((), dues[member_id]), resuming[member_id])
+            earlier[member_id] = dues[member_id] - left.amount_minor
+    return earlier
 
 
 def _list_newcomers(document: engine.Tariff, members: Sequence[engine.Payer], year: int) -> list[engine.Payer]:

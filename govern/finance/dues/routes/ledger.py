@@ -22,6 +22,7 @@ from govern.finance.dues.queries.invoices import (
 )
 from govern.finance.dues.queries.receipts import list_receipts
 from govern.finance.dues.queries.receivables import by_band, list_receivables
+from govern.finance.dues.queries.reductions import list_forgiven_alone
 from govern.finance.dues.queries.tariffs import find_share
 from govern.finance.dues.queries.totals import as_read_by, list_year_totals, open_figures, year_figures
 from govern.finance.dues.queries.years import list_fiscal_years
@@ -29,6 +30,7 @@ from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.routes.marking import list_arguments
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger, may_read_own_dues, may_read_totals
 from govern.finance.dues.rules.declarations import may_approve_relief, may_declare_units
+from govern.finance.dues.rules.reductions import CAUSE_NAMES
 from govern.finance.dues.rules.standing import MOVED, days_late
 from govern.finance.invoices.queries.accountant import ACCOUNTANT_HEAD, list_accountant_cells
 from govern.finance.invoices.queries.invoices import find_live_invoice
@@ -283,9 +285,12 @@ def totals() -> Response:
     Whoever may not read the ledger gets last month's figures, and no sum over fewer than ``fewest`` members.
     """
     on, fewest = as_read_by(actor(), today_here())
+    accounts_years = _list_accounts_years()
     return page(
         "dues/totals.html",
-        accounts_years=_list_accounts_years(),
+        accounts_years=accounts_years,
+        forgiven_alone={year: list_forgiven_alone(year) for year in accounts_years},
+        causes=CAUSE_NAMES,
         years=list_year_totals(on, fewest),
         on=on,
         fewest=fewest,

@@ -95,6 +95,7 @@ def year_page(fiscal_year: FiscalYear, form: FlaskForm, figures: FlaskForm | Non
     sender = sender_on(today_here())
     # Only what is unpaid comes in as an opening balance, so Govern cannot tell who was invoiced. It has to ask.
     is_answered = request.method == "POST" or request.args.get("earlier") == "no"
+    has_bills = any(row.invoice_id for row in fiscal_year.done)
     drafts = []
     small_minor = 0
     if fiscal_year.projected and not fiscal_year.done and not fiscal_year.missing:
@@ -104,7 +105,7 @@ def year_page(fiscal_year: FiscalYear, form: FlaskForm, figures: FlaskForm | Non
         "dues/year.html",
         drafts=drafts,
         small_minor=small_minor,
-        asks_earlier=not is_answered and may_be_billed_earlier(fiscal_year.year),
+        asks_earlier=not (is_answered or has_bills) and may_be_billed_earlier(fiscal_year.year),
         numbering_year=today_here().year if awaits_numbering(today_here().year) else None,
         form=form,
         issue=form if isinstance(form, YearIssueForm) or fiscal_year.missing else issue_form(formdata=None),
@@ -115,7 +116,7 @@ def year_page(fiscal_year: FiscalYear, form: FlaskForm, figures: FlaskForm | Non
         unclear=list_unclear_amounts(fiscal_year.year) if fiscal_year.done else [],
         no_longer_billed=list_no_longer_billed(fiscal_year.year) if fiscal_year.waiting else [],
         by_post=_list_by_post(fiscal_year),
-        unreached=list_unreached(fiscal_year.year, today_here()) if fiscal_year.done else [],
+        unreached=list_unreached(fiscal_year.year, today_here()) if has_bills else [],
         sender=sender,
         exempt=_list_exempt(fiscal_year, sender),
         # The page warns of names with letters that no installed font has.

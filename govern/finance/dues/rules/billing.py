@@ -1,15 +1,17 @@
 """What a new invoice asks for and when, and what a correction keeps of the old one. Pure; minor units."""
 
 from collections import Counter
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from fractions import Fraction
 
 from govern import tariffs as engine
 from govern.finance.dues.rules.assessment import Computation
+from govern.finance.dues.rules.earlier_billing import periods_to_bill
 from govern.finance.dues.rules.standing import DAYS_TO_PAY
 from govern.finance.invoices.rules.claims import DUES, InvoiceDraft, Line, Parts, parts_left
-from govern.finance.invoices.rules.tax import MemberTax, tax_on
+from govern.finance.invoices.rules.tax import MemberTax, tax_in, tax_on
 from govern.finance.ledger.rules.booking_texts import compose_text
 from govern.kernel.canonical import digest
 from govern.kernel.messages import gettext as _
@@ -64,11 +66,15 @@ def bill_in_one_part(draft: InvoiceDraft, issued_on: date) -> Bill:
 
 @dataclass(frozen=True, slots=True)
 class YearTerms:
-    """What the bills of a year go by. ``due_on``: when dues are due if the tariff's ``document`` names no day."""
+    """What the bills of a year go by. ``due_on``: when dues are due if the tariff's ``document`` names no day.
+
+    ``resuming``: by member, the day from which Govern bills, where its earlier periods were invoiced elsewhere.
+    """
 
     document: engine.Tariff
     year: int
     due_on: date
+    resuming: Mapping[int, date]
 
 
 def plan_bill(  # noqa: PLR0913 - all that a bill depends on
@@ -85,7 +91,7 @@ def plan_bill(  # noqa: PLR0913 - all that a bill depends on
         parts = engine.instalments_of(document, draft.amount_minor, year) or [(terms.due_on, draft.amount_minor)]
         draft = replace(draft, offers=engine.offers_of(document, draft.amount_minor, year, issued_on))
     else:
-        periods = engine.periods_of(document, payer, year)
+        periods = periods_to_bill(document, payer, year, terms.resuming.get(payer.member_id))
         net_parts = engine.instalments_of(document, draft.amount_minor, year, periods)
         # The tax is rounded for each period, so that a standing order for the same amount pays every one.
         parts = [(day, minor + tax_on(minor, tax.rate)) for day, minor in net_parts]
@@ -122,6 +128,26 @@ def corrected_parts(parts: Parts, amount_minor: int, today: date, *, earned_mino
     kept_minor = old_minor - earned_minor
     increase = not_before(_in_proportion(parts, amount_minor - kept_minor), time_to_pay(today))
     return not_before([*_in_proportion(parts, kept_minor), *increase], date.min)
+
+
+def less_credited(bill: Bill, credited_minor: int) -> Bill:
+    """Take earlier credit notes over so much, without tax, off a bill. As before, they settle its first instalments."""
+    if not credited_minor:
+        return bill
+    draft = bill.draft
+    net_minor = draft.amount_minor - draft.tax_minor
+    credited_minor = min(credited_minor, net_minor)
+    # In proportion, so that a credit of one whole period takes off exactly that period's tax.
+    tax_minor = tax_in(credited_minor, net_minor, draft.tax_minor) if net_minor else 0
+    gross_minor = credited_minor + tax_minor
+    lowered = replace(
+        draft,
+        amount_minor=draft.amount_minor - gross_minor,
+        tax_minor=draft.tax_minor - tax_minor,
+        lines=[*draft.lines, Line(_("Already credited"), -credited_minor)],
+        credited_minor=credited_minor,
+    )
+    return Bill(lowered, bill.left_after(gross_minor))
 
 
 def corrected_periods(parts: Parts, by_tariff: Parts, today: date) -> Parts:

@@ -1,0 +1,42 @@
+"""What is left to bill of a year whose first periods were invoiced before Govern. Pure; minor units."""
+
+from dataclasses import replace
+from datetime import date, timedelta
+
+from govern import tariffs as engine
+from govern.finance.dues.rules.assessment import Computation
+from govern.finance.invoices.rules.claims import Line
+from govern.kernel.messages import gettext as _
+from govern.tariffs.years import IN_A_YEAR, MONTHS
+
+
+def list_resuming_days(document: engine.Tariff, year: int) -> list[date]:
+    """Return the first day of each period but the first. A yearly tariff has none."""
+    size = MONTHS[document.period]
+    return [date(year, month + 1, 1) for month in range(size, IN_A_YEAR, size)]
+
+
+def periods_to_bill(document: engine.Tariff, payer: engine.Payer, year: int, resumes_on: date | None) -> range:
+    """Return the member's own periods, without those before ``resumes_on``."""
+    own = engine.periods_of(document, payer, year)
+    if resumes_on is None:
+        return own
+    first = (resumes_on.month - 1) // MONTHS[document.period]
+    return range(max(own.start, first), own.stop)
+
+
+def less_earlier(
+    document: engine.Tariff, payer: engine.Payer, year: int, dues: Computation, resumes_on: date | None
+) -> Computation:
+    """Return what a bill asks of a member's ``dues``. Its votes still go by all of them."""
+    if resumes_on is None:
+        return dues
+    own = engine.periods_of(document, payer, year)
+    if not own:
+        return dues
+    left_minor = dues.amount_minor * len(periods_to_bill(document, payer, year, resumes_on)) // len(own)
+    if left_minor == dues.amount_minor:
+        return dues
+    text = _("Already billed for the time up to %(day)s", day=resumes_on - timedelta(days=1))
+    lines = (*dues.lines, Line(text, left_minor - dues.amount_minor))
+    return replace(dues, lines=lines, amount_minor=left_minor)
