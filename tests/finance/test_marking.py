@@ -82,13 +82,65 @@ def test_a_list_of_last_month_is_refused_although_the_amount_is_the_same(hotels)
     assert paid() == [(1, 40), (2, 80)]
 
 
-def test_an_amount_that_has_grown_is_refused(hotels, go_to):
+def test_a_list_that_was_left_open_overnight_records_what_it_showed(hotels, go_to):
     go_to(date(2026, 3, 15))
     office = secretariat()
     old = office.get(LIST)
     go_to(date(2026, 3, 16))
-    assert "2026-0002" in flashed(press(office, old, invoice=2), "warn")
+    press(office, old, invoice=2)
+    assert paid() == [(2, 80)]
+
+
+def test_a_date_that_changes_an_amount_records_nothing_until_that_amount_was_shown(hotels, go_to):
+    go_to(date(2026, 4, 17))
+    office = secretariat()
+    listed = office.get("/dues/")
+    cash = lxml.html.fromstring(listed.text).xpath("//select[@name='account']/option[not(@selected)]/@value")[0]
+    entered = {"received_on": "2026-03-15", "account": cash, "receipt": "y"}
+    again = press(office, listed, invoice=1, **entered)
+    assert (paid(), "15 Mar" in flashed(again, "warn")) == ([], True)
+    kept = shown_values(again)
+    assert ({name: kept[name] for name in entered}, kept.getlist("invoice")) == (entered, ["1"])
+    assert again.request.args["show"] == "open"
+    # Going back to today changes the amount again.
+    press(office, again, received_on="2026-04-17")
     assert paid() == []
+    press(office, again)
+    assert paid() == [(1, 40)]
+
+
+def test_one_changed_amount_holds_back_all_and_a_stale_bill_loses_its_tick(hotels, go_to):
+    aurora, _borealis = hotels
+    office = secretariat()
+    listed = office.get(LIST)
+    both = press(office, listed, invoice=[1, 2], received_on="2026-02-12")
+    assert (paid(), shown_values(both).getlist("invoice")) == ([], ["2", "1"])
+    aurora.pays(40_00)
+    db.session.commit()
+    one = press(office, listed, invoice=[1, 2], received_on="2026-02-12")
+    assert (paid(), shown_values(one).getlist("invoice")) == ([(1, 40)], ["2"])
+
+
+def test_the_list_of_an_earlier_day_selects_and_proposes_for_that_day(hotels, go_to):
+    go_to(date(2026, 4, 17))
+    office = secretariat()
+    listed = lxml.html.fromstring(office.get(f"{LIST}&received_on=2026-02-15").text)
+    (select_all,) = listed.xpath("//a[contains(@class, 'select-all')]/@href")
+    assert shown_values(office.get(select_all)).getlist("invoice") == ["2"]
+    form = office.get(listed.xpath("//td[@class='act']/a/@href")[0])
+    assert (shown_values(form)["amount"], shown_values(form)["received_on"]) == ("40.00", "2026-02-15")
+    # Four months are late by now, yet one is not short.
+    assert save(office, form).status_code == 303
+    assert paid() == [(2, 40)]
+
+
+def test_a_date_that_earns_a_discount_shows_it_first(hotels):
+    factories.add(EarlyOffer(invoice_id=1, until_on=date(2026, 3, 5), minor=20_00))
+    office = secretariat()
+    again = press(office, office.get(LIST), invoice=1, received_on="2026-03-05")
+    assert paid() == []
+    press(office, again)
+    assert paid() == [(1, 20), (1, 380)]
 
 
 def test_the_same_amount_is_recorded_each_month_but_doubted_within_a_week(hotels, go_to):

@@ -131,9 +131,7 @@ def test_known_money_and_a_future_day_mark_nothing(office):
     assert balance_of(BANK) == 500_00
 
 
-def test_a_discount_that_has_ended_since_the_payment_is_taken_off_only_by_a_post_without_amounts(office):
+def test_a_post_without_amounts_takes_off_a_discount_that_has_ended_since_the_payment(office):
     factories.add(EarlyOffer(invoice_id=2, until_on=date.fromisoformat(DAY), minor=60_00))
-    assert "2026-0002" in flashed(mark(office.client, invoice=2), "warn")
-    assert balance_of(BANK) == 0
     office.client.post("/dues/invoices/paid", data={"invoice": 2, "received_on": DAY})
     assert (office.owed()[1], balance_of(BANK)) == (0, 1500_00)

@@ -8,7 +8,7 @@ from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.models import Payment
 from govern.finance.dues.queries.accounts import list_open_items
-from govern.finance.dues.queries.asking import ask_invoices
+from govern.finance.dues.queries.asking import Expected, ask_invoices
 from govern.finance.dues.queries.naming import list_named, list_open_parts
 from govern.finance.dues.rules.differences import sum_to_settle
 from govern.finance.invoices.models import Invoice
@@ -20,16 +20,16 @@ from govern.services.jobs.actions.submissions import find_made, note_made
 
 @dataclass(slots=True)
 class Marked:
-    """The new payments, and the numbers of the invoices that were left, by the reason.
+    """The new payments, and the invoices that were left, by the reason.
 
-    ``stale``: it no longer asks for what was shown. ``discounted``: on the day of the payment, less than what was shown
-    would have settled it. ``doubted``: its money may be recorded or collected already.
+    ``stale``: it no longer asks for what was shown. ``doubted``: its money may be recorded or collected already.
+    ``has_other_amounts``: nothing was recorded, because the day received gives amounts that the list did not show.
     """
 
     payments: list[Payment] = field(default_factory=list)
-    stale: list[str] = field(default_factory=list)
-    discounted: list[str] = field(default_factory=list)
-    doubted: list[str] = field(default_factory=list)
+    stale: list[Invoice] = field(default_factory=list)
+    doubted: list[Invoice] = field(default_factory=list)
+    has_other_amounts: bool = False
 
 
 def mark_as_paid(  # noqa: PLR0913 - the fields of the form
@@ -37,35 +37,39 @@ def mark_as_paid(  # noqa: PLR0913 - the fields of the form
     invoice_ids: Collection[int],
     *,
     shown: Mapping[int, str],
+    shown_on: date | None,
     received_on: date,
     into: str,
     key: str = "",
 ) -> Marked | None:
     """Record a payment for each invoice that is still open; None if the form with this ``key`` has done so before.
 
-    ``shown`` holds by invoice the fingerprint of the amount in the list. If it is empty, as when a script posts, all
-    that is unpaid is recorded, less any discount that the day earns.
+    ``shown`` holds by invoice the fingerprint of the amount in the list, which was for the day ``shown_on``. If it is
+    empty, as when a script posts, all that is unpaid is recorded, less any discount that the day earns.
     """
     lock_accounts()
     if find_made(key) is not None:
         return None
     today = today_here()
     payers = {item.invoice: item.member for item in list_open_items(today) if item.invoice_id in invoice_ids}
-    requests = ask_invoices(list(payers), today)
+    asked = _list_expected(payers, today, received_on)
     marked = Marked()
-    for invoice, member in payers.items():
-        expected = requests[invoice.id].expected
+    if shown:
+        listed = _list_expected(payers, today, shown_on or today)
+        marked.stale = [invoice for invoice in listed if shown.get(invoice.id) != listed[invoice].fingerprint]
+        for invoice in marked.stale:
+            del asked[invoice]
+        marked.has_other_amounts = any(asked[invoice].minor != listed[invoice].minor for invoice in asked)
+        if marked.has_other_amounts:
+            return marked
+    for invoice, expected in asked.items():
+        member = payers[invoice]
         settling_minor = sum_to_settle(list_open_parts([member.id])[member.id], invoice.id, received_on)
-        if expected is None or not settling_minor:  # the discount of the one before has paid it
+        if not settling_minor:  # the discount of the one before has paid it
             continue
         minor = expected.minor if shown else settling_minor
-        if shown and shown.get(invoice.id) != expected.fingerprint:
-            marked.stale.append(invoice.number)
-        elif minor > settling_minor:
-            # Only the bank statement tells whether the member took the discount off.
-            marked.discounted.append(invoice.number)
-        elif expected.is_collected or _may_be_recorded(invoice, member.id, minor, received_on, into):
-            marked.doubted.append(invoice.number)
+        if expected.is_collected or _may_be_recorded(invoice, member.id, minor, received_on, into):
+            marked.doubted.append(invoice)
         else:
             payment = record_payment(
                 actor,
@@ -80,6 +84,11 @@ def mark_as_paid(  # noqa: PLR0913 - the fields of the form
     if marked.payments:
         note_made(key, marked.payments[0].id)
     return marked
+
+
+def _list_expected(invoices: Collection[Invoice], today: date, received_on: date) -> dict[Invoice, Expected]:
+    requests = ask_invoices(list(invoices), today, received_on)
+    return {invoice: expected for invoice in invoices if (expected := requests[invoice.id].expected)}
 
 
 def _may_be_recorded(invoice: Invoice, member_id: int, minor: int, received_on: date, into: str) -> bool:

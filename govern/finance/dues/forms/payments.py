@@ -43,6 +43,8 @@ class PaymentForm(MoneyForm):
 
 
 class MarkForm(OnceForm):
+    shown_on = DateField(validators=[Optional()])
+    """The day for which the list showed its amounts."""
     received_on = DateField(_l("Received on"), [Required(), until_today])
     account = MoneyAccountField(_l("Paid into"))
     receipt = BooleanField(_l("Email a receipt"))

@@ -127,8 +127,11 @@ def ask_invoice(invoice: Invoice, today: date) -> PaymentRequest:
     return ask_invoices([invoice], today)[invoice.id]
 
 
-def ask_invoices(invoices: Sequence[Billed], today: date) -> dict[int, PaymentRequest]:
-    """Return what each invoice asks for today, and of whom. One that is dated ahead is read on its day of issue."""
+def ask_invoices(invoices: Sequence[Billed], today: date, received_on: date | None = None) -> dict[int, PaymentRequest]:
+    """Return what each invoice asks for today, and of whom. One that is dated ahead is read on its day of issue.
+
+    With ``received_on``, return what it asked for on that earlier day, of what is still open today.
+    """
     by_day: dict[date, list[Billed]] = defaultdict(list)
     for invoice in invoices:
         by_day[max(today, invoice.issued_on)].append(invoice)
@@ -136,7 +139,7 @@ def ask_invoices(invoices: Sequence[Billed], today: date) -> dict[int, PaymentRe
     for day, of_day in by_day.items():
         heirs = list_heirs(day)
         payers = {invoice.id: heirs.get(invoice.member_id, invoice.member_id) for invoice in of_day}
-        accounts = _Accounts(set(payers.values()), day)
+        accounts = _Accounts(set(payers.values()), day, received_on)
         for invoice_id, payer_id in payers.items():
             own = [item for item in accounts.items[payer_id] if item.invoice_id == invoice_id]
             found[invoice_id] = accounts.ask(payer_id, own)
@@ -146,9 +149,13 @@ def ask_invoices(invoices: Sequence[Billed], today: date) -> dict[int, PaymentRe
 class _Accounts:
     """The open items of some members on a day, and all else that a request needs; in a fixed number of statements."""
 
-    def __init__(self, members: Collection[int], on: date) -> None:
-        """Load the open items of these members on a day, with the discounts and direct debits that bear on paying."""
-        self.on = on
+    def __init__(self, members: Collection[int], on: date, received_on: date | None = None) -> None:
+        """Load the open items of these members on a day, with the discounts and direct debits that bear on paying.
+
+        ``received_on`` decides instead what is late and which discount runs. The items stay those of ``on``, so that
+        nothing is asked for that has been paid since.
+        """
+        self.on = received_on or on
         self.items: dict[int, list[OpenItem]] = defaultdict(list)
         statement = select(OpenItem).where(open_on(on), OpenItem.member_id.in_(members))
         everything = db.session.scalars(statement.order_by(OpenItem.due_on, OpenItem.instalment_id)).all()
@@ -160,7 +167,7 @@ class _Accounts:
         if not any(item.to_pay_minor for item in everything):
             return
         self.sender = sender_on(on)
-        self.offers = _running_offers({item.invoice_id for item in everything}, on)
+        self.offers = _running_offers({item.invoice_id for item in everything}, self.on)
         # Direct debits are optional, and need the cluster's creditor identifier.
         find_mandates = signals.collecting_mandates.find()
         if find_mandates is not None and self.sender.creditor_id:

@@ -26,7 +26,7 @@ from govern.finance.dues.queries.tariffs import find_share
 from govern.finance.dues.queries.totals import as_read_by, list_year_totals, open_figures, year_figures
 from govern.finance.dues.queries.years import list_fiscal_years
 from govern.finance.dues.routes.blueprint import bp
-from govern.finance.dues.routes.marking import list_arguments
+from govern.finance.dues.routes.marking import day_received, list_arguments
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger, may_read_own_dues, may_read_totals
 from govern.finance.dues.rules.declarations import may_approve_relief, may_declare_units
 from govern.finance.dues.rules.standing import MOVED, days_late
@@ -73,14 +73,17 @@ def index() -> Response:
     cursor = read_cursor(side, int, date.fromisoformat, between="_")
     backwards = side == "after" and cursor is not None
     rows = list_invoices(actor(), chosen, on=today, cursor=cursor, backwards=backwards, limit=PAGE_SIZE + 1)
+    received_on = day_received()
     return page(
         "dues/index.html",
         fragment="list",
-        found=cut(with_expected(rows), backwards=backwards, key="cursor"),
+        found=cut(with_expected(rows, received_on), backwards=backwards, key="cursor"),
         chosen=chosen,
-        marking=MarkForm() if rows and may_manage_dues(actor()) else None,
+        marking=_mark_form(received_on) if rows and may_manage_dues(actor()) else None,
         kept=list_arguments(),
         selects_all=request.args.get("select") == "all",
+        ticked=request.args.getlist("invoice", type=int),
+        received_on=received_on,
         approves=may_approve_relief(actor()),
         today=today,
         figures=open_figures(today),
@@ -91,6 +94,13 @@ def index() -> Response:
         currency=get_cluster().currency,
         manages=may_manage_dues(actor()),
     )
+
+
+def _mark_form(received_on: date) -> MarkForm:
+    """Return the form above the list, with what the address has kept of an earlier press."""
+    form = MarkForm(received_on=received_on, receipt="receipt" in request.args)
+    form.account.data = request.args.get("account", form.account.data)
+    return form
 
 
 @bp.get("/mine")

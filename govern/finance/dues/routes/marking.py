@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
+from datetime import date
 from typing import Any
 
 from flask import redirect, request, url_for
@@ -20,8 +21,9 @@ from govern.finance.dues.queries.naming import list_nameable, list_named
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.routes.receipts import send_and_say
 from govern.finance.dues.rules.access import may_manage_dues
+from govern.finance.ledger.routes.spans import day_of
 from govern.kernel.errors import InputError
-from govern.services.cluster.queries import get_cluster
+from govern.services.cluster.queries import get_cluster, today_here
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, date_value, flash_message, prefilled, submitted, text_value
@@ -33,6 +35,12 @@ LIST_ARGUMENTS = ("show", "year", "q", "category", "after", "before")
 def list_arguments() -> dict[str, Any]:
     """Return the filter and the page of the list, which the addresses of its buttons carry along."""
     return {name: request.args[name] for name in LIST_ARGUMENTS if name in request.args}
+
+
+def day_received() -> date:
+    """Return the day for which the address asks to see the amounts: today, or an earlier one."""
+    today = today_here()
+    return min(day_of("received_on", today), today)
 
 
 def back_to_list() -> Response:
@@ -47,30 +55,58 @@ def mark_paid() -> Response:
     chosen = set(request.form.getlist("invoice", type=int))
     shown = _read_shown(chosen)
 
-    def act() -> None:
+    def act() -> Response:
         if not chosen:
             raise InputError(_("Select the bills first."))
         marked = mark_as_paid(
             actor(),
             chosen,
             shown=shown,
+            shown_on=form.shown_on.data,
             received_on=date_value(form.received_on),
             into=text_value(form.account),
             key=form.key("mark_paid", actor().user_id, sorted(chosen)),
         )
         if marked is None:
             flash_message(_("These payments have already been recorded."), kind="info")
-            return
+            return back_to_list()
+        if marked.has_other_amounts:
+            return _show_for_day_received(form, chosen, marked)
         _flash_marked(marked)
         _flash_left(marked)
         if form.receipt.data:
             send_and_say(marked.payments)
+        return back_to_list()
 
-    if form.validate_on_submit():
-        attempt(form, act)
+    if form.validate_on_submit() and (answer := attempt(form, act)):
+        return answer
     for errors in form.errors.values():
         flash_message(_("Nothing was marked as paid. %(why)s", why=errors[0]), kind="warn")
     return back_to_list()
+
+
+def _show_for_day_received(form: MarkForm, chosen: set[int], marked: Marked) -> Response:
+    """Lead to the list with the amounts of the day received, and with all that was entered."""
+    day = date_value(form.received_on)
+    other = _(
+        "Nothing is marked yet: check the amounts, which are now those for %(day)s, and press Mark as paid again.",
+        day=formats.current().day(day),
+    )
+    flash_message(other, kind="warn")
+    _flash_left(marked)
+    # A stale invoice loses its tick: somebody else may have recorded this very payment.
+    ticked = chosen - {invoice.id for invoice in marked.stale}
+    # The bare address shows what is unpaid, but one with arguments has to say so.
+    arguments: dict[str, Any] = list_arguments() or {"show": "open"}
+    address = url_for(
+        "dues.index",
+        **arguments,
+        received_on=day.isoformat(),
+        account=form.account.data,
+        receipt="y" if form.receipt.data else None,
+        invoice=sorted(ticked),
+    )
+    return redirect(address, code=303)
 
 
 def _read_shown(chosen: Collection[int]) -> dict[int, str]:
@@ -95,7 +131,7 @@ def _flash_marked(marked: Marked) -> None:
         else:
             href = url_for("corrections.correct", entry_id=first.entry_id)
             flash_message(f"{first.member.name}: {done}", href=href, href_text=_("Correct"))
-    elif not (marked.stale or marked.discounted or marked.doubted):
+    elif not (marked.stale or marked.doubted):
         flash_message(_("These bills have already been settled."), kind="info")
 
 
@@ -104,26 +140,16 @@ def _flash_left(marked: Marked) -> None:
     if marked.stale:
         changed = _(
             "Not marked: %(numbers)s. What is due has changed since you opened the list. Check it, then try again.",
-            numbers=", ".join(marked.stale),
+            numbers=", ".join(invoice.number for invoice in marked.stale),
         )
         flash_message(changed, kind="warn")
-    if marked.discounted:
-        lower = _(
-            "Not marked: %(numbers)s. A discount for early payment applied on that date. Enter the amount received.",
-            numbers=", ".join(marked.discounted),
-        )
-        _flash_way_to_record(lower, marked.discounted[0])
     if marked.doubted:
         doubt = _(
             "Not marked: %(numbers)s. The money may already be recorded, or is being collected by direct debit.",
-            numbers=", ".join(marked.doubted),
+            numbers=", ".join(invoice.number for invoice in marked.doubted),
         )
-        _flash_way_to_record(doubt, marked.doubted[0])
-
-
-def _flash_way_to_record(text: str, number: str) -> None:
-    href = url_for("dues.new_payment", invoice=number, list=1)
-    flash_message(text, kind="warn", href=href, href_text=_("Record a payment"))
+        href = url_for("dues.new_payment", invoice=marked.doubted[0].number, list=1)
+        flash_message(doubt, kind="warn", href=href, href_text=_("Record a payment"))
 
 
 @contextmanager

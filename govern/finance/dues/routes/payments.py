@@ -28,7 +28,7 @@ from govern.finance.dues.queries.naming import list_named, list_open_parts
 from govern.finance.dues.queries.recoveries import find_debtor, list_recoverable
 from govern.finance.dues.queries.statements import NAMES, Statement, get_statement
 from govern.finance.dues.routes.blueprint import bp
-from govern.finance.dues.routes.marking import back_to_list, list_arguments, pointing_out_fees
+from govern.finance.dues.routes.marking import back_to_list, day_received, list_arguments, pointing_out_fees
 from govern.finance.dues.routes.receipts import send_and_say
 from govern.finance.dues.routes.recoveries import flash_recovery
 from govern.finance.dues.rules.access import may_manage_dues, may_read_dues_of, may_read_ledger
@@ -59,7 +59,7 @@ STATEMENT = "dues/documents/statement.html"
 @allow(may_manage_dues)
 def new_payment() -> Response:
     """Record money that came in, and ask about any that is missing. ``?invoice=`` fills in what it asks for."""
-    form = prefilled(PaymentForm, received_on=today_here())
+    form = prefilled(PaymentForm, received_on=day_received())
     if not form.is_submitted() and (row := _row_of(request.args.get("invoice", ""))):
         # The field for the payer also takes the number of an invoice.
         form.member.data = form.reference.data = row.number
@@ -109,7 +109,7 @@ def new_payment() -> Response:
 def _row_of(number: str) -> InvoiceRow | None:
     found = list_invoices(actor(), InvoiceFilter(text=number)) if number else []
     # The newest, because an undone import may have had the number before.
-    numbered = with_expected([row for row in found if row.number == number])
+    numbered = with_expected([row for row in found if row.number == number], day_received())
     return max(numbered, key=lambda row: row.id, default=None)
 
 
