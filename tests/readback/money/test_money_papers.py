@@ -29,7 +29,7 @@ from govern.services.files.rules.exports import ExportProgress
 from tests.support.dues import SENDER
 from tests.support.mailbox import Mailbox
 from tests.support.pages import leads_to
-from tests.support.payers import ACCOUNT, ISSUED, again, bill, scanned, secretariat, two_hotels
+from tests.support.payers import ACCOUNT, ISSUED, again, bill, monthly_scale, scanned, secretariat, two_hotels
 from tests.support.readback import pdf_text
 
 
@@ -77,6 +77,17 @@ def test_an_invoice_states_the_credit_of_its_day_and_asks_for_the_rest():
     content = staff.get("/dues/invoices/3/pdf").data
     says(content, "Credit note 2026-0003", "Hotel Aurora", "Credited EUR 120.00")
     says(content, "Invoice 2026-0001 dated Sat 10 Jan 2026 is cancelled in part: Fewer rooms")
+
+
+def test_the_total_of_a_monthly_bill_names_the_first_instalment_and_nothing_asks_for_the_year():
+    aurora, _borealis = two_hotels(**monthly_scale())
+    aurora.pays(50_00)
+    bill()
+    staff = secretariat()
+    content = staff.get("/dues/invoices/1/pdf").data
+    says(content, "To pay in 11 instalments First instalment: EUR 30.00, due on Sun 15 Feb 2026")
+    assert scanned(content) == []
+    assert "https://pay.example.org/?sum=30.00&amp;" in staff.get("/dues/invoices/1/print").text
 
 
 @pytest.mark.slow
