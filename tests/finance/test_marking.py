@@ -19,7 +19,7 @@ from govern.people.members.rules.status import MemberStatus
 from tests.support import factories
 from tests.support.banking import IBAN, bring_in, camt, transaction
 from tests.support.bookings import save, shown_values
-from tests.support.pages import figures_in, flashed, to_do
+from tests.support.pages import figures_in, flashed, to_do, wrong_fields
 from tests.support.payers import bill, monthly_scale, secretariat, two_hotels
 
 LIST = "/dues/?show=open"
@@ -202,6 +202,16 @@ def test_one_month_is_not_taken_for_a_short_payment_but_less_than_a_month_is(hot
     assert save(office, office.get("/dues/payments/new?invoice=2026-0002"), amount="40").status_code == 303
     asked = save(office, office.get("/dues/payments/new?invoice=2026-0001"), amount="38")
     assert shown_values(asked)["short"] == "200"
+
+
+@pytest.mark.parametrize("quoted", ["RF31 2026 0001", "rf3120260001"])
+def test_the_list_and_paid_by_know_the_reference_that_members_quote(hotels, quoted):
+    office = secretariat()
+    assert shown_values(office.get("/dues/", query_string={"q": quoted, "select": "all"})).getlist("invoice") == ["1"]
+    form = office.get("/dues/payments/new")
+    assert wrong_fields(save(office, form, member=quoted.replace("31", "32"), amount="40")) == ["member"]
+    save(office, form, member=quoted, amount="40")
+    assert paid() == [(1, 40)]
 
 
 def test_one_month_on_a_bank_statement_is_certain(hotels):

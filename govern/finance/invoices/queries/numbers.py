@@ -9,7 +9,7 @@ from sqlalchemy import CTE, ColumnElement, func, or_, select
 from govern.extensions import db
 from govern.finance.invoices.models import AccountantNumber, Invoice, Replacement
 from govern.finance.invoices.rules.claims import OPENING
-from govern.finance.invoices.rules.references import key_of_number, place_in_series
+from govern.finance.invoices.rules.references import key_in_reference, key_of_number, place_in_series
 
 SERIES = "invoice"
 _NOTE = Invoice.__table__.alias("undoing")
@@ -45,6 +45,16 @@ def has_number(fits: Callable[[Any], ColumnElement[bool]], *, shortest: int = 1)
     numbers = ACCOUNTANT_NUMBERS.c
     fitting = select(numbers.invoice_id).where(func.length(numbers.number) >= shortest, fits(numbers.number))
     return or_(fits(Invoice.number), Invoice.id.in_(fitting.correlate_except(ACCOUNTANT_NUMBERS)))
+
+
+def list_referenced(reference: str) -> list[str]:
+    """Return the numbers of the bills that have this payment reference, however it is spaced."""
+    key = key_in_reference(reference)
+    if key is None:
+        return []
+    # An imported number can have any signs between its parts, so the database only narrows the search.
+    candidates = select(Invoice.number).where(Invoice.number.ilike(f"%{'%'.join(key)}%"), NOT_UNDONE)
+    return [number for number in db.session.scalars(candidates) if key_of_number(number) == key]
 
 
 def list_number_keys() -> set[str]:

@@ -12,7 +12,7 @@ from sqlalchemy.orm import aliased
 
 from govern.extensions import db
 from govern.finance.invoices.models import Invoice
-from govern.finance.invoices.queries.numbers import NOT_UNDONE, list_other_numbers
+from govern.finance.invoices.queries.numbers import NOT_UNDONE, list_other_numbers, list_referenced
 from govern.finance.invoices.rules.references import key_of_number
 from govern.kernel.actor import Role
 from govern.kernel.errors import InputError
@@ -43,9 +43,10 @@ def get_payer(text: str) -> Member:
 
 
 def _find_billed(text: str) -> int | None:
-    """Return the member whose bill has this number, as its own or as its other one; InputError for several."""
+    """Return the member whose bill has this number, other number or payment reference; InputError for several."""
     key = key_of_number(text)
     numbers = [number for number, other in list_other_numbers().items() if key_of_number(other) == key]
+    numbers += list_referenced(text)
     members = set(db.session.scalars(select(Invoice.member_id).where(Invoice.number.in_([text, *numbers]), NOT_UNDONE)))
     if len(members) > 1:
         raise InputError(_("Bills of several members have the number %(text)s. Enter the member's name.", text=text))

@@ -56,6 +56,12 @@ def reference_of(number: str) -> str:
     return f"RF{check_digits}{key}"
 
 
+def key_in_reference(reference: str) -> str | None:
+    """Return the ``key_of_number`` that a reference was made of; None for other text, or when a digit is wrong."""
+    plain = key_of_number(reference)
+    return plain[4:] if iso11649.is_valid(plain) else None
+
+
 def number_of(reference: str) -> str | None:
     """Return the invoice number behind a reference, or None when it is not one of ours or a digit is wrong.
 
