@@ -64,6 +64,13 @@ def test_a_typed_payment_and_the_bills_page_send_it_too(hotels, monkeypatch):
     assert sent == {aurora.email: ["receipt-2.pdf"], borealis.email: ["receipt-1.pdf"]}
 
 
+@pytest.mark.parametrize(("payer", "towards"), [("2026-0001", "Invoice 2026-0001"), ("M001", "account of member M001")])
+def test_a_receipt_without_a_reference_says_what_was_paid(hotels, payer, towards):
+    office = secretariat()
+    save(office, office.get("/dues/payments/new"), member=payer, amount="40")
+    assert towards in office.get("/dues/payments/1/receipt/print").text
+
+
 def test_no_receipt_leaves_for_a_reversed_payment(hotels):
     office = secretariat()
     mark(office, invoice=1, receipt="y")
