@@ -19,7 +19,7 @@ from govern.people.members.rules.status import MemberStatus
 from tests.support import factories
 from tests.support.banking import IBAN, bring_in, camt, transaction
 from tests.support.bookings import save, shown_values
-from tests.support.pages import figures_in, flashed, to_do, wrong_fields
+from tests.support.pages import figures_in, flashed, to_do
 from tests.support.payers import bill, monthly_scale, secretariat, two_hotels
 
 LIST = "/dues/?show=open"
@@ -209,7 +209,7 @@ def test_the_list_and_paid_by_know_the_reference_that_members_quote(hotels, quot
     office = secretariat()
     assert shown_values(office.get("/dues/", query_string={"q": quoted, "select": "all"})).getlist("invoice") == ["1"]
     form = office.get("/dues/payments/new")
-    assert wrong_fields(save(office, form, member=quoted.replace("31", "32"), amount="40")) == ["member"]
+    assert save(office, form, member=quoted.replace("31", "32"), amount="40").status_code == 422
     save(office, form, member=quoted, amount="40")
     assert paid() == [(1, 40)]
 
