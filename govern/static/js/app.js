@@ -4,7 +4,7 @@
   const find = (selector, root = document) => root.querySelector(selector);
   const all = (selector, root = document) => [...root.querySelectorAll(selector)];
   const typing = (node) => node.closest("input, textarea, select, [contenteditable]");
-  const store = (() => { try { return window.sessionStorage; } catch { return null; } })();
+  const store = (() => { try { return sessionStorage; } catch { return null; } })();
   const DRAFT = "draft:";
   const SENT = "sent:";
 
@@ -60,7 +60,7 @@
   };
 
   // ---- typed text survives leaving the page: kept in this tab until the form has been taken
-  const key = (form) => DRAFT + location.pathname + "#" + (form.id || "form");
+  const key = (form) => location.pathname + "#" + (form.id || "form");
   const texts = (form) => all("textarea[name], input[type='text'][name], input:not([type])[name]", form);
   const marks = (form) => all("input[type='hidden'][name$='-seen']", form); // tell which text one went on from
   const keep = (form) => {
@@ -68,15 +68,15 @@
     texts(form).forEach((node) => { if (node.value !== node.defaultValue) typed[node.name] = node.value; });
     if (Object.keys(typed).length) {
       marks(form).forEach((node) => { typed[node.name] = node.value; });
-      store?.setItem(key(form), JSON.stringify(typed));
-    } else store?.removeItem(key(form));
+      store?.setItem(DRAFT + key(form), JSON.stringify(typed));
+    } else store?.removeItem(DRAFT + key(form));
   };
   const whenReady = (act) => {
     if (document.readyState === "complete") act();
-    else addEventListener("load", act, { once: true });
+    else addEventListener("load", act);
   };
-  function restore(form) {
-    const kept = store?.getItem(key(form));
+  const restore = (form) => {
+    const kept = store?.getItem(DRAFT + key(form));
     if (!kept) return;
     const typed = JSON.parse(kept);
     const saves = marks(form).length > 0;
@@ -90,7 +90,7 @@
       });
     });
     marks(form).forEach((node) => { node.value = typed[node.name] ?? node.value; });
-  }
+  };
   // Who leaves a page whose text saves itself waits until that is done, three seconds at most.
   const unsaved = () => all("textarea[data-hx-post]").filter((node) => ![node.defaultValue, node.dataset.kept].includes(node.value));
   const saveFirst = (event) => {
@@ -106,23 +106,24 @@
     };
     leave();
   };
+  const stored = (kind) => Object.keys(store || {}).filter((name) => name.startsWith(kind));
   const forgetSent = () => {
     // A form that never arrived must find its text again: a failure, or a step back from one, ends only the waiting.
     const wentBack = performance.getEntriesByType("navigation")[0]?.type === "back_forward";
     const taken = !wentBack && !find("[data-failed]");
-    Object.keys(store || {}).filter((name) => name.startsWith(SENT)).forEach((name) => {
+    stored(SENT).forEach((name) => {
       if (taken) store.removeItem(DRAFT + name.slice(SENT.length));
       store.removeItem(name);
     });
   };
-  const forgetTaken = (form) => [DRAFT, SENT].forEach((kind) => store?.removeItem(kind + key(form).slice(DRAFT.length)));
-  const forgetAll = () => Object.keys(store || {}).filter((name) => name.startsWith(DRAFT) || name.startsWith(SENT)).forEach((name) => store.removeItem(name));
+  const forgetTaken = (form) => [DRAFT, SENT].forEach((kind) => store?.removeItem(kind + key(form)));
+  const forgetAll = () => [DRAFT, SENT].flatMap(stored).forEach((name) => store.removeItem(name));
 
   // ---- selecting rows
-  function selectAll(form, wanted) {
+  const selectAll = (form, wanted) => {
     all(".sel input[type='checkbox']", form).forEach((box) => { box.checked = wanted && !box.matches("[data-apart]"); });
-  }
-  function countSelected(form) {
+  };
+  const countSelected = (form) => {
     const output = find("[data-selected]", form);
     if (!output) return;
     const boxes = all(".sel input[type='checkbox']:not([data-all])", form);
@@ -133,7 +134,7 @@
       master.checked = chosen > 0 && boxes.every((box) => box.checked || box.matches("[data-apart]"));
       master.indeterminate = chosen > 0 && !master.checked;
     }
-  }
+  };
 
   document.addEventListener("keydown", (event) => {
     if (event.key === "Escape") all(".who[open], .menu[open]").forEach((node) => { node.open = false; find("summary", node).focus(); });
@@ -186,7 +187,7 @@
 
   document.addEventListener("submit", (event) => {
     const form = event.target;
-    if (form.matches("[data-keep]")) store?.setItem(SENT + key(form).slice(DRAFT.length), "1");
+    if (form.matches("[data-keep]")) store?.setItem(SENT + key(form), "1");
     // A search without empty parts has a short address that can be mailed.
     if (form.method === "get") {
       const blank = [...form.elements].filter((node) => node.name && node.value === "");
@@ -196,8 +197,7 @@
   });
 
   // ---- htmx
-  document.addEventListener("htmx:configRequest", (event) => {
-    const { verb, parameters } = event.detail;
+  document.addEventListener("htmx:configRequest", ({ detail: { verb, parameters } }) => {
     if (verb === "get") Object.keys(parameters).forEach((name) => { if (parameters[name] === "") delete parameters[name]; });
   });
   // A press while the answer to the one before is under way waits for it: the answer brings new buttons.
@@ -225,21 +225,20 @@
   document.addEventListener("htmx:afterRequest", ({ detail: { requestConfig, xhr } }) => {
     const form = requestConfig.elt;
     const failed = !xhr.status || xhr.status >= 400;
-    if (failed && form.matches("form[data-keep]")) store?.removeItem(SENT + key(form).slice(DRAFT.length));
+    if (failed && form.matches("form[data-keep]")) store?.removeItem(SENT + key(form));
   });
   const hadFocus = new WeakSet();
   document.addEventListener("htmx:beforeSwap", ({ detail: { target, xhr } }) => {
     if (target.contains(document.activeElement)) hadFocus.add(xhr);
   });
-  document.addEventListener("htmx:afterSettle", (event) => {
-    const root = event.detail.elt;
-    const { requestConfig, xhr } = event.detail;
+  document.addEventListener("htmx:afterSettle", ({ detail: { elt: root, requestConfig, xhr } }) => {
     const sent = requestConfig?.verb !== "get";
+    const taken = sent && xhr?.status < 400;
     if (sent) setTimeout(pressNext);
     if (sent) find("#no-answer")?.replaceChildren();
-    if (sent && xhr?.status < 400 && requestConfig?.elt.matches("form[data-keep]")) forgetTaken(requestConfig.elt);
+    if (taken && requestConfig?.elt.matches("form[data-keep]")) forgetTaken(requestConfig.elt);
     // A fragment does not count what waits, so the number of this place may be stale now. The next page has it again.
-    if (sent && xhr?.status < 400 && !requestConfig?.elt.matches("textarea")) {
+    if (taken && !requestConfig?.elt.matches("textarea")) {
       all("nav [aria-current=page] :is(.count, .count + .vh)").forEach((node) => node.remove());
     }
     if (root.dataset?.saved && requestConfig?.elt.matches("textarea")) {
@@ -284,5 +283,6 @@
   prepare(document);
   // A form that was sent to a part of the page, such as a ballot, comes back there, once the browser has gone there itself.
   const wrong = location.hash && find('[aria-invalid="true"]');
-  if (wrong) window.addEventListener("load", () => setTimeout(goTo, 0, wrong)); else find("#error-summary")?.focus();
+  if (wrong) whenReady(() => setTimeout(goTo, 0, wrong));
+  else find("#error-summary")?.focus();
 })();
