@@ -4,7 +4,7 @@ import json
 from datetime import date
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from govern import database
 from govern.extensions import db
@@ -15,6 +15,7 @@ from govern.finance.dues.actions.tariffs import adopt_document
 from govern.finance.dues.models import Payment
 from govern.finance.invoices.actions.billing import set_billing
 from govern.kernel.actor import SYSTEM
+from govern.people.accounts.models import User
 from govern.people.members.actions.register import report_units
 from govern.people.members.queries.register import get_member
 from tests.journeys.treasurer import Treasurer, at
@@ -92,17 +93,21 @@ def test_the_first_year_takes_45_presses_and_the_second_billing_5(founded, ada):
     assert ada.presses <= 5
 
 
+def bill_monthly(**terms):
+    set_billing(SYSTEM, SENDER, from_day=date(2027, 1, 1))
+    scale = monthly_scale(format="govern-tariff/1", currency="EUR", **terms)
+    adopt_document(SYSTEM, json.dumps(scale), from_year=2027, adopted_by="General assembly")
+    open_year(SYSTEM, 2027)
+    return issue_invoices(SYSTEM, 2027, issued_on=date(2027, 1, 12))
+
+
 @pytest.mark.ci
 def test_a_months_payments_of_30_members_with_two_missing_take_6_presses(founded, ada):
     house, _invitation = founded
     at(house, date(2027, 3, 17))
     with house.app.app_context():
         database.set_mode(database.WRITE)
-        set_billing(SYSTEM, SENDER, from_day=date(2027, 1, 1))
-        scale = monthly_scale(format="govern-tariff/1", currency="EUR")
-        adopt_document(SYSTEM, json.dumps(scale), from_year=2027, adopted_by="General assembly")
-        open_year(SYSTEM, 2027)
-        for invoice in issue_invoices(SYSTEM, 2027, issued_on=date(2027, 1, 12)):
+        for invoice in bill_monthly():
             # All have paid January and February, and the last one up to April.
             minor = 160_00 if invoice.id == 30 else 80_00
             record_payment(SYSTEM, get_member(invoice.member_id), received_on=date(2027, 2, 15), amount_minor=minor)
@@ -118,3 +123,22 @@ def test_a_months_payments_of_30_members_with_two_missing_take_6_presses(founded
     with house.app.app_context():
         of_march = select(Payment.member_id, Payment.amount_minor).filter_by(received_on=date(2027, 3, 17))
         assert sorted(db.session.execute(of_march)) == [(key, 40_00) for key in range(1, 30) if key not in (7, 19)]
+
+
+@pytest.mark.ci
+def test_the_list_of_monthly_dues_fits_a_desktop_in_spanish(founded, ada):
+    house, _invitation = founded
+    at(house, date(2027, 4, 17))
+    ada.come_back()
+    with house.app.app_context():
+        database.set_mode(database.WRITE)
+        bill_monthly(rules=[{"components": [15103]}])
+        record_payment(SYSTEM, get_member(1), received_on=date(2027, 2, 15), amount_minor=2517_17)
+        db.session.execute(update(User).values(locale="es"))
+        db.session.commit()
+    ada.goto("/dues/")
+    # Without a window's scroll bar there would be 15 pixels more.
+    ada.page.set_viewport_size({"width": 1265, "height": 900})
+    icon = ada.page.locator("#list .act a").first.bounding_box()
+    card = ada.page.locator("#invoices").bounding_box()
+    assert icon["x"] + icon["width"] <= card["x"] + card["width"]
