@@ -77,7 +77,7 @@ def test_a_double_press_records_once_and_warns_of_nothing(hotels):
 def test_a_list_of_last_month_is_refused_although_the_amount_is_the_same(hotels):
     office = secretariat()
     old = office.get(LIST)
-    press(office, office.get(LIST), invoice=1, received_on="2026-02-25")
+    press(office, office.get(f"{LIST}&received_on=2026-02-25"), invoice=1)
     assert "2026-0001" in flashed(press(office, old, invoice=[1, 2]), "warn")
     assert paid() == [(1, 40), (2, 80)]
 
@@ -111,14 +111,26 @@ def test_a_date_that_changes_an_amount_records_nothing_until_that_amount_was_sho
 
 def test_one_changed_amount_holds_back_all_and_a_stale_bill_loses_its_tick(hotels, go_to):
     aurora, _borealis = hotels
+    go_to(date(2026, 3, 17))
     office = secretariat()
     listed = office.get(LIST)
-    both = press(office, listed, invoice=[1, 2], received_on="2026-02-12")
+    both = press(office, listed, invoice=[1, 2], received_on="2026-03-12")
     assert (paid(), shown_values(both).getlist("invoice")) == ([], ["2", "1"])
     aurora.pays(40_00)
     db.session.commit()
-    one = press(office, listed, invoice=[1, 2], received_on="2026-02-12")
+    one = press(office, listed, invoice=[1, 2], received_on="2026-03-12")
     assert (paid(), shown_values(one).getlist("invoice")) == ([(1, 40)], ["2"])
+
+
+def test_last_months_date_does_not_pay_this_month_for_who_had_paid_the_last(hotels, go_to):
+    aurora, _borealis = hotels
+    aurora.pays(40_00)
+    db.session.commit()
+    go_to(date(2026, 4, 2))
+    office = secretariat()
+    again = press(office, office.get(LIST), invoice=[1, 2], received_on="2026-03-25")
+    assert (paid(), shown_values(again).getlist("invoice")) == ([(1, 40)], ["2"])
+    assert "2026-0001" in flashed(again, "warn")
 
 
 def test_the_list_of_an_earlier_day_selects_and_proposes_for_that_day(hotels, go_to):

@@ -23,12 +23,14 @@ class Marked:
     """The new payments, and the invoices that were left, by the reason.
 
     ``stale``: it no longer asks for what was shown. ``doubted``: its money may be recorded or collected already.
-    ``has_other_amounts``: nothing was recorded, because the day received gives amounts that the list did not show.
+    ``has_other_amounts``: nothing was recorded, because the day received gives amounts that the list did not show, or
+    shows that some had ``paid_ahead``: their tick would pay a month that had not begun.
     """
 
     payments: list[Payment] = field(default_factory=list)
     stale: list[Invoice] = field(default_factory=list)
     doubted: list[Invoice] = field(default_factory=list)
+    paid_ahead: list[Invoice] = field(default_factory=list)
     has_other_amounts: bool = False
 
 
@@ -59,7 +61,11 @@ def mark_as_paid(  # noqa: PLR0913 - the fields of the form
         marked.stale = [invoice for invoice in listed if shown.get(invoice.id) != listed[invoice].fingerprint]
         for invoice in marked.stale:
             del asked[invoice]
-        marked.has_other_amounts = any(asked[invoice].minor != listed[invoice].minor for invoice in asked)
+        for invoice, expected in asked.items():
+            if expected.is_paid_ahead and not listed[invoice].is_paid_ahead:
+                marked.paid_ahead.append(invoice)
+        differs = any(asked[invoice].minor != listed[invoice].minor for invoice in asked)
+        marked.has_other_amounts = differs or bool(marked.paid_ahead)
         if marked.has_other_amounts:
             return marked
     for invoice, expected in asked.items():

@@ -94,8 +94,14 @@ def _show_for_day_received(form: MarkForm, chosen: set[int], marked: Marked) -> 
     )
     flash_message(other, kind="warn")
     _flash_left(marked)
+    if marked.paid_ahead:
+        ahead = _(
+            "No longer ticked, because nothing more was due in that month: %(numbers)s",
+            numbers=", ".join(invoice.number for invoice in marked.paid_ahead),
+        )
+        flash_message(ahead, kind="warn")
     # A stale invoice loses its tick: somebody else may have recorded this very payment.
-    ticked = chosen - {invoice.id for invoice in marked.stale}
+    ticked = chosen - {invoice.id for invoice in (*marked.stale, *marked.paid_ahead)}
     # The bare address shows what is unpaid, but one with arguments has to say so.
     arguments: dict[str, Any] = list_arguments() or {"show": "open"}
     address = url_for(
