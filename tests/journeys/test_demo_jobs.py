@@ -113,6 +113,7 @@ def review(helena, house):
 
 
 def circulate_minutes(petra, house):
+    tasks_before = count(house, Task)
     petra.press("link", "minutes: Board meeting")
     petra.press("link", "Upload the minutes")
     petra.press("button", "Use the sample file")
@@ -123,5 +124,5 @@ def circulate_minutes(petra, house):
     petra.press("checkbox", "All of these readers may read it")
     petra.press("button", "Circulate the minutes")
     assert count(house, Meeting, minutes_state="circulated") == 1
-    expect(petra.page.get_by_role("main")).to_contain_text("Agreed:")
+    assert count(house, Task) == tasks_before + 1
     return petra.presses
