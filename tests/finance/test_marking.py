@@ -133,6 +133,30 @@ def test_last_months_date_does_not_pay_this_month_for_who_had_paid_the_last(hote
     assert "2026-0001" in flashed(again, "warn")
 
 
+def test_who_is_a_month_behind_loses_its_tick_once_if_that_month_has_its_payment(hotels, go_to):
+    office = secretariat()
+    save(office, office.get("/dues/payments/new?invoice=2026-0002"), amount="40")
+    go_to(date(2026, 4, 3))
+    office = secretariat()
+    again = press(office, office.get(LIST), invoice=2, received_on="2026-03-31")
+    assert (paid(), shown_values(again).getlist("invoice")) == ([(2, 40)], [])
+    assert "2" not in shown_values(office.get(f"{LIST}&received_on=2026-03-31&select=all")).getlist("invoice")
+    done = press(office, again, invoice=2)
+    assert paid() == [(2, 40), (2, 80)]
+    assert shown_values(done)["received_on"] == "2026-03-31"
+
+
+def test_two_instalments_of_one_month_can_be_marked_within_a_week(app, go_to):
+    go_to(date(2026, 1, 10))
+    two_hotels(**monthly_scale())
+    bill()
+    for day in (9, 15):
+        go_to(date(2026, 2, day))
+        office = secretariat()
+        press(office, office.get(f"{LIST}&select=all"))
+    assert len(db.session.scalars(select(Payment).filter_by(amount_minor=40_00)).all()) == 4
+
+
 def test_the_list_of_an_earlier_day_selects_and_proposes_for_that_day(hotels, go_to):
     go_to(date(2026, 4, 17))
     office = secretariat()

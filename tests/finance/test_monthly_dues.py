@@ -29,7 +29,7 @@ from tests.support import factories
 from tests.support.bills import bill_year, fill, open_parts, scale, send_bills, submit
 from tests.support.dues import OTHER, SENDER, STAFF, on_day
 from tests.support.online import read_english
-from tests.support.pages import figures_in, has, text_in, to_do, wrong_fields
+from tests.support.pages import figures_in, text_in, to_do, wrong_fields
 from tests.support.payers import without_printing
 
 JULY = date(2027, 7, 1)
@@ -155,10 +155,12 @@ def test_a_forgiven_month_stays_forgiven_through_two_corrections(cluster):
         clerk = cluster.secretary.client()
         cancel_invoice(SYSTEM, get_invoice(2), reason="The board", on=date(2027, 5, 3), amount_minor=193_34)
         leave(2, JULY)
+        assert "193.34" in figures_in(clerk.get("/dues/totals"), "years")
         assert "833.35" in figures_in(clerk.get(DIFFERENCES), "bills")
         correct(clerk, 2)
         assert open_parts(2) == months(2, 6, 193_34)
         assert list_differences(2027) == []
+        assert "166.67" in figures_in(clerk.get("/dues/totals"), "years")
         adopt_document(SYSTEM, scale(**monthly(100)), from_year=2027, adopted_by="A vote")
         db.session.commit()
         correct(clerk, 2)
@@ -171,21 +173,22 @@ def correct(clerk, member_id):
     submit(clerk, DIFFERENCES, "differences", reason="Left", bill=difference.fingerprint)
 
 
-def test_a_cluster_that_moves_in_during_july_bills_from_july(cluster):
+@pytest.mark.parametrize("answers_first", [False, True])
+def test_a_cluster_that_moves_in_during_july_bills_from_july(cluster, answers_first):
     before_govern = "/dues/years/2027/before-govern"
-    everybody = list(range(1, 13))
     read_english()
     with on_day(date(2027, 7, 5)):
         set_billing(SYSTEM, SENDER, from_day=JULY)
-        adopt_document(SYSTEM, scale(**monthly(900)), from_year=2027, adopted_by="A vote")
         leave(3, JULY)
         clerk = cluster.secretary.client()
-        assert clerk.post(before_govern, data={"members": everybody}).status_code == 303
-        assert has(clerk.get("/dues/years/2027"), "whole-year")
-        assert clerk.post(before_govern, data={"members": []}).status_code == 303
-        action, data = fill(clerk.get(before_govern), "earlier")
-        assert data["resumes_on"] == "2027-07-01"
-        assert clerk.post(action, data=data).status_code == 303
+        if answers_first:
+            submit(clerk, before_govern, "earlier")
+        adopt_document(SYSTEM, scale(**monthly(900)), from_year=2027, adopted_by="A vote")
+        db.session.commit()
+        if not answers_first:
+            submit(clerk, before_govern, "earlier")
+        assert "/dues/years/2027" in to_do(clerk.get("/"))
+        assert "Jul" in text_in(clerk.get("/dues/years/2027"), "billed-earlier")
         assert "59,400.00" in figures_in(clerk.get("/dues/years/2027"), "send")
         send_bills(clerk, last_number="0")
         assert open_parts(1) == [(date(2027, 8, 4), 900_00), *months(8, 12, 900_00)]

@@ -117,7 +117,7 @@ def mark(client, **fields):
 
 def test_ticked_bills_are_paid_once_and_the_list_stays(office):
     for _twice in range(2):
-        assert mark(office.client, invoice=[5, 2]).request.full_path == "/dues/?show=open"
+        assert mark(office.client, invoice=[5, 2]).request.full_path == "/dues/?show=open&received_on=2026-11-19"
     assert (office.unpaid(), balance_of(BANK)) == ({OLD: 1560}, 2060_00)
     mark(office.client, invoice=4)
     assert office.owed() == [1560, 0, 1560, 0]

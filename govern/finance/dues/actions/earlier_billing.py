@@ -3,10 +3,12 @@
 from collections.abc import Set
 from datetime import date
 
+from govern import tariffs as engine
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.models import EarlierBilling
 from govern.finance.dues.queries.unbilled import list_earlier_billing
+from govern.finance.dues.rules.earlier_billing import propose_resuming_day
 from govern.finance.invoices.actions.numbering import note_paper_invoices
 from govern.finance.invoices.queries.invoices import list_billed
 from govern.kernel.actor import Actor
@@ -33,3 +35,14 @@ def set_billed_earlier(actor: Actor, year: int, member_ids: Set[int], resumes_on
     db.session.flush()
     after = {"members": sorted(member_ids), "resumes_on": resumes_on}
     record(actor, "year.billed_earlier", "fiscal_year", year, after=after)
+
+
+def follow_period(actor: Actor, document: engine.Tariff, year: int) -> None:
+    """Fit an answer about earlier billing to a tariff with another period, by which nothing is assessed yet.
+
+    It was given without that period in mind, and "the whole year" would leave the remaining months unbilled. The
+    year's page shows the day that is proposed instead, before any bill goes out.
+    """
+    member_ids = {earlier.member_id for earlier in list_earlier_billing(year)}
+    if member_ids:
+        set_billed_earlier(actor, year, member_ids, propose_resuming_day(document, year, today_here()))

@@ -9,6 +9,7 @@ from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.models import Payment
 from govern.finance.dues.queries.accounts import list_open_items
 from govern.finance.dues.queries.asking import Expected, ask_invoices
+from govern.finance.dues.queries.month_paid import MonthPaid, has_paid_month, list_month_paid
 from govern.finance.dues.queries.naming import list_named, list_open_parts
 from govern.finance.dues.rules.differences import sum_to_settle
 from govern.finance.invoices.models import Invoice
@@ -24,13 +25,13 @@ class Marked:
 
     ``stale``: it no longer asks for what was shown. ``doubted``: its money may be recorded or collected already.
     ``has_other_amounts``: nothing was recorded, because the day received gives amounts that the list did not show, or
-    shows that some had ``paid_ahead``: their tick would pay a month that had not begun.
+    shows that some have ``paid_that_month``: their tick would record the same money as another month's.
     """
 
     payments: list[Payment] = field(default_factory=list)
     stale: list[Invoice] = field(default_factory=list)
     doubted: list[Invoice] = field(default_factory=list)
-    paid_ahead: list[Invoice] = field(default_factory=list)
+    paid_that_month: list[Invoice] = field(default_factory=list)
     has_other_amounts: bool = False
 
 
@@ -55,17 +56,17 @@ def mark_as_paid(  # noqa: PLR0913 - the fields of the form
     today = today_here()
     payers = {item.invoice: item.member for item in list_open_items(today) if item.invoice_id in invoice_ids}
     asked = _list_expected(payers, today, received_on)
+    month_paid = list_month_paid(invoice_ids, received_on) if shown else {}
     marked = Marked()
     if shown:
         listed = _list_expected(payers, today, shown_on or today)
         marked.stale = [invoice for invoice in listed if shown.get(invoice.id) != listed[invoice].fingerprint]
         for invoice in marked.stale:
             del asked[invoice]
-        for invoice, expected in asked.items():
-            if expected.is_paid_ahead and not listed[invoice].is_paid_ahead:
-                marked.paid_ahead.append(invoice)
+        seen = _list_apart(listed, list_month_paid(invoice_ids, shown_on or today))
+        marked.paid_that_month = [invoice for invoice in _list_apart(asked, month_paid) if invoice not in seen]
         differs = any(asked[invoice].minor != listed[invoice].minor for invoice in asked)
-        marked.has_other_amounts = differs or bool(marked.paid_ahead)
+        marked.has_other_amounts = differs or bool(marked.paid_that_month)
         if marked.has_other_amounts:
             return marked
     for invoice, expected in asked.items():
@@ -74,7 +75,9 @@ def mark_as_paid(  # noqa: PLR0913 - the fields of the form
         if not settling_minor:  # the discount of the one before has paid it
             continue
         minor = expected.minor if shown else settling_minor
-        if expected.is_collected or _may_be_recorded(invoice, member.id, minor, received_on, into):
+        # Two instalments can fall due within days. The list has counted this month's payments against them.
+        is_further = invoice.id in month_paid and month_paid[invoice.id].last_on < received_on
+        if expected.is_collected or (not is_further and _may_be_recorded(invoice, member.id, minor, received_on, into)):
             marked.doubted.append(invoice)
         else:
             payment = record_payment(
@@ -95,6 +98,10 @@ def mark_as_paid(  # noqa: PLR0913 - the fields of the form
 def _list_expected(invoices: Collection[Invoice], today: date, received_on: date) -> dict[Invoice, Expected]:
     requests = ask_invoices(list(invoices), today, received_on)
     return {invoice: expected for invoice in invoices if (expected := requests[invoice.id].expected)}
+
+
+def _list_apart(expected: Mapping[Invoice, Expected], month_paid: Mapping[int, MonthPaid]) -> list[Invoice]:
+    return [invoice for invoice in expected if has_paid_month(expected[invoice], month_paid.get(invoice.id))]
 
 
 def _may_be_recorded(invoice: Invoice, member_id: int, minor: int, received_on: date, into: str) -> bool:

@@ -10,6 +10,7 @@ from govern import tariffs as engine
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.actions.assessing import reassess_everybody
+from govern.finance.dues.actions.earlier_billing import follow_period
 from govern.finance.dues.actions.small_amount import start_small_amount
 from govern.finance.dues.models import Assessment, Tariff, TariffDocument, TariffDraft, TariffRule, WeightBand
 from govern.finance.dues.queries.declarations import find_voted_tariff
@@ -20,7 +21,7 @@ from govern.finance.dues.queries.tariff_corrections import (
     preview_correction,
 )
 from govern.finance.dues.queries.tariff_wording import LAST_DUE_DAY, terms_in_force
-from govern.finance.dues.queries.tariffs import find_tariff, list_assessable, read_document
+from govern.finance.dues.queries.tariffs import engine_of, find_tariff, list_assessable, read_document
 from govern.finance.dues.rules.assessment import assess_all, with_least_units
 from govern.finance.dues.rules.scales import Band, Scale, Terms, check_bands, check_scale, document_of_scales
 from govern.kernel import clock
@@ -30,6 +31,7 @@ from govern.kernel.messages import gettext as _
 from govern.people.members.models import Category
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
+from govern.tariffs.model import YEAR
 
 LONGEST_DOCUMENT = 200_000
 
@@ -93,6 +95,7 @@ def adopt_document(actor: Actor, text: str, *, from_year: int, adopted_by: str, 
         )
     tariff = terms_in_force(document)
     earlier = find_tariff(from_year)
+    earlier_period = engine_of(earlier).period if earlier else YEAR
     if earlier and (years or earlier.from_year == from_year):
         if years or earlier.version > 1 or _is_assessed(earlier):
             tariff.version = earlier.version + 1
@@ -109,6 +112,8 @@ def adopt_document(actor: Actor, text: str, *, from_year: int, adopted_by: str, 
     record(actor, "tariff.adopted", "tariff", tariff.id, after=after)
     for year in years:
         reassess_everybody(actor, tariff, year)
+    if document.period != earlier_period and from_year not in years:
+        follow_period(actor, document, from_year)
     return tariff
 
 

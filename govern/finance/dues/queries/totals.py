@@ -17,7 +17,7 @@ from govern.finance.dues.queries.invoices import credited_on, has_open, is_overd
 from govern.finance.dues.rules.access import may_read_ledger
 from govern.finance.dues.rules.disclosure import FEWEST, Part, sums_to_disclose
 from govern.finance.dues.rules.standing import AGES, age_of
-from govern.finance.invoices.models import Instalment, Invoice
+from govern.finance.invoices.models import Instalment, Invoice, Replacement
 from govern.finance.invoices.queries.invoices import live_on
 from govern.finance.invoices.rules.claims import OPENING
 from govern.kernel.actor import Actor
@@ -161,7 +161,7 @@ class YearTotals:
     """A fiscal year in minor units; None for a sum that too few members make up.
 
     ``year``: EARLIER_BOOKS for the opening balances. ``late_members``: how many owe something that is overdue.
-    ``relieved_minor``: what reliefs took off, what was written off, and what is deferred now. ``invoiced_minor`` is
+    ``relieved_minor``: what reliefs and reductions took off, and what is deferred now. ``invoiced_minor`` is
     after credit notes.
     """
 
@@ -292,10 +292,14 @@ def _total(rows: Sequence[Any], name: str) -> int:
 
 
 def relieved_by_year(on: date) -> dict[int, dict[int, int]]:
-    """Return year -> member -> what reliefs took off its dues, what was written off, and what is deferred on ``on``."""
+    """Return year -> member -> what reliefs, credit notes for a part and write-offs took off, and what is deferred."""
     deferred = OpenItem.open_minor - OpenItem.asked_minor
     statements = [
         select(Assessment.year, Assessment.member_id, Assessment.relieved_minor).where(Assessment.relieved_minor > 0),
+        select(_YEAR, Invoice.member_id, credited_on(on)).where(live_on(on), credited_on(on) > 0),
+        select(_YEAR, Invoice.member_id, Replacement.credited_minor)
+        .join_from(Invoice, Replacement, Replacement.invoice_id == Invoice.id)
+        .where(live_on(on), Replacement.credited_minor > 0),
         select(_YEAR, Invoice.member_id, written_off_on(on)).where(written_off_on(on) > 0),
         select(_YEAR, OpenItem.member_id, deferred).join_from(OpenItem, Invoice).where(open_on(on), deferred > 0),
     ]

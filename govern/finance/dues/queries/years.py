@@ -140,7 +140,6 @@ class FiscalYear:
     """By member, the day from which Govern bills, where its earlier periods were invoiced elsewhere."""
     earlier_minor: Mapping[int, int] = field(default_factory=dict)
     """By member, how much of its dues those earlier periods are."""
-    is_by_periods: bool = False
     newcomers: Sequence[engine.Payer] = ()
     """Those added without a day of joining since the year was billed, although that day changes what they pay."""
     joining_fees: Sequence[JoiningFee] = ()
@@ -229,7 +228,6 @@ def get_year(year: int) -> FiscalYear:
         joining_fees=joining_fees,
         admitted=billable.admitted,
         resuming=resuming,
-        is_by_periods=not document.is_yearly,
     )
     if not members:
         return replace(assessed_so_far, earlier_minor=_sum_earlier(document, everybody, year, dues, resuming))

@@ -12,7 +12,7 @@ from govern.finance.dues.queries.years import FiscalYear
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.routes.years import get_fiscal_year
 from govern.finance.dues.rules.access import may_manage_dues
-from govern.finance.dues.rules.earlier_billing import list_resuming_days
+from govern.finance.dues.rules.earlier_billing import list_resuming_days, propose_resuming_day
 from govern.finance.invoices.queries.invoices import list_billed
 from govern.services.cluster.queries import get_set_up_day, today_here
 from govern.web.access import actor, allow
@@ -31,11 +31,11 @@ def earlier_billing(year: FiscalYear) -> Response:
     stored = [earlier for earlier in list_earlier_billing(year.year) if earlier.member_id not in billed_here]
     ticked = {earlier.member_id for earlier in stored} or old_members
     days = list_resuming_days(engine_of(year.tariff), year.year) if year.tariff else []
+    resumes_on = None
     if stored:
         resumes_on = stored[0].resumes_on
-    else:
-        # The period that is running is proposed, or the next one if this is the year's first.
-        resumes_on = max((day for day in days if day <= today_here()), default=min(days, default=None))
+    elif year.tariff:
+        resumes_on = propose_resuming_day(engine_of(year.tariff), year.year, today_here())
     form = editing(EarlierBillingForm, members=sorted(ticked), resumes_on=str(resumes_on or ""))
     form.offer(payers)
     form.offer_days(days)

@@ -20,6 +20,7 @@ from govern.finance.dues.queries.invoices import (
     list_payments,
     with_expected,
 )
+from govern.finance.dues.queries.month_paid import has_paid_month, list_month_paid
 from govern.finance.dues.queries.receipts import list_receipts
 from govern.finance.dues.queries.receivables import by_band, list_receivables
 from govern.finance.dues.queries.reductions import list_forgiven_alone
@@ -76,10 +77,14 @@ def index() -> Response:
     backwards = side == "after" and cursor is not None
     rows = list_invoices(actor(), chosen, on=today, cursor=cursor, backwards=backwards, limit=PAGE_SIZE + 1)
     received_on = day_received()
+    rows = with_expected(rows, received_on)
+    month_paid = list_month_paid([row.id for row in rows if row.expected], received_on)
     return page(
         "dues/index.html",
         fragment="list",
-        found=cut(with_expected(rows, received_on), backwards=backwards, key="cursor"),
+        found=cut(rows, backwards=backwards, key="cursor"),
+        month_paid=month_paid,
+        apart_ids={row.id for row in rows if has_paid_month(row.expected, month_paid.get(row.id))},
         chosen=chosen,
         marking=_mark_form(received_on) if rows and may_manage_dues(actor()) else None,
         kept=list_arguments(),

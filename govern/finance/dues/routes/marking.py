@@ -43,8 +43,13 @@ def day_received() -> date:
     return min(day_of("received_on", today), today)
 
 
-def back_to_list() -> Response:
-    return redirect(url_for("dues.index", **list_arguments()), code=303)
+def back_to_list(received_on: date | None = None) -> Response:
+    """Return to the list. It stays on an earlier day ``received_on``, since more of that statement may follow."""
+    arguments = list_arguments()
+    if received_on is not None and received_on < today_here():
+        # The bare address shows what is unpaid, but one with arguments has to say so.
+        arguments = (arguments or {"show": "open"}) | {"received_on": received_on.isoformat()}
+    return redirect(url_for("dues.index", **arguments), code=303)
 
 
 @bp.post("/invoices/paid")
@@ -76,7 +81,7 @@ def mark_paid() -> Response:
         _flash_left(marked)
         if form.receipt.data:
             send_and_say(marked.payments)
-        return back_to_list()
+        return back_to_list(form.received_on.data if shown else None)
 
     if form.validate_on_submit() and (answer := attempt(form, act)):
         return answer
@@ -94,14 +99,15 @@ def _show_for_day_received(form: MarkForm, chosen: set[int], marked: Marked) -> 
     )
     flash_message(other, kind="warn")
     _flash_left(marked)
-    if marked.paid_ahead:
+    if marked.paid_that_month:
         ahead = _(
-            "No longer ticked, because nothing more was due in that month: %(numbers)s",
-            numbers=", ".join(invoice.number for invoice in marked.paid_ahead),
+            "No longer ticked, because that month's payment is already recorded: %(numbers)s. "
+            "Tick again if more money came.",
+            numbers=", ".join(invoice.number for invoice in marked.paid_that_month),
         )
         flash_message(ahead, kind="warn")
     # A stale invoice loses its tick: somebody else may have recorded this very payment.
-    ticked = chosen - {invoice.id for invoice in (*marked.stale, *marked.paid_ahead)}
+    ticked = chosen - {invoice.id for invoice in (*marked.stale, *marked.paid_that_month)}
     # The bare address shows what is unpaid, but one with arguments has to say so.
     arguments: dict[str, Any] = list_arguments() or {"show": "open"}
     address = url_for(

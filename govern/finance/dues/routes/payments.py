@@ -99,7 +99,7 @@ def new_payment() -> Response:
         flash_message(_("Payment recorded"))
         flash_recovery(payment, f"{payment.reference}; {form.member.data}")
         if "list" in request.args:
-            return back_to_list()
+            return back_to_list(day_received())
         return redirect(url_for("members.show", member_id=payment.member_id) + "#dues", code=303)
     return page(
         "dues/new_payment.html", form=form, kept=list_arguments(), members=list_names(), currency=get_cluster().currency

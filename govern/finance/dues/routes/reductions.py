@@ -150,6 +150,7 @@ def _show(form: ReduceForm, member: Member, invoice: Invoice | None) -> Response
         payment=payment,
         left_minor=left_minor,
         open_minor=sum(item.open_minor for item in items),
+        first_due_on=items[0].due_on if invoice and len(items) > 1 else None,
         waiting_minor=sum(relief.amount_minor for relief in list_waiting() if relief.member_id in family),
         leeway=leeway,
         refusal=explain_own_member(member.name) if leeway.judge(1) is Verdict.REFUSED else "",

@@ -16,6 +16,15 @@ def list_resuming_days(document: engine.Tariff, year: int) -> list[date]:
     return [date(year, month + 1, 1) for month in range(size, IN_A_YEAR, size)]
 
 
+def propose_resuming_day(document: engine.Tariff, year: int, today: date) -> date | None:
+    """Return the first day of the running period, or of the next if it is the year's first; None if it is yearly."""
+    days = list_resuming_days(document, year)
+    begun = [day for day in days if day <= today]
+    if begun:
+        return begun[-1]
+    return days[0] if days else None
+
+
 def periods_to_bill(document: engine.Tariff, payer: engine.Payer, year: int, resumes_on: date | None) -> range:
     """Return the member's own periods, without those before ``resumes_on``."""
     own = engine.periods_of(document, payer, year)
