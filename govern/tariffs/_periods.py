@@ -3,31 +3,37 @@
 Periods are numbered from 0 within their fiscal year. A yearly tariff has just one.
 """
 
+from collections.abc import Sequence
 from datetime import date, timedelta
 
 from govern.kernel.messages import ngettext
 from govern.tariffs.model import Tariff, YearDay
-from govern.tariffs.payers import first_day
+from govern.tariffs.payers import Payer, first_day
 from govern.tariffs.years import IN_A_YEAR, MONTHS, add_months, day_in, whole_months
 
-WHOLE_YEAR = range(1)
+WHOLE_YEAR = (0,)
 """The periods of a yearly tariff."""
 
 
-def all_periods(tariff: Tariff) -> range:
-    return range(IN_A_YEAR // MONTHS[tariff.period])
+def all_periods(tariff: Tariff) -> tuple[int, ...]:
+    return tuple(range(IN_A_YEAR // MONTHS[tariff.period]))
 
 
-def periods_between(tariff: Tariff, year: int, first: date | None, last: date | None) -> range:
-    """Return the periods of ``year`` that have at least one day from ``first`` to ``last``. None sets no limit."""
-    periods = all_periods(tariff)
-    start = periods.start
-    stop = periods.stop
-    if first is not None:
-        start = max(start, _period_of(tariff, year, first))
-    if last is not None:
-        stop = min(stop, _period_of(tariff, year, last) + 1)
-    return range(start, stop)
+def own_periods(tariff: Tariff, year: int, payer: Payer, pays_from: date | None) -> tuple[int, ...]:
+    """Return the periods of ``year`` in which a member that pays from a day belongs for at least one day."""
+    own = []
+    for period in all_periods(tariff):
+        first, last = days_of(tariff, year, [period])
+        if pays_from is not None and last < pays_from:
+            continue
+        if payer.left_on is not None and payer.left_on < first:
+            continue
+        if payer.away is not None:
+            left_on, returned_on = payer.away
+            if left_on <= first and last < returned_on:
+                continue
+        own.append(period)
+    return tuple(own)
 
 
 def _period_of(tariff: Tariff, year: int, day: date) -> int:
@@ -35,12 +41,12 @@ def _period_of(tariff: Tariff, year: int, day: date) -> int:
     return whole_months(first_day(tariff, year), day) // MONTHS[tariff.period]
 
 
-def days_of(tariff: Tariff, year: int, periods: range) -> tuple[date, date]:
+def days_of(tariff: Tariff, year: int, periods: Sequence[int]) -> tuple[date, date]:
     """Return the first and the last day of these periods."""
     start = first_day(tariff, year)
     months = MONTHS[tariff.period]
-    after = add_months(start, periods.stop * months)
-    return add_months(start, periods.start * months), after - timedelta(days=1)
+    after = add_months(start, (periods[-1] + 1) * months)
+    return add_months(start, periods[0] * months), after - timedelta(days=1)
 
 
 def due_day_in(tariff: Tariff, year: int, period: int) -> date:

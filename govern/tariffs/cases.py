@@ -7,7 +7,7 @@ from fractions import Fraction
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.tariffs._periods import WHOLE_YEAR, all_periods, periods_between
+from govern.tariffs._periods import WHOLE_YEAR, all_periods, own_periods
 from govern.tariffs.components import Worker
 from govern.tariffs.model import Component, Formula, Proration, Relief, Rule, Tariff
 from govern.tariffs.payers import Facts, Payer, first_day
@@ -49,7 +49,7 @@ class Case:
     share: Fraction
     joined: date | None
     pots: Mapping[str, Pot] = field(default_factory=dict)
-    periods: range = WHOLE_YEAR
+    periods: tuple[int, ...] = WHOLE_YEAR
 
     @property
     def proration(self) -> Proration:
@@ -124,7 +124,7 @@ def case_of(tariff: Tariff, payer: Payer, year: int, on: date | None = None) -> 
         share = ONE
     elif not tariff.is_yearly:
         share = ONE
-        periods = periods_between(tariff, year, payer.returned_on or pays_from, payer.left_on)
+        periods = own_periods(tariff, year, payer, pays_from)
     else:
         missed_before = 1 - first_share(tariff, proration_on_joining, year, pays_from)
         missed_after = 1 - left_share(tariff, proration, year, payer.left_on)
@@ -143,7 +143,7 @@ def case_of(tariff: Tariff, payer: Payer, year: int, on: date | None = None) -> 
     )
 
 
-def periods_of(tariff: Tariff, payer: Payer, year: int) -> range:
+def periods_of(tariff: Tariff, payer: Payer, year: int) -> tuple[int, ...]:
     """Return the periods of ``year`` that a member pays, counted from 0. A yearly tariff has just one."""
     if tariff.is_yearly:
         return WHOLE_YEAR

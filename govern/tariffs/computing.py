@@ -50,7 +50,7 @@ class Fee:
     relief: str = ""
     exempt: Exempt | None = None
     votes: Formula | None = None
-    periods: range = WHOLE_YEAR
+    periods: tuple[int, ...] = WHOLE_YEAR
     """The periods that the amount is for, counted from 0."""
 
 
@@ -107,7 +107,7 @@ def compute_fee(
         return _exempted(case, case.rule.exempt)
     steps = _work_out(case)
     # A relief of free months changes no amount, only the day from which the member pays.
-    is_part_year = case.share != 1 or case.periods.start > 0
+    is_part_year = case.share != 1 or 0 not in case.periods
     if case.named is not None and case.relief is None and is_part_year:
         values = {"relief": case.named.name, "months": case.named.months, "day": case.joined}
         steps.add(_("%(relief)s: the first %(months)s months are free, it pays from %(day)s", **values))

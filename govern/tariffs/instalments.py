@@ -1,5 +1,6 @@
 """When a fee falls due, whole or in parts, and what paying early takes off it. Pure; minor units."""
 
+from collections.abc import Sequence
 from datetime import date, timedelta
 
 from govern.kernel.currency import round_half_up
@@ -10,7 +11,7 @@ from govern.tariffs.years import day_in
 
 
 def instalments_of(
-    tariff: Tariff, amount_minor: int, year: int, periods: range | None = None
+    tariff: Tariff, amount_minor: int, year: int, periods: Sequence[int] | None = None
 ) -> list[tuple[date, int]]:
     """Return (due day, minor units) of each part of a fee, by day. Return none for 0, or where no day is stated.
 

@@ -87,8 +87,8 @@ class Payer:
     founded_on: date | None = None
     facts: Mapping[str, str] = field(default_factory=dict)
     member_id: int = 0
-    returned_on: date | None = None
-    """The day on which it came back, if it began the year outside. Only a tariff that is not yearly reads it."""
+    away: tuple[date, date] | None = None
+    """The first day outside the cluster and the day of coming back. Only a tariff that is not yearly reads it."""
 
     @property
     def who(self) -> str:

@@ -1,6 +1,7 @@
 """A tick pays what the list shows: of monthly dues, what is late or else the next instalment."""
 
 from datetime import date
+from decimal import Decimal
 
 import lxml.html
 import pytest
@@ -44,7 +45,7 @@ def press(client, page, **fields):
 def paid():
     """The payments since the first, as (member, euros)."""
     payments = db.session.scalars(select(Payment).where(Payment.id > 1).order_by(Payment.id))
-    return sorted((payment.member_id, payment.amount_minor / 100) for payment in payments)
+    return sorted((payment.member_id, Decimal(payment.amount_minor) / 100) for payment in payments)
 
 
 def first_amount(page, within):
@@ -63,7 +64,7 @@ def test_each_page_leads_with_the_amount_that_a_tick_records(hotels, key, amount
     assert amount in to_do(member.get("/"))["/dues/mine"]
     assert shown_values(office.get(f"/dues/payments/new?invoice=2026-000{key}"))["amount"] == amount
     press(office, listed, invoice=key)
-    assert paid() == [(key, float(amount))]
+    assert paid() == [(key, Decimal(amount))]
 
 
 def test_a_double_press_records_once_and_warns_of_nothing(hotels):

@@ -22,6 +22,7 @@ from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import get_invoice
 from govern.finance.invoices.rules.tax import TAXED
 from govern.kernel.actor import SYSTEM
+from govern.kernel.errors import RuleBrokenError
 from govern.people.members.actions.status import move_member
 from govern.people.members.queries.register import get_member
 from govern.people.members.rules.status import MemberStatus
@@ -123,6 +124,16 @@ def test_who_comes_back_pays_from_the_month_of_its_return(cluster):
         assert open_parts(2) == [(date(2027, 10, 31), 300_00), *months(11, 12, 300_00)]
 
 
+def test_who_leaves_and_returns_within_the_year_pays_no_month_between(cluster):
+    bill_year(cluster, **monthly(300))
+    with on_day(date(2027, 10, 20)):
+        leave(2, date(2027, 4, 1))
+        move_member(SYSTEM, get_member(2), MemberStatus.ACTIVE, on=date(2027, 10, 20), reason="It is back")
+        db.session.commit()
+        correct(cluster.secretary.client(), 2)
+        assert open_parts(2) == [*first_bill(300_00)[:3], *months(10, 12, 300_00)]
+
+
 def test_home_is_quiet_again_when_a_leaver_stays(cluster):
     bill_year(cluster, **monthly(300))
     with on_day(date(2027, 5, 3)):
@@ -160,7 +171,7 @@ def test_a_forgiven_month_stays_forgiven_through_two_corrections(cluster):
         correct(clerk, 2)
         assert open_parts(2) == months(2, 6, 193_34)
         assert list_differences(2027) == []
-        assert "166.67" in figures_in(clerk.get("/dues/totals"), "years")
+        assert "193.34" in figures_in(clerk.get("/dues/totals"), "years")
         adopt_document(SYSTEM, scale(**monthly(100)), from_year=2027, adopted_by="A vote")
         db.session.commit()
         correct(clerk, 2)
@@ -198,6 +209,8 @@ def test_a_cluster_that_moves_in_during_july_bills_from_july(cluster, answers_fi
         # Saving the page again forgets nothing about those who have their bills.
         submit(clerk, before_govern, "earlier")
         assert list_differences(2027) == []
+        with pytest.raises(RuleBrokenError, match="a period has to begin"):
+            adopt_document(SYSTEM, scale(), from_year=2027, adopted_by="A vote")
         leave(2, date(2027, 10, 1))
         correct(clerk, 2)
         assert open_parts(2) == [(date(2027, 8, 4), 900_00), *months(8, 9, 900_00)]
@@ -211,6 +224,14 @@ def test_a_relief_in_percent_leaves_the_months_equal(cluster):
     bill_year(cluster, **monthly("10.05"))
     with on_day(JULY):
         assert open_parts(1) == first_bill(6_73)
+
+
+@pytest.mark.parametrize(("first", "last"), [(date(2027, 1, 1), date(2027, 3, 31)), (JULY, date(2027, 12, 31))])
+def test_a_relief_for_some_months_is_refused_since_it_would_lower_them_all(cluster, first, last):
+    bill_year(cluster, **monthly(40))
+    terms = {"kind": ReliefKind.REDUCTION, "percent": 50, "reason": "Flood", "valid_from": first, "valid_to": last}
+    with pytest.raises(RuleBrokenError, match="whole year"):
+        propose_relief(STAFF, get_member(1), **terms)
 
 
 def test_the_editor_takes_a_monthly_fee_as_the_statutes_give_it(cluster):

@@ -17,7 +17,7 @@ from govern.finance.dues.actions.requests import reschedule, tell_granted, tell_
 from govern.finance.dues.models import Assessment, DuesRequest, InvoicePlan, Relief, UnitDeclaration
 from govern.finance.dues.queries.accounts import has_waiting_plan, standing_of
 from govern.finance.dues.queries.declarations import find_document_asking, first_day_of
-from govern.finance.dues.queries.tariffs import found_day
+from govern.finance.dues.queries.tariffs import engine_of, find_tariff, found_day
 from govern.finance.dues.queries.years import Missing
 from govern.finance.dues.rules.declarations import AT_ASSESSMENT, DeclarationState, ReliefKind, check_relief
 from govern.finance.dues.second_person import describe_relief
@@ -215,6 +215,24 @@ def _answer_declaration(
     record(actor, f"units.{state.value}", "unit_declaration", declaration.id, after=after)
 
 
+def _check_whole_years(valid_from: date, valid_to: date) -> None:
+    """Refuse a relief for some months of dues by the month. It would lower all months of the year."""
+    cut_years = []
+    if (valid_from.month, valid_from.day) != (1, 1):
+        cut_years.append(valid_from.year)
+    if (valid_to.month, valid_to.day) != (12, 31):
+        cut_years.append(valid_to.year)
+    for year in cut_years:
+        tariff = find_tariff(year)
+        if tariff is not None and not engine_of(tariff).is_yearly:
+            raise RuleBrokenError(
+                _(
+                    "This relief lowers a whole year's dues. "
+                    "Enter 1 January to 31 December, or press Reduce on the bill."
+                )
+            )
+
+
 def propose_relief(  # noqa: PLR0913 - the fields of a relief
     actor: Actor,
     member: Member,
@@ -235,6 +253,8 @@ def propose_relief(  # noqa: PLR0913 - the fields of a relief
     check_relief(kind, percent, amount_minor, valid_from, valid_to)
     if not reason.strip():
         raise RuleBrokenError(_("Give a reason. It will be shown with the dues."))
+    if kind in AT_ASSESSMENT and not amount_minor:
+        _check_whole_years(valid_from, valid_to)
     relief = Relief(
         member_id=member.id,
         kind=kind,

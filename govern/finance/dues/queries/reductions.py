@@ -62,8 +62,10 @@ def reduction_of(relief: Relief) -> Reduction:
 
 
 def _cause_of(stored: Cause | None, *, is_fee: bool) -> Cause:
+    if stored is not None:
+        return stored
     # Releases up to 0.5.0 stored no cause.
-    return stored or (Cause.BANK_FEE if is_fee else Cause.WRITE_OFF)
+    return Cause.BANK_FEE if is_fee else Cause.WRITE_OFF
 
 
 def list_reducible(reduction: Reduction) -> list[OpenItem]:

@@ -11,6 +11,8 @@ from govern.extensions import db
 from govern.finance.dues.models import Assessment, Tariff, TariffCorrection
 from govern.finance.dues.queries.calculating import is_closed_year, recalculate
 from govern.finance.dues.queries.tariffs import list_assessments, weights
+from govern.finance.dues.queries.unbilled import list_earlier_billing
+from govern.finance.dues.rules.earlier_billing import list_resuming_days
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 
@@ -36,6 +38,19 @@ def list_corrected_years(from_year: int) -> Sequence[int]:
     return db.session.scalars(years.distinct().order_by(Assessment.year)).all()
 
 
+def _check_resuming_days(document: engine.Tariff, year: int) -> None:
+    """Refuse a period that would reach back into what was billed before Govern, and so bill that again."""
+    for earlier in list_earlier_billing(year):
+        if earlier.resumes_on and earlier.resumes_on not in list_resuming_days(document, year):
+            raise RuleBrokenError(
+                _(
+                    "Govern bills from %(day)s, so a period has to begin on that day. "
+                    "Change the period from next year.",
+                    day=earlier.resumes_on,
+                )
+            )
+
+
 def preview_correction(document: engine.Tariff, years: Sequence[int]) -> list[ChangedDues]:
     """Return whose dues or votes would change. Refuse a closed year, and a tariff that leaves any member out."""
     changes = []
@@ -49,6 +64,7 @@ def preview_correction(document: engine.Tariff, years: Sequence[int]) -> list[Ch
             )
         if document.valid_to and document.valid_to.year < year:
             raise InputError(_("valid_to: the fee scale ends before %(year)s. Change its end date.", year=year))
+        _check_resuming_days(document, year)
         assessments = list_assessments(year)
         calculation = recalculate(document, assessments, year)
         if calculation.faults:

@@ -70,6 +70,7 @@ def text_of_draft(draft: TariffDraft) -> str:
             year=str(draft.from_year),
             currency=document.currency,
         )
+        # The sentence for a yearly tariff is stored in motions, and so cannot be reworded to serve both.
         if not document.is_yearly:
             begins = _(
                 "The fee scale %(name)s is in force from %(year)s on. It has %(amounts)s; the first line that fits a "

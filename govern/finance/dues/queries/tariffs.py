@@ -120,6 +120,10 @@ def _payer(row: Any, declared: dict[str, str]) -> engine.Payer:
     flags = {"start_up": "yes" if row.start_up else "no", "public_body": "yes" if row.public_body else "no"}
     # The register has a leaver's first day outside the cluster, and the engine wants its last day inside.
     last_day = row.left_on - timedelta(days=1) if row.left_on else None
+    away = None
+    if row.returned_on:
+        # A member that was imported as a former one has no recorded departure.
+        away = (row.away_from or date.min, row.returned_on)
     return engine.Payer(
         code=row.code,
         name=row.name,
@@ -130,7 +134,7 @@ def _payer(row: Any, declared: dict[str, str]) -> engine.Payer:
         founded_on=found_day(declared.get("founded", "")),
         facts={"country": row.country, **flags, **units, **declared},
         member_id=row.id,
-        returned_on=row.returned_on,
+        away=away,
     )
 
 

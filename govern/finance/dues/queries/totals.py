@@ -20,6 +20,7 @@ from govern.finance.dues.rules.standing import AGES, age_of
 from govern.finance.invoices.models import Instalment, Invoice, Replacement
 from govern.finance.invoices.queries.invoices import live_on
 from govern.finance.invoices.rules.claims import OPENING
+from govern.finance.invoices.rules.tax import tax_on
 from govern.kernel.actor import Actor
 from govern.people.members.models import Member
 from govern.people.members.queries.mergers import select_heirs
@@ -297,9 +298,6 @@ def relieved_by_year(on: date) -> dict[int, dict[int, int]]:
     statements = [
         select(Assessment.year, Assessment.member_id, Assessment.relieved_minor).where(Assessment.relieved_minor > 0),
         select(_YEAR, Invoice.member_id, credited_on(on)).where(live_on(on), credited_on(on) > 0),
-        select(_YEAR, Invoice.member_id, Replacement.credited_minor)
-        .join_from(Invoice, Replacement, Replacement.invoice_id == Invoice.id)
-        .where(live_on(on), Replacement.credited_minor > 0),
         select(_YEAR, Invoice.member_id, written_off_on(on)).where(written_off_on(on) > 0),
         select(_YEAR, OpenItem.member_id, deferred).join_from(OpenItem, Invoice).where(open_on(on), deferred > 0),
     ]
@@ -307,6 +305,11 @@ def relieved_by_year(on: date) -> dict[int, dict[int, int]]:
     for statement in statements:
         for year, member_id, minor in db.session.execute(statement):
             found[year][member_id] += int(minor)
+    # A replacement stores without tax the credit notes that it has carried over.
+    carried = select(_YEAR, Invoice.member_id, Invoice.tax_rate, Replacement.credited_minor)
+    carried = carried.join_from(Invoice, Replacement, Replacement.invoice_id == Invoice.id)
+    for year, member_id, rate, minor in db.session.execute(carried.where(live_on(on), Replacement.credited_minor > 0)):
+        found[year][member_id] += minor + tax_on(minor, rate)
     return found
 
 

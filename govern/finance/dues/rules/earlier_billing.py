@@ -1,5 +1,6 @@
 """What is left to bill of a year whose first periods were invoiced before Govern. Pure; minor units."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -25,13 +26,13 @@ def propose_resuming_day(document: engine.Tariff, year: int, today: date) -> dat
     return days[0] if days else None
 
 
-def periods_to_bill(document: engine.Tariff, payer: engine.Payer, year: int, resumes_on: date | None) -> range:
+def periods_to_bill(document: engine.Tariff, payer: engine.Payer, year: int, resumes_on: date | None) -> Sequence[int]:
     """Return the member's own periods, without those before ``resumes_on``."""
     own = engine.periods_of(document, payer, year)
     if resumes_on is None:
         return own
     first = (resumes_on.month - 1) // MONTHS[document.period]
-    return range(max(own.start, first), own.stop)
+    return [period for period in own if period >= first]
 
 
 def less_earlier(
@@ -41,7 +42,7 @@ def less_earlier(
     if resumes_on is None:
         return dues
     own = engine.periods_of(document, payer, year)
-    if not own:
+    if not own:  # it has left since its dues were calculated
         return dues
     left_minor = dues.amount_minor * len(periods_to_bill(document, payer, year, resumes_on)) // len(own)
     if left_minor == dues.amount_minor:

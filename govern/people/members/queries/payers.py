@@ -4,7 +4,8 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, Select, String, and_, case, cast, func, not_, or_, select
+from sqlalchemy import ColumnElement, Row, Select, String, and_, cast, func, not_, or_, select
+from sqlalchemy.orm import aliased
 
 from govern.extensions import db
 from govern.kernel.errors import NotFoundError
@@ -18,7 +19,7 @@ def list_payers(year: int) -> Sequence[Row[Any]]:
 
     Columns: id, code, name, category_id, category, joined_on, start_up, units (None when none were declared),
     category_code, unit, status, left_on, public_body, country, kind (its class at the end of the year, or None),
-    returned_on (None unless it began the year outside).
+    returned_on and away_from (the day on which it last came back in the year and on which it had left, or None).
     """
     return list_payers_where(year, belongs_in(year))
 
@@ -37,23 +38,29 @@ def belongs_in(year: int) -> ColumnElement[bool]:
     left_since = and_(Member.status.in_(GONE), Member.left_on > first_day, Member.id.not_in(select(Succession.from_id)))
     joined_in_time = or_(Member.joined_on.is_(None), Member.joined_on <= last_day)
     # A member that has come back owes nothing for the years that it spent wholly outside.
-    away_all_year = and_(_began_outside(year), ~_select_return(year).exists())
+    began_year_outside = func.coalesce(recorded_status(first_day).in_(GONE), False)
+    away_all_year = and_(began_year_outside, ~_select_return(year).exists())
     return and_(or_(still_member, left_since), joined_in_time, not_(away_all_year))
 
 
-def _began_outside(year: int) -> ColumnElement[bool]:
-    return func.coalesce(recorded_status(date(year, 1, 1)).in_(GONE), False)
-
-
 def _select_return(year: int) -> Select[date]:
-    """Select the first day after New Year's Day of ``year`` from which the member is on the roll by a change."""
+    """Select the last day after New Year's Day of ``year`` on which the member came back."""
     statement = select(StatusChange.valid_from).where(
         StatusChange.member_id == Member.id,
+        StatusChange.before.in_(GONE),
         StatusChange.status.in_(ON_THE_ROLL),
         StatusChange.valid_from > date(year, 1, 1),
         StatusChange.valid_from <= date(year, 12, 31),
     )
-    return statement.order_by(StatusChange.valid_from).limit(1)
+    return statement.order_by(StatusChange.valid_from.desc()).limit(1).correlate(Member)
+
+
+def _select_departure(year: int) -> Select[date]:
+    """Select the day on which the member had left before that return; NULL if it was imported as a former one."""
+    leaving = aliased(StatusChange)
+    returned_on = _select_return(year).scalar_subquery()
+    earlier = leaving.member_id == Member.id, leaving.status.in_(GONE), leaving.valid_from <= returned_on
+    return select(func.max(leaving.valid_from)).where(*earlier).correlate(Member)
 
 
 def get_payer(member_id: int, year: int) -> Row[Any]:
@@ -79,7 +86,8 @@ def _payers(year: int) -> Any:
             Category.unit.label("unit"),
             Member.status,
             Member.left_on,
-            case((_began_outside(year), _select_return(year).scalar_subquery())).label("returned_on"),
+            _select_return(year).scalar_subquery().label("returned_on"),
+            _select_departure(year).scalar_subquery().label("away_from"),
             Member.public_body,
             Member.country,
             MembershipClass.name.label("kind"),
