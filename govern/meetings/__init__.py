@@ -5,7 +5,8 @@ The *agenda* is a list of numbered *items*. It is fixed when the meeting is *cal
 delegate. An item holds *votes* in order. They are the same votes as those held online, so no result is ever retyped.
 
 One *register* records who is in the room; ``queries.presence`` counts it with proxies and the roll whenever it is
-asked. A meeting that lacks its quorum may be opened on *second call*, if its notice announced that. A *roll call*
+asked. In an assembly each member has a *row* in it, with who came or who holds its proxy. A meeting that lacks its
+quorum may be opened on *second call*, if its notice announced that. All this can be entered *afterwards*. A *roll call*
 fixes who could vote at the opening, whose time the secretariat states, and at the second call. The *floor* are the
 people of the body in the room: they nominate, and ask for a secret ballot.
 

@@ -432,6 +432,10 @@ class Attendance(Model):
         return seat_id
 
     @property
+    def name_with_organisation(self) -> str:
+        return f"{self.name} ({self.organisation})" if self.organisation else self.name
+
+    @property
     def out_since(self) -> datetime | None:
         """When it left, while it is away."""
         return self.movements[-1].at if self.movements and not self.movements[-1].here else None

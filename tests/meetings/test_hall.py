@@ -1,7 +1,6 @@
 """Nobody leaves the meeting's page while it lasts: neither a member's phone nor the secretary."""
 
 import json
-import re
 from datetime import timedelta
 from types import SimpleNamespace
 
@@ -10,7 +9,6 @@ import pytest
 
 from govern.counting.command import run
 from govern.extensions import db
-from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.rules.minutes import text_mark
 from govern.overview.rules.verification.bundle import verify
 from govern.people.members.models import Member
@@ -24,7 +22,6 @@ from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.models import Ballot
 from govern.voting.votes.queries.counting import count_bytes, result_of
 from govern.voting.votes.queries.votes import get_vote, get_vote_detail, list_recused
-from tests.support import factories as make
 from tests.support import secrecy
 from tests.support.assembly import NAMES, Assembly
 from tests.support.pages import has
@@ -182,27 +179,6 @@ def test_an_amendment_from_the_floor_is_typed_under_the_item(hall):
     )
 
 
-def test_the_register_has_a_line_for_a_member_without_a_delegate(hall):
-    member = make.member(db.session.get_one(Member, hall.house.members["M01"]).category, "M10", "Clinic M10").id
-    hall.call()
-    page = lxml.html.fromstring(hall.get("~/minutes/edit").text)
-    assert page.xpath("//li[starts-with(@id, 'unlisted-')]/@id") == [f"unlisted-{member}"]
-    form = lxml.html.fromstring(hall.get(page.xpath(f"//li[@id='unlisted-{member}']//@href")[0]).text)
-    hall.post("~/attendance/people", name="Rui Paz", member=form.get_element_by_id("member").value, presence="present")
-    after = hall.get("~/minutes/edit").text
-    assert (list_attendance(hall.key)[-1].member_id, "unlisted-" in after) == (member, False)
-    assert ("1 of 10 present" in after, f"{hall.page}/proxies" in after) == (True, True)
-
-
-def test_the_register_offers_no_proxies_where_no_rule_allows_any(hall):
-    for code in ("ordinary", "statutes"):
-        hall.adopt(code, Terms())
-    hall.call()
-    assert re.findall(rf"{hall.page}/(proxies|attendance/people)", hall.get("~/minutes/edit").text) == [
-        "attendance/people"
-    ]
-
-
 @pytest.mark.parametrize(("text", "warned"), [("All clinics fix their prices.", True), ("It opens at nine.", False)])
 def test_the_guard_reads_a_vote_outside_any_meeting(hall, text, warned):
     motion = draft_motion(hall.house["staff"], title="Brochure", text=text, mover="Board", subjects=())
@@ -219,7 +195,7 @@ def test_a_suspension_a_part_of_a_name_and_a_text_that_was_never_combined(hall):
     db.session.get_one(Member, hall.house.members["M04"]).name = "BlueGate Travel Ltd"
     db.session.commit()
     rows = lxml.html.fromstring(hall.get("~/minutes/edit").text).xpath("//ul[@id='attendees']/li[.//b='no vote']")
-    assert [row.findtext(".//bdi") for row in rows] == ["Owen"]
+    assert [row.findtext(".//bdi") for row in rows] == ["Clinic M02"]
     hall.press(hall.block(3), "Put to the vote", "Show of hands", recusals="BlueGate: supplier")
     assert list_recused(hall.votes(3)[0].id) == {"M04": "supplier"}
     item = hall.items[0]

@@ -20,6 +20,7 @@ from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.meetings.actions import voting
 from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.proxies import give_proxy
+from govern.meetings.actions.second_call import open_second_call
 from govern.meetings.queries.attendance import list_with_movements
 from govern.meetings.queries.presence import count_here, count_register
 from govern.meetings.queries.votes import find_open_vote, is_repeatable
@@ -86,7 +87,7 @@ class Play:
         member.status = MemberStatus.ACTIVE if member.status is MemberStatus.SUSPENDED else MemberStatus.SUSPENDED
 
     def second_call(self):
-        voting.open_second_call(self.house["staff"], self.hall.meeting)
+        open_second_call(self.house["staff"], self.hall.meeting)
 
     def vote(self):
         if (running := find_open_vote(self.hall.key)) is None:
@@ -255,7 +256,7 @@ class AnnualAssembly:
         member.status = MemberStatus.SUSPENDED if name in self.suspended else MemberStatus.ACTIVE
 
     def second_call(self):
-        voting.open_second_call(self.staff, self.hall.meeting)
+        open_second_call(self.staff, self.hall.meeting)
         self.moments.append(self.count())
 
     def waiting(self):

@@ -39,7 +39,8 @@ STEPS = {
         posted_notice check_seats substitutes send_corrections
         correct_attendance order_secrecy contest_conflict correct_minute remove_document rule_conflict set_item_readers
         prepare_amendment record_attendance release remove_agreed remove_attendee remove_item
-        remove_vote rename_attendee save_typed second_call sign_as_writer take_back take_over take_up tick_off_task
+        remove_vote rename_attendee save_typed second_call state_second_call member_row
+        sign_as_writer take_back take_over take_up tick_off_task
         turn_down upload_signed withdraw_ballot withdraw_candidate withdraw_signed write_minute
         seal_extract""",
     "members": """answer_application appeal_application apply by_laws columns complete_application delete

@@ -209,8 +209,7 @@ def _change_list(actor: Actor, meeting: Meeting, wanted: ListChange | None) -> t
 
 
 def _attendee_text(line: Attendance) -> str:
-    who = f"{line.name} ({line.organisation})" if line.organisation else line.name
-    return f"{who}: {in_cluster_language(PRESENCES[line.presence])}"
+    return f"{line.name_with_organisation}: {in_cluster_language(PRESENCES[line.presence])}"
 
 
 def list_as_correction(actor: Actor, item: AgendaItem, what: str, before: str, after: str) -> None:

@@ -34,7 +34,7 @@ from govern.services.deletions.actions import retire_keys
 from govern.voting.votes.actions.preparing import follow
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.votes import get_motion, lock_vote
-from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult, check_stated_result
+from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult
 from govern.voting.votes.rules.room import Numbers
 
 CONFIRMED = _("This decision has been confirmed. To change it, press “Correct the decision” on its page.")
@@ -112,7 +112,7 @@ def correct_figures(actor: Actor, decided: ItemDecision, figures: Numbers | None
         corrected = replace(corrected, outcome=StatedOutcome.ADOPTED)
     checked = DecisionChecker(decided.item.meeting).read(decided)
     try:
-        check_stated_result(corrected, checked.rule, checked.voters)
+        checked.check_result(corrected)
     except InputError as refused:
         raise InputError([*refused.faults, CONFIRMED]) from refused
     before = in_words(decided)
@@ -179,7 +179,13 @@ def _to_columns(actor: Actor, item: AgendaItem, decided: ItemDecision, draft: De
     if earlier := _find_standing(item, draft.replaces_number):
         # Other words do not change how the meeting went. This is checked again when they are confirmed.
         found = earlier.result
-        result = replace(result, shortfalls=found.shortfalls, recused=found.recused, advisory=found.advisory)
+        result = replace(
+            result,
+            shortfalls=found.shortfalls,
+            recused=found.recused,
+            advisory=found.advisory,
+            second_call=found.second_call,
+        )
     columns: dict[str, object] = {
         "replaces_number": draft.replaces_number,
         "stated": result.to_text(),
@@ -225,7 +231,7 @@ def _take_vote(actor: Actor, item: AgendaItem, decided: ItemDecision, vote_id: i
 def _write(actor: Actor, item: AgendaItem, decided: ItemDecision, columns: Mapping[str, object], before: str) -> None:
     store_draft(actor, decided, columns)
     checked = DecisionChecker(item.meeting).read(decided)
-    check_stated_result(checked.result, checked.rule, checked.voters)
+    checked.check_result(checked.result)
     _record_change(actor, item, before, in_words(decided))
 
 

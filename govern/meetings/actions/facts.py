@@ -61,8 +61,6 @@ class EnteredFacts:
 
     entries: Sequence[MarkedEntry]
     chair: Attendance | None
-    members: Mapping[int, str]
-    """Those that attended with nobody on the list."""
     guests: Sequence[tuple[str, str]]
     approved: Sequence[Meeting]
     settled: Sequence[Correction]
@@ -121,8 +119,6 @@ def _complete_attendance(actor: Actor, meeting: Meeting, facts: EnteredFacts) ->
         if facts.chair.presence not in CAME:
             raise InputError(_("Tick %(name)s as present, or choose who chaired instead.", name=facts.chair.name))
         give_duty(actor, facts.chair, Duty.CHAIR)
-    for member_id, name in facts.members.items():
-        add_attendee(actor, meeting, name=name, organisation="", presence=Presence.PRESENT, member_id=member_id)
     add_guests(actor, meeting, facts.guests)
 
 

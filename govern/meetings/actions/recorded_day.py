@@ -40,6 +40,8 @@ def correct_day(actor: Actor, meeting: Meeting, day: date) -> None:
     meeting.ends_at = _shifted(meeting.ends_at, shift)
     if meeting.opened_at is not None:
         meeting.opened_at = _shifted(meeting.opened_at, shift)
+    if meeting.second_call_at is not None:
+        meeting.second_call_at = _shifted(meeting.second_call_at, shift)
     if meeting.ended_at is not None:
         meeting.ended_at = _shifted(meeting.ended_at, shift)
     if meeting.minutes_state is MinutesState.CIRCULATED:

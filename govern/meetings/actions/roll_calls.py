@@ -12,10 +12,13 @@ from govern.kernel.messages import gettext as _
 from govern.meetings.actions.revisions import note_revision
 from govern.meetings.models import Meeting, RollCall
 from govern.meetings.queries.attendance import vote_of
+from govern.meetings.queries.bylaws import second_call_after
+from govern.meetings.queries.decided import IS_DRAFT, list_decided
 from govern.meetings.queries.presence import get_electorate, list_here
-from govern.meetings.queries.roll_calls import find_opening, is_written_up, list_proxies_at
+from govern.meetings.queries.roll_calls import find_opening, is_written_up, list_proxies_at, list_roll_calls
 from govern.meetings.queries.votes import find_open_vote, list_meeting_votes
 from govern.meetings.rules.lifecycle import MeetingState, MinutesState, is_running
+from govern.meetings.rules.presence import check_second_call
 from govern.meetings.rules.register import ARRIVAL_TIME, is_arrival_time
 from govern.meetings.rules.roll_calls import (
     OPENING,
@@ -51,6 +54,10 @@ def state_times(actor: Actor, meeting: Meeting, *, opened_at: datetime, ended_at
     after = {"opened_at": opened_at, "ended_at": ended_at}
     if after == before:
         return
+    if opened_at != meeting.opening_time and _opened_on_second_call(meeting):
+        check_second_call(meeting, opened_at, after_minutes=second_call_after(meeting))
+        check_second_call_unfixed(meeting, opened_at)
+        meeting.second_call_at = opened_at
     earliest = meeting.starts_at - ARRIVAL_TIME
     check_times(opened_at, ended_at, earliest=earliest, now=clock.now(), business=_list_business(meeting))
     if ended_at is None and opened_at >= meeting.ends_at and not is_running(meeting, clock.now()):
@@ -63,10 +70,40 @@ def state_times(actor: Actor, meeting: Meeting, *, opened_at: datetime, ended_at
     meeting.changes += 1
     update_opening(meeting)
     if opening := find_opening(meeting.id):
-        proxies = list_proxies_at(meeting, end_of_minute(max(opened_at, opening.open_until)))
-        opening.electorate = write_electorate(replace(read_electorate(opening.electorate), proxies=proxies))
+        renew_proxies(meeting, opening)
     db.session.flush()
     record(actor, "meeting.opened", "meeting", meeting.id, before=before, after=after)
+
+
+def _opened_on_second_call(meeting: Meeting) -> bool:
+    """Return whether the opening and the second call are one moment, as for a list that was written up afterwards."""
+    return meeting.second_call_at == meeting.opening_time and not list_roll_calls(meeting.id)
+
+
+def check_second_call_unfixed(meeting: Meeting, new_time: datetime | None) -> None:
+    """Refuse to change whether or when the second call opened, once a decision or a vote in the room rests on that."""
+    if any(not decided.annulled_at for decided in list_decided(meeting.id, ~IS_DRAFT)):
+        raise RuleBrokenError(
+            _("Decisions of this meeting have been confirmed. Undo them before you change the second call.")
+        )
+    earlier = min(moment for moment in (meeting.second_call_at, new_time) if moment is not None)
+    for row in list_meeting_votes(meeting.id):
+        if row.Vote.room is not None and row.Vote.opens_at and row.Vote.opens_at >= earlier:
+            raise RuleBrokenError(
+                _(
+                    "A vote began in Govern on %(moment)s. You cannot change which call it was on.",
+                    moment=row.Vote.opens_at,
+                )
+            )
+
+
+def renew_proxies(meeting: Meeting, roll_call: RollCall) -> None:
+    """Store anew which proxies were held at a roll call, after its time or the list has been corrected."""
+    moment = roll_call.taken_at
+    if roll_call.call == OPENING:
+        moment = end_of_minute(max(meeting.opening_time, roll_call.open_until))
+    electorate = replace(read_electorate(roll_call.electorate), proxies=list_proxies_at(meeting, moment))
+    roll_call.electorate = write_electorate(electorate)
 
 
 def _list_business(meeting: Meeting) -> list[datetime]:
@@ -97,6 +134,20 @@ def take_second_call(meeting: Meeting) -> None:
     """Fix the attendance of the second call, which has just been opened."""
     second = RollCall(meeting_id=meeting.id, call=SECOND_CALL, open_until=clock.now())
     _take(meeting, second, clock.now(), [line.id for line in list_here(meeting)])
+
+
+def retake_second_call(meeting: Meeting) -> None:
+    """Count the second call at the time that was stated afterwards, if the list was kept in the room."""
+    for roll_call in list_roll_calls(meeting.id):
+        if roll_call.call == SECOND_CALL:
+            db.session.delete(roll_call)
+    db.session.flush()
+    if meeting.second_call_at is None or find_opening(meeting.id) is None:
+        return
+    second = RollCall(meeting_id=meeting.id, call=SECOND_CALL, open_until=clock.now())
+    # Who was there then follows from the times at which people came and left.
+    _take(meeting, second, meeting.second_call_at, [])
+    renew_proxies(meeting, second)
 
 
 def _take(meeting: Meeting, roll_call: RollCall, at: datetime, line_ids: list[int]) -> None:

@@ -12,15 +12,11 @@ from govern.meetings.actions.agenda import note_outcome
 from govern.meetings.actions.attendance import refresh_open_pages
 from govern.meetings.actions.competition import release_item
 from govern.meetings.actions.item_votes import align_confidentiality, link_vote
-from govern.meetings.actions.roll_calls import take_second_call
 from govern.meetings.models import AgendaItem, Meeting
-from govern.meetings.queries.bylaws import second_call_after
 from govern.meetings.queries.notice import agenda_given_at, words_given_at
 from govern.meetings.queries.votes import find_open_vote, find_undecided, is_repeatable, list_meeting_votes, list_votes
-from govern.meetings.rules.presence import check_second_call
 from govern.meetings.rules.voting import check_voting, is_agenda_wording, may_count_again
 from govern.people.members.rules.admission import SUBJECT
-from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.elections.actions.casting import enter_count
@@ -59,22 +55,6 @@ def take_up(item: AgendaItem) -> None:
     """Move the meeting on to this item, which the projector and the secretary's page then show."""
     item.meeting.current_item_id = item.id
     refresh_open_pages(item.meeting)
-
-
-def open_second_call(actor: Actor, meeting: Meeting) -> None:
-    """Open the meeting on second call, which lets it decide with a lower quorum.
-
-    From now on, a vote whose rule has a second call on the same day needs that lower quorum. The others keep theirs.
-    """
-    db.session.refresh(meeting, with_for_update=True)
-    minutes = second_call_after(meeting)
-    opened = meeting.second_call_at is not None
-    check_second_call(meeting, clock.now(), after_minutes=minutes, opened=opened)
-    _check_none_open(meeting)
-    meeting.second_call_at = clock.now()
-    take_second_call(meeting)
-    refresh_open_pages(meeting)
-    record(actor, "meeting.second_call", "meeting", meeting.id, after={"at": meeting.second_call_at})
 
 
 def put_to_vote(  # noqa: PLR0913 - what is said when a vote opens
@@ -217,11 +197,11 @@ def _lock_for_voting(item: AgendaItem) -> Meeting:
     db.session.refresh(meeting, with_for_update=True)
     db.session.refresh(item)
     check_voting(meeting, item, clock.now())
-    _check_none_open(meeting)
+    check_none_open(meeting)
     return meeting
 
 
-def _check_none_open(meeting: Meeting) -> None:
+def check_none_open(meeting: Meeting) -> None:
     if (running := find_open_vote(meeting.id)) is not None:
         raise RuleBrokenError(
             _("The vote on item %(item)s is open. Close it or withdraw it first.", item=running.AgendaItem.position)

@@ -5,15 +5,18 @@ from typing import Any
 
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from wtforms import SelectField, SelectMultipleField, StringField, TimeField
+from wtforms import BooleanField, RadioField, SelectField, SelectMultipleField, StringField, TimeField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import Length, NumberRange, Optional
+from wtforms.validators import Length, NumberRange, Optional, ValidationError
 from wtforms.widgets import CheckboxInput
 
 from govern.meetings.forms.limits import LONGEST_TITLE
+from govern.meetings.models import Attendance
+from govern.meetings.queries.member_rows import MemberRow
 from govern.meetings.rules.lifecycle import PRESENCES, Presence
+from govern.people.accounts.models import User
 from govern.web.dates import DateField
-from govern.web.forms import EditForm, Required
+from govern.web.forms import EditForm, Required, text_value
 
 
 class NameForm(EditForm):
@@ -63,6 +66,46 @@ class GuestForm(FlaskForm):
             "presence": Presence(self.presence.data),
             "member_id": member_id,
         }
+
+
+SOMEBODY_ELSE = "other"
+BY_PROXY = "proxy"
+NOBODY = "nobody"
+
+
+class MemberRowForm(FlaskForm):
+    """Who came for one member. ``came`` is one of the three words above, or a key of ``people``."""
+
+    came = RadioField(_l("Who came for this member?"), validators=[Required()])
+    name = StringField(_l("Name"), validators=[Length(max=LONGEST_TITLE)])
+    holder = SelectField(_l("Who holds the proxy"), coerce=int, default=0, validate_choice=False)
+    paper = StringField(_l("Document"))
+
+    def offer(self, row: MemberRow, holders: Sequence[Attendance], *, takes_proxies: bool) -> None:
+        self.people: dict[str, Attendance | User] = {f"line-{line.id}": line for line in row.lines}
+        self.people |= {f"user-{user.id}": user for user in row.expected}
+        choices = [SelectChoice(key, person.name) for key, person in self.people.items()]
+        choices.append(SelectChoice(SOMEBODY_ELSE, _l("Somebody else from this member")))
+        if takes_proxies:
+            choices.append(SelectChoice(BY_PROXY, _l("Another member, by proxy")))
+        choices.append(SelectChoice(NOBODY, _l("Nobody")))
+        self.came.choices = choices
+        self.holder.choices = [SelectChoice(0, _l("Choose a person"))]
+        self.holder.choices += [SelectChoice(line.id, line.name_with_organisation) for line in holders]
+
+    def validate_name(self, field: StringField) -> None:
+        if self.came.data == SOMEBODY_ELSE and not text_value(field):
+            raise ValidationError(_l("Enter the name of the person who came."))
+
+    def validate_holder(self, field: SelectField) -> None:
+        if self.came.data == BY_PROXY and not field.data:
+            raise ValidationError(_l("Choose somebody who came for another member. Mark them as present first."))
+
+
+class SecondCallForm(FlaskForm):
+    second_call = BooleanField(_l("The meeting was opened on second call"))
+    first_call = TimeField(_l("First call at"), validators=[Optional()])
+    opened = TimeField(_l("Opened at"), validators=[Optional()], id="second-call-at")
 
 
 class ProxyForm(FlaskForm):

@@ -21,16 +21,14 @@ from govern.meetings.queries.approval import list_to_approve
 from govern.meetings.queries.attendance import list_seats_of_lines, list_with_movements
 from govern.meetings.queries.decided import pick_replaceable
 from govern.meetings.queries.item_lines import ItemLine
-from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.minutes import list_corrections
 from govern.meetings.queries.next_agenda import meeting_day_text
 from govern.meetings.rules.lifecycle import Duty, MinutesState, Presence
 from govern.meetings.rules.marks import Notes, ParagraphMark, Typed
 from govern.people.bodies.rules import BodyKind
-from govern.people.members.queries.register import list_roll
 from govern.web.forms import CheckboxList, LinkedRefusal, text_value
 
-KEPT_FIELDS = ("chaired", "members", "guests", "own_item", "approves", "settles", "done")
+KEPT_FIELDS = ("chaired", "guests", "own_item", "approves", "settles", "done")
 """That everybody may read the document is not among them: it holds only for what the page showed."""
 
 
@@ -67,7 +65,6 @@ def place_marks(notes: Notes, latest: Mapping[int | None, MinutesDocument]) -> N
 
 class FactsForm(FlaskForm):
     chaired = SelectField(_l("Who chaired"), coerce=int, default=0, validate_choice=False)
-    members = CheckboxList(_l("Other members that attended"), validate_choice=False)
     guests = TextAreaField(_l("Guests"), [Length(max=LONGEST_NOTE)])
     own_item = StringField(_l("Or the title of another item"), [Length(max=LONGEST_TITLE)])
     approves = CheckboxList(_l("The last minutes were approved"), validate_choice=False)
@@ -80,8 +77,6 @@ class FactsForm(FlaskForm):
         self.seats = list_seats_of_lines(meeting, self.lines)
         is_assembly = meeting.body_kind is BodyKind.ASSEMBLY
         self.substitutes = [] if is_assembly else make_substitute_forms(self.lines, self.seats, notes.typed)
-        self.unlisted = _name_unlisted_members(meeting, self.lines)
-        self.members.offer({str(member_id): name for member_id, name in self.unlisted.items()})
         self.to_approve = list_to_approve(meeting)
         self.requests: list[Correction] = []
         if meeting.minutes_state is MinutesState.CIRCULATED:
@@ -126,21 +121,12 @@ class FactsForm(FlaskForm):
         return EnteredFacts(
             entries=[_to_entry(mark, form) for mark, form in in_order],
             chair=next((line for line in self.lines if line.id == self.chaired.data), None),
-            members={key: name for key, name in self.unlisted.items() if str(key) in (self.members.data or ())},
             guests=read_names(text_value(self.guests)),
             approved=[each for each in self.to_approve if str(each.id) in (self.approves.data or ())],
             settled=[each for each in self.requests if str(each.id) in (self.settles.data or ())],
             replaced=self.replaced,
             done_task_ids=[task.id for task in self.to_complete if str(task.id) in (self.done.data or ())],
         )
-
-
-def _name_unlisted_members(meeting: Meeting, lines: Sequence[Attendance]) -> dict[int, str]:
-    """Return the members of an assembly with nobody on its list, such as those without a delegate."""
-    if meeting.body_kind is not BodyKind.ASSEMBLY:
-        return {}
-    listed = {line.member_id for line in lines}
-    return {member.id: member.name for member in list_roll(day_of_meeting(meeting)) if member.id not in listed}
 
 
 def _link_to_mark(mark: ParagraphMark, fault: str) -> LinkedRefusal:

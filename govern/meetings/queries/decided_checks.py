@@ -1,9 +1,8 @@
 """Hold a decision that is written under an item against its rule, the notice and the attendance list."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from json import loads
 
 from sqlalchemy import ColumnElement, select
 
@@ -12,10 +11,11 @@ from govern.counting.rule import Rule
 from govern.extensions import db
 from govern.finance.dues.handlers.decisions import TARIFF
 from govern.kernel import clock
+from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import AgendaItem, Attendance, ItemConflict, ItemDecision, Meeting, MinutesDocument
-from govern.meetings.queries.attendance import find_replaced, list_attendance, vote_of
+from govern.meetings.queries.attendance import find_replaced, list_attendance
 from govern.meetings.queries.bylaws import ORDINARY, list_rules
 from govern.meetings.queries.conflicts import check_objections_ruled, conflicts_of_meeting
 from govern.meetings.queries.decided import list_decided, mark_of
@@ -24,14 +24,15 @@ from govern.meetings.queries.document import has_lost_paragraph, latest_by_item,
 from govern.meetings.queries.meetings import day_of_meeting, roll_time
 from govern.meetings.queries.notice import agenda_given_at, words_given_at
 from govern.meetings.queries.presence import list_proxies
+from govern.meetings.queries.turnout import Turnout, count_turnout, is_list_corrected
 from govern.meetings.queries.votes import list_meeting_votes
 from govern.meetings.rules.competition import check_released, names_no_subject
 from govern.meetings.rules.differences import keeps_old_figure
 from govern.meetings.rules.lifecycle import CAME, Presence, is_running
-from govern.meetings.rules.presence import count_quorums, list_voters, use_proxies, voter_key
+from govern.meetings.rules.presence import count_quorums
 from govern.meetings.rules.voting import is_agenda_wording
 from govern.people.members.rules.admission import SUBJECT
-from govern.services.cluster.queries import day_here, find_stage, today_here
+from govern.services.cluster.queries import day_here, find_stage
 from govern.services.cluster.rules.stages import Stage, check_binding
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import choose_for, find_draft, get_profile, purpose_of, read_rule, terms_of
@@ -53,7 +54,13 @@ from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.queries.wording import check_wording
 from govern.voting.votes.rules.figures import BUDGET_LINE
 from govern.voting.votes.rules.lifecycle import Room, VoteKind, VoteState, state_of
-from govern.voting.votes.rules.minuted import Shortfall, StatedOutcome, StatedResult, check_stated_result
+from govern.voting.votes.rules.minuted import (
+    Shortfall,
+    StatedOutcome,
+    StatedResult,
+    check_stated_result,
+    count_possible_votes,
+)
 from govern.voting.votes.rules.recusals import Holder, settle_recusals
 from govern.voting.votes.rules.room import is_second_call, why_not_in_room
 from govern.voting.votes.rules.subjects import SubjectDraft, check_confidential
@@ -73,11 +80,15 @@ class CheckedDecision:
     roll: list[RollLine]
     conflicts: Mapping[int, str]
     """The ground, by member, of those with a conflict of interest but no vote."""
-    voters: Sequence[Group]
     result: StatedResult
     confidential: bool
     correction: DecisionCorrection | None
     """Set if it is to replace a decision that stands."""
+    turnout: Turnout
+
+    @property
+    def voters(self) -> Sequence[Group]:
+        return self.turnout.voters
 
     @property
     def attended(self) -> int:
@@ -85,7 +96,18 @@ class CheckedDecision:
 
     @property
     def mark(self) -> str:
-        return mark_of(self.decided, self.profile.id, self.result, confidential=self.confidential)
+        mark = mark_of(self.decided, self.profile.id, self.result, confidential=self.confidential)
+        # A correction is only about words. Whoever confirms a new decision confirms the list too.
+        return mark if self.correction else digest([mark, self.turnout.mark])
+
+    def check_result(self, result: StatedResult) -> None:
+        """Raise InputError unless those who attended can have given this result, and name who did not count."""
+        try:
+            check_stated_result(result, self.rule, self.voters)
+        except InputError as refused:
+            if result.figures is None or result.figures.together <= count_possible_votes(result, self.voters):
+                raise
+            raise InputError([*refused.faults, *self.turnout.describe_uncounted()]) from refused
 
 
 class DecisionChecker:
@@ -98,7 +120,7 @@ class DecisionChecker:
         self.day = day_of_meeting(meeting)
         self.lines = list_attendance(meeting.id)
         self.came = [line for line in self.lines if line.presence in CAME]
-        self.rules = _list_rules_to_check(meeting)
+        self.rules = list_rules(meeting)
         self._proxies = list_proxies(meeting, self.day)
         self._votes = list_meeting_votes(meeting.id)
         self._rolls: dict[int, list[RollLine]] = {}
@@ -129,7 +151,8 @@ class DecisionChecker:
         terms = terms_of(profile)
         rule = read_rule(profile.rule)
         second_call_at = self.meeting.second_call_at
-        if second_call_at and is_second_call(terms, second_call_at - self.meeting.starts_at):
+        on_second_call = second_call_at is not None and is_second_call(terms, second_call_at - self.meeting.starts_at)
+        if on_second_call:
             rule = rule_of_call(rule, terms, call=2)
 
         item_votes = [row.Vote for row in self._votes if row.AgendaItem.id == decided.item_id]
@@ -138,11 +161,12 @@ class DecisionChecker:
         matters = _list_matters(decided, item_votes)
         roll, conflicts = inherit_conflicts(matters, self._get_roll(profile), self.day, of_item)
         barred = self._list_barred_substitutes(profile, matters, of_item)
-        voters = self._list_voters(roll, terms.proxies, barred)
+        turnout = self._count_turnout(roll, conflicts, terms.proxies, barred)
+        correction = self._corrections.get(decided.id) if decided.replaces_number else None
         binds_members = _binds_members(vote, profile)
         shortfalls = [
             self._judge_notice(decided, profile, binds_members=binds_members),
-            self._judge_quorum(decided, rule, voters),
+            self._judge_quorum(decided, rule, turnout.voters),
         ]
         result = replace(
             decided.result,
@@ -151,10 +175,10 @@ class DecisionChecker:
             documents=list_documents(vote.motion_id) if vote else [],
             binds_members=binds_members,
             advisory=not terms.binding,
+            second_call=correction.earlier.result.second_call if correction else on_second_call,
         )
         confidential = decided.item.confidential or any(each.confidential for each in item_votes)
-        correction = self._corrections.get(decided.id) if decided.replaces_number else None
-        return CheckedDecision(decided, profile, rule, roll, conflicts, voters, result, confidential, correction)
+        return CheckedDecision(decided, profile, rule, roll, conflicts, result, confidential, correction, turnout)
 
     def _list_barred_substitutes(
         self, profile: RuleProfile, matters: Sequence[int], of_item: Mapping[Holder, str]
@@ -196,19 +220,13 @@ class DecisionChecker:
             )
         return self._rolls[profile.id]
 
-    def _list_voters(self, roll: Sequence[RollLine], most_proxies: int, barred: Sequence[Attendance]) -> list[Group]:
-        """Return who may vote, each marked as present if they came or were represented."""
-        voters = list_voters(line for line in roll if not line.recused)
-        if self.lacks_attendance:
-            return list(voters.values())
-        kind = self.meeting.body_kind
-        recused = {voter_key(line) for line in roll if line.recused}
-        here = {vote_of(kind, line) for line in self.came if line not in barred}
-        # Whoever has a conflict of interest casts nobody else's vote either.
-        carriers = {line.user_id for line in self.came if line.user_id and vote_of(kind, line) not in recused}
-        proxies = use_proxies(self._proxies, set(voters) - here, carriers, most_proxies)
-        here |= {proxy.member_id for proxy in proxies if proxy.counts}
-        return [voter._replace(present=key in here) for key, voter in voters.items()]
+    def _count_turnout(
+        self, roll: Sequence[RollLine], conflicts: Collection[int], most_proxies: int, barred: Sequence[Attendance]
+    ) -> Turnout:
+        came = [] if self.lacks_attendance else self.came
+        return count_turnout(
+            self.meeting.body_kind, roll, came, self._proxies, most=most_proxies, conflicts=conflicts, barred=barred
+        )
 
     def _judge_quorum(self, decided: ItemDecision, rule: Rule, voters: Sequence[Group]) -> Shortfall | None:
         if decided.inquorate:
@@ -267,14 +285,18 @@ class DecisionChecker:
 
     def still_supports(self, decided: ItemDecision) -> bool:
         """Return whether a confirmed decision keeps its quorum and majority with the list as it is now."""
-        if {line.id for line in self.came}.issuperset(loads(decided.attended)):
+        if not is_list_corrected(self.meeting, self.came, decided):
             return True
         checked = self.read(decided)
-        new_shortfalls = set(checked.result.shortfalls) - set(decided.result.shortfalls)
-        if new_shortfalls & {Shortfall.QUORUM, Shortfall.QUORUM_UNKNOWN}:
+        quorum_shortfalls = {Shortfall.QUORUM, Shortfall.QUORUM_UNKNOWN}
+        lacks_now = quorum_shortfalls.intersection(checked.result.shortfalls)
+        if lacks_now.difference(decided.result.shortfalls):
+            return False
+        if Shortfall.QUORUM in decided.result.shortfalls and not lacks_now:
+            # The same minutes would say both that there was a quorum and that there was none.
             return False
         try:
-            check_stated_result(checked.result, checked.rule, checked.voters)
+            checked.check_result(checked.result)
         except InputError:
             return False
         return True
@@ -305,7 +327,7 @@ class DecisionChecker:
         may_be_unknown = self.meeting.recorded and (checked.rule.can_tie or result.outcome != StatedOutcome.ADOPTED)
         if self.lacks_attendance or not (checked.attended or may_be_unknown):
             raise RuleBrokenError(_("The secretariat must first record which voters attended."))
-        check_stated_result(result, checked.rule, checked.voters)
+        checked.check_result(result)
         if decided.item_id in self.item_conflicts:
             check_objections_ruled(AgendaItem.id == decided.item_id)
         check_released(decided.item, decided.title, decided.text)
@@ -379,17 +401,9 @@ def _check_correction(correction: DecisionCorrection) -> None:
         raise RuleBrokenError(_("The text of the minutes still has the old figure. Correct it there too."))
 
 
-def _list_rules_to_check(meeting: Meeting) -> Sequence[RuleProfile]:
-    rules = list_rules(meeting)
-    if choose_for(ORDINARY, rules) is None:
-        # A meeting that is recorded afterwards may be older than the body's rule in Govern.
-        return list_rules(meeting, today_here())
-    return rules
-
-
 def list_offered_rules(meeting: Meeting) -> list[RuleProfile]:
     """Return the rules under which a decision can be written, the ordinary one first."""
-    rules = _list_rules_to_check(meeting)
+    rules = list_rules(meeting)
     ordinary = choose_for(ORDINARY, rules)
     offered: list[RuleProfile] = []
     for rule in rules:

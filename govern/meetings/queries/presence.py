@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from typing import Any
 
 from sqlalchemy import ColumnElement, and_, exists, func, or_, select, true
@@ -141,7 +141,7 @@ def count_for_mark(meeting: Meeting) -> Headcount:
     count = count_here(meeting)
     if count.voting_on is None:
         return count
-    return replace(count, proxies=list_proxies(meeting, _counting_day(meeting)))
+    return replace(count, proxies=list_current_proxies(meeting))
 
 
 def _count_open_vote(meeting: Meeting) -> Headcount | None:
@@ -184,6 +184,11 @@ def count_expected(meeting: Meeting, lines: Iterable[Attendance] | None = None) 
     return _count(meeting, coming, day_of_meeting(meeting))
 
 
+def list_current_proxies(meeting: Meeting) -> list[MeetingProxy]:
+    """Return the proxies that the attendance list shows."""
+    return list_proxies(meeting, _counting_day(meeting))
+
+
 def list_proxies(meeting: Meeting, day: date) -> list[MeetingProxy]:
     """Return the proxies that are valid for the meeting on that day, accepted or not."""
     # Only members give proxies; a seat is held in person.
@@ -200,6 +205,8 @@ def list_proxies(meeting: Meeting, day: date) -> list[MeetingProxy]:
             holder_id=proxy.holder_id,
             holder=proxy.holder_name,
             accepted=proxy.accepted_at is not None,
+            line_id=proxy.line_id,
+            document=proxy.document,
         )
         for proxy, member_name in feature.given(meeting.id, day, _counting_time(meeting))
     ]
@@ -240,7 +247,7 @@ def _draw_up(
         counting = profile.counting
         terms = terms_of(profile)
         rule = read_rule(profile.rule)
-        if meeting.second_call_at and is_second_call(terms, clock.now() - meeting.starts_at):
+        if is_second_call(terms, _waited_for_second_call(meeting)):
             # On second call the rule has its lower quorum.
             rule = rule_of_call(rule, terms, call=2)
     moment = roll_time(meeting) if at_start else _counting_time(meeting)
@@ -248,17 +255,23 @@ def _draw_up(
     return Electorate(rule, list_voters(roll), list_proxies(meeting, day), terms.proxies), roll
 
 
+def _waited_for_second_call(meeting: Meeting) -> timedelta | None:
+    """Return how long after its start a meeting on second call decides: now, as long as it is running."""
+    if meeting.second_call_at is None:
+        return None
+    if is_running(meeting, clock.now()):
+        return clock.now() - meeting.starts_at
+    return meeting.second_call_at - meeting.starts_at
+
+
 def count_present(
-    meeting: Meeting, electorate: Electorate, present: Iterable[Attendance], *, at_start: bool = True
+    meeting: Meeting, electorate: Electorate, present: Sequence[Attendance], *, at_start: bool = True
 ) -> tuple[list[Quorum], list[MeetingProxy]]:
     """Return the quorums that these lines of the attendance list make, and the proxies marked with their use."""
     here = set()
-    people = set()
     for line in present:
         # A member counts once however many of its people came, and guests do not count.
         key = vote_of(meeting.body_kind, line) if at_start else vote_now(meeting, line)
         if key is not None:
             here.add(key)
-        if line.user_id is not None:
-            people.add(line.user_id)
-    return electorate.count(here, people)
+    return electorate.count(here, present)

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 from json import loads
 
-from sqlalchemy import or_, select
+from sqlalchemy import and_, or_, select
 
 from govern.extensions import db
 from govern.kernel import clock
@@ -42,6 +42,11 @@ def is_written_up(meeting: Meeting) -> bool:
     return now >= meeting.ends_at and find_opening(meeting.id) is None
 
 
+def is_afterwards(meeting: Meeting) -> bool:
+    """Return whether a change to the list says how the whole meeting was, and not what is happening now."""
+    return meeting.is_over or is_written_up(meeting)
+
+
 def list_latecomers(meeting: Meeting, lines: Sequence[Attendance]) -> list[Attendance]:
     """Return those who were first ticked off after the opening. ``lines`` need their movements."""
     opened = end_of_minute(meeting.opening_time)
@@ -49,16 +54,17 @@ def list_latecomers(meeting: Meeting, lines: Sequence[Attendance]) -> list[Atten
 
 
 def list_proxies_at(meeting: Meeting, moment: datetime) -> list[MeetingProxy]:
-    """Return, without names, the proxies that had been accepted and not revoked at that moment."""
+    """Return, without names, the proxies that were held at that moment. What was corrected afterwards applies too."""
     in_force = [proxy.proxy_id for proxy in list_proxies(meeting, day_of_meeting(meeting))]
+    had_begun = or_(Proxy.accepted_at <= moment, Proxy.from_opening)
+    ended_later = and_(Proxy.revoked_at > moment, ~Proxy.from_opening)
     statement = (
         select(Proxy)
-        .where(Proxy.meeting_id == meeting.id, Proxy.accepted_at <= moment)
-        .where(or_(Proxy.id.in_(in_force), Proxy.revoked_at > moment))
+        .where(Proxy.meeting_id == meeting.id, had_begun, or_(Proxy.id.in_(in_force), ended_later))
         .order_by(Proxy.accepted_at, Proxy.id)
     )
     return [
-        MeetingProxy(proxy.id, proxy.member_id, "", proxy.holder_id, "", accepted=True)
+        MeetingProxy(proxy.id, proxy.member_id, "", proxy.holder_id, "", accepted=True, line_id=proxy.line_id)
         for proxy in db.session.scalars(statement)
     ]
 

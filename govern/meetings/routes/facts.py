@@ -11,16 +11,18 @@ from werkzeug.wrappers import Response
 from govern.extensions import db
 from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError, NotFoundError
-from govern.meetings.actions.attendance import mark_rest, record_attendance
+from govern.meetings.actions.attendance import record_attendance
 from govern.meetings.actions.document import store_notes
 from govern.meetings.actions.facts import add_guests, enter_facts, find_or_add_item, leave_out_typed_text, send_minutes
 from govern.meetings.actions.locks import lock_unapproved
+from govern.meetings.actions.member_rows import mark_everybody_else, mark_member
 from govern.meetings.actions.substitutes import record_substitutes
 from govern.meetings.forms.facts import FactsForm, keep_typed, place_marks, read_presences
 from govern.meetings.forms.lists import read_names
 from govern.meetings.forms.marks import MarkedForm
 from govern.meetings.models import Meeting, MinutesUpload
 from govern.meetings.queries.attendance import list_attendance, list_with_movements
+from govern.meetings.queries.bylaws import second_call_after
 from govern.meetings.queries.document import (
     IN_DOUBT,
     get_notes,
@@ -43,7 +45,7 @@ from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.competition import sensitive_words
 from govern.meetings.rules.corrections import last_day_for_corrections
 from govern.meetings.rules.hints import find_other_day
-from govern.meetings.rules.lifecycle import MinutesState, Presence
+from govern.meetings.rules.lifecycle import Mark, MinutesState, Presence
 from govern.meetings.rules.marks import MOST_MARKS, MarkKind, ParagraphMark
 from govern.meetings.rules.minutes import check_unapproved
 from govern.services.cluster.queries import today_here
@@ -90,6 +92,9 @@ def _save_typed(meeting: Meeting) -> None:
     keep_typed(notes, request.form)
     if meeting.minutes_state is MinutesState.DRAFT:
         record_attendance(actor(), meeting, read_presences(list_attendance(meeting.id), request.form))
+        # Earlier releases had ticks here for the members with nobody on the list.
+        for member_id in request.form.getlist("members", type=int):
+            mark_member(actor(), meeting, member_id, Mark.HERE)
     store_notes(meeting, notes)
 
 
@@ -146,6 +151,7 @@ class FactsPage:
             shown=self.shown,
             # After a refusal her ticks stay, unless the files or their readers have changed.
             ticked=request.form if request.form.get("shown") == self.shown else {},
+            offers_second_call=has_decision and second_call_after(meeting, self.form.mark_forms.rules) > 0,
             other_day=self._find_other_day(),
             seen=released_mark(meeting, self.items, self.documents),
         )
@@ -171,6 +177,8 @@ class FactsPage:
             raise InputError(_("The minutes have changed since you opened this page. Compare them again."))
         if button in {"send", "enter"}:
             return self._finish(sends=button == "send")
+        if button == "list":
+            return url_for(".attendance", meeting_id=self.meeting.id)
         if button == "item":
             item = find_or_add_item(actor(), self.meeting, text_value(self.form.own_item))
             self.notes.typed["own_item"] = []
@@ -187,9 +195,7 @@ class FactsPage:
         if button in {"above", "below", "unmark"}:
             return self._change_mark(button, subject)
         if button in {"present", "absent"}:
-            mark_rest(actor(), self.meeting, Presence(button))
-            if button == "present" and not self.form.members.data:
-                self.notes.typed["members"] = [str(member_id) for member_id in self.form.unlisted]
+            mark_everybody_else(actor(), self.meeting, Presence(button))
             return "attendance"
         if button == "guests":
             add_guests(actor(), self.meeting, read_names(text_value(self.form.guests)))

@@ -63,17 +63,21 @@ MARKS = {
     Mark.EXCUSED: lazy("Excused"),
     Mark.ABSENT: lazy("Absent"),
 }
+ARRIVALS = (Mark.HERE, Mark.ONLINE)
 
 
-def presses(person: Attendance) -> list[tuple[Mark, str]]:
+def presses(person: Attendance, *, is_over: bool) -> list[tuple[Mark, str]]:
     """Return the buttons that the register offers beside a person. The others are on the person's own page."""
+    if person.here and is_over:
+        # A slip would lose the times at which somebody came and left.
+        return [] if person.movements else [(Mark.ABSENT, str(_("Undo")))]
     if person.here:
         return [(Mark.OUT, str(MARKS[Mark.OUT]))]
     # Somebody who left comes back the way they attended.
     back = Mark.ONLINE if person.presence is Presence.ONLINE else Mark.HERE
     if person.out_since is not None:
         return [(back, str(_("Returns")))]
-    return [(mark, str(MARKS[mark])) for mark in (Mark.HERE, Mark.ONLINE)]
+    return [(mark, str(MARKS[mark])) for mark in ARRIVALS]
 
 
 def here_words(needed: Quorum) -> str:

@@ -16,6 +16,7 @@ from govern.meetings.queries.glance import get_glance
 from govern.meetings.queries.item_lines import ItemLine, list_given_tasks, list_item_lines
 from govern.meetings.queries.lists import count_views, list_meetings
 from govern.meetings.queries.meetings import get_meeting, get_source_item
+from govern.meetings.queries.member_rows import list_member_rows
 from govern.meetings.queries.objections import objections_of
 from govern.meetings.queries.old_minutes import count_old_minutes
 from govern.meetings.queries.open_tasks import list_tasks_for
@@ -147,6 +148,7 @@ def people(meeting: Meeting) -> Response:
         fragment="invited",
         meeting=meeting,
         attendance=attendance,
+        unlisted=[row.name for row in list_member_rows(meeting) if not row.lines],
         by_presence=by_presence,
         labels=labels,
     )

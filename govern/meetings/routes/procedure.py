@@ -34,7 +34,9 @@ def describe_quorums(meeting: Meeting, facts: Mapping[str, Any]) -> list[str]:
         return paragraphs
 
     sentences = []
-    if meeting.opened_at:
+    if meeting.opened_at and meeting.opened_at == meeting.second_call_at:
+        sentences.append(_("The first call was for %(hour)s.", hour=formats.current().hour(meeting.starts_at)))
+    elif meeting.opened_at:
         sentences.append(_describe_opening(meeting))
     if meeting.second_call_at:
         sentences.append(_describe_second_call(meeting.second_call_at))

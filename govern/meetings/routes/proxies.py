@@ -4,6 +4,7 @@ from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
+from govern.kernel import clock
 from govern.meetings.actions.proxies import give_proxy
 from govern.meetings.forms.attendance import ProxyForm
 from govern.meetings.models import Meeting
@@ -12,6 +13,8 @@ from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.presence import list_proxies
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.rules.access import may_give_proxy
+from govern.meetings.rules.lifecycle import MeetingState
+from govern.meetings.rules.register import is_arrival_time
 from govern.people.accounts.queries.people import get_user
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.queries.register import list_roll
@@ -22,9 +25,14 @@ from govern.web.forms import prefilled, submitted, text_value
 from govern.web.pages import page
 
 
-def takes_proxies(meeting: Meeting, most: int | None = None) -> bool:
-    """Return whether a proxy can be given for this meeting now. Pass ``most_proxies`` as ``most`` if it is known."""
-    if meeting.body_kind is not BodyKind.ASSEMBLY or meeting.is_over:
+def takes_proxies(meeting: Meeting) -> bool:
+    """Return whether a member can still give a proxy for this meeting."""
+    return not meeting.is_over and allows_proxies(meeting)
+
+
+def allows_proxies(meeting: Meeting, most: int | None = None) -> bool:
+    """Return whether members can be represented in this meeting. Pass ``most_proxies`` as ``most`` if it is known."""
+    if meeting.body_kind is not BodyKind.ASSEMBLY:
         return False
     # An installation can leave proxies out.
     if meeting_proxies.find() is None:
@@ -67,4 +75,5 @@ def proxies(meeting: Meeting) -> Response:
         held=[entry for entry in all_proxies if entry.holder_id == me.user_id and not me.is_staff],
         most=most_proxies(meeting),
         staff=me.is_staff,
+        list_is_open=meeting.state is MeetingState.HELD or is_arrival_time(meeting, clock.now()),
     )

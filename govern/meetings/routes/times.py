@@ -1,29 +1,29 @@
 """When a meeting opened and ended: one press in the room, or typed until the minutes are approved."""
 
-from datetime import datetime, time, timedelta
-
 from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 
-from govern.kernel import clock
-from govern.meetings.actions import roll_calls
+from govern.meetings.actions import roll_calls, second_call
 from govern.meetings.actions.attendance import mark_from_start
 from govern.meetings.actions.recorded_day import correct_day
-from govern.meetings.forms.attendance import RecordedTimesForm, TimesForm
+from govern.meetings.forms.attendance import RecordedTimesForm, SecondCallForm, TimesForm
+from govern.meetings.forms.times import clock_time, nearest_instant
 from govern.meetings.models import Meeting
 from govern.meetings.queries.attendance import list_with_movements
+from govern.meetings.queries.bylaws import second_call_after
 from govern.meetings.queries.meetings import day_of_meeting, get_meeting
 from govern.meetings.queries.roll_calls import list_latecomers
 from govern.meetings.routes.blueprint import bp
+from govern.meetings.routes.register import back_to_register, propose_second_call, show_register, stands_alone
 from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.lifecycle import MinutesState
-from govern.services.cluster.queries import day_here, get_cluster
 from govern.web import formats
 from govern.web.access import actor, allow
-from govern.web.forms import editing, run_and_flash, submitted
+from govern.web.forms import accepted, editing, run_and_flash, submitted
 from govern.web.pages import page
+from govern.web.shell import wants_fragment
 
 
 @bp.post("/<int:meeting_id>/open")
@@ -37,9 +37,9 @@ def open_meeting(meeting: Meeting) -> Response:
 @allow(may_manage_meetings, meeting=get_meeting)
 def correct_times(meeting: Meeting) -> Response:
     """State when the meeting opened and ended, and who was there before they were ticked off."""
-    ended = _clock_time(meeting.ended_at) if meeting.ended_at else None
+    ended = clock_time(meeting.ended_at) if meeting.ended_at else None
     form_class = RecordedTimesForm if meeting.recorded else TimesForm
-    form = editing(form_class, day=day_of_meeting(meeting), opened=_clock_time(meeting.opening_time), ended=ended)
+    form = editing(form_class, day=day_of_meeting(meeting), opened=clock_time(meeting.opening_time), ended=ended)
     latecomers = {}
     if meeting.minutes_state is MinutesState.DRAFT:
         latecomers = {line.id: line for line in list_latecomers(meeting, list_with_movements(meeting.id))}
@@ -51,10 +51,10 @@ def correct_times(meeting: Meeting) -> Response:
     def act() -> None:
         if isinstance(form, RecordedTimesForm) and form.day.data:
             correct_day(actor(), meeting, form.day.data)
-        opened_at = _nearest(form.opened.data, meeting.opening_time)
+        opened_at = nearest_instant(form.opened.data, meeting.opening_time)
         ended_at = None
         if form.ended.data is not None:
-            ended_at = _nearest(form.ended.data, meeting.ended_at or meeting.ends_at)
+            ended_at = nearest_instant(form.ended.data, meeting.ended_at or meeting.ends_at)
         roll_calls.state_times(actor(), meeting, opened_at=opened_at, ended_at=ended_at)
         for line_id in form.from_start.data or ():
             mark_from_start(actor(), latecomers[line_id])
@@ -64,16 +64,21 @@ def correct_times(meeting: Meeting) -> Response:
     return page("meetings/times.html", form=form, meeting=meeting)
 
 
-def _clock_time(instant: datetime) -> time:
-    local = instant.astimezone(clock.zone_of(get_cluster().zone))
-    return time(local.hour, local.minute)
+@bp.post("/<int:meeting_id>/attendance/second-call")
+@allow(may_manage_meetings, meeting=get_meeting)
+def state_second_call(meeting: Meeting) -> Response:
+    """Tick or untick, once the meeting is over, that it was opened on second call."""
+    form = SecondCallForm()
 
+    def act() -> None:
+        opened_at = None
+        if form.second_call.data:
+            opened_at = nearest_instant(form.opened.data, propose_second_call(meeting, second_call_after(meeting)))
+        first_call = nearest_instant(form.first_call.data, meeting.starts_at)
+        second_call.state_second_call(actor(), meeting, opened_at, first_call=first_call)
 
-def _nearest(typed: time | None, known: datetime) -> datetime:
-    """Return the instant with the typed time that is closest to ``known``, since a meeting may pass midnight."""
-    if typed is None or typed == _clock_time(known):
-        return known
-    day = day_here(known)
-    hours_later = typed.hour - _clock_time(known).hour
-    day -= timedelta(days=round(hours_later / 24))
-    return clock.at_local(day, typed, get_cluster().zone)
+    if not (form.validate_on_submit() and accepted(form, act)):
+        return show_register(meeting, refused=form)
+    if wants_fragment():
+        return show_register(meeting, swaps_opening=not stands_alone(meeting))
+    return back_to_register(meeting)

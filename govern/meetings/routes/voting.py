@@ -6,6 +6,7 @@ from werkzeug.wrappers import Response
 
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions import voting
+from govern.meetings.actions.second_call import open_second_call
 from govern.meetings.forms.voting import HandsForm, NumbersForm
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.item_lines import ItemLine, VoteLine, get_item_line
@@ -169,7 +170,7 @@ def take_up(agenda_item: AgendaItem) -> Response:
 @allow(may_manage_meetings, meeting=get_meeting)
 def second_call(meeting: Meeting) -> Response:
     """Open the meeting on second call, which lets it decide with a lower quorum."""
-    voting.open_second_call(actor(), meeting)
+    open_second_call(actor(), meeting)
     flash_message(
         _(
             "The meeting is open on second call. The usual quorum still applies to any vote whose "

@@ -18,9 +18,10 @@ from govern.meetings.queries.item_lines import ItemLine, get_item_line, list_ite
 from govern.meetings.queries.meetings import get_item, get_meeting
 from govern.meetings.queries.minutes import get_version, list_versions
 from govern.meetings.queries.open_tasks import list_tasks_for
-from govern.meetings.routes import attendance, labels
+from govern.meetings.routes import labels
 from govern.meetings.routes.ballots import steps_of
 from govern.meetings.routes.blueprint import bp
+from govern.meetings.routes.register import describe_register
 from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.lifecycle import MinutesState, Outcome
 from govern.meetings.rules.minutes import join_texts, text_mark
@@ -242,7 +243,7 @@ def _show_screen(meeting: Meeting, tried: ItemForms | None = None, item_id: int 
         labels=labels,
         open_tasks=list_tasks_for(actor(), meeting),
         to_approve=list_to_approve(meeting),
-        **attendance.describe_register(meeting),
+        **describe_register(meeting),
     )
 
 

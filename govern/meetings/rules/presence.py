@@ -4,15 +4,16 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
-from typing import Literal, NamedTuple
+from typing import Literal, NamedTuple, Protocol
 
 from govern.counting.electors import Group
 from govern.counting.motion import count_motion_groups
 from govern.counting.rule import Rule
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings.rules.lifecycle import MeetingTimes, is_running
+from govern.meetings.rules.lifecycle import MeetingTimes
 from govern.voting.bylaws.rules.roll import RollLine, groups
+from govern.voting.votes.rules.room import holder_key
 
 
 class Quorum(NamedTuple):
@@ -33,21 +34,42 @@ class Quorum(NamedTuple):
         return self.here >= self.least
 
 
+class ListedPerson(Protocol):
+    """A line of the attendance list."""
+
+    @property
+    def id(self) -> int:
+        """Its key."""
+
+    @property
+    def user_id(self) -> int | None:
+        """The person's account, if they have one."""
+
+    @property
+    def member_id(self) -> int | None:
+        """The member for which they came."""
+
+
 class MeetingProxy(NamedTuple):
     """A proxy for a meeting. It is ``in_use`` while its holder is present and the member is not.
 
     ``counts`` says whether it counts in ordinary decisions, whose rule may allow one person fewer proxies than other
-    rules do.
+    rules do. ``line_id`` is the holder's line, if the proxy was entered on the attendance list.
     """
 
     proxy_id: int
     member_id: int
     member: str
-    holder_id: int
+    holder_id: int | None
     holder: str
     accepted: bool
     in_use: bool = False
     counts: bool = False
+    line_id: int | None = None
+    document: str = ""
+
+    def is_held_by(self, person: ListedPerson) -> bool:
+        return self.line_id == person.id or (self.holder_id is not None and self.holder_id == person.user_id)
 
 
 def voter_key(line: RollLine) -> int:
@@ -56,22 +78,29 @@ def voter_key(line: RollLine) -> int:
 
 
 def use_proxies(
-    given: Iterable[MeetingProxy], missing: Collection[int], people: Collection[int], most: int
+    given: Iterable[MeetingProxy], missing: Collection[int], people: Collection[ListedPerson], most: int
 ) -> list[MeetingProxy]:
     """Return the proxies, each marked with whether it is in use and whether it counts for the quorum.
 
-    ``missing`` are the members with a vote who have nobody in the room, ``people`` the accounts of everybody present,
-    and ``most`` is the number of proxies that one person may carry.
+    ``missing`` are the members with a vote who have nobody in the room, ``people`` everybody present who may carry a
+    proxy, and ``most`` is the number of proxies that one person may carry.
     """
+    accounts = {person.user_id for person in people}
+    lines_for_members = {person.id for person in people if person.member_id is not None}
     marked = []
-    carried_by = Counter[int]()
+    carried_by = Counter[tuple[int | None, int | None]]()
     for proxy in given:
+        if proxy.line_id is None:
+            holder_is_here = proxy.holder_id in accounts
+        else:
+            holder_is_here = proxy.line_id in lines_for_members
         # A member that has come speaks for itself, and nobody carries a proxy without having accepted it.
-        in_use = proxy.accepted and proxy.member_id in missing and proxy.holder_id in people
+        in_use = proxy.accepted and proxy.member_id in missing and holder_is_here
+        holder = holder_key(proxy.holder_id, proxy.line_id)
         if in_use:
-            carried_by[proxy.holder_id] += 1
+            carried_by[holder] += 1
         # Only proxies in use take up the holder's allowance, in the order in which they are given here.
-        counts = in_use and carried_by[proxy.holder_id] <= most
+        counts = in_use and carried_by[holder] <= most
         marked.append(proxy._replace(in_use=in_use, counts=counts))
     return marked
 
@@ -118,15 +147,13 @@ def count_quorums(rule: Rule | None, roll: Sequence[Group]) -> list[Quorum]:
     return head_counts + others
 
 
-def check_second_call(meeting: MeetingTimes, now: datetime, *, after_minutes: int, opened: bool) -> None:
-    """Refuse a second call that the notice did not announce, that comes too early, or that is open already.
+def check_second_call(meeting: MeetingTimes, at: datetime, *, after_minutes: int) -> None:
+    """Refuse a second call that the notice did not announce, or that comes too early.
 
     A second call lets a meeting decide with a lower quorum, so those who stayed away must have been warned.
     """
     if not after_minutes:
         raise RuleBrokenError(_("The notice of this meeting did not announce a second call."))
-    if opened or not is_running(meeting, now):
-        raise RuleBrokenError(_("The meeting is not in progress, or is already on second call. Reload the page."))
     earliest = meeting.starts_at + timedelta(minutes=after_minutes)
-    if now < earliest:
+    if at < earliest:
         raise RuleBrokenError(_("The second call can be opened from %(moment)s.", moment=earliest))

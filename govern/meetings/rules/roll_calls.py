@@ -11,7 +11,7 @@ from govern.counting.rule import Rule, parse_rule
 from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.meetings.rules.presence import MeetingProxy, Quorum, count_quorums, group_voters, use_proxies
+from govern.meetings.rules.presence import ListedPerson, MeetingProxy, Quorum, count_quorums, group_voters, use_proxies
 
 OPENING = 1
 SECOND_CALL = 2
@@ -70,10 +70,10 @@ class Electorate:
     proxies: Sequence[MeetingProxy]
     most_proxies: int
 
-    def count(self, here: Collection[int], people: Collection[int]) -> tuple[list[Quorum], list[MeetingProxy]]:
+    def count(self, here: Collection[int], people: Collection[ListedPerson]) -> tuple[list[Quorum], list[MeetingProxy]]:
         """Return the quorums, and the proxies marked with their use.
 
-        ``here`` are the keys of the members or seats that have somebody in the room, and ``people`` their accounts.
+        ``here`` are the keys of the members or seats that have somebody in the room, and ``people`` their lines.
         """
         missing = set(self.voters) - set(here)
         proxies = use_proxies(self.proxies, missing, people, self.most_proxies)
@@ -87,7 +87,7 @@ def write_electorate(electorate: Electorate) -> str:
     stored = {
         "rule": electorate.rule.to_dict() if electorate.rule else None,
         "voters": {str(key): group._asdict() for key, group in electorate.voters.items()},
-        "proxies": [proxy._replace(member="", holder="")._asdict() for proxy in electorate.proxies],
+        "proxies": [proxy._replace(member="", holder="", document="")._asdict() for proxy in electorate.proxies],
         "most_proxies": electorate.most_proxies,
     }
     return canonical_text(stored)

@@ -51,7 +51,9 @@ def confirm_decisions(actor: Actor, meeting: Meeting, seen: Collection[str], sam
             lock_motion(lock_vote(draft.vote_id).motion_id)
     chosen = [waiting for waiting in list_waiting_decisions(meeting) if waiting.checked.mark in seen]
     if not chosen or len(chosen) != len(seen):
-        raise RuleBrokenError(_("The decisions have changed since you opened this page. Read them again."))
+        raise RuleBrokenError(
+            _("The decisions or the attendance have changed since you opened this page. Read them again.")
+        )
     chosen = [waiting for waiting in chosen if _is_answered(waiting.checked, same)]
     if not chosen:
         raise InputError(_("Tick the box if the meaning is the same. If it is not, tell the secretariat."))

@@ -23,6 +23,8 @@ from govern.voting.votes.queries.votes import get_vote
 
 def mail_holder(proxy: Proxy, key: str, write: Callable[[], mails.Letter]) -> None:
     """Email the holder of a proxy. ``write`` is called in the holder's language."""
+    if proxy.holder_id is None:
+        return
     if proxy.vote_id is not None:
         mails.tell(get_vote(proxy.vote_id), [mails.reader(proxy.holder_id)], key, write)
     elif meeting := find_meeting(proxy):

@@ -17,7 +17,7 @@ from govern.pending import PendingItem, PendingKind
 from govern.people.members.models import Member
 from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.proxies.queries.ballots import is_needed_in_room
-from govern.voting.proxies.queries.proxies import covers_vote, is_in_force
+from govern.voting.proxies.queries.proxies import covers_vote, holds_outside_room, is_in_force
 from govern.voting.proxies.rules import may_list_proxies
 from govern.voting.votes.models import Elector, Motion, Proxy, Vote
 from govern.voting.votes.queries.electors import TOOK_PART, is_bound
@@ -97,6 +97,7 @@ def _select_ballots_to_cast(today: date) -> Select[*tuple[Any, ...]]:
     # The terms of a vote are stored as canonical JSON, so the number of proxies it allows can be matched as text.
     rule_allows_proxies = and_(Vote.terms.contains('"proxies":'), ~Vote.terms.contains('"proxies":0,'))
     holder_has_conflict = is_bound(Proxy.holder_id, Vote.id)
+    is_usable_online = and_(Vote.room.is_(None), holds_outside_room(today))
     return (
         select(Vote.id, Vote.closes_at, Motion.shown_title.label("title"), Member.name.label("member_name"))
         .join_from(Proxy, Member, Member.id == Proxy.member_id)
@@ -110,7 +111,7 @@ def _select_ballots_to_cast(today: date) -> Select[*tuple[Any, ...]]:
             Vote.withdrawn_at.is_(None),
             Vote.closes_at > at_this_instant(),
             rule_allows_proxies,
-            or_(Vote.room.is_(None), is_needed_in_room()),
+            or_(is_usable_online, and_(Vote.room.is_not(None), is_needed_in_room())),
             Elector.entitled.is_(True),
             Elector.recused.is_(False),
             ~holder_has_conflict,

@@ -5,7 +5,8 @@ votes of one meeting, whatever they ask and however ballots are cast. The proxy 
 until it is revoked; both are possible until casting closes. The member's own ballot replaces the proxy's at any time,
 never the other way round; a ballot cast before a revocation stands until the member casts its own. Nobody carries more
 than the rule of the vote allows, ballots that stand after a revocation included. Whoever is recused carries nothing.
-In a meeting a proxy counts while its holder is there and nobody of the member is.
+In a meeting a proxy counts while its holder is there and nobody of the member is. The secretariat can enter one on the
+attendance list, also afterwards, for anybody who came for another member.
 """
 
 from collections.abc import Iterable, Sequence
@@ -28,7 +29,7 @@ class StoredProxy(Protocol):
     """A proxy as it is stored: the vote of ``member_id`` in the hands of the person ``holder_id``."""
 
     member_id: int
-    holder_id: int
+    holder_id: int | None
     accepted_at: datetime | None
     declined_at: datetime | None
     revoked_at: datetime | None

@@ -5,6 +5,7 @@ from flask import Flask
 from govern.holdings import member_holdings
 from govern.pending import pending_items
 from govern.voting.proxies.actions.granting import grant_for_meeting
+from govern.voting.proxies.actions.listed import enter_proxy, withdraw_proxy
 from govern.voting.proxies.holdings import list_holdings
 from govern.voting.proxies.pending import list_pending_items
 from govern.voting.proxies.queries.ballots import list_carriers
@@ -23,7 +24,14 @@ def register(app: Flask) -> None:
     app.register_blueprint(bp)
     app.add_template_global(may_list_proxies)  # for the link on Help
     voting_for_others.fill(app, CARRIED)
-    meeting_proxies.fill(app, MeetingProxies(list_for_meeting, list_possible_holders, grant_for_meeting))
+    for_meetings = MeetingProxies(
+        given=list_for_meeting,
+        holders=list_possible_holders,
+        grant=grant_for_meeting,
+        enter=enter_proxy,
+        withdraw=withdraw_proxy,
+    )
+    meeting_proxies.fill(app, for_meetings)
     carriers.connect(app, list_carriers)
     exporting.connect(app, export_proxies)
     pending_items.connect(app, list_pending_items)

@@ -290,8 +290,12 @@ class Proxy(Model):
 
     id: Mapped[int] = mapped_column(primary_key=True)
     member_id: Mapped[int] = mapped_column(ForeignKey("member.id"))
-    holder_id: Mapped[int] = mapped_column(ForeignKey("user.id"))
+    holder_id: Mapped[int | None] = mapped_column(ForeignKey("user.id"))
     holder_name: Mapped[str]
+    # The holder's line, if the proxy was entered on the attendance list. Then the holder needs no account.
+    line_id: Mapped[int | None]
+    # It was entered or taken back after its meeting. That corrects the list, and so holds from the opening.
+    from_opening: Mapped[bool] = mapped_column(default=False, server_default=false())
     vote_id: Mapped[int | None] = mapped_column(ForeignKey("vote.id"))
     meeting_id: Mapped[int | None]
     document: Mapped[str]

@@ -159,12 +159,15 @@ class MeetingProxies(NamedTuple):
     """What a meeting needs of proxies.
 
     ``given`` returns those for a meeting on a day, each with its member's name, in the order in which they count.
-    ``holders`` returns (user id, person, member) of whoever may carry a member's proxy. ``grant`` gives one.
+    ``holders`` returns (user id, person, member) of whoever may carry a member's proxy. ``grant`` gives one to such
+    a person, and ``enter`` to somebody on the attendance list. ``withdraw`` takes one off that list.
     """
 
     given: Callable[[int, date, datetime | None], Sequence[Row[Proxy, str]]]
     holders: Callable[[int | None], Sequence[Row[int, str, str]]]
     grant: Callable[..., Proxy]
+    enter: Callable[..., Proxy]
+    withdraw: Callable[..., None]
 
 
 meeting_schedule: Slot[MeetingSchedule] = Slot()

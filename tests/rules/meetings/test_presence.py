@@ -22,6 +22,10 @@ from tests.rules.meetings.material import APPROVED, CIRCULATED, DRAFT, END, HOUR
 from tests.support.rule_tables import ALLOWED, expect
 
 
+def lines_of(accounts):
+    return [SimpleNamespace(id=account + 100, user_id=account, member_id=9) for account in accounts]
+
+
 @pytest.mark.parametrize(
     ("accepted", "missing", "people", "counts"),
     [
@@ -32,7 +36,7 @@ from tests.support.rule_tables import ALLOWED, expect
     ],
 )
 def test_a_proxy_counts_only_when_accepted_needed_and_carried(accepted, missing, people, counts):
-    [proxy] = use_proxies([MeetingProxy(5, 1, "Lake", 70, "Ana", accepted)], missing, people, 1)
+    [proxy] = use_proxies([MeetingProxy(5, 1, "Lake", 70, "Ana", accepted)], missing, lines_of(people), 1)
     assert (proxy.in_use, proxy.counts) == (counts, counts)
 
 
@@ -48,7 +52,7 @@ def test_a_proxy_counts_only_when_accepted_needed_and_carried(accepted, missing,
 def test_one_person_carries_the_first_proxies_that_are_in_use(missing, most, counted):
     holders = {1: 70, 2: 70, 3: 70, 4: 71}
     given = [MeetingProxy(member, member, "", holder, "", accepted=True) for member, holder in holders.items()]
-    proxies = use_proxies(given, missing, {70, 71}, most)
+    proxies = use_proxies(given, missing, lines_of({70, 71}), most)
     assert [proxy.member_id for proxy in proxies if proxy.counts] == counted
     assert {proxy.member_id for proxy in proxies if proxy.in_use} == missing
 
@@ -90,17 +94,15 @@ def test_the_end_is_noted_once_and_can_be_taken_back(now, ended_at, over, refusa
 
 
 @pytest.mark.parametrize(
-    ("now", "wait", "opened", "refusal"),
+    ("at", "wait", "refusal"),
     [
-        (START + HOUR, 60, False, ALLOWED),
-        (START + HOUR - SECOND, 60, False, "The second call can be opened from …10:00"),
-        (START + HOUR, 0, False, "The notice of this meeting did not announce a second call"),
-        (START + HOUR, 60, True, "The meeting is not in progress, or is already on second call"),
-        (END + 6 * HOUR, 60, False, "The meeting is not in progress"),
+        (START + HOUR, 60, ALLOWED),
+        (START + HOUR - SECOND, 60, "The second call can be opened from …10:00"),
+        (START + HOUR, 0, "The notice of this meeting did not announce a second call"),
     ],
 )
-def test_the_second_call_opens_once_at_the_announced_time(now, wait, opened, refusal):
-    expect(refusal, check_second_call, meeting(), now, after_minutes=wait, opened=opened)
+def test_the_second_call_opens_no_earlier_than_announced(at, wait, refusal):
+    expect(refusal, check_second_call, meeting(), at, after_minutes=wait)
 
 
 @pytest.mark.parametrize(

@@ -81,9 +81,7 @@ def _draft_proxy(  # noqa: PLR0913 - the parts of a proxy
 ) -> Proxy:
     """Return an unsaved proxy for one vote or one meeting. Refuse a second one, and a holder who cannot take it."""
     document = rules.check_document(document)
-    if find_given_proxy(member_id, vote_id, meeting_id):
-        name = get_member(member_id).name
-        raise RuleBrokenError(_("%(name)s has already given a proxy. Revoke it first.", name=name))
+    check_none_given(member_id, vote_id, meeting_id)
     possible_holders = {user_id for user_id, _person, _member in list_possible_holders(member_id)}
     if holder.id not in possible_holders:
         raise RuleBrokenError(
@@ -101,8 +99,22 @@ def _draft_proxy(  # noqa: PLR0913 - the parts of a proxy
     )
 
 
+def check_none_given(member_id: int, vote_id: int | None, meeting_id: int | None) -> None:
+    if find_given_proxy(member_id, vote_id, meeting_id):
+        name = get_member(member_id).name
+        raise RuleBrokenError(_("%(name)s has already given a proxy. Revoke it first.", name=name))
+
+
 def _store_proxy(actor: Actor, proxy: Proxy, object_kind: str, object_id: int) -> None:
-    """Save and log a new proxy. Ask its holder to accept it or, if it needs no answer, tell the member."""
+    """Save a new proxy. Ask its holder to accept it or, if it needs no answer, tell the member."""
+    save_proxy(actor, proxy, object_kind, object_id)
+    if proxy.accepted_at is None:
+        mail_holder(proxy, f"proxy-{proxy.id}", partial(write_request, proxy, get_member(proxy.member_id).name))
+    else:
+        mail_answer_to_member(proxy)
+
+
+def save_proxy(actor: Actor, proxy: Proxy, object_kind: str, object_id: int) -> None:
     db.session.add(proxy)
     db.session.flush()
     member = get_member(proxy.member_id)
@@ -115,11 +127,8 @@ def _store_proxy(actor: Actor, proxy: Proxy, object_kind: str, object_id: int) -
         "meeting": proxy.meeting_id,
     }
     record(actor, "proxy.granted", object_kind, object_id, after=after)
-    if proxy.accepted_at is None:
-        mail_holder(proxy, f"proxy-{proxy.id}", partial(write_request, proxy, member.name))
-    else:
+    if proxy.accepted_at is not None:
         record(actor, "proxy.accepted", "proxy", proxy.id)
-        mail_answer_to_member(proxy)
 
 
 def _check_may_carry(vote: Vote, member_id: int, holder_id: int, holder: str) -> None:

@@ -1,7 +1,6 @@
 """The ballots that a person casts for other members in an open vote."""
 
 from datetime import date
-from itertools import groupby
 from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, Integer, Select, and_, bindparam, exists, or_, select
@@ -13,13 +12,14 @@ from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.proxies import rules
-from govern.voting.proxies.queries.proxies import covers_vote, is_in_force
+from govern.voting.proxies.queries.proxies import covers_vote, holds_outside_room, is_in_force
 from govern.voting.votes import signals
 from govern.voting.votes.models import BallotMandate, Elector, Proxy, Vote
 from govern.voting.votes.queries.ballots import ballots_of
-from govern.voting.votes.queries.electors import Cast, is_bound, is_in_room
+from govern.voting.votes.queries.electors import Cast, has_conflict, is_bound, is_in_room
 from govern.voting.votes.queries.room import Carrier
 from govern.voting.votes.rules.casting import PROXY
+from govern.voting.votes.rules.room import holder_key
 
 
 def list_carriers(vote: Vote) -> dict[int, Carrier]:
@@ -27,10 +27,11 @@ def list_carriers(vote: Vote) -> dict[int, Carrier]:
     limit = terms_of(vote).proxies
     if not limit:
         return {}
-    ballots = _list_carried_ballots(vote)
+    by_holder: dict[tuple[int | None, int | None], list[CarriedBallot]] = {}
+    for ballot in _list_carried_ballots(vote):
+        by_holder.setdefault(holder_key(ballot.proxy.holder_id, ballot.proxy.line_id), []).append(ballot)
     carriers = {}
-    for _holder_id, group in groupby(ballots, key=lambda ballot: ballot.proxy.holder_id):
-        of_holder = list(group)
+    for of_holder in by_holder.values():
         for ballot in of_holder:
             if ballot.holds and len(rules.carried_before(ballot, of_holder)) < limit:
                 carriers[ballot.member_id] = Carrier(ballot.proxy.id, ballot.proxy.holder_name)
@@ -100,12 +101,17 @@ def list_ballots_carried(actor: Actor, vote: Vote) -> list[CarriedBallot]:
 def is_needed_in_room() -> ColumnElement[bool]:
     """Return the SQL condition on Proxy and Elector that the holder is in the meeting and nobody of the member is."""
     here = signals.people_here.get().c
-    came = exists().where(here.vote_id == Elector.vote_id, here.user_id == Proxy.holder_id).correlate(Elector, Proxy)
+    by_account = and_(Proxy.line_id.is_(None), here.user_id == Proxy.holder_id)
+    # Somebody without an account has the conflicts of interest of the member for which they came.
+    by_line = and_(
+        here.line_id == Proxy.line_id, here.member_id.is_not(None), ~has_conflict(here.member_id, here.vote_id)
+    )
+    came = exists().where(here.vote_id == Elector.vote_id, or_(by_account, by_line)).correlate(Elector, Proxy)
     return and_(came, ~is_in_room())
 
 
 def _list_carried_ballots(vote: Vote, holder_id: int | None = None) -> list[CarriedBallot]:
-    """Return the ballots of one holder, or of all who may carry any, by holder and then in the order of acceptance."""
+    """Return the ballots of one holder, or of all who may carry any, in the order of acceptance."""
     statement = _select_carried(ballots_of(vote), today_here(), in_room=bool(vote.room), of_all=holder_id is None)
     values = {"vote_id": vote.id, "holder": holder_id}
     rows = db.session.execute(statement, values, execution_options={"populate_existing": True})
@@ -123,6 +129,8 @@ def _select_carried(ballot: Cast, day: date, *, in_room: bool, of_all: bool) -> 
     holds = and_(is_in_force(day), covers_vote(vote_id))
     if in_room:
         holds = and_(holds, is_needed_in_room())
+    else:
+        holds = and_(holds, holds_outside_room(day))
     is_principal = and_(
         Elector.vote_id == vote_id, Elector.member_id == Proxy.member_id, Elector.kind == ElectorKind.MEMBER
     )
@@ -134,5 +142,5 @@ def _select_carried(ballot: Cast, day: date, *, in_room: bool, of_all: bool) -> 
         .where(Elector.entitled.is_(True), Elector.recused.is_(False))
         .where(whose, Proxy.accepted_at.is_not(None))
         .where(or_(holds, ballot.proxy_id == Proxy.id))
-        .order_by(Proxy.holder_id, Proxy.accepted_at, Proxy.id)
+        .order_by(Proxy.accepted_at, Proxy.id)
     )

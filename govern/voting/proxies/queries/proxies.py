@@ -49,20 +49,28 @@ def is_in_force(day: date | None = None, at: datetime | None = None) -> ColumnEl
     """Return the SQL condition that a proxy has not ended by ``day`` (default: today). It need not be accepted yet.
 
     A proxy ends when it is declined or revoked, when the member that gave it leaves, and when its holder is no longer
-    a delegate or deputy of another member.
+    a delegate or deputy of another member. For one on an attendance list, that list says for whom the holder came.
     """
     day = day or today_here()
-    holder_represents_another = exists().where(
-        Appointment.user_id == Proxy.holder_id,
-        Appointment.role.in_((Role.DELEGATE, Role.ALTERNATE)),
-        Appointment.member_id != Proxy.member_id,
-        could_act_on(day, at),
-    )
     return and_(
         Proxy.declined_at.is_(None),
         Proxy.revoked_at.is_(None),
         ~has_left(Proxy.member_id, day),
-        holder_represents_another,
+        or_(Proxy.line_id.is_not(None), _holder_represents_another(day, at)),
+    )
+
+
+def holds_outside_room(day: date) -> ColumnElement[bool]:
+    """Return the SQL condition that a proxy in force also serves in a vote that is held online."""
+    return and_(~Proxy.from_opening, _holder_represents_another(day))
+
+
+def _holder_represents_another(day: date, at: datetime | None = None) -> ColumnElement[bool]:
+    return exists().where(
+        Appointment.user_id == Proxy.holder_id,
+        Appointment.role.in_((Role.DELEGATE, Role.ALTERNATE)),
+        Appointment.member_id != Proxy.member_id,
+        could_act_on(day, at),
     )
 
 

@@ -42,6 +42,15 @@ def is_bound(user_id: Any, vote_id: Any) -> ColumnElement[bool]:
     )
 
 
+def has_conflict(member_id: Any, vote_id: Any) -> ColumnElement[bool]:
+    """Return the condition that the vote opened with a conflict of this member, whether or not it has a vote."""
+    recused = exists().where(
+        _RECUSED.c.vote_id == vote_id, _RECUSED.c.member_id == member_id, _RECUSED.c.recused.is_(True)
+    )
+    off_roll = exists().where(_OFF_ROLL.c.vote_id == vote_id, _OFF_ROLL.c.member_id == member_id)
+    return or_(recused.correlate_except(_RECUSED), off_roll.correlate_except(_OFF_ROLL))
+
+
 def has_frozen_conflicts(vote_id: Any) -> ColumnElement[bool]:
     """Return the condition that a vote opened with any conflict. Most did not, and then nobody need be looked at."""
     recused = exists().where(_RECUSED.c.vote_id == vote_id, _RECUSED.c.recused.is_(True))

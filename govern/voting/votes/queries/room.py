@@ -177,9 +177,10 @@ def list_voices(vote: Vote, *, among: ColumnElement[bool] | None = None) -> list
 def _list_within_reach(vote: Vote, carriers: Mapping[int, Carrier]) -> set[int]:
     """Return the keys of the electors to whom, or to whose proxy, a ballot paper can be handed."""
     here = signals.people_here.get().c
-    in_person = select(here.user_id).where(here.vote_id == vote.id, ~here.is_online)
+    is_holder = or_(here.user_id == Proxy.holder_id, here.line_id == Proxy.line_id)
+    holder_is_in_person = exists().where(here.vote_id == vote.id, ~here.is_online, is_holder).correlate(Proxy)
     proxy_ids = [carrier.proxy_id for carrier in carriers.values()]
-    represented = select(Proxy.member_id).where(Proxy.id.in_(proxy_ids), Proxy.holder_id.in_(in_person))
+    represented = select(Proxy.member_id).where(Proxy.id.in_(proxy_ids), holder_is_in_person)
     is_within_reach = or_(has_attendee(vote, ~here.is_online), Elector.member_id.in_(represented))
     return set(db.session.scalars(select(Elector.id).where(Elector.vote_id == vote.id, is_within_reach)))
 

@@ -66,6 +66,7 @@ class StatedResult:
     corrections: Sequence[Sequence[str]] = ()
     """The day of each correction of the figures, and the headline until then."""
     advisory: bool = False
+    second_call: bool = False
 
     @property
     def is_adopted(self) -> bool:
@@ -89,6 +90,8 @@ class StatedResult:
         remarks = []
         if self.advisory:
             remarks.append(str(ONLY_ADVICE))
+        if self.second_call:
+            remarks.append(str(_("It was decided on second call.")))
         if self.weighted:
             remarks.append(str(_("The figures are weighted votes.")))
         if self.secret:
@@ -101,9 +104,10 @@ class StatedResult:
 
     def to_text(self) -> str:
         values = asdict(self)
-        if not self.advisory:
-            # Results that were stored without this key keep their text, which minutes seal.
-            del values["advisory"]
+        # Results that were stored without these keys keep their text, which minutes seal.
+        for key in ("advisory", "second_call"):
+            if not values[key]:
+                del values[key]
         return canonical_text({"stated": values})
 
 
@@ -177,11 +181,15 @@ def _in_blocks(voter: Group, figures: Numbers) -> list[Group]:
     return [block for block in blocks if block.number]
 
 
+def count_possible_votes(stated: StatedResult, voters: Sequence[Group]) -> int:
+    """Return to how many the figures of this result can add up."""
+    present = [voter for voter in voters if voter.present]
+    return int(sum(voter.weight for voter in present)) if stated.weighted else len(present)
+
+
 def _check_figures(stated: StatedResult, figures: Numbers, rule: Rule, voters: Sequence[Group]) -> None:
     present = [voter for voter in voters if voter.present]
-    most = len(present)
-    if stated.weighted:
-        most = int(sum(voter.weight for voter in present))
+    most = count_possible_votes(stated, voters)
     if figures.together > most:
         raise InputError(
             _(

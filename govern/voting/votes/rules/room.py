@@ -47,6 +47,11 @@ class InMeeting:
     """The chair says that every voter is present, and agrees to decide words of which there was no notice."""
 
 
+def holder_key(user_id: int | None, line_id: int | None) -> tuple[int | None, int | None]:
+    """Return who holds a proxy, for the limit that one person may carry: their account, or else their line."""
+    return (user_id, None) if user_id is not None else (None, line_id)
+
+
 def minutes_to_second_call(terms: Terms) -> int:
     """Return how many minutes after its start a meeting may decide on second call; 0 if not on the same day."""
     return terms.second_call.after_minutes if terms.second_call else 0

@@ -1,0 +1,149 @@
+"""A second call that is ticked once the meeting is over."""
+
+from datetime import timedelta
+
+import pytest
+
+from govern.meetings.actions.recording import record_planned
+from govern.meetings.queries.seal import facts_of, read_whole
+from govern.voting.bylaws.rules.terms import Terms
+from govern.voting.votes.rules.minuted import Shortfall
+from tests.support.assembly import ORDINARY
+from tests.support.mailbox import Mailbox
+from tests.support.meetings import START
+from tests.support.pages import figures_in, has, text_in
+from tests.support.paper_assembly import PaperAssembly
+
+HALF_PAST = START + timedelta(minutes=30)
+SAID = "It was decided on second call."
+
+
+@pytest.fixture
+def hall(app, at_d):
+    return PaperAssembly(app)
+
+
+def write_up(hall):
+    """Three of nine came."""
+    hall.two_days_later()
+    hall.tick("hana", "owen", "gil")
+    hall.close_list()
+
+
+def test_one_tick_makes_the_decisions_valid_and_every_paper_says_so(hall):
+    hall.call()
+    write_up(hall)
+    hall.write()
+    seen = hall.shown_to_confirmer()
+    box = Mailbox()
+
+    assert hall.tick_second_call().status_code == 303
+
+    assert (hall.meeting.opened_at, hall.meeting.second_call_at) == (HALF_PAST, HALF_PAST)
+    assert figures_in(hall.get("~/minutes/edit"), "opened") == ["14:30"]
+    assert figures_in(hall.get("~/decisions", hall.chair()), "second-call") == ["14:30"]
+    assert hall.confirm(seen).status_code == 422
+    hall.confirm()
+    [result] = hall.results()
+    assert (result.second_call, result.shortfalls) == (True, [])
+
+    hall.work()
+    hall.circulate()
+    hall.approve()
+    minutes = hall.get("~/minutes")
+    assert figures_in(minutes, "quorum") == ["14:00", "14:30", "9", "3"]
+    assert SAID in text_in(minutes, "main")
+    assert SAID in hall.read("/decisions/2026-001")
+    with hall.at():
+        assert any(SAID in mail.shown for mail in box.take())
+
+
+def test_a_rule_without_a_second_call_keeps_its_quorum(hall):
+    hall.call()
+    write_up(hall)
+    hall.tick_second_call()
+    hall.write(rule=hall.statutes)
+    assert hall.shown_to_confirmer() == ""
+
+
+def test_a_time_that_is_too_early_is_refused_here_and_as_the_opening(hall):
+    hall.call()
+    write_up(hall)
+
+    refused = hall.tick_second_call(opened="14:29")
+    assert "14:30" in figures_in(refused, "second-call-refused")
+    assert (hall.meeting.opened_at, hall.meeting.second_call_at) == (None, None)
+    assert hall.tick_second_call(opened="16:00").status_code == 422
+
+    hall.tick_second_call(opened="14:40")
+    assert hall.post("~/times", opened="14:29").status_code == 422
+    hall.post("~/times", opened="14:30")
+    assert hall.meeting.second_call_at == HALF_PAST
+
+
+def test_there_is_no_tick_where_the_notice_announced_no_second_call(hall):
+    hall.adopt("ordinary", Terms())
+    hall.call()
+    hall.adopt("ordinary", ORDINARY)
+    write_up(hall)
+    assert not has(hall.get("~/minutes/edit"), "second-call-form")
+    assert hall.tick_second_call().status_code == 422
+
+
+@pytest.mark.parametrize("ticked", [True, False])
+def test_it_is_fixed_with_the_first_confirmation(hall, ticked):
+    hall.call()
+    write_up(hall)
+    if ticked:
+        hall.tick_second_call()
+    hall.write()
+    hall.confirm()
+
+    assert hall.tick_second_call(second_call="" if ticked else "y").status_code == 422
+    assert hall.results()[0].shortfalls == ([] if ticked else [Shortfall.QUORUM])
+    if ticked:
+        assert hall.post("~/times", opened="14:45").status_code == 422
+
+
+def test_a_meeting_that_was_not_called_in_govern_goes_by_the_rule_and_says_its_first_call(hall):
+    hall.two_days_later()
+    with hall.at():
+        record_planned(hall.house["staff"], hall.meeting)
+    write_up(hall)
+
+    # She had entered the time of the second call as the start.
+    assert hall.tick_second_call(opened="14:00").status_code == 422
+    hall.tick_second_call(first_call="13:30", opened="14:00")
+    hall.post("~/times", day="2026-11-29", opened="14:00")
+
+    day_before = START - timedelta(days=1)
+    assert (hall.meeting.starts_at, hall.meeting.second_call_at) == (day_before - timedelta(minutes=30), day_before)
+    assert hall.quorum() == (3, 9, 0)
+
+
+def test_a_list_that_was_kept_in_the_room_gets_a_count_for_each_call(hall):
+    hall.call()
+    hall.tick("hana", "owen")
+    hall.post("~/open")
+    hall.at(10)
+    hall.tick("gil")
+    hall.two_days_later()
+
+    hall.tick_second_call()
+
+    with hall.at():
+        counts = [call["quorum"] for call in facts_of(read_whole(hall.meeting))["roll_calls"]]
+    assert counts == [[["heads", "", 2, 9, 5]], [["heads", "", 3, 9, 0]]]
+
+
+def test_a_vote_that_govern_counted_keeps_its_call(hall):
+    hall.call()
+    hall.tick("hana", "owen")
+    hall.at(30)
+    hall.post("~/second-call")
+    assert hall.tick_second_call(second_call="").status_code == 422
+    hall.count(3, "Put to the vote", yes=2, no=0)
+    hall.two_days_later()
+
+    assert hall.tick_second_call(second_call="").status_code == 422
+    assert hall.meeting.second_call_at is not None
