@@ -31,6 +31,7 @@ from govern.people.accounts.models import User
 from govern.people.accounts.queries.mailboxes import find_person
 from govern.people.bodies.actions.bodies import add_body
 from govern.people.bodies.actions.seats import add_seat
+from govern.people.bodies.actions.treasurer import state_seat_of
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.actions.categories import add_category, add_college
@@ -238,7 +239,9 @@ def _appointments(world: World, founded: date) -> None:
         *((name, Role.AUDITOR, "Internal auditor") for name in AUDITORS),
     ]
     for name, role, title in offices:
-        appoint(SYSTEM, world.person(name), Capacity.OFFICE, role, valid_from=founded, title=title)
+        office = appoint(SYSTEM, world.person(name), Capacity.OFFICE, role, valid_from=founded, title=title)
+        if role is Role.TREASURER:
+            state_seat_of(SYSTEM, office, None)
     liaisons = ((TOURISM_LIAISON, "tourism"), (TOURISM_DEPUTY, "tourism"), (HEALTH_LIAISON, "health"))
     for name, department in liaisons:
         appoint(

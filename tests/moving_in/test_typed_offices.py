@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 from govern.people.accounts.models import Appointment
+from govern.people.bodies.models import Seat
 from tests.support import factories
 from tests.support.bills import fill, submit
 from tests.support.moving_in import bring_in, stored, upload
@@ -24,8 +25,8 @@ def list_waiting():
     return [appointment for appointment in stored(Appointment) if appointment.awaits]
 
 
-@pytest.mark.parametrize(("answer", "roles"), [("office", ["seat"]), ("keeps_books", ["seat", "treasurer"])])
-def test_one_typed_row_can_give_the_treasurer_seat_and_role(secretary, answer, roles):
+@pytest.mark.parametrize(("answer", "carries"), [("office", False), ("keeps_books", True)])
+def test_one_typed_row_can_give_the_treasurer_seat_its_role(secretary, answer, carries):
     row = {
         "name": "Leyva, Jesús",
         "office": "Tesorero",
@@ -37,7 +38,8 @@ def test_one_typed_row_can_give_the_treasurer_seat_and_role(secretary, answer, r
     assert kept.getlist("name") == ["Leyva, Jesús", "", "", ""]
     preview = secretary.post("/move-in/offices", data=kept).location
     assert secretary.post(preview, data={"answered": "y", "row-2": answer, "document": "Acta"}).status_code == 303
-    assert [held.role for held in list_waiting()] == roles
+    assert [held.role for held in list_waiting()] == ["seat"]
+    assert [seat.carries_treasurer for seat in stored(Seat)] == [carries]
     assert secretary.post(f"{preview}/undo").status_code == 303
     assert list_waiting() == []
 

@@ -7,7 +7,7 @@ STEPS = {
     "banking": """aside close_account columns confirm delete_account directions discard discard_past
         edit_account move past_columns record_past return_payment split_account take_back undo undo_past""",
     "bodies": """abolish_seat agree_to_correction confirm_seat correct_seat delete delete_seat edit edit_seat limit
-        notice refuse_correction""",
+        notice refuse_correction set_treasurer treasurers_seat""",
     "budgets": "assign_cost check_income draft_sums end_order held remove_limit",
     "bylaws": "check correct_name preview retire set_up",
     "cluster": "delete_department edit edit_department end_department extras logo remove_holiday",

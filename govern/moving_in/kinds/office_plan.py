@@ -44,7 +44,7 @@ from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.tables.headings import key_of
 
 KEEPS_BOOKS = "keeps_books"
-"""Among the answers about a row: its holder gets the role of treasurer beside the seat."""
+"""A column, and an answer about a row: its new seat carries the role of treasurer."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -137,12 +137,13 @@ def _find_officer(row: Row) -> str | None:
     return find_meaning(row["office"], "officers")
 
 
-def _offer_books(proposal: Proposal, row: Row) -> Proposal:
-    """Add the answer that gives the role too. It is never preselected, because a title alone gives no rights."""
+def _offer_books(proposal: Proposal, seat: PlannedSeat) -> Proposal:
+    """Add the answer that lets the seat carry the role. A title alone gives no rights, so it does not preselect it."""
     seat_only = proposal.answers[proposal.chosen]
     words = _("%(seat)s, and the role of treasurer", seat=seat_only.words)
-    answers = {**proposal.answers, KEEPS_BOOKS: Answer(words, {**seat_only.cells, KEEPS_BOOKS: "yes"})}
-    return replace(proposal, answers=answers, chosen=KEEPS_BOOKS if row.values.get(KEEPS_BOOKS) else proposal.chosen)
+    answers = {key: Answer(each.words, {**each.cells, KEEPS_BOOKS: "no"}) for key, each in proposal.answers.items()}
+    answers[KEEPS_BOOKS] = Answer(words, {**seat_only.cells, KEEPS_BOOKS: "yes"})
+    return replace(proposal, answers=answers, chosen=KEEPS_BOOKS if seat.carries_treasurer else proposal.chosen)
 
 
 class _Planner:
@@ -183,7 +184,9 @@ class _Planner:
         self.bodies += bodies.values()
         seats = {}
         for seat in db.session.scalars(select(Seat).order_by(Seat.position)):
-            seats[seat.id] = PlannedSeat(seat.position, seat.label, seat.facts, seat.member_id, seat.id)
+            seats[seat.id] = PlannedSeat(
+                seat.position, seat.label, seat.facts, seat.member_id, seat.id, carries_treasurer=seat.carries_treasurer
+            )
             bodies[seat.body_id].seats.append(seats[seat.id])
         for term in list_offices():
             tenure = self._tenure(term.user.name, term.user, term.first, term.ends, stays=term.last is None)
@@ -303,17 +306,17 @@ class _Planner:
         if body not in self.bodies:
             self.bodies.append(body)
         is_new = seat not in body.seats
-        offers_books = is_new and self._may_keep_books(office)
+        if is_new:
+            seat.carries_treasurer = bool(read_answer(row, KEEPS_BOOKS))
+        offers_books = is_new and (seat.carries_treasurer or self._may_keep_books(office))
         if is_new:
             body.seats.append(seat)
             proposal = propose_seat(row, seat)
-            self.plan.proposals.append(_offer_books(proposal, row) if offers_books else proposal)
+            self.plan.proposals.append(_offer_books(proposal, seat) if offers_books else proposal)
         self._note_handover(body, seat, tenure)
         seat.tenures.append(tenure)
         role = Role.CHAIR if seat.facts.is_chair else Role.SEAT
         self._add(replace(office, role=role, body=body, seat=seat), offers_books=offers_books)
-        if offers_books and row.values.get(KEEPS_BOOKS):
-            self._plan_officer(replace(office, stays=False))
 
     def _may_keep_books(self, office: Office) -> bool:
         """Tell whether a seat's row names today's treasurer, who has no row for that role."""
@@ -376,19 +379,29 @@ class _Planner:
             # The page of the body says that holders stay, so the exception has to be said.
             if office.body.stays and office.last and not office.stays and not self.has_ended(row):
                 remarks.append(_("leaves on the last day, unless “Stays until replaced” says yes"))
-            has_second_row = key_of(row["name"]) in self.without_body
             if offers_books:
-                remarks.append(_("choose below whether they also get the role of treasurer"))
-            elif _find_officer(row) and not self.has_ended(row) and not has_second_row:
-                remarks.append(
-                    _(
-                        "sits in the body only: to let them read the books, add a second row with the same office "
-                        "and no body"
-                    )
-                )
+                remarks.append(_("choose below whether the seat carries the role of treasurer"))
+            elif not self.has_ended(row):
+                remarks += self._describe_books(row, office.seat)
         else:
             remarks.append(ROLE_NAMES[office.role])
         self.plan.add(row, office, " · ".join(map(str, remarks)), **shown)
+
+    def _describe_books(self, row: Row, seat: PlannedSeat) -> list[str]:
+        """Say that the holder will read the books, or how they could where the row suggests that they should."""
+        if seat.carries_treasurer:
+            return [_("with the role of treasurer")]
+        if key_of(row["name"]) in self.without_body:
+            return []
+        officer = _find_officer(row)
+        if officer == Role.TREASURER or read_answer(row, KEEPS_BOOKS):
+            return [_("sits in the body only: you can give the seat the role of treasurer on its page")]
+        if officer:
+            how = _(
+                "sits in the body only: to let them read the books, add a second row with the same office and no body"
+            )
+            return [how]
+        return []
 
 
 def _counts_for(seat: PlannedSeat, holder: Tenure | None) -> frozenset[int]:

@@ -17,7 +17,7 @@ from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.moving_in.forms import ImportForm
-from govern.moving_in.kinds.office_plan import Office, list_offices, plan_offices
+from govern.moving_in.kinds.office_plan import KEEPS_BOOKS, Office, list_offices, plan_offices
 from govern.moving_in.models import TableImport
 from govern.moving_in.queries import list_imported
 from govern.moving_in.rules.rows import Column, Holds
@@ -79,6 +79,7 @@ COLUMNS = (
         hint=_("For example, the treasurer. An election to ordinary seats does not fill it."),
         rare=True,
     ),
+    Column(KEEPS_BOOKS, _("Carries the role of treasurer"), rare=True),
 )
 
 
@@ -151,6 +152,7 @@ def _store_seat(actor: Actor, planned: PlannedBody, seat: PlannedSeat) -> int:
         votes=seat.facts.votes,
         is_chair=seat.facts.is_chair,
         is_office=seat.facts.kind is SeatKind.OFFICE,
+        carries_treasurer=seat.carries_treasurer,
     )
     return stored.id
 
@@ -240,6 +242,7 @@ def list_office_rows(actor: Actor) -> Iterator[Cells]:
                 "position": seat.position,
                 "chair": _("Yes") if seat.is_chair else _("No"),
                 "other_office": _("Yes") if seat.kind is SeatKind.OFFICE else _("No"),
+                KEEPS_BOOKS: _("Yes") if seat.carries_treasurer else _("No"),
                 "votes": _("Yes") if seat.votes else _("No"),
                 "member": get_member(seat.member_id).code if seat.member_id else "",
                 "body_kind": seat.body.kind.value,

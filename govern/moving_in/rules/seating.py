@@ -55,6 +55,7 @@ class PlannedSeat:
     member_id: int | None = None
     id: int | None = None
     tenures: list[Tenure] = field(default_factory=list)
+    carries_treasurer: bool = False
 
     def find_holder(self, tenure: Tenure) -> Tenure | None:
         return next((other for other in self.tenures if other.overlaps(tenure)), None)

@@ -16,7 +16,7 @@ from govern.overview.routes.handover import acting_in
 from govern.pending import PendingItem
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.acting import list_acting_as
-from govern.people.accounts.queries.signed_in import capacity_of
+from govern.people.accounts.queries.signed_in import OFFICE_KEY, capacity_of, find_actor
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.models import SummaryReader
@@ -47,6 +47,9 @@ def _roles_of(user: User) -> list[Actor]:
         # Several appointments can give one capacity, such as delegate and dues contact of the same member.
         so_far = by_capacity.get(key) or acting_in(appointment, person)
         by_capacity[key] = replace(so_far, roles=so_far.roles | {appointment.role})
+    # The role of treasurer may come with a seat, and then has no appointment of its own.
+    if office := find_actor(user.id, OFFICE_KEY):
+        by_capacity[OFFICE_KEY] = office
     return list(by_capacity.values())
 
 

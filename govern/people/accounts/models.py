@@ -65,6 +65,7 @@ class Appointment(Model):
     ``role``: for a seat, always the one that the seat gives (``Seat.role``), unless the seat is still unchecked.
     ``relieves_id``: the appointment of the last secretary or administrator, which lasts until this one can act.
     ``inherits``: JSON of what she then gives up too: the ``keys`` of belongings, and whether her account ``closes``.
+    ``seatless``: the secretariat has said that no seat carries the role of this treasurer.
     """
 
     __tablename__ = "appointment"
@@ -99,6 +100,7 @@ class Appointment(Model):
     ending: Mapped[Ending | None] = mapped_column(choice_type(Ending))
     relieves_id: Mapped[int | None]
     inherits: Mapped[str] = mapped_column(default="", server_default="")
+    seatless: Mapped[bool] = mapped_column(default=False, server_default=false())
     document: Mapped[str] = mapped_column(default="")
     awaits: Mapped[Awaits | None] = mapped_column(choice_type(Awaits))
     recorded_at: Mapped[datetime] = mapped_column(Instant)

@@ -24,7 +24,15 @@ def tell_chair(actor: Actor, seat: Seat, what: str) -> None:
     facts = [Fact(_("Kind"), seat.facts.words, wraps=True)]
     if seat.member_id is not None:
         facts.append(Fact(_("Belongs to"), get_member(seat.member_id).name, wraps=True))
+    if seat.carries_treasurer:
+        facts.append(Fact(_("Carries the role of treasurer"), _("Yes")))
     _send(actor, list_chairs(seat.body_id), seat, what, facts)
+
+
+def tell_of_treasurer(actor: Actor, seat: Seat) -> None:
+    """Email the body and the secretariat that a seat carries the role of treasurer, or no longer does."""
+    carries = Fact(_("Carries the role of treasurer"), _("Yes") if seat.carries_treasurer else _("No"))
+    _send(actor, _list_readers(seat), seat, _("Seat changed"), [_held_by(seat), carries])
 
 
 def _list_readers(seat: Seat) -> list[User]:
@@ -35,11 +43,16 @@ def _list_readers(seat: Seat) -> list[User]:
     return [*invited, *list_holders({Role.SECRETARIAT}, today)]
 
 
-def compare_facts(seat: Seat, new: SeatFacts, first_day: date) -> list[Fact]:
-    """Describe a correction before it is stored. The holder's name tells seats with one name apart."""
+def _held_by(seat: Seat) -> Fact:
+    """Name the holder, which tells seats with one name apart."""
     holders = dict.fromkeys(user.name for _appointment, user in list_seat_holders([seat.id], today_here()))
+    return Fact(_("Held by"), ", ".join(holders) or _("Vacant"), wraps=True)
+
+
+def compare_facts(seat: Seat, new: SeatFacts, first_day: date) -> list[Fact]:
+    """Describe a correction before it is stored."""
     return [
-        Fact(_("Held by"), ", ".join(holders) or _("Vacant"), wraps=True),
+        _held_by(seat),
         Fact(_("Before"), facts_on(seat, first_day).words, wraps=True),
         Fact(_("After"), new.words, wraps=True),
         Fact(_("First day"), first_day),

@@ -46,6 +46,7 @@ class Seat(Model):
 
     Its columns say what it is now; ``queries.list_seats_on`` says what it is on another day.
     ``unchecked``: nobody has said yet what kind of seat it is, because it comes from an earlier release.
+    ``carries_treasurer``: its holder is treasurer, without an appointment to that role.
     """
 
     __tablename__ = "seat"
@@ -62,6 +63,7 @@ class Seat(Model):
     is_office: Mapped[bool] = mapped_column(default=False, server_default=false())
     abolished: Mapped[bool] = mapped_column(default=False, server_default=false())
     unchecked: Mapped[bool] = mapped_column(default=False, server_default=false())
+    carries_treasurer: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     body: Mapped[Body] = relationship(viewonly=True)
 

@@ -1,4 +1,4 @@
-"""To-do items about bodies: a vacant seat, a term of office that ends, and a seat that may be stored wrongly."""
+"""To-do items about bodies: a vacant seat, a term that ends, a doubtful seat, and a treasurer without a seat."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -7,7 +7,7 @@ from typing import Any
 from sqlalchemy import Row, Select, and_, bindparam, exists, func, or_, select
 
 from govern.database.statements import build_once, fetch_rows
-from govern.kernel.actor import Actor
+from govern.kernel.actor import Actor, Role
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
@@ -15,7 +15,7 @@ from govern.pending import PendingItem, PendingKind, RareItems, Timing
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.validity import agreed_on, has_left, in_office_on, stands_on
 from govern.people.bodies.models import Body, Seat
-from govern.people.bodies.queries import LAST_DAY_OF_TERM, list_seat_doubts, term_is_ending
+from govern.people.bodies.queries import LAST_DAY_OF_TERM, list_appointed_treasurers, list_seat_doubts, term_is_ending
 from govern.people.bodies.rules import RENEWABLE_FOR, describe_term_end
 
 VACANCY = PendingKind(
@@ -32,6 +32,7 @@ UNCHECKED_SEAT = PendingKind(
     action=_("Answer"),
     headline_for_many=lambda num: ngettext("%(num)s seat to check", "%(num)s seats to check", num),
 )
+TREASURERS_SEAT = PendingKind(name="treasurers_seat", menu_entry="bodies", icon="landmark", action=_("Answer"))
 TERM_ENDS = PendingKind(
     name="term",
     menu_entry="bodies",
@@ -126,3 +127,19 @@ def _unchecked_seats(_actor: Actor, today: date) -> Iterator[PendingItem]:
 
 
 UNCHECKED_SEATS = RareItems(lambda actor: actor.is_staff, exists().where(Seat.unchecked), _unchecked_seats)
+
+
+def _treasurers_to_ask(_actor: Actor, today: date) -> Iterator[PendingItem]:
+    for appointment in list_appointed_treasurers(today):
+        if not appointment.seatless:
+            headline = _("Which seat makes %(name)s treasurer?", name=appointment.user.name)
+            yield PendingItem(
+                TREASURERS_SEAT, headline, link_to("bodies.treasurers_seat", appointment_id=appointment.id)
+            )
+
+
+_IS_UNASKED = and_(Appointment.role == Role.TREASURER, ~Appointment.seatless, Appointment.ended_at.is_(None))
+# While there are no seats, "none" would be the only answer, and would be wrong as soon as the board is entered.
+TREASURERS_TO_ASK = RareItems(
+    lambda actor: actor.is_staff, and_(exists().where(_IS_UNASKED), exists().where(~Seat.abolished)), _treasurers_to_ask
+)

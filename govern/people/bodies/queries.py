@@ -11,13 +11,14 @@ from sqlalchemy.orm import aliased, joinedload
 from govern.database import fetch, start_of_day_here
 from govern.extensions import db
 from govern.kernel.actor import Role
+from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.acting import sitting
 from govern.people.accounts.queries.people import list_seat_holders
 from govern.people.accounts.queries.validity import in_office_on, is_term, last_instant_of, lost_by, stands_on
 from govern.people.accounts.rules.names import seat_label
-from govern.people.bodies.models import Body, Seat, SeatRequest, SeatVersion
+from govern.people.bodies.models import IS_BOARD, Body, Seat, SeatRequest, SeatVersion
 from govern.people.bodies.rules import ABOLISHED_SEAT, RENEWABLE_FOR, SOON, BodyKind, SeatFacts, SeatKind, propose_facts
 from govern.people.members.models import Member
 from govern.services.cluster.queries import today_here
@@ -259,3 +260,32 @@ def _doubt_holders(seat: Seat, appointments: Sequence[Appointment], day: date) -
     if len(names) > 1:
         sentences.append(_("%(names)s hold this seat at the same time.", names=list(names.values())))
     return sentences
+
+
+def get_treasurers_appointment(appointment_id: int) -> Appointment:
+    appointment = fetch(Appointment, appointment_id)
+    if appointment.role is not Role.TREASURER:
+        raise NotFoundError
+    return appointment
+
+
+def list_appointed_treasurers(day: date) -> Sequence[Appointment]:
+    """Return the appointments to the role of treasurer itself that have not ended by ``day``, accepted or not."""
+    statement = select(Appointment).where(Appointment.role == Role.TREASURER, stands_on(day))
+    return db.session.scalars(statement.order_by(Appointment.id)).all()
+
+
+def list_seats_for_treasurer(user_id: int, day: date) -> dict[Seat, list[User]]:
+    """Return, with their holders, the seats that may carry a person's role as treasurer; their own come first.
+
+    Those are the seats that they have ever had, a board's other offices, and any that carries the role already.
+    """
+    own = select(Appointment.seat_id).where(Appointment.user_id == user_id, is_term())
+    is_board_office = and_(Seat.is_office, Seat.body_id.in_(select(Body.id).where(IS_BOARD)))
+    is_likely = or_(Seat.id.in_(own), is_board_office, Seat.carries_treasurer)
+    seats = list(list_seats_on(is_likely, day))
+    holders: dict[int | None, dict[int, User]] = defaultdict(dict)
+    for appointment, user in list_seat_holders([seat.id for seat in seats], day):
+        holders[appointment.seat_id][user.id] = user
+    seats.sort(key=lambda seat: user_id not in holders[seat.id])
+    return {seat: list(holders[seat.id].values()) for seat in seats}

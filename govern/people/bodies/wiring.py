@@ -10,7 +10,7 @@ from govern.people.bodies.actions.corrections import APPLY_JOB, apply_version
 from govern.people.bodies.actions.seats import check_sitter
 from govern.people.bodies.actions.terms import warn_of_term_ends
 from govern.people.bodies.holdings import list_holdings
-from govern.people.bodies.pending import UNCHECKED_SEATS, list_pending_items
+from govern.people.bodies.pending import TREASURERS_TO_ASK, UNCHECKED_SEATS, list_pending_items
 from govern.people.bodies.routes.blueprint import bp
 from govern.people.bodies.routes.questions import ask_about_seat
 from govern.people.bodies.second_person import SEAT_FACTS
@@ -23,7 +23,7 @@ def register(app: Flask) -> None:
     seat_term.fill(app, check_sitter)
     pending_items.connect(app, list_pending_items)
     member_holdings.connect(app, list_holdings)
-    rare_items.fill(app, {"unchecked_seat": UNCHECKED_SEATS})
+    rare_items.fill(app, {"unchecked_seat": UNCHECKED_SEATS, "treasurers_seat": TREASURERS_TO_ASK})
     jobs.fill(app, {APPLY_JOB: apply_version})
     daily_jobs.fill(app, {"bodies.warn_of_term_ends": warn_of_term_ends})
     add_request_kinds(app, SEAT_FACTS)

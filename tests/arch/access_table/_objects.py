@@ -145,6 +145,7 @@ def make_objects():
         "proxy": _proxy(delegate, running.id, nth=0),
         "carried_proxy": _proxy(delegate, running.id, nth=1, accepted_at=clock.now()),
         "term": db.session.scalar(select(Appointment).filter_by(kind="seat").order_by(Appointment.id)),
+        "treasurer": db.session.scalar(select(Appointment).filter_by(role="treasurer")),
         "running_vote": running,
         "asked_appointment": _asked(staff, delegate.member_id, day),
         "deputy": _deputy(delegate, clock.now().date() + timedelta(days=9)),

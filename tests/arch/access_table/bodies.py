@@ -27,6 +27,8 @@ TABLE = {
     "bodies.correct_seat": ("may_change_bodies", STAFF),
     "bodies.abolish_seat": ("may_change_bodies", STAFF),
     "bodies.confirm_seat": ("may_change_bodies", STAFF),
+    "bodies.set_treasurer": ("may_change_bodies", STAFF),
+    "bodies.treasurers_seat": ("may_change_bodies", STAFF, {"appointment_id": "@treasurer"}),
     "bodies.seat_request": ("may_change_bodies", STAFF),
     "bodies.agree_to_correction": ("may_change_bodies", STAFF),
     "bodies.refuse_correction": ("may_change_bodies", STAFF),

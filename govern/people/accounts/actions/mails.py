@@ -59,13 +59,25 @@ def appointment_text(held: Appointment) -> str:
     if held.seat_id and held.role is Role.CHAIR:
         # The seat is often just called "Chair", which does not say of what.
         label = db.session.get_one(Seat, held.seat_id).body.name
-    return with_role(label, held.role)
+    return with_role(label, held)
 
 
-def with_role(label: str, role: Role) -> str:
+def with_role(label: str, held: Appointment) -> str:
     """Put the role in brackets, unless the label is that very word."""
-    name = str(ROLE_NAMES[role])
+    name = _name_roles_of(held)
     return label if label.casefold() == name.casefold() else f"{label} ({name})"
+
+
+def _name_roles_of(held: Appointment) -> str:
+    carries_treasurer = held.seat_id is not None and db.session.get_one(Seat, held.seat_id).carries_treasurer
+    return name_roles(held.role, carries_treasurer=carries_treasurer)
+
+
+def name_roles(role: Role, *, carries_treasurer: bool) -> str:
+    """Name the role of an appointment, and the one that its seat carries."""
+    if carries_treasurer:
+        return str(_("%(role)s and treasurer", role=ROLE_NAMES[role]))
+    return str(ROLE_NAMES[role])
 
 
 def span(held: Appointment) -> str:
@@ -137,7 +149,7 @@ def invitation(actor: Actor, user: User, held: Appointment, token: str, more: Se
                 "%(inviter)s has invited you to take part in %(cluster)s as %(role)s (%(target)s).",
                 inviter=actor.name,
                 cluster=cluster.name,
-                role=ROLE_NAMES[held.role],
+                role=_name_roles_of(held),
                 target=", ".join(filter(None, [label, span(held)])),
             ),
             button=(_("Accept the invitation"), config.address(f"/invitations/{token}")),
@@ -158,9 +170,7 @@ def _list_also_covered(user: User, held: Appointment) -> list[Part]:
     for other in list_invitations_of(user.id):
         if other.id != held.id:
             target = ", ".join(filter(None, [get_appointment_label(other), span(other)]))
-            parts.append(
-                _("You are also invited as %(role)s (%(target)s).", role=ROLE_NAMES[other.role], target=target)
-            )
+            parts.append(_("You are also invited as %(role)s (%(target)s).", role=_name_roles_of(other), target=target))
             parts.extend(list_ballots(user, other))
     return parts
 
@@ -185,11 +195,11 @@ def new_capacity(actor: Actor, user: User, held: Appointment, label: str) -> Non
         queue_mail(
             key=f"accept:{held.id}:{user.id}",
             to=user.email,
-            subject=_("Do you accept the role of %(role)s (%(target)s)?", role=ROLE_NAMES[held.role], target=label),
+            subject=_("Do you accept the role of %(role)s (%(target)s)?", role=_name_roles_of(held), target=label),
             text=_(
                 "%(inviter)s has appointed you as %(role)s (%(target)s). You can act once you have accepted.",
                 inviter=actor.name,
-                role=ROLE_NAMES[held.role],
+                role=_name_roles_of(held),
                 target=", ".join(filter(None, [label, span(held)])),
             ),
             button=(_("Accept or decline"), config.address(f"/appointments/{held.id}")),
@@ -245,7 +255,7 @@ def invitation_reminder(user: User, held: Appointment, token: str) -> None:
             small = ""
         facts = [
             Fact(_("Acts for"), get_appointment_label(held), wraps=True),
-            Fact(_("Role"), Writer(get_locale()).capitalize(ROLE_NAMES[held.role]), wraps=True),
+            Fact(_("Role"), Writer(get_locale()).capitalize(_name_roles_of(held)), wraps=True),
             Fact(_("First day"), held.valid_from),
             Fact(_("Last day"), held.valid_to),
         ]
@@ -279,7 +289,7 @@ def appointed(  # noqa: PLR0913 - one keyword for each thing that the email may 
     occasion = int(clock.now().timestamp())
     key = f"appointed:{appointment.id}:{occasion}" if again else f"appointed:{appointment.id}"
     with written_for(user) as cluster:
-        label = with_role(label, appointment.role)
+        label = with_role(label, appointment)
         day = shown(appointment.valid_from)
         if appointment.seat_id:
             subject = _("Your appointment from %(day)s: %(label)s", day=day, label=label)

@@ -8,10 +8,10 @@ from typing import NamedTuple
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.kernel.actor import Actor, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.signed_in import capacity_of, members_of
-from govern.people.accounts.queries.validity import has_left, stands_on, valid_on
+from govern.people.accounts.queries.signed_in import OFFICE_KEY, capacity_of, members_of
+from govern.people.accounts.queries.validity import gives_role, has_left, is_treasurer_by_seat, stands_on, valid_on
 from govern.people.bodies.models import IS_BOARD, Body, Seat
 from govern.second_person import STAND_IN_ROLES, OpenRequest, RequestKind
 from govern.services.cluster.queries import today_here
@@ -75,16 +75,22 @@ class Answerers:
 
 
 def _list_in_roles(roles: Collection[Role]) -> list[Answerer]:
+    today = today_here()
     statement = (
-        select(User, Appointment, Seat.body_id, IS_BOARD)
+        select(User, Appointment, Seat.body_id, IS_BOARD, is_treasurer_by_seat(today))
         .join_from(Appointment, Appointment.user)
         .outerjoin(Seat, Seat.id == Appointment.seat_id)
         .outerjoin(Body, Body.id == Seat.body_id)
-        .where(Appointment.role.in_(roles), valid_on(today_here()), User.active)
+        .where(gives_role(roles, today), User.active)
         .order_by(Appointment.id)
     )
     found = []
-    for user, appointment, body_id, is_board in db.session.execute(statement):
+    for user, appointment, body_id, is_board, is_treasurer in db.session.execute(statement):
+        if is_treasurer and Role.TREASURER in roles:
+            office = Actor(user.id, user.name, Capacity.OFFICE, OFFICE_KEY, roles=frozenset({Role.TREASURER}))
+            found.append(Answerer(user, office, oversees=False))
+        if appointment.role not in roles:
+            continue
         held = frozenset({appointment.role})
         role = Actor(user.id, user.name, appointment.kind, capacity_of(appointment), roles=held, body_id=body_id)
         chairs_board = role.has(Role.CHAIR) and bool(is_board)
@@ -114,7 +120,7 @@ def list_members_of_answerers(kind: RequestKind) -> dict[int, frozenset[int]]:
     """Return by user, for everybody who could answer this kind today, the members that they act for in any role."""
     today = today_here()
     answerers = select(Appointment.user_id).join(Appointment.user)
-    answerers = answerers.where(Appointment.role.in_(kind.roles), valid_on(today), User.active)
+    answerers = answerers.where(gives_role(kind.roles, today), User.active)
     statement = (
         select(
             Appointment.user_id,

@@ -27,7 +27,7 @@ from govern.extensions import db
 from govern.kernel.actor import STAFF_ROLES, Actor, Capacity, Role
 from govern.kernel.texts import fold
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.validity import has_left, in_office_on, stands_on, valid_on
+from govern.people.accounts.queries.validity import gives_role, has_left, in_office_on, stands_on, valid_on
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.bodies.models import Body, Seat
 from govern.people.members.models import Member
@@ -105,7 +105,7 @@ def list_chairs(body_id: int) -> Sequence[User]:
 
 def list_holders(roles: Collection[Role], day: date, *, department_id: int | None = None) -> Sequence[User]:
     """Return by id the people who act in one of ``roles`` on ``day``, for one department if that is given."""
-    holds = select(Appointment.user_id).where(Appointment.role.in_(roles), valid_on(day))
+    holds = select(Appointment.user_id).where(gives_role(roles, day))
     if department_id is not None:
         holds = holds.where(Appointment.department_id == department_id)
     return db.session.scalars(select(User).where(User.id.in_(holds), User.active.is_(True)).order_by(User.id)).all()
@@ -158,14 +158,14 @@ def join_targets(statement: Select[*tuple[Any, ...]]) -> Select[*tuple[Any, ...]
 
 
 def people_statement(actor: Actor, day: date, *, words: str = "", awaited: bool = False) -> Select[*tuple[Any, ...]]:
-    """Select, unordered, rows (id, appointment, person, label) of the appointments that the actor looks after on
-    ``day``.
+    """Select, unordered, rows (id, appointment, person, label, carries_treasurer) of the appointments that the actor
+    looks after on ``day``.
 
     The secretariat sees everybody, a member's administrator the people of that member. ``words`` narrows by name.
     With ``awaited``, appointments that are not yet agreed to or begin later are included.
     """
     statement = join_targets(
-        select(Appointment.id, Appointment, User, target_label().label("label"))
+        select(Appointment.id, Appointment, User, target_label().label("label"), Seat.carries_treasurer)
         .select_from(Appointment)
         .join(Appointment.user)
     ).where(stands_on(day) if awaited else valid_on(day))

@@ -15,7 +15,7 @@ from govern.kernel.catalogues import catalogue
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import Appointment, SignInSession, User
-from govern.people.accounts.queries.validity import has_left, seat_fell_vacant
+from govern.people.accounts.queries.validity import has_left, is_treasurer_by_seat, seat_fell_vacant
 from govern.people.accounts.rules.appointments import capacity_key
 from govern.people.accounts.rules.sign_in import is_by_ballot_link
 from govern.people.bodies.models import Seat
@@ -31,6 +31,7 @@ USUAL_TITLES = {
     Role.OBSERVER: _("Observer"),
 }
 """How somebody signs whose office was given no title."""
+OFFICE_KEY = capacity_key(Capacity.OFFICE, None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,7 +45,7 @@ class HeldCapacity:
     kind: Capacity
     label: str
     roles: frozenset[Role]
-    current: bool
+    current: bool = False
     member_id: int | None = None
     seat_id: int | None = None
     body_id: int | None = None
@@ -206,6 +207,7 @@ def _select_appointments(users: FromClause) -> Select[*tuple[Any, ...]]:
             Seat.member_id.label("seat_member_id"),
             has_left(appointment.member_id, day).label("member_left"),
             and_(appointment.seat_id.is_not(None), seat_fell_vacant(day, appointment)).label("vacated"),
+            is_treasurer_by_seat(day).label("is_treasurer"),
             Department.name.label("department_name"),
             *CLUSTER_COLUMNS,
         )
@@ -248,32 +250,38 @@ def _capacities(rows: Sequence[Row[*tuple[Any, ...]]], *wanted: str) -> list[Hel
     groups: dict[str, list[Row[*tuple[Any, ...]]]] = {}
     for row in rows:
         groups.setdefault(capacity_of(row), []).append(row)
-    by_itself = sorted(groups, key=lambda key: _place(groups[key][0]))
-    current = next((key for key in (*wanted, *by_itself) if key in groups), "")
-    return [_capacity(key, group, current=key == current) for key, group in groups.items()]
+    held = {key: _capacity(key, group) for key, group in groups.items()}
+    if seat := next((row for row in rows if row.is_treasurer), None):
+        # The role is not added to the seat's own capacity: nobody carries a right from one chair into another.
+        title = _usual_title(Role.TREASURER, seat.cluster_locale)
+        office = held.get(OFFICE_KEY) or HeldCapacity(OFFICE_KEY, Capacity.OFFICE, title, frozenset())
+        held[OFFICE_KEY] = replace(office, roles=office.roles | {Role.TREASURER})
+    by_itself = sorted(held, key=lambda key: _place(held[key]))
+    if current := next((key for key in (*wanted, *by_itself) if key in held), ""):
+        held[current] = replace(held[current], current=True)
+    return list(held.values())
 
 
-def _place(row: Row[*tuple[Any, ...]]) -> int:
+def _place(capacity: HeldCapacity) -> int:
     """Rank a capacity for the default choice, the lowest first."""
-    if row.member_left:
+    if capacity.left_id is not None:
         return 2
     # An office that reads everything is never the default for somebody who also acts for a member, seat or department.
-    if row.kind in {Capacity.STAFF, Capacity.OFFICE}:
+    if capacity.kind in {Capacity.STAFF, Capacity.OFFICE}:
         return 1
     return 0
 
 
-def _capacity(key: str, group: Sequence[Row[*tuple[Any, ...]]], *, current: bool) -> HeldCapacity:
+def _capacity(key: str, group: Sequence[Row[*tuple[Any, ...]]]) -> HeldCapacity:
     # A founder is administrator first, but signs minutes and tasks for the secretariat.
     first = next((row for row in group if row.role is Role.SECRETARIAT), group[0])
     if first.member_left:
-        return HeldCapacity(key, Capacity.NONE, _label(first), frozenset(), current, left_id=first.member_id)
+        return HeldCapacity(key, Capacity.NONE, _label(first), frozenset(), left_id=first.member_id)
     return HeldCapacity(
         key=key,
         kind=first.kind,
         label=_label(first),
         roles=frozenset(row.role for row in group),
-        current=current,
         member_id=first.member_id,
         seat_id=first.seat_id,
         body_id=first.body_id,
@@ -296,5 +304,9 @@ def _label(row: Row[*tuple[Any, ...]]) -> str:
         return str(name)
     if row.role not in USUAL_TITLES:
         return str(row.role)
+    return _usual_title(row.role, row.cluster_locale)
+
+
+def _usual_title(role: Role, cluster_locale: str) -> str:
     # In the cluster's language, like a typed title: it goes on record, and into emails to others.
-    return catalogue(row.cluster_locale).gettext(USUAL_TITLES[row.role].one)
+    return catalogue(cluster_locale).gettext(USUAL_TITLES[role].one)

@@ -1,5 +1,6 @@
 """When an appointment counts and when it gives its rights, as SQL conditions. Both end when its member leaves."""
 
+from collections.abc import Collection
 from datetime import date, datetime, timedelta
 from functools import lru_cache
 from typing import Any
@@ -85,6 +86,26 @@ def lost_by(day: date, appointment: Any = Appointment) -> ColumnElement[bool]:
 def valid_on(day: date, appointment: Any = Appointment) -> ColumnElement[bool]:
     """Condition: the appointment gives its rights on ``day``. Those of a member, and its seats, end when it leaves."""
     return and_(agreed_on(day, appointment), ~lost_by(day, appointment))
+
+
+_CARRYING = Seat.__table__.alias()
+
+
+def is_treasurer_by_seat(day: Any) -> ColumnElement[bool]:
+    """Condition: the appointment is to a seat that carries the role of treasurer. Ask besides whether it is valid.
+
+    The role is derived here and stored with no person, so nothing that changes a seat's holder or dates can miss it.
+    """
+    carrying = select(_CARRYING.c.id).where(_CARRYING.c.carries_treasurer, ~_CARRYING.c.abolished)
+    return and_(Appointment.seat_id.is_not(None), Appointment.seat_id.in_(carrying), ~_has_given_way(day, Appointment))
+
+
+def gives_role(roles: Collection[Role], day: date) -> ColumnElement[bool]:
+    """Condition: the appointment gives one of ``roles`` on ``day``, by itself or through its seat."""
+    has_role: ColumnElement[bool] = Appointment.role.in_(roles)
+    if Role.TREASURER in roles:
+        has_role = or_(has_role, is_treasurer_by_seat(day))
+    return and_(has_role, valid_on(day))
 
 
 def is_registered(appointment: Any = Appointment) -> ColumnElement[bool]:

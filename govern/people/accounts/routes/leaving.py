@@ -195,7 +195,7 @@ def _leaving_page(person: Person, form: LeavingForm) -> Response:
     labels = dict(person.ended_by(actor()))
     offices = group_by_office(labels)
     belongings = list_belongings(actor(), person.user)
-    form.ends.choices = [(first.id, with_role(labels[first], first.role)) for first, *_renewals in offices]
+    form.ends.choices = [(first.id, with_role(labels[first], first)) for first, *_renewals in offices]
     form.passes.offer({belonging.key: belonging.label for belonging in belongings})
     may_sign_out = may_sign_out_person(actor(), person)
     return page(

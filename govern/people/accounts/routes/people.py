@@ -12,7 +12,7 @@ from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.actions.consent import AWAITED, describe_outcome
 from govern.people.accounts.actions.leaving import change_seats, see_off, take_over
-from govern.people.accounts.actions.mails import ROLE_NAMES
+from govern.people.accounts.actions.mails import ROLE_NAMES, name_roles
 from govern.people.accounts.actions.people import check_is_chairs_seat, invite
 from govern.people.accounts.actions.succession import Vacancy, find_move, find_vacancy, list_other_seats
 from govern.people.accounts.forms import InvitationForm, knows_whose
@@ -238,7 +238,7 @@ def export() -> Response:
         [
             row.User.name,
             row.User.email,
-            str(ROLE_NAMES[row.Appointment.role]),
+            name_roles(row.Appointment.role, carries_treasurer=row.carries_treasurer),
             row.label or "",
             row.Appointment.valid_from,
             row.Appointment.valid_to or "",

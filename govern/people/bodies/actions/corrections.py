@@ -88,7 +88,7 @@ def refuse_correction(actor: Actor, seat: Seat, *, seen: str) -> None:
 def confirm_seat(actor: Actor, seat: Seat) -> None:
     """Record that an unchecked seat is right as it is stored, and give its holder the role that goes with it."""
     _lock(seat)
-    _check_one_holder(seat)
+    check_one_holder(seat)
     seat.unchecked = False
     record(actor, "seat.checked", "seat", seat.id)
     if changed := _give_roles(actor, seat):
@@ -115,7 +115,7 @@ def _get_waiting(seat: Seat, seen: str) -> SeatRequest:
 def _check(seat: Seat, facts: SeatFacts, first_day: date) -> None:
     if first_day.year not in YEARS:
         raise InputError(_("Check the year."))
-    _check_one_holder(seat)
+    check_one_holder(seat)
     if facts.abolished:
         _check_vacant(seat, first_day)
     else:
@@ -127,7 +127,7 @@ def _check(seat: Seat, facts: SeatFacts, first_day: date) -> None:
         raise InputError(_("This would change nothing."))
 
 
-def _check_one_holder(seat: Seat) -> None:
+def check_one_holder(seat: Seat) -> None:
     holder_ids = {user.id for _appointment, user in list_seat_holders([seat.id], today_here())}
     if len(holder_ids) > 1:
         raise RuleBrokenError(_("More than one person holds this seat. First record who has left it."))

@@ -82,6 +82,7 @@ def add_seat(  # noqa: PLR0913 - the fields of a seat
     votes: bool = True,
     is_chair: bool = False,
     is_office: bool = False,
+    carries_treasurer: bool = False,
 ) -> Seat:
     """Add a seat to ``body``; RuleBrokenError for the assembly or a second chair, InputError for a taken position."""
     seats = queries.list_seats(body.id)
@@ -108,6 +109,7 @@ def add_seat(  # noqa: PLR0913 - the fields of a seat
         votes=votes,
         is_chair=is_chair,
         is_office=is_office,
+        carries_treasurer=carries_treasurer,
     )
     db.session.add(seat)
     db.session.flush()
@@ -121,6 +123,8 @@ def add_seat(  # noqa: PLR0913 - the fields of a seat
         "chair": is_chair,
         "kind": seat.kind,
     }
+    if carries_treasurer:
+        after["treasurer"] = True
     record(actor, "seat.added", "seat", seat.id, after=after)
     mails.tell_chair(actor, seat, _("Seat added"))
     return seat

@@ -42,6 +42,7 @@ def new_seat(body: Body) -> Response:
             votes=form.votes.data,
             is_chair=kind is SeatKind.CHAIR,
             is_office=kind is SeatKind.OFFICE,
+            carries_treasurer=form.carries_treasurer.data,
         )
         seat.unchecked = not form.kind.data
 
