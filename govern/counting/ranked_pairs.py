@@ -28,6 +28,7 @@ from govern.counting.result import CountResult, electable, named, one_seat
 from govern.kernel.messages import gettext as _
 
 MOST_WAYS = 5_000
+_BY_LOT = _("Equally strong duels would close a circle, so they are locked by the tie order.")
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,7 +84,7 @@ def count_ranked_pairs(ballots: Ballots, seats: int, strength: Strength = "winni
     steps: list[str] = []
     for _strength, level in groupby(ordered, key=lambda duel: duel.strength(strength)):
         equal = list(level)
-        ways = {after for before in ways for after in _lock_level(before, equal, ballots)}
+        ways = {after for before in ways for after in _lock_level(before, equal, ballots, steps)}
         if len(ways) > MOST_WAYS:
             raise _too_many(ballots)
         steps += [_say(duel, ways, ballots) for duel in equal]
@@ -107,7 +108,7 @@ def _too_many(ballots: Ballots) -> Exception:
     return refuse(ballots.file, "", "holds too many equal duels to try every order", "Give a tie order.")
 
 
-def _lock_level(state: _Locked, equal: Sequence[Duel], ballots: Ballots) -> set[_Locked]:
+def _lock_level(state: _Locked, equal: Sequence[Duel], ballots: Ballots, steps: list[str]) -> set[_Locked]:
     """Return every state that locking duels of one strength, in any order, can lead to.
 
     If the published tie order names everybody concerned, it gives the order, and there is one state.
@@ -127,6 +128,8 @@ def _lock_level(state: _Locked, equal: Sequence[Duel], ballots: Ballots) -> set[
         winner, loser = pair
         return order[winner], -order[loser]
 
+    if contested and _BY_LOT not in steps:
+        steps.append(_BY_LOT)
     return {state.lock_all(sorted(contested, key=by_tie_order))}
 
 

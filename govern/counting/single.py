@@ -231,6 +231,14 @@ def _seat_within(places: _Seats, limits: Limits, level: Sequence[int], ballots: 
         elif not rivals or tied.intersection(found.won):
             # Its organisation was full already, or the tie order gave the seat to a colleague.
             found.passed.append(option)
+            if rivals:
+                found.steps.append(
+                    _(
+                        "Tie between %(names)s, who cannot all sit for their organisation: it is settled by the tie "
+                        "order.",
+                        names=joined(ballots.names(sorted(tied))),
+                    )
+                )
     if found.passed:
         found.steps.append(tell_passed_over(ballots.names(found.passed)))
     return found

@@ -189,7 +189,11 @@ class _Count:
         A tie is decided by who had fewer at the latest earlier stage that differs, and then by the lot.
         """
         least = min(self.votes[option] for option in self.continuing)
-        tied = self._narrow([option for option in self.continuing if self.votes[option] == least], min)
+        lowest = [option for option in self.continuing if self.votes[option] == least]
+        tied = self._narrow(lowest, min)
+        if len(tied) < len(lowest):
+            names = joined(self.ballots.names(lowest))
+            self.lot.steps.append(_("Tie between %(names)s: the totals of an earlier stage decide.", names=names))
         # Whoever is on no ballot cannot be elected, so it goes first and needs no lot.
         if unwanted := set(tied) - self.able:
             return min(unwanted)

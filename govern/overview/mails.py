@@ -274,6 +274,7 @@ def _describe(user: User, result: Result, most_characters: int) -> tuple[Outcome
         details += [stated.headline, *stated.remarks, f"{NOT_COUNTED}."]
     elif winners := ", ".join(winners_of(count)):
         details.append(winners)
+    details += map(str, decision.tie_words)
     details += result.reach.sentences
     if stricter := stricter_words(result.vote):
         details.append(stricter)

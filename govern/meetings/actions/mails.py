@@ -185,9 +185,9 @@ def _list_decisions(lines: Sequence[ItemLine]) -> tuple[Listing, str]:
         if not result:
             # Any other outcome is that of an election.
             result = "; ".join(winners_of(loads(decision.result))) or _("vacant")
-        items.append(
-            Item(f"{decision.number} {decision.title}: {result}", note=ONLY_ADVICE if decision.advisory else "")
-        )
+        notes = [ONLY_ADVICE] if decision.advisory else []
+        note = " ".join(map(str, [*notes, *decision.tie_words]))
+        items.append(Item(f"{decision.number} {decision.title}: {result}", note=note))
     for line in lines:
         for decided in line.decided:
             if decided.decision is None:

@@ -45,6 +45,9 @@ def list_particulars(meeting: Meeting, votes: Sequence[Vote]) -> dict[str, dict[
             particulars[str(vote.id)]["documents"] = documents[vote.motion_id]
         if mover := get_motion(vote.motion_id).mover:
             particulars[str(vote.id)]["mover"] = mover
+        if vote.kind is VoteKind.OPTIONS:
+            # The minutes say how a tie was broken. Those that were sealed without this key keep their words.
+            particulars[str(vote.id)]["says_ties"] = True
         if vote.id in without_paper:
             particulars[str(vote.id)]["without_paper"] = without_paper[vote.id]
     return particulars

@@ -56,6 +56,11 @@ class Ballot:
     number: str | None = None
     decision_href: str | None = None
     remarks: Sequence[str] = ()
+    ties: Sequence[str] = ()
+
+    @property
+    def below_options(self) -> str:
+        return " ".join(map(str, [*self.ties, *self.remarks]))
 
     @property
     def further_quorums(self) -> str:
@@ -117,7 +122,7 @@ def ballot_in_words(line: VoteLine) -> Ballot:
     if vote.vote.kind is VoteKind.OPTIONS:
         if not had_quorum:
             return ballot
-        return replace(ballot, remarks=remarks(stored["count"], stored.get("ballots")))
+        return replace(ballot, remarks=remarks(stored["count"], stored.get("ballots")), ties=decision.tie_words)
 
     # The bar shows the first criterion of the rule, with the part of its base that did not vote.
     result = read_motion_result(vote.rule, stored)

@@ -1,6 +1,7 @@
 """What the templates of the minutes need, on their page and on paper."""
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from datetime import date, datetime
 from typing import Any
 
@@ -36,7 +37,7 @@ def describe_minutes(found: Minutes, describe_vote: Callable[[VoteLine], Ballot]
     handovers = {line: new_seats[place] for place, line in enumerate(found.attendance) if place in new_seats}
     ballots = {}
     for line in found.lines:
-        ballots[line.item.id] = [describe_vote(vote) for vote in list_minuted(meeting, line)]
+        ballots[line.item.id] = [_as_sealed(describe_vote(vote), facts) for vote in list_minuted(meeting, line)]
     return {
         "meeting": meeting,
         "facts": facts,
@@ -63,6 +64,12 @@ def describe_minutes(found: Minutes, describe_vote: Callable[[VoteLine], Ballot]
         # Corrections to a confidential item would give its words away.
         "asked": [row for row in found.corrections if not row.addendum and row.item_id not in closed],
     }
+
+
+def _as_sealed(ballot: Ballot, facts: Mapping[str, Any]) -> Ballot:
+    """Leave out how a tie was broken where the minutes were sealed without that."""
+    particulars = facts.get("votes", {}).get(str(ballot.line.vote.id), {})
+    return ballot if particulars.get("says_ties") else replace(ballot, ties=())
 
 
 def _describe_notice(meeting: Meeting, facts: Mapping[str, Any]) -> dict[str, Any]:

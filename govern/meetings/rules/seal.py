@@ -6,11 +6,13 @@ of the others.
 """
 
 from collections.abc import Collection, Iterator, Mapping
+from json import loads
 from typing import Any
 
 from govern.kernel.canonical import digest, sha256_hex
 from govern.voting.elections.rules.particulars import Candidate, seat_words
 from govern.voting.votes.rules.minuted import read_stated_result
+from govern.voting.votes.rules.ties import describe_ties
 
 FIRST = "govern-minutes/1"
 FORMAT = "govern-minutes/2"
@@ -113,10 +115,15 @@ def _describe_vote(vote: Mapping[str, Any]) -> Iterator[str]:
     if vote.get("advisory"):
         outcome += " (advice only)"
     yield f"  {number}, {vote['title']}: {outcome}"
+    if vote.get("says_ties") and vote["result"]:
+        corrections = vote.get("count_corrections")
+        result = corrections[-1]["result"] if corrections else loads(vote["result"])
+        for sentence in describe_ties(result):
+            yield f"  {sentence}"
     # Earlier releases sealed no particulars of elections.
     if election := vote.get("election"):
-        for sentence in seat_words([Candidate(**candidate) for candidate in election["candidates"]]):
-            yield f"  {sentence}"
+        for seat_sentence in seat_words([Candidate(**candidate) for candidate in election["candidates"]]):
+            yield f"  {seat_sentence}"
     for line in vote["text"].splitlines():
         if line.strip():
             yield f"    {line}"

@@ -11,6 +11,7 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship
 from govern.database import Instant, choice_type
 from govern.database.titles import CorrectableTitle
 from govern.extensions import Model
+from govern.kernel.messages import Message
 from govern.people.bodies.models import Body
 from govern.services.audit.models import certified
 from govern.voting.bylaws.models import PaperVote
@@ -20,6 +21,7 @@ from govern.voting.votes.rules.decisions import TAKES_EFFECT, ActKind
 from govern.voting.votes.rules.lifecycle import BY_NUMBERS, Choice, Room, VoteKind
 from govern.voting.votes.rules.minuted import StatedResult, read_stated_result
 from govern.voting.votes.rules.reminders import ReminderStage
+from govern.voting.votes.rules.ties import describe_ties
 
 
 @certified()
@@ -380,6 +382,11 @@ class Decision(CorrectableTitle, Model):
         if corrections := self.count_corrections:
             return corrections[-1]["result"]
         return dict(loads(self.result))
+
+    @property
+    def tie_words(self) -> list[Message]:
+        """How the count broke a tie between options, if it met one."""
+        return describe_ties(self.shown_result)
 
     @hybrid_property
     def numbered(self) -> bool:

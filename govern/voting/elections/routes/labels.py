@@ -29,6 +29,7 @@ from govern.voting.elections.rules.results import ContestResult
 from govern.voting.votes.routes.labels import VOTED, Tag
 from govern.voting.votes.rules.ballots import BallotPaper, Content, ContentKind
 from govern.voting.votes.rules.lifecycle import Choice
+from govern.voting.votes.rules.ties import describe_ties
 
 STANDINGS = {
     Standing.NOMINATED: Tag("warn", lazy("Not answered"), "hourglass"),
@@ -100,6 +101,10 @@ def headline(result: ContestResult) -> str:
         "no_quorum": _("No quorum: nothing has been decided"),
     }
     return str(texts[result.outcome])
+
+
+def tie_words(result: ContestResult) -> list[str]:
+    return [str(sentence) for sentence in describe_ties(result.to_dict())]
 
 
 def vacancies(vacant: Mapping[str, int], outcome: str = "") -> list[str]:

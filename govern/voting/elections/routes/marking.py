@@ -41,6 +41,7 @@ from govern.voting.votes.rules.access import may_cast_ballot, may_declare_result
 from govern.voting.votes.rules.ballots import Content, ContentKind, numbers_of, read_fields
 from govern.voting.votes.rules.casting import ON_PAPER
 from govern.voting.votes.rules.lifecycle import Room, VoteKind, VoteState, check_elector, check_open
+from govern.voting.votes.rules.ties import describe_ties
 from govern.web.access import actor, allow
 from govern.web.forms import flash_message
 from govern.web.pages import page
@@ -88,9 +89,11 @@ def certificate_values(document: Mapping[str, Any]) -> dict[str, Any]:
     contest = document.get("contest")
     if not contest:
         return {"contest": None}
+    count = contest["figures"] | {"ties": contest["ties"], "steps": document.get("steps", ())}
     return {
         "contest": contest,
         "figures": contest["figures"],
+        "tie_words": describe_ties({"outcome": document["outcome"], "count": count}),
         "result": {"outcome": document["outcome"], "count": {"winners": contest["winners"]}, "ballots": None},
         "paper": {"labels": [option["label"] for option in contest["options"]]},
         "detail": SimpleNamespace(frozen=contest),

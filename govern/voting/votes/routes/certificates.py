@@ -34,6 +34,7 @@ from govern.voting.votes.rules.access import may_read_certificate, may_read_recu
 from govern.voting.votes.rules.decisions import CERTIFICATE_DOCUMENT, ONLY_ADVICE
 from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.voting.votes.rules.results import read_motion_result
+from govern.voting.votes.rules.ties import describe_ties
 from govern.web.access import actor, allow
 from govern.web.pages import page
 
@@ -55,6 +56,7 @@ def describe_certificate(detail: VoteDetail, decision: Decision, certificate: Ce
         "found": certificate,
         "document": document,
         "headline": headline,
+        "tie_words": describe_ties(stored),
         "missed": describe_certified_counts(document.get("missed", {})),
         "footing": ONLY_ADVICE if decision.advisory else stricter_words(detail.vote),
         "tallies": figures,
