@@ -8,9 +8,11 @@ from sqlalchemy import ColumnElement, and_, func, or_, select
 
 from govern.database import Folded
 from govern.extensions import db
+from govern.finance.dues.queries.accounts import list_standing
 from govern.finance.invoices.queries.payers import addresses_in, contacts_of
 from govern.kernel.actor import Capacity, Role
 from govern.meetings.models import Attendance, Meeting
+from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.rules.lifecycle import CAME, Participant, Presence
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.invited import find_unaccepted_seats, list_invited_to_act
@@ -23,7 +25,7 @@ from govern.people.bodies.queries import list_chair_seats, list_seat_lines
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
 from govern.people.members.queries.register import list_roll
-from govern.people.members.rules.voting_rights import RollMember
+from govern.people.members.rules.voting_rights import RollMember, why_no_vote
 from govern.services.cluster.queries import today_here
 
 
@@ -92,6 +94,15 @@ def _participant(
         role=role,
         seat_id=seat_id,
     )
+
+
+def list_members_without_vote(meeting: Meeting) -> set[int]:
+    """Return the members whose membership gives no vote at the meeting, or whose vote is suspended for dues.
+
+    Dues count as they stand today: a bill that falls due before the meeting will usually be paid.
+    """
+    in_arrears = {member_id for member_id, standing in list_standing(today_here()).items() if not standing.good}
+    return in_arrears | {member.id for member in list_roll(day_of_meeting(meeting)) if why_no_vote(member)}
 
 
 class Audience(NamedTuple):
