@@ -16,6 +16,7 @@ from govern.meetings.queries.floor import list_unanswered_nominees
 from govern.meetings.queries.item_lines import ItemLine, list_item_lines
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.notice import Notice, plan_notice
+from govern.meetings.queries.secret_elections import list_secret_elections
 from govern.meetings.queries.votes import words_to_vote
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.rules.access import may_manage_meetings
@@ -60,6 +61,7 @@ def call(meeting: Meeting) -> Response:
         lines=lines,
         has_votes=bool(vote_texts),
         unreached=list_unreached(meeting.body_id),
+        has_secret_election=bool(list_secret_elections(meeting, lines)),
         unanswered=list_unanswered_nominees(meeting.id),
         second_call=meeting.starts_at + timedelta(minutes=wait) if wait else None,
         faults=list(_faults(meeting, items, vote_texts, notice)),

@@ -22,6 +22,7 @@ from govern.meetings.queries.old_minutes import count_old_minutes
 from govern.meetings.queries.open_tasks import list_tasks_for
 from govern.meetings.queries.proposals import count_proposals
 from govern.meetings.queries.reach import reach_of_meeting, was_posted_in_time
+from govern.meetings.queries.secret_elections import find_unable_to_vote
 from govern.meetings.routes import labels
 from govern.meetings.routes.ballots import steps_of
 from govern.meetings.routes.blueprint import bp
@@ -109,6 +110,7 @@ def show(meeting: Meeting) -> Response:
         begins=_plan_times(meeting, lines),
         planned=sum(line.item.minutes_planned for line in lines),
         attendance=attendance,
+        unable_to_vote=find_unable_to_vote(meeting, lines, attendance) if oversees else None,
         reply=reply_choices(meeting, own_lines),
         expected=labels.expected_of(meeting, attendance) if shows_forecast else None,
         objections=objections_of([line.item.id for line in lines]) if meeting.state is MeetingState.HELD else {},
