@@ -17,7 +17,7 @@ WHY_UNGUARDED = {
             "discussion.new_amendment",
         ),
         *("dues.plan", "dues.recovery", "dues.refund", "dues.reduce"),
-        *("dues.new_draft", "dues.new_draft_text", "elections.new", "meetings.new_item"),
+        *("dues.new_draft", "dues.new_draft_text", "elections.new", "meetings.new_election", "meetings.new_item"),
         *("members.invitations", "members.new_class", "members.renew_licence"),
         "patients.new_round",
         "banking.split_account",

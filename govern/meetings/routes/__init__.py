@@ -14,6 +14,7 @@ from govern.meetings.routes import (
     document,
     facts,
     floor,
+    item_elections,
     meetings,
     member_rows,
     minutes,

@@ -6,7 +6,17 @@ from typing import Any
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from wtforms import FieldList, Form, FormField, IntegerField, RadioField, SelectField, StringField, TextAreaField
+from wtforms import (
+    BooleanField,
+    FieldList,
+    Form,
+    FormField,
+    IntegerField,
+    RadioField,
+    SelectField,
+    StringField,
+    TextAreaField,
+)
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
@@ -66,6 +76,8 @@ class ContestForm(EditForm):
     )
     seats = IntegerField(_l("Seats"), validators=[Required()], default=1)
     most = IntegerField(_l("Maximum marks or preferences per ballot"), validators=[Optional()])
+    marks_as_seats = BooleanField(_l("With approval, allow only as many marks as there are seats"), default=True)
+    """Forms of earlier releases do not send it, so an empty ``most`` still means no limit there."""
     top = IntegerField(_l("Highest score"), validators=[Optional()], default=5)
     electorate = SelectField(_l("Who votes"))
     body = SelectField(_l("Office or seats to fill"))
@@ -95,6 +107,12 @@ class ContestForm(EditForm):
         fields = [field for field in self if field.short_name.startswith(RESERVE)]
         return {field.short_name.removeprefix(RESERVE): field.data for field in fields if field.data}
 
+    def _read_most(self) -> int | None:
+        is_approval_election = self.asked.data == OptionKind.PERSONS and self.method.data == Method.APPROVAL
+        if self.most.data is None and is_approval_election and self.marks_as_seats.data:
+            return self.seats.data or None
+        return self.most.data
+
     def draft(self, currency: str, people: Mapping[int, str]) -> ContestDraft:
         """Return the contest as it was entered, or raise InputError. ``people`` has the names of accounts by id."""
         faults: list[str] = []
@@ -112,7 +130,7 @@ class ContestForm(EditForm):
             method=Method(self.method.data),
             options=options,
             seats=self.seats.data or 0,
-            most=self.most.data,
+            most=self._read_most(),
             top=self.top.data or 0,
             order=Order(self.order.data),
             electorate=self.electorate.data or "",
@@ -227,6 +245,11 @@ def contest_data(detail: ContestDetail, currency: str) -> dict[str, Any]:
         "budget": _amount_or_blank(draft.budget_minor, currency),
         "options": rows,
     }
+    if draft.asked is OptionKind.PERSONS and draft.method is Method.APPROVAL:
+        data["marks_as_seats"] = draft.most == draft.seats
+        if draft.most == draft.seats:
+            # Left to the tick, so that the limit follows when the number of seats is changed.
+            data["most"] = None
     for college, seats in draft.reserved.items():
         data[f"{RESERVE}{college}"] = seats
     return data

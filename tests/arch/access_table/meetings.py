@@ -31,6 +31,7 @@ TABLE = {
     "meetings.move_item": ("may_manage_meetings", STAFF),
     "meetings.remove_item": ("may_manage_meetings", STAFF),
     "meetings.edit_vote": ("may_manage_meetings", STAFF),
+    "meetings.new_election": ("may_manage_meetings", STAFF),
     "meetings.reply": (f"public: {REPLYING}", None),
     "meetings.proposals": ("may_propose_items", OF_THE_ASSEMBLY),
     "meetings.take_over": ("may_manage_meetings", STAFF, {"proposal_id": "@proposal"}),

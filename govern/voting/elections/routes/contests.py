@@ -14,6 +14,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.people.members.queries.categories import list_colleges
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.models import RuleProfile
+from govern.voting.bylaws.queries.profiles import list_in_force
 from govern.voting.elections.actions.preparing import prepare_contest, revise_contest
 from govern.voting.elections.forms import ContestForm, contest_data, contest_form, seats_key
 from govern.voting.elections.queries.candidates import list_nominable
@@ -44,14 +45,14 @@ def new() -> Response:
     earlier_id = request.args.get("follows", type=int)
     if earlier_id and request.method != "POST":
         stored = _stored_values(get_vote_detail(earlier_id))
-    form = _build_form(stored)
-    if _is_ready_to_save(form):
-        vote = attempt(form, lambda: _prepare(form))
+    form = build_form(stored)
+    if is_ready_to_save(form):
+        vote = attempt(form, lambda: prepare_from_form(form))
         if vote:
             flash_message(_("The vote has been prepared. Record who accepts their nomination, then open it."))
-            _warn_of_vacant_seats(vote.id)
+            warn_of_vacant_seats(vote.id)
             return redirect(url_for("votes.show", vote_id=vote.id), code=303)
-    return _form_page(form, None)
+    return form_page(form, None)
 
 
 @bp.route("/<int:vote_id>/options", methods=["GET", "POST"])
@@ -59,19 +60,19 @@ def new() -> Response:
 def edit(vote: VoteDetail) -> Response:
     """Change a vote between options that has not opened."""
     check_is_contest(vote)
-    stored_form = _build_form(_stored_values(vote), vote)
+    stored_form = build_form(_stored_values(vote), vote)
     # Revising may take the notice back, and the message afterwards says so.
     was_announced = vote.announced
-    form = _build_form(vote=vote) if request.method == "POST" else stored_form
+    form = build_form(vote=vote) if request.method == "POST" else stored_form
     form = form.guard(stored_form)
-    if _is_ready_to_save(form) and accepted(form, lambda: _revise(form, vote)):
+    if is_ready_to_save(form) and accepted(form, lambda: _revise(form, vote)):
         say_saved(vote, announced=was_announced)
-        _warn_of_vacant_seats(vote.vote.id)
+        warn_of_vacant_seats(vote.vote.id)
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
-    return _form_page(form, vote)
+    return form_page(form, vote)
 
 
-def _is_ready_to_save(form: ContestForm) -> bool:
+def is_ready_to_save(form: ContestForm) -> bool:
     """Return whether a valid form was sent to be saved. The button "more" sends it only to get more rows."""
     return "more" not in request.form and form.validate_on_submit()
 
@@ -91,7 +92,7 @@ def _stored_values(vote: VoteDetail) -> dict[str, Any]:
     }
 
 
-def _warn_of_vacant_seats(vote_id: int) -> None:
+def warn_of_vacant_seats(vote_id: int) -> None:
     """Warn of seats that have no candidate, while there is still time to nominate one."""
     if vacant := surely_vacant(get_contest(vote_id).draft):
         left = " ".join(vacancies(vacant))
@@ -109,12 +110,19 @@ def check_is_contest(vote: VoteDetail) -> None:
         raise NotFoundError
 
 
-def _build_form(data: dict[str, Any] | None = None, vote: VoteDetail | None = None) -> ContestForm:
+def build_form(
+    data: dict[str, Any] | None = None, vote: VoteDetail | None = None, *, body_id: int | None = None
+) -> ContestForm:
+    """Build the form with ``data``, or with what was sent. ``body_id``: offer only the rules of this body."""
+    profiles = offered_rules(vote=vote, elections=True)
+    if body_id is not None:
+        own_codes = {rule.code for rule in list_in_force(today_here()) if rule.body_id == body_id}
+        profiles = [(code, name) for code, name in profiles if code in own_codes]
     rows = len([name for name in request.form if name.endswith("-label")])
     if "more" in request.form:
         rows += MORE_ROWS
     return contest_form(
-        profiles=offered_rules(vote=vote, elections=True),
+        profiles=profiles,
         colleges=[(college.code, f"{college.code} {college.name}") for college in list_colleges()],
         bodies=_list_fillable(),
         people=list_nominable(),
@@ -159,7 +167,7 @@ def _chosen_rule(form: ContestForm, draft: ContestDraft, vote: VoteDetail | None
     return rule
 
 
-def _prepare(form: ContestForm) -> Vote:
+def prepare_from_form(form: ContestForm) -> Vote:
     draft = form.draft(current_user.cluster.currency, list_nominable())
     return prepare_contest(actor(), draft_motion(actor(), **_motion_fields(form)), _chosen_rule(form, draft), draft)
 
@@ -171,5 +179,7 @@ def _revise(form: ContestForm, vote: VoteDetail) -> None:
     revise_contest(actor(), vote.vote, draft)
 
 
-def _form_page(form: ContestForm, vote: VoteDetail | None) -> Response:
-    return page("elections/edit.html", form=form, vote=vote, currency=current_user.cluster.currency)
+def form_page(form: ContestForm, vote: VoteDetail | None, *, agenda_item: object = None) -> Response:
+    """Show the form. ``agenda_item``: the one from which it was opened, and to which it leads back."""
+    currency = current_user.cluster.currency
+    return page("elections/edit.html", form=form, vote=vote, agenda_item=agenda_item, currency=currency)
