@@ -28,13 +28,14 @@ from govern.meetings.rules.lifecycle import (
 from govern.meetings.rules.minutes import repeats_title
 from govern.meetings.rules.old_minutes import Readers
 from govern.meetings.rules.place import without_access
-from govern.people.bodies.models import Body
+from govern.people.accounts.models import User
+from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
 from govern.services.audit.models import certified
 from govern.services.files.models import StoredFile
 from govern.texts.layout import Layout
 from govern.voting.votes.models import Decision, Vote
-from govern.voting.votes.rules.minuted import StatedResult, read_stated_result
+from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult, read_stated_result
 
 
 @certified(without=("changes", "current_item_id", "dial_in"))
@@ -569,6 +570,11 @@ class ItemDecision(Model):
     def result(self) -> StatedResult:
         return read_stated_result(self.stated)
 
+    @property
+    def is_election(self) -> bool:
+        """Whether it names people for seats, in its ``MinutedSeat`` rows."""
+        return self.result.outcome is StatedOutcome.ELECTED
+
     def restate(self, result: StatedResult) -> None:
         """Change the result in the minutes and the register together."""
         self.stated = result.to_text()
@@ -586,6 +592,35 @@ class ItemDecision(Model):
     @property
     def annulled_at(self) -> datetime | None:
         return self.vote.annulled_at if self.vote and self.decision else None
+
+
+@certified()
+class MinutedSeat(Model):
+    """Somebody whom a written election elects to a seat. ``appointment_id``: the term that confirming it gave."""
+
+    __tablename__ = "minuted_seat"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    decided_id: Mapped[int] = mapped_column(ForeignKey("item_decision.id"), index=True)
+    seat_id: Mapped[int] = mapped_column(ForeignKey("seat.id"))
+    user_id: Mapped[int] = mapped_column(ForeignKey("user.id"))
+    first_day: Mapped[date]
+    last_day: Mapped[date | None]
+    appointment_id: Mapped[int | None] = mapped_column(ForeignKey("appointment.id"))
+
+    seat: Mapped[Seat] = relationship(lazy="joined", viewonly=True)
+    user: Mapped[User] = relationship(lazy="joined", viewonly=True)
+
+
+@certified()
+class SettledElection(Model):
+    """An election that was prepared in Govern and held outside it, with a written election that gives its result."""
+
+    __tablename__ = "settled_election"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    decided_id: Mapped[int] = mapped_column(ForeignKey("item_decision.id"), index=True)
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"), index=True)
 
 
 @certified()

@@ -5,6 +5,7 @@ from datetime import date, timedelta
 from typing import Any
 
 from sqlalchemy import Row, Select, String, and_, bindparam, cast, exists, func, or_, select
+from sqlalchemy.orm import aliased
 
 from govern.database import at_this_instant
 from govern.database.statements import build_once, fetch_rows
@@ -20,6 +21,7 @@ from govern.meetings.models import (
     ItemConflict,
     ItemDecision,
     Meeting,
+    MinutedSeat,
     MinutesDocument,
     Proposal,
 )
@@ -35,7 +37,7 @@ from govern.pending import PendingItem, PendingKind, RareItems, Timing
 from govern.people.bodies.models import Body
 from govern.services.notifications.models import NoticeParty
 from govern.services.notifications.queries import list_tellings
-from govern.voting.votes.models import Vote
+from govern.voting.votes.models import Decision, Vote
 
 MEETING = PendingKind(
     name="meeting",
@@ -372,8 +374,13 @@ NOTICES_HELD_UP = RareItems(
 
 
 SEATS_TO_CHECK = PendingKind(name="minuted_election", menu_entry="bodies", icon="landmark", action=_("Answer"))
+_REPLACEMENT = aliased(ItemDecision)
 _UNCHECKED_ELECTIONS = (
-    select(ItemDecision).join(ItemDecision.vote).where(ItemDecision.seats_unchecked, Vote.annulled_at.is_(None))
+    select(ItemDecision)
+    .join(ItemDecision.vote)
+    .join(ItemDecision.decision)
+    .where(ItemDecision.seats_unchecked, Vote.annulled_at.is_(None))
+    .where(~exists().where(_REPLACEMENT.replaces_number == Decision.number, MinutedSeat.decided_id == _REPLACEMENT.id))
 )
 
 

@@ -7,6 +7,7 @@ from govern.meetings.actions.agreed import correct_line, forget_mistake
 from govern.meetings.actions.calendar import INVITED, NOT_AWAITED, invitation, not_awaited
 from govern.meetings.actions.conflicts import lift_with_recusal
 from govern.meetings.actions.decided import ask_again
+from govern.meetings.actions.elected import follow_merge, unseat_elected
 from govern.meetings.actions.handovers import follow_handover
 from govern.meetings.actions.invited import follow_appointments, follow_name, follow_register, send_missed_notices
 from govern.meetings.actions.item_votes import follow_matter, hide_item_from_tasks, note_withdrawal
@@ -38,6 +39,7 @@ from govern.pending import pending_items, rare_items
 from govern.people.accounts.signals import (
     accepted_early,
     became_reachable,
+    merged,
     past_corrected,
     register_changed,
     renamed,
@@ -52,6 +54,7 @@ from govern.services.notifications.signals import enclosures, premises
 from govern.tasks.signals import given_by_mistake, guarded_sources, minuted_line, minuted_wrongly, missed_goals_changed
 from govern.voting.votes.routes.page_parts import PagePart
 from govern.voting.votes.signals import (
+    annulled,
     before_accepting_amendment,
     before_opening,
     closed_to_others,
@@ -88,12 +91,14 @@ def register(app: Flask) -> None:
     became_reachable.connect(app, send_missed_notices)
     accepted_early.connect(app, send_missed_notices)
     renamed.connect(app, follow_name)
+    merged.connect(app, follow_merge)
     register_changed.connect(app, follow_register)
     roll_changed.connect(app, follow_register)
     roles_changed.connect(app, follow_handover)
     past_corrected.connect(app, follow_corrected_term)
     followed.connect(app, follow_matter)
     withdrawn.connect(app, note_withdrawal)
+    annulled.connect(app, unseat_elected)
     before_accepting_amendment.connect(app, check_words_not_called)
     before_opening.connect(app, check_item_allows_vote)
     opening_parts.fill(app, {"competition": PagePart("meetings/sensitive.html", describe_sensitive_words)})

@@ -290,7 +290,10 @@ def _describe(user: User, result: Result, most_characters: int) -> tuple[Outcome
 
 def _quote_words(result: Result, most_characters: int) -> list[Part]:
     """Quote what was voted on. A long text is cut after a whole line, so that no amount is cut in half."""
-    is_decided = result.decision.outcome == ADOPTED and not result.decision.advisory
+    # The words of a written election name those elected, and those of a counted one only ask.
+    stated = result.decision.stated
+    is_adopted = stated.is_adopted if stated else result.decision.outcome == ADOPTED
+    is_decided = is_adopted and not result.decision.advisory
     heading = _("What was decided") if is_decided else _("What was put to the vote")
     if len(result.words) <= most_characters:
         return [Quote(result.words, heading)]

@@ -65,6 +65,15 @@ def list_entries(paper_vote: PaperVote) -> Sequence[PaperDecision]:
     return db.session.scalars(statement.order_by(PaperDecision.decided_on, PaperDecision.id)).all()
 
 
+def list_elected_by(paper_vote: PaperVote) -> frozenset[int]:
+    """Return the accounts that confirming a paper vote would put in office."""
+    elected: set[int] = set()
+    for entry in list_entries(paper_vote):
+        if kind := draft_kinds.find(entry.draft_kind):
+            elected |= kind.list_elected(entry.draft_id)
+    return frozenset(elected)
+
+
 def list_waiting() -> Sequence[PaperVote]:
     """Return the paper votes that no second person has dealt with yet, oldest first."""
     return db.session.scalars(select(PaperVote).where(_WAITS).order_by(PaperVote.id)).all()

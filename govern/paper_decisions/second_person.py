@@ -9,7 +9,7 @@ from govern.kernel.actor import STAFF_ROLES, Actor, Role
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.paper_decisions.queries import READY_TO_CONFIRM, list_closed_entries, list_entries
+from govern.paper_decisions.queries import READY_TO_CONFIRM, list_closed_entries, list_elected_by, list_entries
 from govern.pending import PendingKind
 from govern.people.accounts.queries.signed_in import find_actor
 from govern.second_person import SECRETARIAT_OR_CHAIR, OpenRequest, RequestKind
@@ -20,10 +20,11 @@ from govern.voting.votes.queries.access import barred_for
 _UNDO_WAITS = PaperVote.undone_at.is_(None) & PaperVote.undo_asked_by_id.is_not(None)
 
 
-def describe_paper_request(paper_vote: PaperVote, *, open_to_all: bool = False) -> OpenRequest:
+def describe_paper_request(paper_vote: PaperVote, *, open_to_all: bool = False, may_elect: bool = True) -> OpenRequest:
     """Describe the request to confirm a record or, once it is confirmed, to undo it.
 
-    ``open_to_all``: the caller knows that no entry is confidential, which spares a query.
+    ``open_to_all``: the caller knows that no entry is confidential, which spares a query. So does
+    ``may_elect``, where none is an election.
     """
 
     def reads_all(actor: Actor) -> bool:
@@ -40,7 +41,8 @@ def describe_paper_request(paper_vote: PaperVote, *, open_to_all: bool = False) 
         bars_stand_in=lambda actor: _has_conflict(actor, paper_vote),
     )
     if not paper_vote.confirmed:
-        return request
+        waits_to_elect = may_elect and paper_vote.settled_at is None
+        return replace(request, conflicted_ids=list_elected_by(paper_vote)) if waits_to_elect else request
     return replace(
         request,
         kind=PAPER_UNDO,
@@ -72,8 +74,12 @@ def _was_recused(stand_in: Actor, paper_vote: PaperVote) -> bool:
 
 def _list_requests(waits: ColumnElement[bool]) -> list[OpenRequest]:
     has_closed_entry = exists().where(PaperDecision.paper_vote_id == PaperVote.id, PaperDecision.confidential)
-    rows = db.session.execute(select(PaperVote, has_closed_entry).where(waits).order_by(PaperVote.id))
-    return [describe_paper_request(paper_vote, open_to_all=not is_closed) for paper_vote, is_closed in rows]
+    has_election = exists().where(PaperDecision.paper_vote_id == PaperVote.id, PaperDecision.outcome == "elected")
+    rows = db.session.execute(select(PaperVote, has_closed_entry, has_election).where(waits).order_by(PaperVote.id))
+    return [
+        describe_paper_request(paper_vote, open_to_all=not is_closed, may_elect=elects)
+        for paper_vote, is_closed, elects in rows
+    ]
 
 
 PAPER_VOTE = RequestKind(

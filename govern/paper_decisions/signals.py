@@ -40,6 +40,8 @@ class DraftKind:
     outcome: str = "adopted"
     find_document: Callable[[int, str], Attachment | None] = lambda _draft_id, _text: None
     """Returns the file that this text of a draft adopts, for the second person to read."""
+    list_elected: Callable[[int], frozenset[int]] = lambda _draft_id: frozenset()
+    """Returns the accounts that this draft would put in office. None of them confirms it."""
 
 
 draft_kinds: KeyedSlot[str, DraftKind] = KeyedSlot()

@@ -4,7 +4,7 @@ import sqlalchemy as sa
 from alembic import op
 
 revision = "0163"
-down_revision = "0161"
+down_revision = "0162"
 branch_labels = None
 depends_on = None
 

@@ -252,7 +252,7 @@ def test_home_points_from_a_minuted_election_to_the_seats_until_dismissed_or_und
     confirm(small_cluster.chair.client(), 1)
     assert pointers() == ["/meetings/decided/2/seats"]
     page = office.get("/meetings/decided/2/seats")
-    assert leads_to(page, f"/bodies/{small_cluster.board_id}", "form-card")
+    assert leads_to(page, "/meetings/decided/2/elected", "form-card")
     if is_undone:
         undo(office, small_cluster.chair.client(), "/votes/on-paper/2")
     else:

@@ -5,7 +5,7 @@ import pytest
 from govern.people.accounts.models import Appointment
 from govern.voting.votes.models import Decision
 from tests.support.moving_in import faults_of_check, mails_after_work, stored, upload
-from tests.support.pages import has, refusal, text_in
+from tests.support.pages import has, refusal, text_in, to_do
 from tests.support.paper import enter, press, undo
 
 TABLE = "name,office,body,first day,last day,email\nAna Reis,President,Board,2025-05-20,2028-05-19,ana@example.org\n"
@@ -53,3 +53,14 @@ def test_a_term_from_an_election_on_paper_is_corrected_by_two_people(clerk, seco
     second.post(f"/people/terms/{office}/agree", data={"dates": "2025-06-01/"})
     assert terms()[0][0] == "2025-06-01"
     assert faults_of_check() == []
+
+
+def test_nobody_confirms_a_table_that_elects_them(small_cluster):
+    chair = small_cluster.chair
+    secretary = small_cluster.secretary.client()
+    row = f"{chair.name},Auditor,,2026-11-20,2028-05-19,{chair.email}\n"
+    upload(secretary, "offices", TABLE.splitlines(keepends=True)[0] + row)
+    page = enter(secretary, decided_on="2026-11-19", kind="election", draft=1).location
+    assert "debe confirmarla otra persona" in press(chair.client(), page, "confirm")
+    assert page not in to_do(chair.client().get("/"))
+    assert [link for link in to_do(small_cluster.auditor.client().get("/")) if "paper_vote" in link]

@@ -36,7 +36,7 @@ STEPS = {
         close_item correct_figures delete_decided edit_decided edit_other_text preview_minutes upload_minutes
         demand_secrecy edit edit_agreed edit_item edit_old_minutes edit_vote end floor give_duty record_planned
         mark_from_start move_item note_outcome note_statement object_to_item open_meeting correct_count correct_times
-        posted_notice check_seats substitutes send_corrections
+        posted_notice check_seats edit_elected substitutes send_corrections
         correct_attendance order_secrecy contest_conflict correct_minute remove_document rule_conflict set_item_readers
         prepare_amendment record_attendance release remove_agreed remove_attendee remove_item
         remove_vote rename_attendee save_typed second_call state_second_call member_row

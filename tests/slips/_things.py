@@ -439,7 +439,7 @@ OFFERED = {
     "dues.record_units members.new_units": ("/dues/units", "/dues/figures"),
     "ledger.close": ("/ledger/closings", "/ledger/closings/1/reopen"),
     "meetings.assign_task": ("/meetings/3/minutes/edit", "/tasks/{agreed_task}/edit?minutes=1"),
-    "meetings.new_decided": ("/meetings/3/minutes/edit", "/meetings/decided/{decided}/edit"),
+    "meetings.new_decided meetings.new_elected": ("/meetings/3/minutes/edit", "/meetings/decided/{decided}/edit"),
     "meetings.new_election": ("/votes/{prepared_contest}", "/votes/{prepared_contest}/options"),
     "meetings.call": ("/meetings/4", "/meetings/4/title", "/meetings/4/edit", "/meetings/4/cancel"),
     "votes.declare": ("/decisions/2026-001", "/decisions/2026-001/title", "/decisions/2026-001/acts/new"),

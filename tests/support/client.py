@@ -28,7 +28,8 @@ from govern.people.accounts.routes.session import ONLY
 
 PAGE_STATEMENTS = 25
 PER_PREPARED_VOTE = 35
-"""The page that confirms decisions runs all the checks of an opening for each prepared vote that they settle."""
+"""The page that confirms decisions runs all the checks of an opening for each prepared vote that they settle.
+It checks the seats of each written election too."""
 COUNTED = re.compile(r"\s*(SELECT|INSERT|UPDATE|DELETE|WITH)", re.IGNORECASE)
 
 

@@ -49,13 +49,14 @@ AREAS = (
         recusal_contest proxy ballot option_ballot ballot_reason ballot_mandate hand_count contest contest_option
         contest_office contest_reserve seating decision recount annulment register_act rule_profile rule_draft
         paper_vote paper_decision discussion amendment comment review review_pause late_reaction review_letter
-        review_letter_part review_suspension""",
+        review_letter_part review_suspension slate_term""",
     ),
     Area(
         "meetings",
         may_manage_meetings,
         """meeting agenda_item item_vote item_proposal demand action_item attendance movement objection correction
-        item_decision item_conflict minutes_document minute_version old_minutes roll_call secrecy_demand""",
+        item_decision minuted_seat settled_election item_conflict minutes_document minute_version old_minutes roll_call
+        secrecy_demand""",
     ),
     Area("tasks", may_read_all_tasks, "task task_series task_event goal"),
     Area(

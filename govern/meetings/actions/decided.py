@@ -18,19 +18,22 @@ from govern.meetings.actions.decided_attendance import recheck_decisions
 from govern.meetings.actions.item_votes import align_confidentiality, link_vote, release_vote
 from govern.meetings.actions.locks import lock_unapproved, lock_unsealed
 from govern.meetings.actions.revisions import withhold_main_document
-from govern.meetings.models import AgendaItem, ItemDecision, Meeting
+from govern.meetings.models import AgendaItem, ItemDecision, Meeting, SettledElection
 from govern.meetings.queries.confirmers import list_approval_confirmers, list_waiting_decisions
 from govern.meetings.queries.decided import IS_DRAFT, find_earlier, list_decided, list_replaceable
 from govern.meetings.queries.decided_checks import DecisionChecker, check_settleable, list_offered_rules
 from govern.meetings.queries.decided_corrections import propose_words
 from govern.meetings.queries.document import list_latest_for
+from govern.meetings.queries.elected import check_majority, list_seats_of
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.votes import is_taken, list_votes
 from govern.meetings.rules.lifecycle import Outcome, is_running
+from govern.people.accounts.actions.earlier_offices import remove_unused_people
 from govern.people.bodies.rules import BodyKind
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.deletions.actions import retire_keys
+from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.votes.actions.preparing import follow
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.votes import get_motion, lock_vote
@@ -63,22 +66,22 @@ def add_decided(actor: Actor, item: AgendaItem, draft: DecidedDraft) -> ItemDeci
     decided = ItemDecision(item_id=item.id, writers="[]")
     columns = _to_columns(actor, item, decided, draft)
     earlier = _find_standing(item, draft.replaces_number)
-    _write(actor, item, decided, columns, before=in_words(earlier) if earlier else "")
+    write_draft(actor, item, decided, columns, before=in_words(earlier) if earlier else "")
     return decided
 
 
 def edit_decided(actor: Actor, decided: ItemDecision, draft: DecidedDraft) -> None:
-    _lock_draft(decided)
+    lock_draft(decided)
     columns = _to_columns(actor, decided.item, decided, draft)
     meeting = decided.item.meeting
     decided.paragraphs = propose_words(decided, list_latest_for(actor, meeting), list_decided(meeting.id)).paragraphs
     # A chair who only looked at the form and saved it can still confirm.
     if any(getattr(decided, name) != value for name, value in columns.items()):
-        _write(actor, decided.item, decided, columns, before=in_words(decided))
+        write_draft(actor, decided.item, decided, columns, before=in_words(decided))
 
 
 def delete_decided(actor: Actor, decided: ItemDecision) -> None:
-    _lock_draft(decided)
+    lock_draft(decided)
     earlier = _find_standing(decided.item, decided.replaces_number)
     _record_change(actor, decided.item, in_words(decided), in_words(earlier) if earlier else "")
     return_to_text(actor, decided.item, decided.source)
@@ -90,8 +93,19 @@ def drop_draft(actor: Actor, decided: ItemDecision) -> None:
         release_vote(actor, decided.item, decided.vote)
     # The request to confirm the next draft must not pass for one that has been sent.
     retire_keys(db.metadata.tables[ItemDecision.__tablename__], ItemDecision.id == decided.id)
+    elected_ids = drop_slate(decided)
     db.session.delete(decided)
     db.session.flush()
+    remove_unused_people(elected_ids)
+
+
+def drop_slate(decided: ItemDecision) -> list[int]:
+    """Delete whom a draft elects and which prepared elections it settles. Return the ids of those people."""
+    rows = list_seats_of(decided)
+    for row in [*rows, *db.session.scalars(select(SettledElection).filter_by(decided_id=decided.id))]:
+        db.session.delete(row)
+    db.session.flush()
+    return [row.user_id for row in rows]
 
 
 def correct_figures(actor: Actor, decided: ItemDecision, figures: Numbers | None) -> None:
@@ -108,11 +122,12 @@ def correct_figures(actor: Actor, decided: ItemDecision, figures: Numbers | None
     with translated_for():
         corrections = [*stated.corrections, [today_here().isoformat(), stated.headline]]
     corrected = replace(stated, figures=figures, corrections=corrections)
-    if figures.no and stated.is_adopted:
+    if figures.no and stated.outcome is StatedOutcome.UNANIMOUS:
         corrected = replace(corrected, outcome=StatedOutcome.ADOPTED)
     checked = DecisionChecker(decided.item.meeting).read(decided)
     try:
         checked.check_result(corrected)
+        check_majority(corrected, terms_of(checked.profile))
     except InputError as refused:
         raise InputError([*refused.faults, CONFIRMED]) from refused
     before = in_words(decided)
@@ -228,7 +243,9 @@ def _take_vote(actor: Actor, item: AgendaItem, decided: ItemDecision, vote_id: i
     return vote
 
 
-def _write(actor: Actor, item: AgendaItem, decided: ItemDecision, columns: Mapping[str, object], before: str) -> None:
+def write_draft(
+    actor: Actor, item: AgendaItem, decided: ItemDecision, columns: Mapping[str, object], before: str
+) -> None:
     store_draft(actor, decided, columns)
     checked = DecisionChecker(item.meeting).read(decided)
     checked.check_result(checked.result)
@@ -262,7 +279,7 @@ def in_words(decided: ItemDecision) -> str:
     return "\n".join(filter(None, lines))
 
 
-def _lock_draft(decided: ItemDecision) -> None:
+def lock_draft(decided: ItemDecision) -> None:
     lock_unapproved(decided.item.meeting)
     db.session.refresh(decided)
     if decided.decision_id is not None:

@@ -33,6 +33,8 @@ PARTS = (
     "demand",
     "minutes_upload",
     "item_decision",
+    "minuted_seat",
+    "settled_election",
     "item_conflict",
     "minutes_document",
     "minutes_page",

@@ -96,7 +96,7 @@ def enter_facts(actor: Actor, meeting: Meeting, facts: EnteredFacts, *, tells_of
         tick_off(actor, meeting, get_task(task_id))
 
     # Items are closed first, so that every decision and task finds its item as it will stay.
-    items = [_find_item(actor, meeting, entry) for entry in facts.entries]
+    items = [find_marked_item(actor, meeting, entry) for entry in facts.entries]
     kept_from = get_minutes_readers(meeting, list_item_lines(actor, meeting.id)).kept_from
     for entry, item in zip(facts.entries, items, strict=True):
         with _naming(entry.mark.short_words or item.shown_title or _("Task")):
@@ -127,7 +127,7 @@ def add_guests(actor: Actor, meeting: Meeting, guests: Sequence[tuple[str, str]]
         add_attendee(actor, meeting, name=name, organisation=organisation, presence=Presence.PRESENT)
 
 
-def _find_item(actor: Actor, meeting: Meeting, entry: MarkedEntry) -> AgendaItem:
+def find_marked_item(actor: Actor, meeting: Meeting, entry: MarkedEntry) -> AgendaItem:
     if not (entry.item_id or entry.heading or isinstance(entry.draft, DecidedDraft)):
         # A list of actions at the end of minutes belongs to no item of the agenda.
         return find_or_add_unlisted_item(meeting)

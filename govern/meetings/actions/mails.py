@@ -182,7 +182,9 @@ def _list_decisions(lines: Sequence[ItemLine]) -> tuple[Listing, str]:
     items = []
     for decision in decisions:
         result = outcomes.get(decision.outcome)
-        if not result:
+        if not result and decision.stated:
+            result = _("elected")
+        elif not result:
             # Any other outcome is that of an election.
             result = "; ".join(winners_of(loads(decision.result))) or _("vacant")
         notes = [ONLY_ADVICE] if decision.advisory else []
@@ -191,7 +193,7 @@ def _list_decisions(lines: Sequence[ItemLine]) -> tuple[Listing, str]:
     for line in lines:
         for decided in line.decided:
             if decided.decision is None:
-                result = outcomes["adopted" if decided.result.is_adopted else "rejected"]
+                result = outcomes.get(decided.result.register_outcome, _("elected"))
                 items.append(Item(f"{decided.title}: {result}", note=_("It has no effect until it is confirmed.")))
     others = len(items[MOST_DECISIONS:])
     more = ngettext("and %(num)s more", "and %(num)s more", others) if others else ""

@@ -11,7 +11,11 @@ _ELECTION = pattern_of("minutes", "election")
 def note_election(decided: ItemDecision) -> None:
     """Raise the reminder for a decision that has just taken effect."""
     # A rule or a standard may speak of elections, but elects nobody.
-    if not decided.result.binds_members and _ELECTION.search(f"{decided.title} {decided.text}"):
+    if (
+        not decided.is_election
+        and not decided.result.binds_members
+        and _ELECTION.search(f"{decided.title} {decided.text}")
+    ):
         decided.seats_unchecked = True
 
 

@@ -10,7 +10,8 @@ from wtforms import SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length
 
-from govern.kernel.errors import InputError
+from govern.kernel.errors import InputError, NotFoundError
+from govern.meetings.actions.decided import DecidedDraft
 from govern.meetings.actions.facts import EnteredFacts, MarkedEntry
 from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TITLE
 from govern.meetings.forms.lists import read_names
@@ -26,6 +27,7 @@ from govern.meetings.queries.next_agenda import meeting_day_text
 from govern.meetings.rules.lifecycle import Duty, MinutesState, Presence
 from govern.meetings.rules.marks import Notes, ParagraphMark, Typed
 from govern.people.bodies.rules import BodyKind
+from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult
 from govern.web.forms import CheckboxList, LinkedRefusal, text_value
 
 KEPT_FIELDS = ("chaired", "guests", "own_item", "approves", "settles", "done")
@@ -104,6 +106,18 @@ class FactsForm(FlaskForm):
     @property
     def replaced(self) -> dict[Attendance, Attendance | None]:
         return {form.line: form.chosen for form in self.substitutes}
+
+    def to_election(self, key: str) -> MarkedEntry:
+        """Return a marked decision that is an election, with no more than its item. Another form asks for the rest."""
+        mark, form = next((each for each in self.marked if each[0].key == key), (None, None))
+        if mark is None or not isinstance(form, MarkedDecisionForm):
+            raise NotFoundError
+        item_id = mark.item_id or form.item.data or None
+        heading = text_value(form.heading)[:LONGEST_TITLE]
+        if item_id not in {item.id for item in self.mark_forms.items} and (item_id or not heading):
+            raise InputError([_link_to_mark(mark, _("Choose the item, or type its title."))])
+        draft = DecidedDraft(StatedResult(StatedOutcome.ELECTED))
+        return MarkedEntry(mark, item_id, heading, draft, closes_item=bool(form.confidential.data))
 
     def to_facts(self) -> EnteredFacts:
         """Return what was entered, or raise InputError with all that the marks still lack."""

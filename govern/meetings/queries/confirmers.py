@@ -76,6 +76,7 @@ def _list_people(meeting: Meeting, came: Sequence[Attendance]) -> list[Confirmer
 def _choose(checker: DecisionChecker, checked: CheckedDecision, people: Sequence[Confirmer]) -> list[Confirmer]:
     """Return whoever chaired, or else the body's chairs; if they wrote it or have a conflict, the voters who came."""
     meeting = checker.meeting
+    people = _drop_elected(checker, checked, people)
     chairs = _pick_chairs(meeting, checker.came, people)
     # The roll does not show the conflict of somebody who has neither a vote nor a member.
     with_conflict = {conflict.user_id for conflict in checker.item_conflicts.get(checked.decided.item_id, ())}
@@ -88,6 +89,18 @@ def _choose(checker: DecisionChecker, checked: CheckedDecision, people: Sequence
     holders = [line for line in checker.came if not find_replaced(line)]
     voters = {line.user_id for line in holders if vote_of(meeting.body_kind, line) in with_vote}
     return _keep_impartial([person for person in people if person.user.id in voters], checked)
+
+
+def _drop_elected(checker: DecisionChecker, checked: CheckedDecision, people: Sequence[Confirmer]) -> list[Confirmer]:
+    """Leave out whoever the decision elects. Only those who came vouch for an election, or for what elected them."""
+    came = {line.user_id for line in checker.came}
+    if checked.decided.is_election:
+        # A draft that only asks about a reworded paragraph has no seats of its own.
+        asked_about = [checked.decided, checked.correction.earlier] if checked.correction else [checked.decided]
+        eligible = came - {row.user_id for decided in asked_about for row in checker.elected[decided.id]}
+        return [person for person in people if person.user.id in eligible]
+    absent = {row.user_id for rows in checker.elected.values() for row in rows if row.appointment_id} - came
+    return [person for person in people if person.user.id not in absent]
 
 
 def _keep_impartial(people: Sequence[Confirmer], checked: CheckedDecision) -> list[Confirmer]:

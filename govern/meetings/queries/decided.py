@@ -8,13 +8,13 @@ from sqlalchemy.orm import contains_eager, joinedload
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.canonical import digest
-from govern.meetings.models import ActionItem, AgendaItem, DocumentTask, ItemDecision
+from govern.meetings.models import ActionItem, AgendaItem, DocumentTask, ItemDecision, SettledElection
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.rules.minuted import StatedResult
 
 IS_DRAFT = ItemDecision.decision_id.is_(None)
-IS_SETTLED = exists().where(ItemDecision.vote_id == Vote.id)
+IS_SETTLED = exists().where(ItemDecision.vote_id == Vote.id) | exists().where(SettledElection.vote_id == Vote.id)
 """Condition on Vote: some minutes give its outcome."""
 
 

@@ -14,13 +14,22 @@ from govern.kernel import clock
 from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings.models import AgendaItem, Attendance, ItemConflict, ItemDecision, Meeting, MinutesDocument
+from govern.meetings.models import (
+    AgendaItem,
+    Attendance,
+    ItemConflict,
+    ItemDecision,
+    Meeting,
+    MinutedSeat,
+    MinutesDocument,
+)
 from govern.meetings.queries.attendance import find_replaced, list_attendance
 from govern.meetings.queries.bylaws import ORDINARY, list_rules
 from govern.meetings.queries.conflicts import check_objections_ruled, conflicts_of_meeting
 from govern.meetings.queries.decided import list_decided, mark_of
 from govern.meetings.queries.decided_corrections import DecisionCorrection, pair_corrections, why_not_correctable
 from govern.meetings.queries.document import has_lost_paragraph, latest_by_item, list_minuted_documents
+from govern.meetings.queries.elected import check_seating, list_minuted_seats
 from govern.meetings.queries.meetings import day_of_meeting, roll_time
 from govern.meetings.queries.notice import agenda_given_at, words_given_at
 from govern.meetings.queries.presence import list_proxies
@@ -133,6 +142,12 @@ class DecisionChecker:
     def _corrections(self) -> dict[int, DecisionCorrection]:
         written = self._written or list_decided(self.meeting.id)
         return {each.draft.id: each for each in pair_corrections(written)}
+
+    @cached_property
+    def elected(self) -> dict[int, list[MinutedSeat]]:
+        """Whom each written election of the meeting elects, by its id."""
+        written = self._written or list_decided(self.meeting.id)
+        return list_minuted_seats([decided.id for decided in written if decided.is_election])
 
     @cached_property
     def _documents(self) -> list[MinutesDocument]:
@@ -345,6 +360,8 @@ class DecisionChecker:
             raise RuleBrokenError(_("A rule, fee scale, standard or budget cannot be decided under a closed item."))
         if decided.vote:
             self._check_prepared(checked, decided.vote)
+        if decided.is_election:
+            check_seating(self.elected[decided.id], result, terms)
 
     @cached_property
     def _stage(self) -> Stage | None:
@@ -397,7 +414,9 @@ def _check_correction(correction: DecisionCorrection) -> None:
     if why := why_not_correctable(correction.earlier):
         raise RuleBrokenError(why)
     draft = correction.draft
-    if keeps_old_figure(draft.paragraphs or draft.item.minute, correction.earlier.text, draft.text):
+    if not draft.is_election and keeps_old_figure(
+        draft.paragraphs or draft.item.minute, correction.earlier.text, draft.text
+    ):
         raise RuleBrokenError(_("The text of the minutes still has the old figure. Correct it there too."))
 
 
@@ -413,6 +432,15 @@ def list_offered_rules(meeting: Meeting) -> list[RuleProfile]:
         elif terms.method == "motion" and purpose_of(rule) not in COUNTED_PURPOSES:
             offered.append(rule)
     return offered
+
+
+def choose_election_rule(meeting: Meeting) -> RuleProfile:
+    """Return the rule for an election that was not prepared in Govern: the body's own for that, or its ordinary one."""
+    rules = list_rules(meeting)
+    rule = next((rule for rule in rules if purpose_of(rule) == "election"), None) or choose_for(ORDINARY, rules)
+    if rule is None:
+        raise RuleBrokenError(_("No voting rule for this decision is in force. Adopt one first."))
+    return rule
 
 
 def _list_matters(decided: ItemDecision, item_votes: Sequence[Vote]) -> list[int]:
@@ -448,7 +476,9 @@ def check_settleable(vote: Vote, meeting: Meeting) -> None:
         or (amendments is not None and vote.id in amendments.proposed_at([vote.id]))
     )
     if must_be_counted:
-        raise RuleBrokenError(_("Elections, admissions, exclusions and amendments need a vote in Govern."))
+        raise RuleBrokenError(
+            _("Admissions, exclusions and amendments need a vote in Govern. For an election, enter who was elected.")
+        )
 
 
 def check_decisions_confirmed(meeting: Meeting) -> None:

@@ -108,6 +108,12 @@ def why_not_correctable(decided: ItemDecision) -> str:
     decision = decided.decision
     if decision is None:
         return ""
+    if decided.is_election:
+        return _(
+            "Decision %(number)s has given seats, so its words cannot change. If it is wrong, two people must undo it "
+            "from its page.",
+            number=decision.number,
+        )
     has_subject = exists().where(Subject.motion_id == decided.motion_id)
     is_relied_on = or_(
         exists().where(or_(RegisterAct.decision_id == decision.id, RegisterAct.by_id == decision.id)),
@@ -157,7 +163,7 @@ def propose_words(
     taken = {paragraph for other in written if not other.annulled_at for paragraph in other.paragraphs.splitlines()}
     new = follow_paragraphs(decided, latest, taken)
     is_prepared = decided.decision is None and decided.vote_id is not None
-    if new in {"", old} or is_prepared or _adopts_more_than_words(decided):
+    if new in {"", old} or is_prepared or decided.is_election or _adopts_more_than_words(decided):
         return ProposedWords(new, decided.title, decided.text, decided.result)
 
     title = follow_figures(old, new, decided.title)

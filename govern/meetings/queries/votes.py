@@ -99,7 +99,7 @@ def find_undecided(item: AgendaItem) -> Vote | None:
 
 def is_repeatable(vote: Vote) -> bool:
     """Return whether the vote decided nothing and has not been repeated yet."""
-    return db.session.scalar(select(Vote.id).where(Vote.id == vote.id, is_to_repeat())) is not None
+    return db.session.scalar(select(Vote.id).where(Vote.id == vote.id, is_to_repeat(), ~IS_SETTLED)) is not None
 
 
 def select_taken() -> Select[int]:

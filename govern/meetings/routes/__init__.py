@@ -12,6 +12,7 @@ from govern.meetings.routes import (
     counts,
     decided,
     document,
+    elected,
     facts,
     floor,
     item_elections,

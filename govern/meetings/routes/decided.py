@@ -24,15 +24,15 @@ from govern.meetings.queries.decided_corrections import (
     why_not_correctable,
 )
 from govern.meetings.queries.document import has_lost_paragraph, list_latest_for
+from govern.meetings.queries.elected import list_bodies_to_elect
 from govern.meetings.queries.meetings import get_item
 from govern.meetings.queries.papers import may_read_papers
 from govern.meetings.queries.votes import list_free_votes, list_votes, list_waiting_drafts
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.routes.writing import back_to_item
 from govern.meetings.rules.access import may_manage_meetings, may_oversee_meeting
+from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.minutes import check_unapproved
-from govern.people.bodies.queries import list_bodies
-from govern.people.bodies.rules import BodyKind
 from govern.texts.differences import list_differences
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Vote
@@ -95,6 +95,9 @@ def edit_decided(decided: ItemDecision) -> Response:
     correction = find_correction(decided)
     if correction and is_confirmed and request.method == "GET":
         return redirect(url_for(".edit_decided", decided_id=correction.draft.id), code=303)
+    # A draft that repeats a confirmed election only asks whether its new paragraph means the same.
+    if decided.is_election and not is_confirmed and not (correction and correction.keeps_words):
+        return redirect(url_for(".edit_elected", decided_id=decided.id), code=303)
     latest = list_latest_for(actor(), item.meeting)
     proposed = propose_words(decided, latest, list_decided(item.meeting_id))
     form = editing(DecidedForm, **_to_fields(decided, proposed))
@@ -117,7 +120,7 @@ def edit_decided(decided: ItemDecision) -> Response:
         actions.ask_to_confirm(item.meeting)
 
     if submitted(form, act, _("The decision has been saved. It takes effect once it is confirmed.")):
-        return _go_back(item)
+        return back_from_decided(item)
     if not form.errors:
         check_unapproved(item.state, item.minutes_state)
         if decided.annulled_at:
@@ -146,7 +149,7 @@ def delete_decided(decided: ItemDecision) -> Response:
     item = decided.item
     actions.delete_decided(actor(), decided)
     flash_message(_("The decision has been deleted from the minutes."))
-    return _go_back(item)
+    return back_from_decided(item)
 
 
 @bp.route("/decided/<int:decided_id>/figures", methods=["GET", "POST"])
@@ -161,12 +164,13 @@ def correct_figures(decided: ItemDecision) -> Response:
 @bp.route("/decided/<int:decided_id>/seats", methods=["GET", "POST"])
 @allow(may_manage_meetings, decided=get_decided)
 def check_seats(decided: ItemDecision) -> Response:
-    """Point from a minuted election to the seats. Its words do not say reliably which body was elected."""
+    """Ask whether a decision in words elects anybody. In sealed minutes, no election can take its place."""
     form = PlainForm()
     if submitted(form, lambda: mark_seats_checked(actor(), decided), _("Saved.")):
         return redirect(url_for("overview.home"), code=303)
-    bodies = [body for body in list_bodies() if body.kind is not BodyKind.ASSEMBLY]
-    return page("meetings/check_seats.html", form=form, decided=decided, bodies=bodies)
+    can_be_replaced = decided.item.minutes_state is not MinutesState.APPROVED and not why_not_correctable(decided)
+    bodies = [] if can_be_replaced else list_bodies_to_elect(decided.item.meeting)
+    return page("meetings/check_seats.html", form=form, decided=decided, can_be_replaced=can_be_replaced, bodies=bodies)
 
 
 @bp.post("/items/<int:agenda_item_id>/closed")
@@ -177,7 +181,7 @@ def close_item(agenda_item: AgendaItem) -> Response:
     return back_to_item(agenda_item)
 
 
-def _go_back(item: AgendaItem) -> Response:
+def back_from_decided(item: AgendaItem) -> Response:
     if may_manage_meetings(actor()):
         return back_to_item(item)
     return redirect(url_for("meeting_decisions.confirm", meeting_id=item.meeting_id), code=303)

@@ -13,7 +13,14 @@ from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError, NotFoundError
 from govern.meetings.actions.attendance import record_attendance
 from govern.meetings.actions.document import store_notes
-from govern.meetings.actions.facts import add_guests, enter_facts, find_or_add_item, leave_out_typed_text, send_minutes
+from govern.meetings.actions.facts import (
+    add_guests,
+    enter_facts,
+    find_marked_item,
+    find_or_add_item,
+    leave_out_typed_text,
+    send_minutes,
+)
 from govern.meetings.actions.locks import lock_unapproved
 from govern.meetings.actions.member_rows import mark_everybody_else, mark_member
 from govern.meetings.actions.substitutes import record_substitutes
@@ -184,6 +191,9 @@ class FactsPage:
             self.notes.typed["own_item"] = []
             store_notes(self.meeting, self.notes)
             return url_for(".item_conflicts", agenda_item_id=item.id)
+        if button == "elected":
+            item = find_marked_item(actor(), self.meeting, self.form.to_election(subject))
+            return url_for(".new_elected", agenda_item_id=item.id, mark=subject)
         anchor = self._change(button, subject)
         store_notes(self.meeting, self.notes)
         return url_for(".preview_minutes", meeting_id=self.meeting.id, _anchor=anchor)

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
-from govern.kernel.errors import NotFoundError, RuleBrokenError
+from govern.kernel.errors import InputError, NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.moving_in.actions import import_table, undo_import
 from govern.moving_in.kinds.office_plan import Office
@@ -12,6 +12,7 @@ from govern.moving_in.kinds.offices import OFFICES
 from govern.moving_in.queries import get_upload, plan_upload, read_upload
 from govern.paper_decisions.signals import DraftKind, Wording
 from govern.services.cluster.queries import in_cluster_language
+from govern.voting.elections.rules.slates import word_election
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Motion, PaperDecision
 
@@ -31,17 +32,21 @@ def _list_elected(run_id: int) -> list[Office]:
     return plan.items
 
 
+def _list_accounts(run_id: int) -> frozenset[int]:
+    try:
+        return frozenset(office.user.id for office in _list_elected(run_id) if office.user)
+    except (InputError, NotFoundError, RuleBrokenError):
+        # Then nobody can confirm it, and trying says why.
+        return frozenset()
+
+
 def _describe(run_id: int) -> Wording:
     lines = []
     for office in _list_elected(run_id):
         title = office.row["office"]
         if office.body:
             title = f"{title}, {office.body.name}"
-        values = {"name": office.row["name"], "office": title, "first": office.row["first_day"]}
-        if office.last:
-            line = _("%(name)s is elected (%(office)s) from %(first)s to %(last)s.", last=office.last, **values)
-        else:
-            line = _("%(name)s is elected (%(office)s) from %(first)s.", **values)
+        line = word_election(office.row["name"], title, office.row["first_day"], office.last)
         lines.append(in_cluster_language(line))
     return Wording(in_cluster_language(_("Election")), "\n\n".join(lines))
 
@@ -79,4 +84,5 @@ ELECTION = DraftKind(
     check_undo=_check_undo,
     undo=_undo,
     outcome="elected",
+    list_elected=_list_accounts,
 )

@@ -44,6 +44,8 @@ from govern.people.bodies.rules import SeatKind
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import today_here
 from govern.tables.headings import key_of
+from govern.voting.elections.actions.slates import forget_slate, list_gave_way, seat_slate
+from govern.voting.elections.rules.slates import Elected
 
 COLUMNS = (
     Column("name", _("Name"), required=True, longest=LONGEST_NAME),
@@ -96,6 +98,7 @@ class OfficesForm(ImportForm):
 def store_offices(actor: Actor, _run: TableImport, items: Sequence[Office], options: Options) -> Made:
     made: dict[str, list[int]] = defaultdict(list)
     added: dict[tuple[str, str], User] = {}
+    slate: dict[Elected, str] = {}
     for office in items:
         name = office.row["name"]
         person = (office.email, key_of(name))
@@ -109,13 +112,21 @@ def store_offices(actor: Actor, _run: TableImport, items: Sequence[Office], opti
                 office.seat.id = _store_seat(actor, office.body, office.seat)
                 made["seats"].append(office.seat.id)
             appointment = _draft(office, options["document"] or "")
+            is_running = appointment.valid_to is None or appointment.valid_to >= today_here()
+            if options.get("by_decision") and appointment.seat_id and is_running:
+                elected = Elected(user.id, appointment.seat_id, appointment.valid_from, office.last, office.stays)
+                slate[elected] = appointment.document
+                continue
             enter_office(actor, user, appointment)
         except RuleBrokenError as refusal:
             why = _("Row %(row)s, %(name)s: %(why)s", row=office.row.number, name=name, why=str(refusal))
             raise InputError(why) from refusal
         made["running" if appointment.awaits else "past"].append(appointment.id)
-    appointment_ids = [*made.get("past", []), *made.get("running", [])]
-    relieve_predecessors(actor, appointment_ids, by_decision=bool(options.get("by_decision")))
+    if slate:
+        made["running"] += [appointment.id for appointment in seat_slate(actor, slate, invites=False)]
+    relieved_ids = [earlier.appointment_id for earlier in list_gave_way(made.get("running", []))]
+    changed_ids = [*made.get("past", []), *made.get("running", []), *relieved_ids]
+    relieve_predecessors(actor, changed_ids, by_decision=bool(options.get("by_decision")))
     return made
 
 
@@ -167,6 +178,8 @@ def _free_code(body: PlannedBody) -> str:
 
 
 def undo_offices(actor: Actor, run: TableImport) -> None:
+    # Terms that gave way to an election were only staying on, so removing their successors lets them stay again.
+    forget_slate(run.ids_of("running"))
     remove_offices(actor, past_ids=run.ids_of("past"), running_ids=run.ids_of("running"))
     remove_unused_seats(actor, run.ids_of("seats"))
     remove_unused_people(run.ids_of("people"))

@@ -33,6 +33,8 @@ def confirm(actor: Actor, paper_vote: PaperVote, *, seen: str = "") -> None:
     check_reads_all(actor, paper_vote)
     # Once it is confirmed, this would describe a request to undo it.
     request = describe_paper_request(paper_vote)
+    if actor.user_id in request.conflicted_ids:
+        raise RuleBrokenError(_("This election elects you, so somebody else must confirm it."))
     entries = list_entries(paper_vote)
     is_budget = any(entry.draft_kind == "budget" for entry in entries)
     treasurers = list_holders({Role.TREASURER}, today_here()) if is_budget else []

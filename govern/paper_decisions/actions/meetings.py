@@ -11,7 +11,9 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.meetings.actions.decided import ask_to_confirm
 from govern.meetings.actions.decided_corrections import follow_titles, keep_decision
+from govern.meetings.actions.elected import seat_elected
 from govern.meetings.actions.item_votes import link_vote
 from govern.meetings.actions.minuted_elections import note_election
 from govern.meetings.models import ItemDecision, Meeting
@@ -58,6 +60,7 @@ def confirm_decisions(actor: Actor, meeting: Meeting, seen: Collection[str], sam
     if not chosen:
         raise InputError(_("Tick the box if the meaning is the same. If it is not, tell the secretariat."))
     checker = DecisionChecker(meeting)
+    elections = []
     for waiting in chosen:
         # Asked anew for each, because two decisions together may break a limit that neither breaks alone.
         if obstacle := checker.find_obstacle(waiting.checked):
@@ -76,6 +79,13 @@ def confirm_decisions(actor: Actor, meeting: Meeting, seen: Collection[str], sam
         if correction:
             annul_corrected(actor, correction.earlier, by=decided)
             follow_titles(actor, correction)
+        if decided.is_election:
+            elections.append(decided)
+    # Last, because the confirmer's own seat may end.
+    for election in elections:
+        seat_elected(actor, election)
+    if elections:
+        ask_to_confirm(meeting)
 
 
 def _is_answered(checked: CheckedDecision, same: Collection[str]) -> bool:
@@ -149,7 +159,7 @@ def _create_decision(actor: Actor, vote: Vote, checked: CheckedDecision) -> Deci
         sequence=sequence,
         vote_id=vote.id,
         title=checked.decided.title,
-        outcome="adopted" if checked.result.is_adopted else "rejected",
+        outcome=checked.result.register_outcome,
         result=checked.result.to_text(),
         advisory=checked.result.advisory,
         result_hash="",

@@ -121,11 +121,15 @@ def confirm(paper_vote: PaperVote) -> Response:
     else:
         done = _("This has been recorded. The delegates will get an email.")
     run_and_flash(lambda: confirming.confirm(actor(), paper_vote, seen=request.form.get("seen", "")), done)
-    # An election may have replaced the chair who confirmed it.
+    return go_on_in_office(url_for(".show", paper_vote_id=paper_vote.id))
+
+
+def go_on_in_office(address: str) -> Response:
+    """Lead to ``address``, or to Home if confirming or undoing an election has just ended the actor's own seat."""
     if find_actor(actor().user_id, actor().capacity_key) is None:
         acting.stop_naming_in_links()
         return redirect(url_for("overview.home"), code=303)
-    return redirect(url_for(".show", paper_vote_id=paper_vote.id), code=303)
+    return redirect(address, code=303)
 
 
 @bp.post("/<int:paper_vote_id>/refuse")
@@ -151,7 +155,7 @@ def ask_to_undo(paper_vote: PaperVote) -> Response:
 def undo(paper_vote: PaperVote) -> Response:
     done = _("The record has been undone.")
     run_and_flash(lambda: undoing.undo(actor(), paper_vote), done)
-    return redirect(url_for(".show", paper_vote_id=paper_vote.id), code=303)
+    return go_on_in_office(url_for(".show", paper_vote_id=paper_vote.id))
 
 
 @bp.post("/<int:paper_vote_id>/keep")

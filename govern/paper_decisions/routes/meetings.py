@@ -21,6 +21,7 @@ from govern.meetings.rules.competition import blocking_sentences
 from govern.meetings.rules.voting import find_named_purpose
 from govern.paper_decisions.actions.meetings import confirm_decisions
 from govern.paper_decisions.routes.blueprint import meetings_bp
+from govern.paper_decisions.routes.confirming import go_on_in_office
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.reach import describe_notice_counts
 from govern.web.access import actor, allow
@@ -50,7 +51,7 @@ def confirm(meeting: Meeting) -> Response:
     else:
         done = _("Confirmed and added to the register.")
     if submitted(form, act, done):
-        return redirect(minutes_href if meeting.corrected_for_id else url_for("overview.decisions"), code=303)
+        return go_on_in_office(minutes_href if meeting.corrected_for_id else url_for("overview.decisions"))
 
     items = readable_items(actor(), barred_for(actor())).where(AgendaItem.meeting_id == meeting.id)
     readable = set(db.session.scalars(items))

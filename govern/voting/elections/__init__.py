@@ -11,5 +11,7 @@ where there is only one candidate, and the limit of seats for one organisation. 
 ballot* is prepared as a vote of its own. A candidate *withdraws* while the vote is open, and *declines* a seat
 afterwards. In a meeting, hands or papers can be *counted* and entered as numbers.
 
+An election that was held outside Govern has no contest. Those whom it elects are a *slate*, which is seated as a whole.
+
 The secretariat prepares contests and records answers; candidates answer for themselves.
 """

@@ -99,6 +99,16 @@ class Seating(Model):
 
 
 @certified()
+class SlateTerm(Model):
+    """An appointment that an election outside Govern gave. ``gave_way``: as of a Seating."""
+
+    __tablename__ = "slate_term"
+
+    appointment_id: Mapped[int] = mapped_column(ForeignKey("appointment.id"), primary_key=True, autoincrement=False)
+    gave_way: Mapped[str]
+
+
+@certified()
 class ContestReserve(Model):
     """Seats of a contest that only candidates of one college may fill."""
 

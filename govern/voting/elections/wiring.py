@@ -26,6 +26,7 @@ from govern.voting.elections.pending import list_pending_items
 from govern.voting.elections.queries.candidates import list_candidacies
 from govern.voting.elections.queries.checks import CHECKS
 from govern.voting.elections.queries.seats import list_declining_pages
+from govern.voting.elections.queries.slates import is_any_of_slate
 from govern.voting.elections.queries.tenures import is_any_elected
 from govern.voting.elections.routes import marking
 from govern.voting.elections.routes.blueprint import bp
@@ -45,7 +46,7 @@ def register(app: Flask) -> None:
     daily_jobs.fill(app, {"elections.forget_addresses": forget_addresses})
     duties.connect(app, list_candidacies)
     checks.connect(app, *CHECKS)
-    any_elected.connect(app, is_any_elected)
+    any_elected.connect(app, is_any_elected, is_any_of_slate)
     election_declined.connect(app, decline_refused_seat)
     declinable_seats.fill(app, list_declining_pages)
     pending_items.connect(app, list_pending_items)

@@ -94,6 +94,8 @@ TABLE = {
     "meetings.edit_agreed": ("may_manage_meetings", STAFF),
     "meetings.remove_agreed": ("may_manage_meetings", STAFF),
     "meetings.new_decided": ("may_manage_meetings", STAFF),
+    "meetings.new_elected": ("may_manage_meetings", STAFF),
+    "meetings.edit_elected": ("may_edit_decided", APPROVING, {"decided_id": "@decided"}),
     "meetings.edit_decided": ("may_edit_decided", APPROVING, {"decided_id": "@decided"}),
     "meetings.delete_decided": ("may_edit_decided", APPROVING, {"decided_id": "@decided"}),
     "meeting_decisions.confirm": ("may_check_decisions", OF_THE_ASSEMBLY),

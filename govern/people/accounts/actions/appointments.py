@@ -56,13 +56,13 @@ def relieve(actor: Actor, successor: Appointment, *, backdated: bool = False) ->
         db.session.flush()
         record(actor, "appointment.ended", "appointment", earlier.id, after={"last_day": earlier.valid_to})
         if not is_reappointed:
-            tell_ended(actor, [earlier], successor=successor.user.name, more=_describe_next_offices(user))
+            tell_ended(actor, [earlier], successor=successor.user.name, more=describe_next_offices(user))
             signals.roles_changed.send(user.id)
         relieved.append(earlier)
     return relieved
 
 
-def _describe_next_offices(user: User) -> list[str]:
+def describe_next_offices(user: User) -> list[str]:
     """Say which imported offices wait for this person, who would otherwise hear only that they are out."""
     labels = [
         label for held, label in list_held(user.id, today_here()) if held.seat_id and held.awaits is Awaits.INVITATION

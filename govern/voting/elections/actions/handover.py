@@ -28,6 +28,7 @@ from govern.people.bodies.models import Seat
 from govern.services.cluster.queries import day_here, today_here
 from govern.voting.elections.models import ContestOption, Seating
 from govern.voting.elections.queries.seats import list_in_the_way
+from govern.voting.elections.queries.slates import is_any_of_slate
 from govern.voting.elections.queries.tenures import ONE_DAY, Bench, get_bench
 
 
@@ -77,7 +78,7 @@ def make_way(actor: Actor, bench: Bench, option: ContestOption, seat: Seat, begi
                 appointment.valid_to,
                 appointment.term_to,
                 ended=ends_now,
-                elected=_rests_on_election(appointment),
+                elected=rests_on_election(appointment),
             )
         )
         if ends_now:
@@ -92,9 +93,9 @@ def make_way(actor: Actor, bench: Bench, option: ContestOption, seat: Seat, begi
     return changed
 
 
-def _rests_on_election(appointment: Appointment) -> bool:
+def rests_on_election(appointment: Appointment) -> bool:
     statement = select(Seating.option_id).where(Seating.appointment_id == appointment.id, Seating.gave_way != "")
-    return db.session.scalar(statement.limit(1)) is not None
+    return db.session.scalar(statement.limit(1)) is not None or is_any_of_slate([appointment.id])
 
 
 def note_terms(terms: Sequence[Earlier]) -> str:
@@ -111,8 +112,11 @@ def read_terms(gave_way: str) -> list[Earlier]:
     return terms
 
 
-def restore_terms(actor: Actor, body_id: int, terms: Sequence[Earlier]) -> list[str]:
-    """Let the terms go on that gave way, where seat, person and limit still allow it. Return a sentence for each."""
+def restore_terms(actor: Actor, body_id: int, terms: Sequence[Earlier], *, unbroken: bool = False) -> list[str]:
+    """Let the terms go on that gave way, where seat, person and limit still allow it. Return a sentence for each.
+
+    ``unbroken``: they should never have ended, so they also get back the days in between.
+    """
     sentences: list[str] = []
     for earlier in terms:
         appointment = earlier.appointment
@@ -120,7 +124,7 @@ def restore_terms(actor: Actor, body_id: int, terms: Sequence[Earlier]) -> list[
         if not _can_go_on(bench, appointment, earlier):
             continue
         with suppress(RuleBrokenError), db.session.begin_nested():
-            _restore(actor, bench, appointment, earlier)
+            _restore(actor, bench, appointment, earlier, unbroken=unbroken)
             seat = bench.seat(appointment.seat_id)
             sentences.append(_("%(name)s keeps the seat %(seat)s.", name=appointment.user.name, seat=seat.label))
     # A chair may hold the seat by two appointments.
@@ -141,7 +145,7 @@ def _can_go_on(bench: Bench, appointment: Appointment, earlier: Earlier) -> bool
     was_ended_by_others = appointment.ended_at is not None and not earlier.ended
     has_run_out = earlier.valid_to is not None and earlier.valid_to < bench.day
     # That election may have been annulled since, or its seat declined.
-    has_lost_ground = earlier.elected and not _rests_on_election(appointment)
+    has_lost_ground = earlier.elected and not rests_on_election(appointment)
     if was_ended_by_others or has_run_out or has_lost_ground or not appointment.user.active:
         return False
     for tenure in bench.tenures:
@@ -175,10 +179,16 @@ def _was_interrupted(bench: Bench, appointment: Appointment) -> bool:
     return False
 
 
-def _restore(actor: Actor, bench: Bench, appointment: Appointment, earlier: Earlier) -> None:
+def _had_successor(bench: Bench, appointment: Appointment) -> bool:
+    """Return whether the register gives the seat to somebody else, or its holder another, since this term began."""
+    later = [term.appointment for term in list_terms(body_id=bench.body.id) if term.first > appointment.valid_from]
+    return any(_is_rival(other, appointment) for other in later if other.valid_from <= bench.day)
+
+
+def _restore(actor: Actor, bench: Bench, appointment: Appointment, earlier: Earlier, *, unbroken: bool) -> None:
     """Give a term its last days back. If it was interrupted, the record keeps that gap."""
     first_day = max(bench.day, appointment.valid_from)
-    if not _was_interrupted(bench, appointment):
+    if not _was_interrupted(bench, appointment) or (unbroken and not _had_successor(bench, appointment)):
         check_sitter(appointment.user_id, appointment.seat_id or 0, first_day)
         resume(actor, appointment, valid_to=earlier.valid_to, term_to=earlier.term_to)
         return

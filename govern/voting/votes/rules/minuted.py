@@ -24,6 +24,7 @@ class StatedOutcome(StrEnum):
     UNANIMOUS = "unanimous"
     ADOPTED = "adopted"
     REJECTED = "rejected"
+    ELECTED = "elected"
 
 
 STATED_OUTCOMES = {
@@ -31,6 +32,7 @@ STATED_OUTCOMES = {
     StatedOutcome.ADOPTED: _("Adopted"),
     StatedOutcome.REJECTED: _("Rejected"),
 }
+"""Those of a motion."""
 
 
 class Shortfall(StrEnum):
@@ -73,8 +75,13 @@ class StatedResult:
         return self.outcome is not StatedOutcome.REJECTED
 
     @property
+    def register_outcome(self) -> str:
+        """The outcome of its decision in the register."""
+        return StatedOutcome.ADOPTED.value if self.outcome is StatedOutcome.UNANIMOUS else self.outcome.value
+
+    @property
     def headline(self) -> str:
-        outcome = STATED_OUTCOMES[self.outcome]
+        outcome = _("Elected") if self.outcome is StatedOutcome.ELECTED else STATED_OUTCOMES[self.outcome]
         if self.figures is None:
             return f"{outcome}."
         figures = _("%(yes)s for, %(no)s against, %(abstain)s abstained", **asdict(self.figures))
@@ -127,6 +134,9 @@ def check_stated_result(stated: StatedResult, rule: Rule, voters: Sequence[Group
 
     ``voters`` has a group of one for each who may vote. If none is marked as present, attendance is not known.
     """
+    if stated.outcome is StatedOutcome.ELECTED:
+        _check_election(stated, voters)
+        return
     # Only the majority is judged here, and staying away from a meeting is never consent.
     rule = replace(rule, quorum=(), category_cap=None, silence="none")
     is_known = any(voter.present for voter in voters)
@@ -148,6 +158,17 @@ def check_stated_result(stated: StatedResult, rule: Rule, voters: Sequence[Group
         _check_figures(stated, figures, rule, voters)
     elif is_simple:
         _check_lead(stated, figures, rule)
+
+
+def _check_election(stated: StatedResult, voters: Sequence[Group]) -> None:
+    """Refuse figures that no election can have had. The majority that a rule sets for motions does not apply."""
+    figures = stated.figures
+    if figures is None:
+        return
+    if any(voter.present for voter in voters):
+        _count_castable(stated, figures, voters)
+    if not figures.yes or figures.no > figures.yes:
+        raise InputError(_("These figures elect nobody. Correct them, or leave them empty."))
 
 
 def _is_simple_majority(rule: Rule, voters: Sequence[Group]) -> bool:
@@ -187,8 +208,8 @@ def count_possible_votes(stated: StatedResult, voters: Sequence[Group]) -> int:
     return int(sum(voter.weight for voter in present)) if stated.weighted else len(present)
 
 
-def _check_figures(stated: StatedResult, figures: Numbers, rule: Rule, voters: Sequence[Group]) -> None:
-    present = [voter for voter in voters if voter.present]
+def _count_castable(stated: StatedResult, figures: Numbers, voters: Sequence[Group]) -> int:
+    """Return how many votes those present could cast, and refuse figures that add up to more."""
     most = count_possible_votes(stated, voters)
     if figures.together > most:
         raise InputError(
@@ -199,6 +220,12 @@ def _check_figures(stated: StatedResult, figures: Numbers, rule: Rule, voters: S
                 most=most,
             )
         )
+    return most
+
+
+def _check_figures(stated: StatedResult, figures: Numbers, rule: Rule, voters: Sequence[Group]) -> None:
+    present = [voter for voter in voters if voter.present]
+    most = _count_castable(stated, figures, voters)
     counts_alike = stated.weighted or len({(voter.weight, voter.college) for voter in present}) == 1
     counts_alike |= counts_heads(replace(rule, tie="rejected"), BY_HEADS)
     if counts_alike and _is_for_casting_vote(rule, figures) and any(voter.casting for voter in present):
