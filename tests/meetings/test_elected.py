@@ -266,6 +266,7 @@ def test_undoing_restores_the_former_holders_and_it_can_be_entered_again(hall):
         assert faults_of_check() == []
 
 
+@pytest.mark.parametrize("engine_name", ["postgresql"])  # it locks the terms that it ends
 def test_an_annulled_election_keeps_the_days_that_were_served(hall):
     hall.enter("grace")
     confirm(hall.chair, hall.key)

@@ -35,7 +35,8 @@ def end_appointment(
     RuleBrokenError when it has ended already (the instant it ended at is part of the record), and for the last one in a
     role that the cluster cannot do without.
     """
-    db.session.refresh(appointment, with_for_update=True)
+    # It may have been loaded with its holder, and PostgreSQL cannot lock the far side of an outer join.
+    db.session.refresh(appointment, with_for_update={"of": Appointment})
     if appointment.ended_at is not None:
         raise RuleBrokenError(_("This appointment has already ended."))
     check_not_last_one(appointment)
