@@ -8,7 +8,7 @@ from lxml import html
 from govern.extensions import db
 from govern.kernel.actor import Capacity, Role
 from govern.meetings.actions.attendance import end_meeting, mark_rest
-from govern.meetings.actions.item_votes import attach_vote
+from govern.meetings.actions.item_votes import attach_vote, link_vote
 from govern.meetings.models import ItemDecision
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.confirmers import list_waiting_decisions
@@ -308,3 +308,25 @@ def test_a_marked_paragraph_becomes_the_election_and_keeps_it_when_it_is_reworde
     fay = hall.client("fay")
     assert fay.post(f"{hall.page}/decisions", data={"seen": offered(fay, hall.key), "same": number}).status_code == 303
     assert (len(stored(ItemDecision)), hall.holders()[0]) == (1, "Grace")
+
+
+def test_a_sole_candidate_is_proposed_and_an_announced_seat_is_not_left_out_in_silence(unannounced):
+    hall = unannounced
+    staff, hanas_seat = hall.house["staff"], hall.seat_ids[1]
+    motion = draft_motion(staff, title="Hana's seat", text="The assembly elects.", mover="", subjects=())
+    options = [OptionDraft("Hana", user_id=hall.house.people["hana"])]
+    contest = ContestDraft(OptionKind.PERSONS, Method.PLURALITY, options, body_id=hall.board_id, office_id=hanas_seat)
+    rule = get_profile(hall.adopt("election", Terms("election", majority="valid")))
+    link_vote(staff, hall.item(3), prepare_contest(staff, motion, rule, contest))
+
+    shown = html.fromstring(hall.staff.get(hall.form).text)
+    assert shown.get_element_by_id(f"seat{hanas_seat}").value == str(hall.house.people["hana"])
+
+    saved = hall.enter("dora", **{f"seat{hanas_seat}": 0})
+    assert "Board: Clinic M01" in flashed(hall.staff.get(saved.location), "warn")
+
+
+def test_suspending_an_election_in_the_register_says_that_the_seats_stay(hall):
+    hall.enter_board()
+    confirm(hall.chair, hall.key)
+    assert has(hall.staff.get("/decisions/2026-001/acts/new"), "seats-stay")

@@ -21,7 +21,7 @@ from govern.voting.votes.rules.minuted import Shortfall
 from tests.support.assembly import NAMES
 from tests.support.facts_page import Facts, upload
 from tests.support.mailbox import Mailbox
-from tests.support.pages import figures, has, refusal, text_in, wrong_fields
+from tests.support.pages import figures, figures_in, has, refusal, text_in, wrong_fields
 from tests.support.paper_assembly import PAPER, PaperAssembly
 from tests.support.readback import pdf_text
 
@@ -90,6 +90,8 @@ def test_proxies_that_are_entered_afterwards_reach_the_sealed_minutes(written_up
     assert [names for _key, *names in sealed["represented"]] == [["Clinic M05", "Gil"], ["Clinic M08", "Rui Paz"]]
     assert sealed["quorum"] == [["heads", "", 6, 9, 5]]
     assert sealed["unlisted"] == ["Clinic M09"]
+    # Nobody said that the delegate had sent an apology.
+    assert [line.presence for line in list_attendance(hall.key) if line.name == "Dora"] == ["absent"]
     assert hall.results()[0].shortfalls == []
     assert hall.give_proxy("fay", "hana").status_code == 422
     assert hall.quorum() == (6, 9, 5)
@@ -146,6 +148,12 @@ def test_impossible_figures_name_who_did_not_count(written_up):
     assert "Owen (Clinic M02)" in refusal(refused)
     assert "Clinic M05" in refusal(refused)
     assert 'value="5"' in refused.text
+
+
+def test_figures_are_not_lowered_against_the_words_of_their_decision(written_up):
+    words = "The accounts are approved with 7 votes in favour."
+    assert "7 votes in favour" in refusal(written_up.write(text=words, outcome="adopted", yes=6))
+    assert written_up.write(text=words.replace("7", "6"), outcome="adopted", yes=6).status_code == 303
 
 
 def test_another_answer_replaces_the_last_one(written_up):
@@ -250,13 +258,16 @@ def test_a_colleague_whose_member_has_a_conflict_of_interest_carries_no_proxy(ha
     assert hall.write(yes=6).status_code == 422
 
 
-def test_the_page_beside_a_document_leads_to_the_list_and_back(hall):
+def test_the_page_beside_a_document_leads_to_the_list_and_the_times(hall):
     hall.two_days_later()
     with hall.at():
         upload(hall.staff, hall.key, "Minutes\n\nIt was decided to rent the room.")
         page = Facts(hall.staff, hall.key)
         to_list = page.press("list").location
         assert has(hall.staff.get(to_list), "continue")
+        assert figures_in(page.page(), "times") == ["14:00", "16:00"]
+        corrected = hall.staff.post(page.press("times").location, data={"opened": "14:00", "ended": "15:45"})
+        assert figures_in(hall.staff.get(corrected.location), "times") == ["14:00", "15:45"]
         # The form of earlier releases.
         page.press(members=hall.members["jon"])
     assert hall.quorum() == (1, 9, 5)

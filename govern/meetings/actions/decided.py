@@ -27,6 +27,7 @@ from govern.meetings.queries.document import list_latest_for
 from govern.meetings.queries.elected import check_majority, list_seats_of
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.votes import is_taken, list_votes
+from govern.meetings.rules.document_cues import find_other_count
 from govern.meetings.rules.lifecycle import Outcome, is_running
 from govern.people.accounts.actions.earlier_offices import remove_unused_people
 from govern.people.bodies.rules import BodyKind
@@ -216,6 +217,14 @@ def _to_columns(actor: Actor, item: AgendaItem, decided: ItemDecision, draft: De
     text = draft.text.replace("\r\n", "\n").strip()
     if not text:
         raise InputError(_("Enter what was decided."))
+    if result.figures and not result.weighted and (other := find_other_count(text, result.figures)):
+        raise InputError(
+            _(
+                "The words say “%(words)s”, but the figures do not. Correct one of them. If Govern refused the right "
+                "figures, somebody may be missing from the attendance list.",
+                words=other,
+            )
+        )
     offered = list_offered_rules(item.meeting)
     rule = next((rule for rule in offered if draft.profile_id in {None, rule.id}), None)
     if rule is None:

@@ -55,7 +55,7 @@ def record_person(actor: Actor, meeting: Meeting, member_id: int, person: Attend
         if line in row.came:
             return
         mark_attendee(actor, line, Mark.HERE)
-        _excuse(actor, meeting, [other for other in row.lines if other is not line])
+        _replace(actor, meeting, [other for other in row.lines if other is not line], Presence.ABSENT)
         # In the room a proxy only rests while the member is there, and counts again if it leaves.
         if row.proxy and is_afterwards(meeting):
             withdraw_proxy(actor, meeting, row.proxy)
@@ -73,7 +73,7 @@ def record_proxy(actor: Actor, meeting: Meeting, member_id: int, *, holder_line_
             if given:
                 withdraw_proxy(actor, meeting, given)
             enter_proxy(actor, meeting, member_id=member_id, holder=holder, paper=paper)
-        _excuse(actor, meeting, row.lines)
+        _replace(actor, meeting, row.lines, Presence.EXCUSED)
 
 
 def record_nobody(actor: Actor, meeting: Meeting, member_id: int) -> None:
@@ -146,7 +146,7 @@ def _find_namesake(meeting: Meeting, row: MemberRow, name: str) -> Attendance | 
     return next((line for line in (*row.lines, *guests) if fold(line.name) == fold(name)), None)
 
 
-def _excuse(actor: Actor, meeting: Meeting, lines: Collection[Attendance]) -> None:
+def _replace(actor: Actor, meeting: Meeting, lines: Collection[Attendance], presence: Presence) -> None:
     """Note that somebody else came in the place of these people. Whoever was seen in the room stays on the list."""
     afterwards = is_afterwards(meeting)
     marks = {}
@@ -156,8 +156,8 @@ def _excuse(actor: Actor, meeting: Meeting, lines: Collection[Attendance]) -> No
             continue
         if _was_added_here(line):
             remove_attendee(actor, line)
-        else:
-            marks[line.id] = Presence.EXCUSED
+        elif line.presence is not Presence.EXCUSED:
+            marks[line.id] = presence
     record_attendance(actor, meeting, marks)
 
 

@@ -83,8 +83,7 @@ def make_election_form(lines: Sequence[SeatLine], people: Mapping[int, str]) -> 
     fields: dict[str, object] = {"seats": [line.seat for line in lines]}
     for line in lines:
         holders = {holder.id: holder.name for holder in line.people}
-        unchanged = _("No change: %(name)s", name=", ".join(holders.values())) if holders else _("No change: vacant")
-        choices = [SelectChoice(0, unchanged)]
+        choices = [SelectChoice(0, _("Nobody was elected to this seat"))]
         choices += [SelectChoice(key, _("Elected again: %(name)s", name=name)) for key, name in holders.items()]
         choices += [SelectChoice(key, label) for key, label in people.items() if key not in holders]
         seat = line.seat

@@ -23,9 +23,9 @@ from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.rules.terms import Terms
-from govern.voting.elections.models import Contest, ContestOffice
+from govern.voting.elections.models import Contest, ContestOffice, ContestOption
 from govern.voting.elections.queries.slates import check_slate, list_giving_way
-from govern.voting.elections.rules.contests import OptionKind
+from govern.voting.elections.rules.contests import OptionKind, Standing
 from govern.voting.elections.rules.slates import Elected
 from govern.voting.votes.models import Vote
 from govern.voting.votes.rules.minuted import Shortfall, StatedOutcome, StatedResult
@@ -139,6 +139,22 @@ def list_prepared_elections(item: AgendaItem) -> list[PreparedElection]:
         .where(or_(Vote.withdrawn_at.is_(None), is_settled))
     )
     return [PreparedElection(*row) for row in db.session.execute(statement)]
+
+
+def list_candidates(prepared: Sequence[PreparedElection]) -> dict[PreparedElection, list[ContestOption]]:
+    """Return who stands in each of these elections that no written one settles yet."""
+    by_vote = {election.vote.id: election for election in prepared}
+    if not by_vote:
+        return {}
+    statement = select(ContestOption).where(
+        ContestOption.vote_id.in_(by_vote),
+        ContestOption.vote_id.not_in(select(SettledElection.vote_id)),
+        ContestOption.standing.in_((Standing.NOMINATED, Standing.ACCEPTED)),
+    )
+    candidates: dict[PreparedElection, list[ContestOption]] = {}
+    for option in db.session.scalars(statement.order_by(ContestOption.id)):
+        candidates.setdefault(by_vote[option.vote_id], []).append(option)
+    return candidates
 
 
 def list_known_people() -> dict[int, str]:

@@ -18,9 +18,11 @@ from govern.meetings.queries.decided_checks import DecisionChecker, choose_elect
 from govern.meetings.queries.decided_corrections import find_correction, why_not_correctable
 from govern.meetings.queries.document import get_notes
 from govern.meetings.queries.elected import (
+    PreparedElection,
     describe_handover,
     further_words_of,
     list_bodies_to_elect,
+    list_candidates,
     list_known_people,
     list_prepared_elections,
     list_seats_of,
@@ -32,10 +34,11 @@ from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.marks import ParagraphMark
 from govern.meetings.rules.minutes import check_unapproved
 from govern.people.bodies.models import Body
-from govern.people.bodies.queries import list_seat_lines
+from govern.people.bodies.queries import get_seat, list_seat_lines
 from govern.people.members.rules.periods import last_day
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.queries.profiles import get_profile
+from govern.voting.elections.models import ContestOption
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, editing, flash_message
 from govern.web.pages import page
@@ -123,7 +126,8 @@ def _answer(  # noqa: PLR0913 - what the three ways to this form bring with them
     term = {"first_day": held_on, "last_day": last_day(held_on, body.term_months)}
     if rows:
         term = {"first_day": rows[0].first_day, "last_day": rows[0].last_day}
-    chosen = {f"seat{row.seat_id}": row.user_id for row in rows}
+    candidates = {each: options for each, options in list_candidates(prepared).items() if each.body_id == body.id}
+    chosen = {f"seat{row.seat_id}": row.user_id for row in rows} or _propose_sole_candidates(candidates, people)
     form_class = make_election_form(list_seat_lines(body.id, today_here()), people)
     form = editing(form_class, **values, **term, **chosen)
     back = url_for(".minutes", meeting_id=meeting.id, _anchor=f"item-{item.id}")
@@ -139,6 +143,7 @@ def _answer(  # noqa: PLR0913 - what the three ways to this form bring with them
 
     if form.validate_on_submit() and (written := attempt(form, act)):
         flash_message(_("The decision has been saved. It takes effect once it is confirmed."))
+        _warn_of_unsettled(prepared, body)
         if mark is not None:
             return redirect(back, code=303)
         _warn_of_obstacle(written)
@@ -151,12 +156,46 @@ def _answer(  # noqa: PLR0913 - what the three ways to this form bring with them
         form=form,
         item=item,
         body=body,
+        candidates=_name_candidates(candidates),
         other_bodies=[other for other in bodies if other is not body],
         mark=mark,
         decided=decided,
         back=back,
         may_weigh=rule.counting == "weight",
     )
+
+
+def _propose_sole_candidates(
+    candidates: Mapping[PreparedElection, Sequence[ContestOption]], people: Mapping[int, str]
+) -> dict[str, int]:
+    """Return, by field, whoever stood alone for an office."""
+    proposed = {}
+    for election, options in candidates.items():
+        user_id = options[0].user_id
+        if election.office_id and len(options) == 1 and user_id is not None and user_id in people:
+            proposed[f"seat{election.office_id}"] = user_id
+    return proposed
+
+
+def _name_candidates(candidates: Mapping[PreparedElection, Sequence[ContestOption]]) -> dict[int | None, list[str]]:
+    """Return their names by the office for which they stood, and those for ordinary seats under None."""
+    names: dict[int | None, list[str]] = {}
+    for election, options in candidates.items():
+        names.setdefault(election.office_id, []).extend(option.label for option in options)
+    return names
+
+
+def _warn_of_unsettled(prepared: Sequence[PreparedElection], body: Body) -> None:
+    seats = [
+        get_seat(each.office_id) for each in list_candidates(prepared) if each.office_id and each.body_id == body.id
+    ]
+    if seats:
+        warning = _(
+            "The notice also announced an election for: %(seats)s. If it was held, edit this entry and choose who "
+            "was elected, even if that person holds the seat already.",
+            seats="; ".join(seat.label for seat in seats),
+        )
+        flash_message(warning, kind="warn")
 
 
 def _choose_body(bodies: Sequence[Body], likely_ids: Sequence[int | None]) -> Body:

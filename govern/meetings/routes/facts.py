@@ -42,6 +42,7 @@ from govern.meetings.queries.document_tasks import list_made_tasks
 from govern.meetings.queries.item_lines import list_item_lines
 from govern.meetings.queries.meetings import day_of_meeting, get_meeting, list_items
 from govern.meetings.queries.participants import list_left_out
+from govern.meetings.queries.presence import list_current_proxies
 from govern.meetings.queries.readers import get_minutes_readers
 from govern.meetings.routes.approval import AWAITS_CONFIRMATION
 from govern.meetings.routes.blueprint import bp
@@ -158,6 +159,7 @@ class FactsPage:
             shown=self.shown,
             # After a refusal her ticks stay, unless the files or their readers have changed.
             ticked=request.form if request.form.get("shown") == self.shown else {},
+            proxies=[proxy for proxy in list_current_proxies(meeting) if proxy.accepted],
             offers_second_call=has_decision and second_call_after(meeting, self.form.mark_forms.rules) > 0,
             other_day=self._find_other_day(),
             seen=released_mark(meeting, self.items, self.documents),
@@ -184,6 +186,8 @@ class FactsPage:
             raise InputError(_("The minutes have changed since you opened this page. Compare them again."))
         if button in {"send", "enter"}:
             return self._finish(sends=button == "send")
+        if button == "times":
+            return url_for(".correct_times", meeting_id=self.meeting.id)
         if button == "list":
             return url_for(".attendance", meeting_id=self.meeting.id)
         if button == "item":

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from flask import url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
@@ -43,7 +44,10 @@ def member_row(meeting: Meeting, member: Member) -> Response:
 
     if submitted(form, act, _("Saved.")):
         return back_to_register(meeting)
-    return page("meetings/member_row.html", form=form, meeting=meeting, row=row, most=most)
+    back = url_for(".attendance", meeting_id=meeting.id)
+    return page(
+        "meetings/member_row.html", form=form, meeting=meeting, most=most, title=row.name, submit=_("Save"), back=back
+    )
 
 
 def _read_row(row: MemberRow, holders: list[Attendance]) -> dict[str, Any]:

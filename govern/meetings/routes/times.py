@@ -59,9 +59,10 @@ def correct_times(meeting: Meeting) -> Response:
         for line_id in form.from_start.data or ():
             mark_from_start(actor(), latecomers[line_id])
 
+    back = url_for(".preview_minutes" if stands_alone(meeting) else ".edit_minutes", meeting_id=meeting.id)
     if submitted(form, act, _("Saved.")):
-        return redirect(url_for(".edit_minutes", meeting_id=meeting.id), code=303)
-    return page("meetings/times.html", form=form, meeting=meeting)
+        return redirect(back, code=303)
+    return page("meetings/times.html", form=form, meeting=meeting, back=back)
 
 
 @bp.post("/<int:meeting_id>/attendance/second-call")

@@ -77,6 +77,16 @@ def _read_counts(folded: str) -> Numbers | None:
     return Numbers(int(yes[0]), int(no[0]), sum(map(int, abstain)))
 
 
+def find_other_count(words: str, figures: Numbers) -> str:
+    """Return the words, such as "10 votes in favour", that give another count than these figures; or ""."""
+    for choice, counted in (("yes", figures.yes), ("no", figures.no)):
+        found = list(_COUNTS[choice].finditer(fold(words)))
+        # Words with several counts are about several votes.
+        if len(found) == 1 and int(found[0][1]) != counted:
+            return found[0][0]
+    return ""
+
+
 def decision_words(piece: Piece) -> str:
     """Return the words of a paragraph or row. Of a row with a column of decisions, that and its short subject."""
     decision = _find_cell(piece, _DECISION_COLUMN)

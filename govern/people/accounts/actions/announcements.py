@@ -53,6 +53,9 @@ def tell_ended(actor: Actor, ended: Sequence[Appointment], *, successor: str = "
 def _word_ending(actor: Actor, ended: Appointment, successor: str) -> tuple[str, str]:
     """Return the subject and the first sentence of the mail to somebody whose appointment ends."""
     label = appointment_text(ended)
+    if ended.ending is Ending.MISTAKE and ended.awaits is None:
+        subject = _("You no longer act for %(label)s", label=label)
+        return subject, f"{subject}. " + _("The appointment was recorded by mistake.")
     if ended.ending is Ending.MISTAKE:
         subject = _("Your invitation has been withdrawn: %(label)s", label=label)
         return subject, f"{subject}. " + _("It was sent by mistake. You do not need to do anything.")
