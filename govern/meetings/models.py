@@ -67,7 +67,7 @@ class Meeting(CorrectableTitle, Model):
     called_by: Mapped[str] = mapped_column(default="")
     # Why it was called later than the notice period allows.
     short_notice: Mapped[str] = mapped_column(default="")
-    # The secretariat's statement that notice was also given outside Govern, such as by post or publication: when,
+    # The secretariat's statement that notice was given outside Govern, such as by post or publication: when,
     # how, and whether with the words of the votes that were prepared at the call.
     posted_on: Mapped[date | None]
     posted_how: Mapped[str] = mapped_column(default="", server_default="")

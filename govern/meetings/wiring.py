@@ -11,6 +11,7 @@ from govern.meetings.actions.elected import follow_merge, unseat_elected
 from govern.meetings.actions.handovers import follow_handover
 from govern.meetings.actions.invited import follow_appointments, follow_name, follow_register, send_missed_notices
 from govern.meetings.actions.item_votes import follow_matter, hide_item_from_tasks, note_withdrawal
+from govern.meetings.actions.member_rows import give_lines_to_account
 from govern.meetings.actions.missed_goals import update_missed_goals_item
 from govern.meetings.actions.past_lists import follow_corrected_term
 from govern.meetings.actions.replies import warn_of_quorum
@@ -95,6 +96,7 @@ def register(app: Flask) -> None:
     register_changed.connect(app, follow_register)
     roll_changed.connect(app, follow_register)
     roles_changed.connect(app, follow_handover)
+    roles_changed.connect(app, give_lines_to_account)
     past_corrected.connect(app, follow_corrected_term)
     followed.connect(app, follow_matter)
     withdrawn.connect(app, note_withdrawal)

@@ -15,6 +15,7 @@ from govern.meetings.queries.confirmers import list_waiting_decisions
 from govern.meetings.queries.next_agenda import list_left_over
 from govern.meetings.rules.approval import find_chair
 from govern.meetings.rules.lifecycle import Presence
+from govern.people.accounts.actions.people import appoint
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import get_user, list_seat_holders
 from govern.people.accounts.rules.appointments import Awaits
@@ -59,7 +60,10 @@ class Hall(Assembly):
         [invited] = [held for held in stored(Appointment) if held.user_id == self.house.people["jon"]]
         invited.awaits = Awaits.PERSON
         motion = draft_motion(staff, title="Board", text="The assembly elects.", mover="", subjects=())
-        options = [OptionDraft("Grace", user_id=self.house.people["grace"]), OptionDraft("Ada")]
+        options = [
+            OptionDraft("Grace", user_id=self.house.people["grace"]),
+            OptionDraft("Ada", email="ada@example.org"),
+        ]
         contest = ContestDraft(OptionKind.PERSONS, Method.PLURALITY, options, body_id=board.id)
         rule = get_profile(self.adopt("election", Terms("election", majority="valid")))
         if announced:
@@ -182,9 +186,18 @@ def test_nobody_confirms_their_own_election_and_the_others_can_still_confirm_the
 def test_the_page_says_what_to_do_if_all_who_came_are_elected(app, at_d):
     hall = Hall(app, here=NAMES[:5])
     with hall.at(0):
-        hall.enter("grace", "hana", "owen", "dora", "emil")
+        fays_member = hall.house["fay"].member_id
+        hall.staff.post(f"{hall.page}/attendance/members/{fays_member}", data={"came": "other", "name": "Rui Paz"})
+        saved = hall.enter("grace", "hana", "owen", "dora", "emil")
+        assert flashed(hall.staff.get(saved.location), "warn")
         assert has(hall.staff.get(f"{hall.page}/decisions"), "nobody-unelected")
         assert offered(hall.chair, hall.key) == ""
+
+        deputy = {"valid_from": today_here(), "member_id": fays_member, "rank": 1}
+        for name in ("Eva Reis", "Rui Paz"):
+            appoint(hall.house["staff"], make.user(name), Capacity.MEMBER, Role.ALTERNATE, **deputy)
+        db.session.commit()
+        assert hall.confirmers() == [{"Rui Paz"}]
 
 
 def test_without_a_quorum_it_seats_nobody_and_deleting_it_leaves_nothing(app, at_d):
@@ -330,3 +343,13 @@ def test_suspending_an_election_in_the_register_says_that_the_seats_stay(hall):
     hall.enter_board()
     confirm(hall.chair, hall.key)
     assert has(hall.staff.get("/decisions/2026-001/acts/new"), "seats-stay")
+
+
+def test_a_candidate_without_an_account_is_chosen_and_not_retyped(hall):
+    [ada] = html.fromstring(hall.staff.get(hall.form).text).xpath(
+        f"//*[@id='seat{hall.seat_ids[3]}']/*[.='Ada']/@value"
+    )
+    hall.enter(**{f"seat{hall.seat_ids[3]}": ada})
+    confirm(hall.chair, hall.key)
+    assert hall.holders()[3] == "Ada"
+    assert "ada@example.org" in [user.email for user in stored(User)]

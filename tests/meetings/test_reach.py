@@ -12,10 +12,12 @@ from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.rules.lifecycle import Presence
 from govern.people.bodies.models import Body
 from govern.services.notifications.models import NoticeParty
+from govern.voting.votes.rules.minuted import Shortfall
 from tests.support.mailbox import Mailbox, send_all
 from tests.support.meetings import plan, pressed
 from tests.support.online import adopt_rule, closing_of, draft_vote, instant, on, press, read_english
 from tests.support.pages import figures, figures_in, has, refusal, text_in, to_do
+from tests.support.paper_assembly import PaperAssembly
 from tests.support.room import fields
 
 LETTER = {"posted_on": "2026-11-19", "posted_how": "registered <letter>"}
@@ -146,3 +148,22 @@ def test_a_prepared_vote_is_offered_before_the_call_so_that_its_words_go_out(clu
     assert not has(pressed(client, client.get(f"{page}/call").text, button), "waiting-votes")
     call(cluster, page)
     Mailbox().one("meeting-called", to=cluster.delegates[1].email).says("15,000 pesos")
+
+
+@pytest.mark.parametrize(("posted_on", "shortfalls"), [("2026-11-01", []), ("2026-11-29", [Shortfall.NOTICE])])
+def test_a_meeting_that_was_called_by_post_alone_goes_by_that_notice(app, at_d, posted_on, shortfalls):
+    hall = PaperAssembly(app)
+    hall.meeting.body.notice_days = 7
+    hall.two_days_later()
+    hall.post("~/held")
+    hall.post("~/attendance", rest="present")
+
+    hall.post("~/posted-notice", posted_on=posted_on, posted_how="Registered letter", posted_with_votes="y")
+    hall.write()
+    hall.confirm()
+
+    assert hall.results()[0].shortfalls == shortfalls
+    assert not hall.meeting.posted_with_votes
+    hall.circulate()
+    hall.approve()
+    assert "Registered letter" in text_in(hall.get("~/minutes"), "posted")

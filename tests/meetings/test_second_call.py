@@ -111,9 +111,9 @@ def test_a_meeting_that_was_not_called_in_govern_goes_by_the_rule_and_says_its_f
         record_planned(hall.house["staff"], hall.meeting)
     write_up(hall)
 
-    # She had entered the time of the second call as the start.
-    assert hall.tick_second_call(opened="14:00").status_code == 422
-    hall.tick_second_call(first_call="13:30", opened="14:00")
+    assert hall.tick_second_call(first_call="13:45", opened="14:00").status_code == 422
+    # The start that she entered is when it opened.
+    hall.tick_second_call()
     hall.post("~/times", day="2026-11-29", opened="14:00")
 
     day_before = START - timedelta(days=1)

@@ -125,8 +125,11 @@ def _begin_notice_of_day(meeting: Meeting, notice: Notice) -> None:
 def state_posted_notice(actor: Actor, meeting: Meeting, posted: PostedNotice | None) -> None:
     """Enter, correct or remove the statement on notice outside Govern, until the minutes are approved."""
     lock_unsealed(meeting)
-    if not meeting.called or meeting.recorded or meeting.cancelled_at:
-        raise RuleBrokenError(_("This can only be entered for a meeting that has been called in Govern."))
+    if not meeting.called or meeting.cancelled_at:
+        raise RuleBrokenError(_("This can only be entered for a meeting that has been called or held."))
+    if posted is not None and meeting.recorded:
+        # Govern fixed no wording at a call, so it cannot tell which words that notice had.
+        posted = PostedNotice(posted.on, posted.how, with_votes=False)
     if posted is not None:
         check_posted_notice(posted, today=today_here(), meets_on=day_of_meeting(meeting))
     if _gives_less_notice(meeting, posted) and _has_decided(meeting):

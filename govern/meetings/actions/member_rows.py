@@ -3,10 +3,11 @@
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 
-from sqlalchemy import and_
+from sqlalchemy import and_, select
 
+from govern.database.deferred import before_commit
 from govern.extensions import db
-from govern.kernel.actor import Actor
+from govern.kernel.actor import VOTING_ROLES, Actor
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import fold
@@ -26,8 +27,11 @@ from govern.meetings.queries.attendance import list_attendance, list_with_moveme
 from govern.meetings.queries.member_rows import MemberRow, get_member_row, list_member_rows, list_possible_holders
 from govern.meetings.queries.roll_calls import is_afterwards
 from govern.meetings.rules.lifecycle import CAME, PRESENCES, Mark, MinutesState, Presence
-from govern.people.accounts.models import User
-from govern.services.cluster.queries import in_cluster_language
+from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.people import get_user
+from govern.people.accounts.queries.validity import stands_on, ties_to_member
+from govern.people.accounts.rules.names import same_name
+from govern.services.cluster.queries import in_cluster_language, today_here
 
 
 def mark_member(actor: Actor, meeting: Meeting, member_id: int, mark: Mark) -> None:
@@ -86,6 +90,24 @@ def record_nobody(actor: Actor, meeting: Meeting, member_id: int) -> None:
                 remove_attendee(actor, line)
             elif line.presence is not Presence.EXCUSED:
                 mark_attendee(actor, line, Mark.ABSENT)
+
+
+def give_lines_to_account(user_id: int) -> None:
+    """Let somebody who came for a member by name alone be that person, once they represent it in Govern.
+
+    They can then confirm decisions. In a small assembly, everybody else with an account may have been elected.
+    """
+    members = select(Appointment.member_id).where(
+        Appointment.user_id == user_id, Appointment.role.in_(VOTING_ROLES), ties_to_member(), stands_on(today_here())
+    )
+    unapproved = select(Meeting.id).where(Meeting.approved_at.is_(None))
+    statement = select(Attendance).where(
+        Attendance.user_id.is_(None), Attendance.member_id.in_(members), Attendance.meeting_id.in_(unapproved)
+    )
+    for line in db.session.scalars(statement).all():
+        if same_name(line.name, get_user(user_id).name):
+            line.user_id = user_id
+            before_commit(ask_to_confirm, line.meeting)
 
 
 @contextmanager

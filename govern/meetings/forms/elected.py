@@ -37,6 +37,8 @@ class ElectionForm(StatedFiguresForm):
     secret = BooleanField(_l("It was a secret ballot on paper"))
     words = TextAreaField(_l("What else the decision says"), [Length(max=LONGEST_TEXT)])
     seats: Sequence[Seat] = ()
+    candidates: Mapping[int, Newcomer] = {}
+    """Those in the notice who have no account, under keys below 0."""
 
     @property
     def rows(self) -> list[SeatRow]:
@@ -64,7 +66,7 @@ class ElectionForm(StatedFiguresForm):
         elected: dict[Seat, int | Newcomer] = {}
         for row in self.rows:
             if row.person.data:
-                elected[row.seat] = row.person.data
+                elected[row.seat] = self.candidates.get(row.person.data, row.person.data)
             elif name := " ".join(text_value(row.name).split()):
                 elected[row.seat] = Newcomer(name, text_value(row.email))
         figures = self.read_figures()
@@ -78,13 +80,17 @@ class ElectionForm(StatedFiguresForm):
         return ElectionDraft(elected, date_value(self.first_day), self.last_day.data, result, words)
 
 
-def make_election_form(lines: Sequence[SeatLine], people: Mapping[int, str]) -> type[ElectionForm]:
+def make_election_form(
+    lines: Sequence[SeatLine], people: Mapping[int, str], newcomers: Sequence[Newcomer]
+) -> type[ElectionForm]:
     """Return the form for these seats. Each offers its present holder first, and then all ``people``."""
-    fields: dict[str, object] = {"seats": [line.seat for line in lines]}
+    candidates = {-place: newcomer for place, newcomer in enumerate(newcomers, 1)}
+    fields: dict[str, object] = {"seats": [line.seat for line in lines], "candidates": candidates}
     for line in lines:
         holders = {holder.id: holder.name for holder in line.people}
         choices = [SelectChoice(0, _("Nobody was elected to this seat"))]
         choices += [SelectChoice(key, _("Elected again: %(name)s", name=name)) for key, name in holders.items()]
+        choices += [SelectChoice(key, newcomer.name) for key, newcomer in candidates.items()]
         choices += [SelectChoice(key, label) for key, label in people.items() if key not in holders]
         seat = line.seat
         fields[f"seat{seat.id}"] = SelectField(seat.label, choices=choices, coerce=int, default=0)

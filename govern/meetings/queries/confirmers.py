@@ -20,6 +20,7 @@ from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.queries.validity import valid_on
 from govern.people.accounts.rules.appointments import capacity_key
+from govern.people.accounts.rules.names import same_name
 from govern.people.bodies.models import Seat
 from govern.people.bodies.queries import list_chair_seats
 from govern.people.bodies.rules import BodyKind
@@ -97,8 +98,10 @@ def _drop_elected(checker: DecisionChecker, checked: CheckedDecision, people: Se
     if checked.decided.is_election:
         # A draft that only asks about a reworded paragraph has no seats of its own.
         asked_about = [checked.decided, checked.correction.earlier] if checked.correction else [checked.decided]
-        eligible = came - {row.user_id for decided in asked_about for row in checker.elected[decided.id]}
-        return [person for person in people if person.user.id in eligible]
+        elected = [row.user for decided in asked_about for row in checker.elected[decided.id]]
+        # The name counts too, because a newcomer may since have got a second account.
+        attended = [person for person in people if person.user.id in came]
+        return [person for person in attended if not any(same_name(person.user.name, user.name) for user in elected)]
     absent = {row.user_id for rows in checker.elected.values() for row in rows if row.appointment_id} - came
     return [person for person in people if person.user.id not in absent]
 

@@ -272,7 +272,7 @@ class DecisionChecker:
     def _judge_days(self, decided: ItemDecision, profile: RuleProfile, *, binds_members: bool) -> Shortfall | None:
         meeting = self.meeting
         item = decided.item
-        called_at = None if meeting.recorded else agenda_given_at(meeting)
+        called_at = None if meeting.recorded and meeting.posted_on is None else agenda_given_at(meeting)
         if called_at is None and not (decided.vote and decided.vote.announced_at):
             return Shortfall.NOTICE_UNKNOWN
 
@@ -285,6 +285,9 @@ class DecisionChecker:
                 announced_at = words_given_at(meeting, announced_at)
         elif binds_members and not is_agenda_wording(item.title, item.purpose, item.title, decided.text):
             announced_at = None
+        if announced_at is None and meeting.recorded:
+            # A notice outside Govern may have had these words.
+            return Shortfall.NOTICE_UNKNOWN
         if announced_at is None or announced_at > meeting.starts_at:
             return Shortfall.NOTICE
 

@@ -31,6 +31,10 @@ from govern.voting.votes.models import Vote
 from govern.voting.votes.rules.minuted import Shortfall, StatedOutcome, StatedResult
 
 NOBODY_CHOSEN = _("Choose who was elected to at least one seat.")
+NOBODY_UNELECTED = _(
+    "Nobody can confirm their own election, and no other voter who attended can sign in. Under People, invite one as "
+    "their member's delegate or deputy, with the name that is on the attendance list."
+)
 
 
 class PreparedElection(NamedTuple):

@@ -61,7 +61,7 @@ def was_posted_in_time(meeting: Meeting) -> bool:
 def facts_of_notice(meeting: Meeting) -> dict[str, Any]:
     """Return what the minutes say, and seal, of how notice went out. A key is missing where there is no record."""
     facts: dict[str, Any] = {}
-    if not meeting.called or meeting.recorded:
+    if not meeting.called:
         return facts
     if meeting.posted_on is not None:
         facts["posted"] = {
@@ -69,6 +69,8 @@ def facts_of_notice(meeting: Meeting) -> dict[str, Any]:
             "how": meeting.posted_how,
             "with_votes": meeting.posted_with_votes,
         }
+    if meeting.recorded:
+        return facts
     tellings = list_tellings([meeting_topic(meeting.id), change_topic(meeting.id)])
     if of_day := tellings[meeting_topic(meeting.id)]:
         reach = judge_notice(meeting, of_day)

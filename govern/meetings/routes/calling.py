@@ -19,6 +19,7 @@ from govern.meetings.queries.notice import Notice, plan_notice
 from govern.meetings.queries.secret_elections import list_secret_elections
 from govern.meetings.queries.votes import words_to_vote
 from govern.meetings.routes.blueprint import bp
+from govern.meetings.routes.register import stands_alone
 from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.competition import blocking_sentences, blocking_words
 from govern.meetings.rules.planning import check_prepared
@@ -71,17 +72,18 @@ def call(meeting: Meeting) -> Response:
 @bp.route("/<int:meeting_id>/posted-notice", methods=["GET", "POST"])
 @allow(may_manage_meetings, meeting=get_meeting)
 def posted_notice(meeting: Meeting) -> Response:
-    """Enter, correct or remove the statement that notice was also given outside Govern."""
+    """Enter, correct or remove the statement that notice was given outside Govern."""
     form = editing(
         PostedNoticeForm,
         posted_on=meeting.posted_on,
         posted_how=meeting.posted_how,
         posted_with_votes=meeting.posted_with_votes,
     )
+    back = url_for(".preview_minutes" if stands_alone(meeting) else ".show", meeting_id=meeting.id)
     if submitted(form, lambda: state_posted_notice(actor(), meeting, form.posted), _("Saved.")):
-        return redirect(url_for(".show", meeting_id=meeting.id), code=303)
-    has_votes = meeting.posted_with_votes or bool(words_to_vote(meeting.id))
-    return page("meetings/posted_notice.html", form=form, meeting=meeting, has_votes=has_votes)
+        return redirect(back, code=303)
+    has_votes = not meeting.recorded and (meeting.posted_with_votes or bool(words_to_vote(meeting.id)))
+    return page("meetings/posted_notice.html", form=form, meeting=meeting, has_votes=has_votes, back=back)
 
 
 @bp.route("/<int:meeting_id>/cancel", methods=["GET", "POST"])

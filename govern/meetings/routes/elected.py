@@ -10,14 +10,16 @@ from werkzeug.wrappers import Response
 from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.meetings.actions.decided import ask_to_confirm
 from govern.meetings.actions.document import store_notes
-from govern.meetings.actions.elected import ElectionDraft, add_election, edit_election
+from govern.meetings.actions.elected import ElectionDraft, Newcomer, add_election, edit_election
 from govern.meetings.forms.elected import make_election_form
 from govern.meetings.models import AgendaItem, ItemDecision, MinutedSeat
+from govern.meetings.queries.confirmers import list_waiting_decisions
 from govern.meetings.queries.decided import get_decided
-from govern.meetings.queries.decided_checks import DecisionChecker, choose_election_rule
+from govern.meetings.queries.decided_checks import choose_election_rule
 from govern.meetings.queries.decided_corrections import find_correction, why_not_correctable
 from govern.meetings.queries.document import get_notes
 from govern.meetings.queries.elected import (
+    NOBODY_UNELECTED,
     PreparedElection,
     describe_handover,
     further_words_of,
@@ -128,7 +130,8 @@ def _answer(  # noqa: PLR0913 - what the three ways to this form bring with them
         term = {"first_day": rows[0].first_day, "last_day": rows[0].last_day}
     candidates = {each: options for each, options in list_candidates(prepared).items() if each.body_id == body.id}
     chosen = {f"seat{row.seat_id}": row.user_id for row in rows} or _propose_sole_candidates(candidates, people)
-    form_class = make_election_form(list_seat_lines(body.id, today_here()), people)
+    newcomers = [Newcomer(each.label, each.email) for options in candidates.values() for each in options if each.email]
+    form_class = make_election_form(list_seat_lines(body.id, today_here()), people, newcomers)
     form = editing(form_class, **values, **term, **chosen)
     back = url_for(".minutes", meeting_id=meeting.id, _anchor=f"item-{item.id}")
     if mark is not None:
@@ -144,10 +147,8 @@ def _answer(  # noqa: PLR0913 - what the three ways to this form bring with them
     if form.validate_on_submit() and (written := attempt(form, act)):
         flash_message(_("The decision has been saved. It takes effect once it is confirmed."))
         _warn_of_unsettled(prepared, body)
-        if mark is not None:
-            return redirect(back, code=303)
-        _warn_of_obstacle(written)
-        return back_from_decided(item)
+        _warn_of_obstacle(written, is_marked=mark is not None)
+        return redirect(back, code=303) if mark is not None else back_from_decided(item)
     if not form.errors:
         check_unapproved(item.state, item.minutes_state)
     rule = get_profile(prepared[0].vote.profile_id) if prepared else choose_election_rule(meeting)
@@ -211,7 +212,12 @@ def _choose_body(bodies: Sequence[Body], likely_ids: Sequence[int | None]) -> Bo
     return body
 
 
-def _warn_of_obstacle(decided: ItemDecision) -> None:
-    checker = DecisionChecker(decided.item.meeting)
-    if obstacle := checker.find_obstacle(checker.read(decided)):
-        flash_message(obstacle, kind="warn")
+def _warn_of_obstacle(decided: ItemDecision, *, is_marked: bool) -> None:
+    """Say now what would keep the election from being confirmed. A marked one still waits for its document."""
+    for waiting in list_waiting_decisions(decided.item.meeting):
+        if waiting.checked.decided is not decided:
+            continue
+        if waiting.obstacle and not is_marked:
+            flash_message(waiting.obstacle, kind="warn")
+        elif waiting.checked.attended and not waiting.confirmers:
+            flash_message(NOBODY_UNELECTED, kind="warn")

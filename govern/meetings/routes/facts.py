@@ -62,6 +62,9 @@ from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message, text_value
 from govern.web.pages import page
 
+OTHER_PAGES = {"list": ".attendance", "times": ".correct_times", "notice": ".posted_notice"}
+"""The buttons that save what is typed, and lead to another page."""
+
 
 @bp.route("/<int:meeting_id>/minutes/preview", methods=["GET", "POST"])
 @allow(may_manage_meetings, meeting=get_meeting)
@@ -186,10 +189,8 @@ class FactsPage:
             raise InputError(_("The minutes have changed since you opened this page. Compare them again."))
         if button in {"send", "enter"}:
             return self._finish(sends=button == "send")
-        if button == "times":
-            return url_for(".correct_times", meeting_id=self.meeting.id)
-        if button == "list":
-            return url_for(".attendance", meeting_id=self.meeting.id)
+        if button in OTHER_PAGES:
+            return url_for(OTHER_PAGES[button], meeting_id=self.meeting.id)
         if button == "item":
             item = find_or_add_item(actor(), self.meeting, text_value(self.form.own_item))
             self.notes.typed["own_item"] = []

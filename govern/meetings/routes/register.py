@@ -119,16 +119,22 @@ def describe_register(meeting: Meeting) -> dict[str, Any]:
     }
 
 
-def propose_second_call(meeting: Meeting, wait: int) -> datetime:
-    """Return the time beside the tick: that of the opening, if the second call can have been then."""
-    earliest = meeting.starts_at + timedelta(minutes=wait)
-    return meeting.second_call_at or max(meeting.opening_time, earliest)
+def propose_calls(meeting: Meeting, wait: int) -> tuple[datetime, datetime]:
+    """Return the times of the first and the second call that the tick takes, unless others are typed."""
+    if meeting.second_call_at is not None:
+        return meeting.starts_at, meeting.second_call_at
+    pause = timedelta(minutes=wait)
+    if meeting.recorded:
+        # The start that was typed in is when it opened, so the first call was before that.
+        return min(meeting.starts_at, meeting.opening_time - pause), meeting.opening_time
+    return meeting.starts_at, max(meeting.opening_time, meeting.starts_at + pause)
 
 
 def _make_second_call_form(meeting: Meeting, wait: int) -> SecondCallForm:
+    first, second = propose_calls(meeting, wait)
     return SecondCallForm(
         formdata=None,
         second_call=meeting.second_call_at is not None,
-        first_call=clock_time(meeting.starts_at),
-        opened=clock_time(propose_second_call(meeting, wait)),
+        first_call=clock_time(first),
+        opened=clock_time(second),
     )

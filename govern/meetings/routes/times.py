@@ -16,7 +16,7 @@ from govern.meetings.queries.bylaws import second_call_after
 from govern.meetings.queries.meetings import day_of_meeting, get_meeting
 from govern.meetings.queries.roll_calls import list_latecomers
 from govern.meetings.routes.blueprint import bp
-from govern.meetings.routes.register import back_to_register, propose_second_call, show_register, stands_alone
+from govern.meetings.routes.register import back_to_register, propose_calls, show_register, stands_alone
 from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.web import formats
@@ -72,10 +72,9 @@ def state_second_call(meeting: Meeting) -> Response:
     form = SecondCallForm()
 
     def act() -> None:
-        opened_at = None
-        if form.second_call.data:
-            opened_at = nearest_instant(form.opened.data, propose_second_call(meeting, second_call_after(meeting)))
-        first_call = nearest_instant(form.first_call.data, meeting.starts_at)
+        first, second = propose_calls(meeting, second_call_after(meeting))
+        opened_at = nearest_instant(form.opened.data, second) if form.second_call.data else None
+        first_call = nearest_instant(form.first_call.data, first)
         second_call.state_second_call(actor(), meeting, opened_at, first_call=first_call)
 
     if not (form.validate_on_submit() and accepted(form, act)):

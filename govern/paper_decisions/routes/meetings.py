@@ -14,6 +14,7 @@ from govern.meetings.queries.attendance import list_with_movements
 from govern.meetings.queries.confirmers import list_waiting_decisions
 from govern.meetings.queries.decided import list_decided
 from govern.meetings.queries.decided_corrections import list_own_corrections
+from govern.meetings.queries.elected import NOBODY_UNELECTED
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.reach import reach_of_meeting
 from govern.meetings.rules.access import may_check_decisions, may_oversee_meeting, may_release_items
@@ -69,6 +70,7 @@ def confirm(meeting: Meeting) -> Response:
         notice_missed=describe_notice_counts(reach_of_meeting(meeting).counts, is_final=True),
         somebody_left=any(line.out_since for line in list_with_movements(meeting.id)),
         oversees=oversees,
+        nobody_unelected=str(NOBODY_UNELECTED),
         may_release=may_release_items(actor()),
         blocking_sentences=blocking_sentences,
         find_named_purpose=find_named_purpose,

@@ -50,6 +50,7 @@ def treasurers_seat(appointment: Appointment) -> Response:
         "bodies/treasurers_seat.html",
         form=form,
         appointment=appointment,
+        person=appointment.user,
         seats=seats,
         is_open=appointment in queries.list_appointed_treasurers(today),
         no_seat=NO_SEAT,
