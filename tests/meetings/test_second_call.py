@@ -63,7 +63,7 @@ def test_a_rule_without_a_second_call_keeps_its_quorum(hall):
     write_up(hall)
     hall.tick_second_call()
     hall.write(rule=hall.statutes)
-    assert hall.shown_to_confirmer() == ""
+    assert hall.shown_to_confirmer() == {}
 
 
 def test_a_time_that_is_too_early_is_refused_here_and_as_the_opening(hall):

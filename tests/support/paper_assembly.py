@@ -74,10 +74,10 @@ class PaperAssembly(Assembly):
     def shown_to_confirmer(self):
         """The marks on the page of Irene, the chair."""
         page = lxml.html.fromstring(self.get("~/decisions", self.chair()).text)
-        return " ".join(page.xpath("//input[@name='seen']/@value"))
+        return {field.name: field.value for field in page.xpath("//input[starts-with(@name, 'seen')]")}
 
     def confirm(self, seen=None):
-        return self.post("~/decisions", self.chair(), seen=seen or self.shown_to_confirmer())
+        return self.post("~/decisions", self.chair(), **seen or self.shown_to_confirmer())
 
     def chair(self):
         return self.app.test_client().as_user(self.house.people["irene"])

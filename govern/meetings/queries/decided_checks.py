@@ -11,7 +11,6 @@ from govern.counting.rule import Rule
 from govern.extensions import db
 from govern.finance.dues.handlers.decisions import TARIFF
 from govern.kernel import clock
-from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import (
@@ -105,9 +104,7 @@ class CheckedDecision:
 
     @property
     def mark(self) -> str:
-        mark = mark_of(self.decided, self.profile.id, self.result, confidential=self.confidential)
-        # A correction is only about words. Whoever confirms a new decision confirms the list too.
-        return mark if self.correction else digest([mark, self.turnout.mark])
+        return mark_of(self.decided, self.profile.id, self.result, confidential=self.confidential)
 
     def check_result(self, result: StatedResult) -> None:
         """Raise InputError unless those who attended can have given this result, and name who did not count."""

@@ -41,10 +41,13 @@ from govern.voting.votes.rules.decisions import SERIES
 from govern.voting.votes.rules.lifecycle import decision_number
 
 
-def confirm_decisions(actor: Actor, meeting: Meeting, seen: Collection[str], same: Collection[str] = ()) -> None:
+def confirm_decisions(
+    actor: Actor, meeting: Meeting, seen: Collection[str], same: Collection[str] = (), seen_lists: Collection[str] = ()
+) -> None:
     """Confirm the decisions whose marks are in ``seen``, or none if one of them no longer reads as it was shown.
 
     ``same``: the numbers of decisions that stay as they are, because their new paragraph means the same.
+    ``seen_lists``: the marks of the attendance as it was shown. Pages that show only corrections send none.
     """
     lock_numbers()
     db.session.refresh(meeting, with_for_update=True)
@@ -52,7 +55,8 @@ def confirm_decisions(actor: Actor, meeting: Meeting, seen: Collection[str], sam
         if draft.vote_id is not None:
             lock_motion(lock_vote(draft.vote_id).motion_id)
     chosen = [waiting for waiting in list_waiting_decisions(meeting) if waiting.checked.mark in seen]
-    if not chosen or len(chosen) != len(seen):
+    has_other_list = bool(seen_lists) and any(waiting.checked.turnout.mark not in seen_lists for waiting in chosen)
+    if not chosen or len(chosen) != len(seen) or has_other_list:
         raise RuleBrokenError(
             _("The decisions or the attendance have changed since you opened this page. Read them again.")
         )

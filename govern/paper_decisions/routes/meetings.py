@@ -40,7 +40,9 @@ def confirm(meeting: Meeting) -> Response:
         return redirect(minutes_href, code=303)
 
     def act() -> None:
-        confirm_decisions(actor(), meeting, request.form.get("seen", "").split(), request.form.getlist("same"))
+        seen = request.form.get("seen", "").split()
+        seen_lists = request.form.get("seen_lists", "").split()
+        confirm_decisions(actor(), meeting, seen, request.form.getlist("same"), seen_lists)
         if "minutes" in request.form:
             confirm_corrected(actor(), meeting, request.form["minutes"])
         ask_to_confirm_minutes(actor(), meeting)
