@@ -21,7 +21,8 @@ from govern.voting.votes.rules.minuted import Shortfall
 from tests.support.assembly import NAMES
 from tests.support.facts_page import Facts, upload
 from tests.support.mailbox import Mailbox
-from tests.support.pages import figures, figures_in, has, refusal, text_in, wrong_fields
+from tests.support.moving_in import faults_of_check
+from tests.support.pages import figures, figures_in, has, is_empty, refusal, text_in, wrong_fields
 from tests.support.paper_assembly import PAPER, PaperAssembly
 from tests.support.readback import pdf_text
 
@@ -285,6 +286,20 @@ def test_the_sign_in_sheet_has_invited_names_and_does_not_say_why_a_member_has_n
     assert (rows["gil"], rows["owen"], rows["jon"]) == ("Clinic M07 Gil", "Clinic M02 no vote Owen", "Clinic M09")
     assert "Hana" in rows["emil"]
     assert "Clinic M08 Ines" in " ".join(pdf_text(hall.get("~/attendance/sheet.pdf").data).split())
+
+
+def test_a_meeting_that_was_recorded_by_mistake_takes_its_proxies_with_it(app, at_d):
+    hall = PaperAssembly(app)
+    hall.two_days_later()
+    hall.post("~/held")
+    hall.tick("hana")
+    assert hall.give_proxy("emil", "hana").status_code == 303
+
+    assert hall.post("~/delete").status_code == 303
+
+    assert is_empty(hall.get("/votes/proxies"))
+    with hall.at():
+        assert not [fault for fault in faults_of_check() if "proxy" in fault]
 
 
 def enter_sheet(hall, rng):

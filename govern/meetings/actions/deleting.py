@@ -22,6 +22,7 @@ from govern.services.deletions.actions import check_unused, delete_unused
 from govern.services.deletions.queries import Deletion
 from govern.services.documents.actions.revoking import revoke_documents
 from govern.services.documents.queries.signatures import is_signed
+from govern.voting.votes.models import Proxy
 
 PARTS = (
     "agenda_item",
@@ -79,6 +80,9 @@ def delete_meeting(actor: Actor, meeting: Meeting) -> None:
     _remove_files(actor, papers_of(MINUTES_FILE, meeting.id))
     forget_place(MINUTES_FILE, meeting.id)
     drop_documents(actor, meeting)
+    # No foreign key ties proxies to their meeting, so they are not among its parts.
+    for proxy in db.session.scalars(select(Proxy).filter_by(meeting_id=meeting.id)).all():
+        db.session.delete(proxy)
     delete_unused(deletion)
     record(actor, "meeting.deleted", "meeting", meeting.id, before={"title": meeting.title})
 

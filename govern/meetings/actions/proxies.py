@@ -84,7 +84,8 @@ def _tell_giver(meeting: Meeting, proxy: Proxy) -> None:
     today = today_here()
     appointments = list_voting_appointments({proxy.member_id}, (), today)
     delegates = [user for appointment, user in appointments if appointment.role is Role.DELEGATE]
-    key = f"proxy-{proxy.id}-entered"
+    # The id of a proxy can be used again once its meeting is deleted.
+    key = f"proxy-{proxy.id}-entered:{meeting.id}"
     for user in delegates:
         with translated_for(user):
             queue_mail(key=f"{key}:{user.id}", to=user.email, user_id=user.id, **_word(meeting, proxy))
