@@ -203,6 +203,7 @@ def test_a_correction_rechecks_a_confirmed_decision_and_is_listed_in_circulated_
     assert "Gil" in correction.text_before
     assert "Gil" not in correction.text_after
     assert hall.meeting.has_unsent_changes
+    assert not lxml.html.fromstring(hall.get("~/minutes/edit").text).xpath("//*[@id='attendees']//button")
 
     hall.give_proxy("emil", "hana")
     assert hall.results()[0].shortfalls == []
