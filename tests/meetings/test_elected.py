@@ -333,6 +333,7 @@ def test_a_sole_candidate_is_proposed_and_an_announced_seat_is_not_left_out_in_s
     link_vote(staff, hall.item(3), prepare_contest(staff, motion, rule, contest))
 
     shown = html.fromstring(hall.staff.get(hall.form).text)
+    assert "Owen" in shown.get_element_by_id(f"seat{hall.seat_ids[2]}-hint").text_content()
     assert shown.get_element_by_id(f"seat{hanas_seat}").value == str(hall.house.people["hana"])
 
     saved = hall.enter("dora", **{f"seat{hanas_seat}": 0})

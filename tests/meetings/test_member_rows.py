@@ -170,6 +170,12 @@ def test_another_answer_replaces_the_last_one(written_up):
     assert hall.quorum() == (5, 9, 5)
 
 
+def test_a_corrected_name_reaches_the_proxy_that_the_person_holds(written_up):
+    hall = written_up
+    hall.post(f"/meetings/attendance/{hall.line('rui paz')}/name", name="Rui Vaz", organisation="Clinic M04")
+    assert [holder for *_member, holder in facts(hall)["represented"]] == ["Gil", "Rui Vaz"]
+
+
 def test_somebody_who_was_typed_in_as_a_guest_is_not_listed_twice(hall):
     hall.two_days_later()
     hall.post("~/attendance/people", name="Rui Paz", organisation="M04 Ltd", presence="present")

@@ -40,7 +40,7 @@ def test_one_tick_makes_the_decisions_valid_and_every_paper_says_so(hall):
     assert hall.tick_second_call().status_code == 303
 
     assert (hall.meeting.opened_at, hall.meeting.second_call_at) == (HALF_PAST, HALF_PAST)
-    assert figures_in(hall.get("~/minutes/edit"), "opened") == ["14:30"]
+    assert figures_in(hall.get("~/minutes/edit"), "opened") == ["14:30", "16:00"]
     assert figures_in(hall.get("~/decisions", hall.chair()), "second-call") == ["14:30"]
     assert hall.confirm(seen).status_code == 422
     hall.confirm()

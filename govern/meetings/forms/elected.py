@@ -93,7 +93,10 @@ def make_election_form(
         choices += [SelectChoice(key, newcomer.name) for key, newcomer in candidates.items()]
         choices += [SelectChoice(key, label) for key, label in people.items() if key not in holders]
         seat = line.seat
-        fields[f"seat{seat.id}"] = SelectField(seat.label, choices=choices, coerce=int, default=0)
+        # Ordinary seats often have the same name.
+        names = ", ".join(holders.values()) or _("Vacant")
+        held_by = "{}: {}.".format(_("Held by"), names)
+        fields[f"seat{seat.id}"] = SelectField(seat.label, description=held_by, choices=choices, coerce=int, default=0)
         fields[f"name{seat.id}"] = StringField(_("Name"), [Length(max=LONGEST_NAME)])
         fields[f"email{seat.id}"] = StringField(_("Email address"), [Length(max=LONGEST_TITLE)])
     return type("ElectionForm", (ElectionForm,), fields)

@@ -177,7 +177,9 @@ def list_known_people() -> dict[int, str]:
         ids_by_name[name].add(user_id)
     labels: dict[int, str] = {}
     for user_id, name, email, member in rows:
-        # Namesakes must be told apart.
-        note = member or (email if len(ids_by_name[name]) > 1 else "")
+        note = member
+        if not note and len(ids_by_name[name]) > 1:
+            # Namesakes must be told apart.
+            note = email
         labels.setdefault(user_id, f"{name} ({note})" if note else name)
     return dict(sorted(labels.items(), key=lambda each: fold(each[1])))

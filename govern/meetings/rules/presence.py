@@ -13,7 +13,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.rules.lifecycle import MeetingTimes
 from govern.voting.bylaws.rules.roll import RollLine, groups
-from govern.voting.votes.rules.room import holder_key
+from govern.voting.votes.rules.room import carrier_key
 
 
 class Quorum(NamedTuple):
@@ -96,7 +96,7 @@ def use_proxies(
             holder_is_here = proxy.line_id in lines_for_members
         # A member that has come speaks for itself, and nobody carries a proxy without having accepted it.
         in_use = proxy.accepted and proxy.member_id in missing and holder_is_here
-        holder = holder_key(proxy.holder_id, proxy.line_id)
+        holder = carrier_key(proxy.holder_id, proxy.line_id)
         if in_use:
             carried_by[holder] += 1
         # Only proxies in use take up the holder's allowance, in the order in which they are given here.

@@ -60,9 +60,11 @@ def seat_slate(
         began.append(appointment)
     db.session.flush()
 
+    already_told: set[int] = set()
     if invites:
         _tell_elected(actor, began, giving_way)
-    _tell_outgoing(actor, giving_way, already_told={each.user_id for each in slate} if invites else ())
+        already_told = {each.user_id for each in slate}
+    _tell_outgoing(actor, giving_way, already_told=already_told)
     return began
 
 

@@ -19,7 +19,7 @@ from govern.voting.votes.queries.ballots import ballots_of
 from govern.voting.votes.queries.electors import Cast, has_conflict, is_bound, is_in_room
 from govern.voting.votes.queries.room import Carrier
 from govern.voting.votes.rules.casting import PROXY
-from govern.voting.votes.rules.room import holder_key
+from govern.voting.votes.rules.room import carrier_key
 
 
 def list_carriers(vote: Vote) -> dict[int, Carrier]:
@@ -29,7 +29,7 @@ def list_carriers(vote: Vote) -> dict[int, Carrier]:
         return {}
     by_holder: dict[tuple[int | None, int | None], list[CarriedBallot]] = {}
     for ballot in _list_carried_ballots(vote):
-        by_holder.setdefault(holder_key(ballot.proxy.holder_id, ballot.proxy.line_id), []).append(ballot)
+        by_holder.setdefault(carrier_key(ballot.proxy.holder_id, ballot.proxy.line_id), []).append(ballot)
     carriers = {}
     for of_holder in by_holder.values():
         for ballot in of_holder:

@@ -205,7 +205,9 @@ def _in_blocks(voter: Group, figures: Numbers) -> list[Group]:
 def count_possible_votes(stated: StatedResult, voters: Sequence[Group]) -> int:
     """Return to how many the figures of this result can add up."""
     present = [voter for voter in voters if voter.present]
-    return int(sum(voter.weight for voter in present)) if stated.weighted else len(present)
+    if stated.weighted:
+        return int(sum(voter.weight for voter in present))
+    return len(present)
 
 
 def _count_castable(stated: StatedResult, figures: Numbers, voters: Sequence[Group]) -> int:

@@ -47,7 +47,7 @@ class InMeeting:
     """The chair says that every voter is present, and agrees to decide words of which there was no notice."""
 
 
-def holder_key(user_id: int | None, line_id: int | None) -> tuple[int | None, int | None]:
+def carrier_key(user_id: int | None, line_id: int | None) -> tuple[int | None, int | None]:
     """Return who holds a proxy, for the limit that one person may carry: their account, or else their line."""
     return (user_id, None) if user_id is not None else (None, line_id)
 
