@@ -19,6 +19,7 @@ from govern.reviews.rules.access import acts_as_liaison
 from govern.reviews.rules.clock import Answer, Ground
 from govern.reviews.rules.letters import ANSWERS, LetterDraft, LetterKind
 from govern.services.cluster.forms import DayToCome
+from govern.services.notifications.forms import EnteredLetterForm
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, Required, text_value
 from govern.web.years import asked_year
@@ -32,7 +33,7 @@ GROUND_CHOICES = [
 ASK = "ask"
 
 
-class LetterForm(FlaskForm):
+class LetterForm(EnteredLetterForm):
     """A letter of either side. Nothing is chosen beforehand, and the rules say which fields its kind needs."""
 
     kind = RadioField(
@@ -40,7 +41,6 @@ class LetterForm(FlaskForm):
         choices=[SelectChoice(kind.value, label) for kind, label in KINDS.items()],
         validators=[InputRequired(_l("Choose what the letter says."))],
     )
-    dated_on = DateField(_l("Date on the letter"), [Optional()])
     lines = CheckboxList(_l("Which lines is it about?"))
     leaves_others = BooleanField(_l("The letter does not agree to the other lines: leave them as they are"))
     text = TextAreaField(_l("Text"), [Length(max=LONGEST)])
@@ -65,10 +65,6 @@ class LetterForm(FlaskForm):
             dated_on=self.dated_on.data,
             leaves_others=bool(self.leaves_others.data and self.lines.data) and kind in ANSWERS,
         )
-
-
-class LetterSentForm(FlaskForm):
-    how = StringField(_l("Who did you send it to, and how?"), [Length(max=LONGEST_REFERENCE)])
 
 
 class ExtensionForm(FlaskForm):

@@ -30,7 +30,6 @@ from govern.reviews.rules.letters import (
     LetterDraft,
     LetterEffect,
     LetterKind,
-    check_date,
     check_words,
     refuse_conflict,
 )
@@ -41,6 +40,7 @@ from govern.services.attachments.actions import Upload, add_to_new
 from govern.services.attachments.queries import find_place
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import day_here, today_here
+from govern.services.notifications.rules.letters import check_date
 from govern.voting.votes.models import Decision
 from govern.voting.votes.queries.votes import find_annulment
 
@@ -90,7 +90,7 @@ def _check_letter(actor: Actor, review: Correspondence, draft: LetterDraft) -> N
     check_words(draft)
     if _is_entered(actor, draft):
         decided_at = db.session.get_one(Decision, review.decision_id).decided_at
-        check_date(draft.dated_on, decided_on=day_here(decided_at), today=today_here())
+        check_date(draft.dated_on, earliest=day_here(decided_at), today=today_here())
     elif draft.kind in ANSWERS:
         check_confirmed(actor)
 

@@ -8,7 +8,7 @@ from sqlalchemy import or_, select
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
-from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.queries.people import get_user
 from govern.reviews.mails import notices
@@ -29,6 +29,7 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, get_cluster
 from govern.services.jobs.actions.periodic import do_each
 from govern.services.notifications.queries import find_deliveries
+from govern.services.notifications.rules.letters import check_how
 
 
 def follow_notices() -> None:
@@ -70,8 +71,7 @@ def note_letter_sent(actor: Actor, review_id: int, how: str) -> None:
     how = how.strip()
     if not untold:
         raise RuleBrokenError(_("The department has already been told, or the review has ended."))
-    if not how:
-        raise InputError(_("Say who you sent the letter to, and how."))
+    check_how(how)
     now = clock.now()
     for line in untold:
         if line.review.notified_at is None:

@@ -6,11 +6,12 @@ from werkzeug.wrappers import Response
 
 from govern.reviews.actions.clocks import extend_review
 from govern.reviews.actions.telling import note_letter_sent
-from govern.reviews.forms import ExtensionForm, LetterSentForm
+from govern.reviews.forms import ExtensionForm
 from govern.reviews.queries.reviews import Correspondence, get_correspondence
 from govern.reviews.routes.blueprint import bp
 from govern.reviews.routes.reviews import check_papers, review_page
 from govern.reviews.rules.access import may_manage_reviews
+from govern.services.notifications.forms import LetterSentForm
 from govern.voting.votes.queries.votes import get_vote
 from govern.web.access import actor, allow
 from govern.web.forms import date_value, submitted, text_value

@@ -14,7 +14,7 @@ from govern.kernel.links import Link
 from govern.people.accounts.queries.answerers import Answerers
 from govern.people.interests.queries import is_due
 from govern.reviews import signals
-from govern.reviews.forms import LetterSentForm, review_filter
+from govern.reviews.forms import review_filter
 from govern.reviews.models import Letter, Review
 from govern.reviews.pending import list_pending_items
 from govern.reviews.queries import wording
@@ -39,6 +39,7 @@ from govern.reviews.second_person import ENTERED_LETTER, describe_entry
 from govern.second_person import STAND_IN_ROLES, OpenRequest
 from govern.services.attachments.queries import list_papers, papers_of
 from govern.services.cluster.queries import get_cluster, list_departments, today_here
+from govern.services.notifications.forms import LetterSentForm
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.motions import list_chain

@@ -83,14 +83,6 @@ def check_words(draft: LetterDraft) -> None:
         raise InputError(WORDS_NEEDED[draft.kind])
 
 
-def check_date(dated_on: date | None, *, decided_on: date, today: date) -> None:
-    """Refuse an entered letter that cannot be an answer to the decision."""
-    if dated_on is None:
-        raise InputError(_("Enter the date on the letter."))
-    if not decided_on <= dated_on <= today:
-        raise InputError(_("The letter must be dated between the decision on %(day)s and today.", day=decided_on))
-
-
 def refuse_conflict(code: str, others: Sequence[str]) -> RuleBrokenError:
     """Return the refusal for a liaison with a conflict of interest in a subject, naming ``others`` who can answer."""
     if not others:

@@ -1,12 +1,16 @@
-"""Which mails somebody wants."""
+"""Which mails somebody wants, and the letters on paper that the secretariat sends or enters in any area."""
 
 from flask_babel import lazy_gettext as _l
-from wtforms import BooleanField
+from flask_wtf import FlaskForm
+from wtforms import BooleanField, StringField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+from wtforms.validators import Length, Optional
 
 from govern.services.notifications.rules.mail import MailKind
+from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, EditForm
 
+LONGEST_HOW = 200
 NAMES = {
     MailKind.VOTES: _l("Reminders to vote"),
     MailKind.TASKS: _l("Task reminders"),
@@ -25,3 +29,19 @@ class MailsForm(EditForm):
         _l("One summary on Mondays instead of separate reminders"),
         description=_l("Notices, and the reminder on the last day of a vote, will still be sent straight away."),
     )
+
+
+class LetterSentForm(FlaskForm):
+    """Her word that she has written to somebody. It has no date, because days never run from an earlier one."""
+
+    how = StringField(
+        _l("Who did you send it to, and how?"),
+        [Length(max=LONGEST_HOW)],
+        description=_l("For example: the director, by registered post. The days will run from today."),
+    )
+
+
+class EnteredLetterForm(FlaskForm):
+    """A letter that she enters for its writer. ``rules.letters.check_date`` says whether its date is possible."""
+
+    dated_on = DateField(_l("Date on the letter"), [Optional()])

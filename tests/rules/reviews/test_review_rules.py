@@ -10,7 +10,7 @@ from govern.kernel.errors import InputError
 from govern.reviews.rules.access import may_answer_review, may_manage_reviews, may_read_reviews
 from govern.reviews.rules.clock import Answer, ReviewState, end_of, is_in_time, state_of
 from govern.reviews.rules.effects import Effect, EffectState, effect_of, worst
-from govern.reviews.rules.letters import check_date
+from govern.services.notifications.rules.letters import check_date
 from tests.support.review_rules import DAY_0, END, ZONE, Asked, Stored, on_day
 
 
@@ -52,10 +52,10 @@ def test_until_when_a_letter_can_change_a_free_line(stored, last_day):
 def test_an_entered_letter_is_dated_between_the_decision_and_today():
     today = DAY_0 + timedelta(days=5)
     for day in (DAY_0, today):
-        check_date(day, decided_on=DAY_0, today=today)
+        check_date(day, earliest=DAY_0, today=today)
     for day in (None, DAY_0 - timedelta(days=1), today + timedelta(days=1)):
         with pytest.raises(InputError, match="date"):
-            check_date(day, decided_on=DAY_0, today=today)
+            check_date(day, earliest=DAY_0, today=today)
 
 
 def test_effect_is_the_worst_of_its_parts():
