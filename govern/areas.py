@@ -7,6 +7,7 @@ from flask import Flask
 from govern import config
 from govern.circulars import wiring as circulars
 from govern.conduct import wiring as conduct
+from govern.conduct.actions.telling import follow_case_mails
 from govern.features import Package
 from govern.finance.banking import wiring as banking
 from govern.finance.dues import wiring as dues
@@ -161,6 +162,7 @@ PERIODIC: tuple[Callable[[], object], ...] = (
     declare_due,
     open_due_calls,
     follow_notices,
+    follow_case_mails,
     record_deemings,
     remind_departments,
     remind_due,

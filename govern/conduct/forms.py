@@ -10,6 +10,7 @@ from flask_wtf.file import MultipleFileField
 from wtforms import (
     BooleanField,
     EmailField,
+    Field,
     HiddenField,
     IntegerField,
     RadioField,
@@ -20,11 +21,14 @@ from wtforms import (
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
+from govern.conduct.rules.letters import LetterKind
 from govern.conduct.rules.metadata import strip_metadata
+from govern.conduct.rules.terms import PARTIES
 from govern.kernel.errors import InputError
 from govern.people.members.forms.fields import an_email
 from govern.services.attachments.forms import uploads
 from govern.services.files.rules.uploads import LARGEST, CheckedUpload, check_upload
+from govern.services.notifications.forms import EnteredLetterForm, LetterSentForm
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, EditForm
 
@@ -59,13 +63,20 @@ def _seen() -> Any:
 class StepForm(EditForm):
     """A step that asks for nothing; the names of further fields are those of its action.
 
-    ``checked`` is shown only once the form ``has_doubts``.
+    ``checked`` is shown only if the form ``has_doubts``. ``order``: of the fields, if not that of the class.
     """
 
     mark_name = "mark"
     largest = LARGEST
     has_doubts = False
+    order: tuple[str, ...] = ()
     checked = BooleanField(_l("I have checked that this does not identify anybody"))
+
+    @property
+    def shown(self) -> list[Field]:
+        if self.order:
+            return [self[name] for name in self.order]
+        return [field for field in self if field.name not in {"csrf_token", "checked"}]
 
     def values(self) -> dict[str, Any]:
         """InputError for a file that is not taken."""
@@ -122,6 +133,22 @@ class PublicComplaintForm(ComplaintForm):
     )
 
 
+class ComplaintByLetterForm(PublicComplaintForm, EnteredLetterForm):
+    """The same as the secretariat enters it for a person who wrote a letter."""
+
+    order = ("member_id", "happened_on", "text", "tried", "dated_on", "files", "name", "name_shown", "email", "once")
+    files = MultipleFileField(_l("Scan of the letter"), description=_FILES)
+    tried = BooleanField(_l("They have already asked the organisation to put it right"))
+    name = StringField(_l("Name of the complainant"), [_LINE], [_stripped])
+    name_shown = BooleanField(_l("The letter says that the name can be shared with the organisation and the panel"))
+    email = EmailField(
+        _l("Email address"),
+        [Optional(), _LINE, an_email],
+        [_stripped],
+        description=_l("Without one, Govern will ask you to write to the complainant."),
+    )
+
+
 class NoteForm(StepForm):
     text = _text(_l("Note"), required=False)
 
@@ -149,8 +176,38 @@ class AnswerForm(PapersForm, SeenForm):
     """An answer to all that stood on the page."""
 
 
-class LetterForm(PapersForm):
-    party = RadioField(_l("Who is appealing?"), [_CHOSEN])
+class LetterForm(StepForm, EnteredLetterForm):
+    """``what`` is a party and a kind, as "member:appeal". Earlier releases post ``party`` alone, for an appeal."""
+
+    order = ("what", "dated_on", "files", "text")
+    what = RadioField(_l("What is the letter?"), [Optional()], validate_choice=False)
+    files = MultipleFileField(_l("Scan of the letter"), description=_FILES)
+    text = _text(
+        _l("Text"), required=False, hint=_l("Only the writer's own words. With a scan you can leave this out.")
+    )
+    party = HiddenField()
+
+    def values(self) -> dict[str, Any]:
+        values = super().values()
+        what = values.pop("what")
+        if not what and values["party"] in PARTIES:
+            return values
+        party, _colon, kind = (what or "").partition(":")
+        if party not in PARTIES or kind not in list(LetterKind):
+            raise InputError(_("Choose what the letter is."))
+        if self.dated_on.data is None:
+            raise InputError(_("Enter the date on the letter."))
+        return values | {"party": party, "kind": LetterKind(kind)}
+
+
+class SentForm(StepForm, LetterSentForm):
+    order = ("party", "how")
+    party = RadioField(_l("Who did you write to?"), [_CHOSEN])
+
+    def values(self) -> dict[str, Any]:
+        values = super().values()
+        how = values.pop("how") or ""
+        return values | {"text": how.strip()}
 
 
 class ClausesForm(StepForm):

@@ -11,14 +11,17 @@ from govern.conduct.actions.appeals import make_final
 from govern.conduct.actions.changes import CLOCK, add_entry, changing, note_turn
 from govern.conduct.actions.complaints import new_case
 from govern.conduct.actions.last_word import follow_days
+from govern.conduct.actions.notices import give_notice
 from govern.conduct.actions.register import follow_register
 from govern.conduct.actions.reports import end_preview, publish_result
 from govern.conduct.actions.requests import forget_request
+from govern.conduct.actions.telling import follow_mails, write_to_unreached
 from govern.conduct.models import Case, Sitter
 from govern.conduct.queries.cases import has_number, list_running
+from govern.conduct.queries.days import days_of
 from govern.conduct.queries.reports import list_due_to_publish
 from govern.conduct.rules.deadlines import KEPT_MONTHS, REMINDED
-from govern.conduct.rules.terms import BENCHES, Exclusion, Report, Side, Source, State, Step
+from govern.conduct.rules.terms import BENCHES, Exclusion, Occasion, Report, Side, Source, State, Step
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.people.interests.rules import Counterparty, InterestKind
@@ -37,9 +40,11 @@ def follow_cases(_arguments: object = None) -> None:
     today = today_here()
     for key in list_running():
         case = db.session.get_one(Case, key, with_for_update=True)
+        follow_mails(case)
         follow_register(case)
         follow_days(case)
-        if case.state is State.RULED and case.appeal_by is not None and case.appeal_by < today:
+        appeal_by = days_of(case).appeal_by
+        if case.state is State.RULED and appeal_by is not None and appeal_by < today:
             with changing(case):
                 make_final(case)
         # Otherwise one person could hold back a public reprimand by doing nothing.
@@ -49,17 +54,26 @@ def follow_cases(_arguments: object = None) -> None:
                     publish_result(case, reported)
         waited = case.waits_for.split()
         end_preview(case)
-        turn = note_turn(case)
-        # The second argument is the mail's key, so each reminder goes out once and not every day.
-        if case.due_on is not None and today > case.due_on:
-            mails.send_news(case, f"{case.state}:{case.due_on}:late", turn, turn)
-        elif newly_waited_for := turn.difference(waited):  # a sitter has declared an interest, say
-            mails.send_news(case, f"{case.state}:{today}:turn", newly_waited_for, turn)
-        elif case.due_on is not None and today >= case.due_on - REMINDED:
-            mails.send_news(case, f"{case.state}:{case.due_on}:soon", turn, turn)
+        write_to_unreached(case)
+        _remind(case, waited, today)
     old = select(Case).where(Case.closed_on <= add_months(today, -KEPT_MONTHS), Case.erased_on.is_(None))
     for case in db.session.scalars(old).all():
         _erase(case)
+
+
+def _remind(case: Case, waited: Sequence[str], today: date) -> None:
+    """Email whoever is late, will soon be, or was not among the sides that the case ``waited`` for yesterday."""
+    turn = note_turn(case)
+    untold = {notice.side for notice in case.list_untold()}
+    # Days that have not begun can neither pass nor be about to.
+    due_on = None if Side.MEMBER in untold else case.due_on
+    # The second argument is the mail's key, so each reminder goes out once and not every day.
+    if due_on is not None and today > due_on:
+        mails.send_news(case, f"{case.state}:{due_on}:late", turn - untold, turn)
+    elif newly_waited_for := turn.difference(waited):  # a sitter has declared an interest, say
+        mails.send_turn(case, newly_waited_for, turn)
+    elif due_on is not None and today >= due_on - REMINDED:
+        mails.send_news(case, f"{case.state}:{due_on}:soon", turn - untold, turn)
 
 
 def follow_merger(_actor: Actor, _member_id: int, _successor_id: int, _on: date) -> None:
@@ -125,6 +139,7 @@ def offer_appeal(sanction: StatusChange | Restriction) -> None:
         entry = add_entry(case, CLOCK, Step.SANCTION, sanction.reason)
         case.appeal_by = entry.day = case.due_on
         entry.about = sanction.document
+        give_notice(case, entry, [Side.MEMBER], Occasion.APPEAL)
 
 
 def _before_assembly(subjects: Sequence[SubjectDraft]) -> Sequence[Case]:

@@ -8,18 +8,24 @@ from flask_babel import gettext as _
 from sqlalchemy import delete
 
 from govern.conduct.models import Case
-from govern.conduct.queries.people import list_readers, member_of
+from govern.conduct.queries.notices import topic_of
+from govern.conduct.queries.people import list_invited, list_readers, member_of
 from govern.conduct.queries.position import position_of
 from govern.conduct.rules.news import choose_headline
 from govern.conduct.rules.terms import BENCHES, Side, State, Step
 from govern.extensions import db
 from govern.kernel.actor import Capacity
+from govern.people.accounts.actions.login import accepting_button
+from govern.people.accounts.actions.mails import link_accepts
 from govern.people.accounts.rules.appointments import capacity_key
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.formats import link
+from govern.services.notifications.actions.notices import note_mails
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.models import Mail
-from govern.services.notifications.rules.shape import Fact, Facts
+from govern.services.notifications.queries import list_queued
+from govern.services.notifications.rules.shape import Fact, Facts, Part
+from govern.tasks.mails.readers import Reader
 
 BY_LINK = "link"
 """Stands in a key for the complainant who has no account, as a number does for other readers."""
@@ -45,25 +51,43 @@ def send_news(  # noqa: PLR0913 - who hears what
     # A sitter who has answered the draft is not waited for, though the panel as a whole still is.
     answered = {sitter.user_id for sitter in case.sitters if sitter.agrees is not None}
     for side in sorted(sides):
-        last_day = case.due_on
-        # Only during an undertaking or a request can the sides have different days.
-        if case.state is State.REMEDY or case.asked_step:
-            last_day = position_of(case).last_day_for(side)
+        last_day = _last_day_for(case, side)
         # A complainant without an account gets the private link, in the language stored with the case.
         if side is Side.COMPLAINANT and case.email:
             with translated_for(case):
                 news = _arrived(case) if Step.COMPLAIN in steps else _news(case, steps, last_day, waits=side in turn)
-                _queue(case, f"{key}:{BY_LINK}", case.email, link(f"/complaint/{case.token}", ""), news)
-        for reader in list_readers(case, side):
-            if reader.id != but:
-                address = link(f"/cases/{case.id}", _role(case, side))
-                waits = side in turn and reader.id not in answered
-                with translated_for(reader):
+                _queue_by_link(case, key, news)
+        readers = [Reader(user, _role(case, side)) for user in list_readers(case, side)] + list_invited(case, side)
+        for reader in readers:
+            if reader.user.id != but:
+                waits = side in turn and reader.user.id not in answered
+                with translated_for(reader.user):
                     news = _news(case, steps, last_day, waits=waits)
-                    if side is BENCHES.get(case.state):
-                        # For a stand-in this may be the first mail from the cluster.
-                        news = replace(news, lead=_("You are on the panel for this case.") + " " + news.lead)
-                    _queue(case, f"{key}:{reader.id}", reader.email, address, news, user_id=reader.id)
+                    _queue_for_reader(case, key, side, reader, _for_side(case, side, news))
+
+
+def send_turn(case: Case, sides: Collection[Side], turn: Collection[Side]) -> None:
+    """Mail these sides that the case now waits for them, although nobody has taken a step."""
+    send_news(case, f"{case.state}:{today_here()}:turn", sides, turn)
+
+
+def _last_day_for(case: Case, side: Side) -> date | None:
+    if side is Side.OFFICE and case.list_untold(Side.MEMBER):
+        return None
+    # Only during an undertaking, a request or a notice can a side's day differ from the stored one.
+    if case.state is State.REMEDY or case.asked_step or case.list_untold(Side.MEMBER):
+        return position_of(case).last_day_for(side)
+    return case.due_on
+
+
+def _for_side(case: Case, side: Side, news: News) -> News:
+    """Add what only a panel or the secretariat needs to read."""
+    if side is BENCHES.get(case.state):
+        # For a stand-in this may be the first mail from the cluster.
+        return replace(news, lead=_("You are on the panel for this case.") + " " + news.lead)
+    if side is Side.OFFICE and case.list_untold() and position_of(case).to_write:
+        return replace(news, lead=news.lead + " " + _("No email has reached one of the parties. Send it a letter."))
+    return news
 
 
 def send_link(case: Case, key: str) -> None:
@@ -73,7 +97,7 @@ def send_link(case: Case, key: str) -> None:
     with translated_for(case):
         subject = _("Case %(number)s: your new private link", number=case.number)
         news = News(subject, _("Keep this email: its link opens your case. Earlier links no longer work."))
-        _queue(case, f"{key}:{BY_LINK}", case.email, link(f"/complaint/{case.token}", ""), news)
+        _queue_by_link(case, key, news)
 
 
 def _role(case: Case, side: Side) -> str:
@@ -110,20 +134,56 @@ def _news(case: Case, steps: Collection[Step], last_day: date | None, *, waits: 
     return News(subject, lead, last_day)
 
 
-def _queue(case: Case, key: str, to: str, address: str, news: News, *, user_id: int | None = None) -> None:  # noqa: PLR0913
-    """Queue a mail about a case. Without ``user_id`` the reader has no account, and the link is their secret key."""
-    facts = [Fact(_("Case"), case.number), Fact(_("Last day"), news.last_day)]
-    confidential = _("The case is confidential, so this email gives no details.")
+def _queue_by_link(case: Case, key: str, news: News) -> None:
+    """Queue a mail to the complainant who has no account. Its link is their secret key."""
+    mail_key = f"case:{case.id}:{key}:{BY_LINK}"
     queue_mail(
-        key=f"case:{case.id}:{key}",
-        to=to,
+        key=mail_key,
+        to=case.email,
         subject=news.subject,
-        text=[news.lead, Facts(facts), confidential],
-        button=(_("Open the case"), address),
-        small=_("To sign in, enter this email address and we will send you a link.") if user_id else "",
-        user_id=user_id,
-        secret=user_id is None,
+        text=_text(case, news),
+        button=(_("Open the case"), link(f"/complaint/{case.token}", "")),
+        secret=True,
     )
+    _note_carried(case, Side.COMPLAINANT, mail_key)
+
+
+def _queue_for_reader(case: Case, key: str, side: Side, reader: Reader, news: News) -> None:
+    """Queue a mail to somebody with an account. If they are only invited, its link accepts the invitation."""
+    mail_key = f"case:{case.id}:{key}:{reader.user.id}"
+    path = f"/cases/{case.id}"
+    text = _text(case, news)
+    button = (_("Open the case"), link(path, reader.role))
+    small = _("To sign in, enter this email address and we will send you a link.")
+    if reader.invitation:
+        # The daily job comes with the same key again, and must not make a link each time.
+        if list_queued([mail_key]):
+            return
+        text.append(link_accepts(reader.invitation))
+        button = accepting_button(reader.invitation, path)
+        small = _("You can also respond by writing to the secretariat.")
+    queue_mail(
+        key=mail_key,
+        to=reader.user.email,
+        subject=news.subject,
+        text=text,
+        button=button,
+        small=small,
+        user_id=reader.user.id,
+        secret=reader.invitation is not None,
+    )
+    _note_carried(case, side, mail_key)
+
+
+def _text(case: Case, news: News) -> list[Part]:
+    facts = [Fact(_("Case"), case.number), Fact(_("Last day"), news.last_day)]
+    return [news.lead, Facts(facts), _("The case is confidential, so this email gives no details.")]
+
+
+def _note_carried(case: Case, side: Side, mail_key: str) -> None:
+    """Note that this mail tells its party all that it has yet to be told, because its link opens the whole case."""
+    for notice in case.list_untold(side):
+        note_mails(topic_of(notice), [(side.value, mail_key)])
 
 
 def delete_mails(case: Case, ending: str = "") -> None:

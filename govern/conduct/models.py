@@ -12,7 +12,21 @@ from typing import NamedTuple
 from sqlalchemy import CheckConstraint, ForeignKey, LargeBinary
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
-from govern.conduct.rules.terms import Circle, Exclusion, Outcome, Promise, Report, Side, Source, Stance, State, Step
+from govern.conduct.rules.terms import (
+    UNTOLD,
+    Circle,
+    Exclusion,
+    Occasion,
+    Outcome,
+    Promise,
+    Reach,
+    Report,
+    Side,
+    Source,
+    Stance,
+    State,
+    Step,
+)
 from govern.database import choice_type
 from govern.extensions import Model
 from govern.people.members.models import Member
@@ -97,7 +111,7 @@ class ReportColumns:
 class Case(ReportColumns, Model):
     """A complaint about ``member``, or its appeal against a status or a restriction.
 
-    ``token``, ``name``, ``email``, ``locale``: of a complainant without an account. ``told``: the member knows of it.
+    ``token``, ``name``, ``email``, ``locale``: of a complainant without an account. ``told``: the member may read it.
     ``clause`` to ``few_bound``: the first of its ``charges``. ``rung`` and ``cleared``: what is
     final. ``waits_for``: whose turn it is, kept for Home; "nobody" where all of the office have a conflict.
     ``successor``: the member that was made the party after a merger. ``matter``: what linked cases share.
@@ -175,6 +189,30 @@ class Case(ReportColumns, Model):
     def is_withheld(self) -> bool:
         """Whether member and benches must not learn who complained."""
         return self.token is not None and not self.name_shown
+
+    @property
+    def is_complaint(self) -> bool:
+        return self.source is not Source.SANCTION
+
+    @property
+    def has_complainant(self) -> bool:
+        """Whether somebody besides the member is a party."""
+        return self.source in {Source.PERSON, Source.MEMBER} and self.forgotten_on is None
+
+    def can_post_to(self, side: Side) -> bool:
+        """Return whether the secretariat can write to this party: to any member, and to a person who wrote to it."""
+        if side is Side.MEMBER or self.source is Source.MEMBER:
+            return True
+        return any(entry.is_complainants and entry.is_letter for entry in self.entries)
+
+    @property
+    def notices(self) -> list["Notice"]:
+        """The oldest first."""
+        return [notice for entry in self.entries for notice in entry.notices]
+
+    def list_untold(self, side: Side | None = None) -> list["Notice"]:
+        """Return the notices that have yet to reach this party, or any."""
+        return [notice for notice in self.notices if notice.is_untold and side in {None, notice.side}]
 
     @property
     def covered_words(self) -> list[str]:
@@ -300,7 +338,8 @@ class CaseEntry(Model):
     """A step that was taken. ``side`` None: by the clock. ``about``: the names or the clause that it concerns.
 
     ``day``: the last day that it set. ``held``: the secretariat has yet to pass it on. ``ended_link``: the hash of
-    the private link that it ended. ``for_complainant``: it is their letter, entered by the secretariat.
+    the private link that it ended. ``entered_by``: who of the secretariat entered it as its side's letter,
+    ``dated_on`` that day. ``for_complainant``: such a letter as older versions stored it, under the secretariat's side.
     """
 
     __tablename__ = "conduct_entry"
@@ -318,12 +357,40 @@ class CaseEntry(Model):
     held: Mapped[bool | None]
     for_complainant: Mapped[bool | None]
     ended_link: Mapped[str | None] = mapped_column(index=True)
+    entered_by: Mapped[str | None]
+    dated_on: Mapped[date | None]
 
     files: Mapped[list["CaseFile"]] = relationship(order_by="CaseFile.id", cascade=_OWNED, lazy="selectin")
+    notices: Mapped[list["Notice"]] = relationship(
+        order_by="Notice.id", cascade=_OWNED, lazy="joined", back_populates="entry"
+    )
+
+    @property
+    def is_letter(self) -> bool:
+        return self.entered_by is not None or self.step is Step.LETTER
 
     @property
     def is_complainants(self) -> bool:
         return self.side is Side.COMPLAINANT or bool(self.for_complainant)
+
+
+class Notice(Model):
+    """That a party must be told of an entry, and when and how it was. Entries of older versions have none."""
+
+    __tablename__ = "conduct_notice"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    entry_id: Mapped[int] = mapped_column(ForeignKey("conduct_entry.id"), index=True)
+    side: Mapped[Side] = mapped_column(choice_type(Side))
+    occasion: Mapped[Occasion] = mapped_column(choice_type(Occasion))
+    reach: Mapped[Reach] = mapped_column(choice_type(Reach))
+    told_on: Mapped[date | None]
+
+    entry: Mapped[CaseEntry] = relationship(back_populates="notices")
+
+    @property
+    def is_untold(self) -> bool:
+        return self.reach in UNTOLD
 
 
 class CaseFile(Model):
@@ -365,6 +432,7 @@ class Ruling(Model):
     """``rules.Terms`` of a bench; a draft until ``told_on``. ``unanswered``: it rests on the papers alone.
 
     ``cleared``: the labels of the clauses that were not broken, one a line. ``silent``: who did not answer the appeal.
+    ``told_how``: for each party that it calls silent, a line with the side, the ``Reach`` and the day of its notice.
     """
 
     __tablename__ = "conduct_ruling"
@@ -388,4 +456,10 @@ class Ruling(Model):
     kept_on: Mapped[date | None]
     cleared: Mapped[str | None]
     silent: Mapped[str | None]
+    told_how: Mapped[str | None]
     restriction_id: Mapped[int | None] = mapped_column(ForeignKey("restriction.id"))
+
+    @property
+    def tellings(self) -> list[tuple[Side, Reach, date]]:
+        lines = [line.split() for line in (self.told_how or "").splitlines()]
+        return [(Side(side), Reach(reach), date.fromisoformat(day)) for side, reach, day in lines]

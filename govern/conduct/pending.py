@@ -8,6 +8,7 @@ from sqlalchemy import Select, exists, select
 
 from govern.conduct.models import Case, Sitter
 from govern.conduct.queries.cases import waits_for_handler
+from govern.conduct.queries.notices import has_untold_member
 from govern.conduct.queries.people import side_of, sitting
 from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
@@ -40,7 +41,7 @@ def _list_cases(actor: Actor, today: date) -> Iterator[PendingItem]:
             CASE,
             headline=_("Case %(title)s needs your attention", title=own_case.number),
             link=link_to("conduct.show", case_id=own_case.id),
-            due_on=own_case.due_on,
+            due_on=None if own_case.is_untold else own_case.due_on,
         )
     # Whoever has a conflict of interest must not handle the case, and learns only that somebody else has to.
     if actor.is_staff and fetch_rows(_select_without_handler(actor, today)):
@@ -55,7 +56,7 @@ def _select_own_turn(actor: Actor, _today: date) -> Select[*tuple[Any, ...]]:
     """Select the cases that wait for the actor's side, but not those on which this panellist has answered."""
     has_answered = exists().where(*sitting(actor), Sitter.agrees.is_not(None))
     return (
-        select(Case.id, Case.number, Case.due_on)
+        select(Case.id, Case.number, Case.due_on, has_untold_member(Case.id).label("is_untold"))
         .where(Case.waits_for > "", Case.waits_for.contains(side_of(actor)), ~has_answered)
         .order_by(Case.id)
     )

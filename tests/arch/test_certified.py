@@ -67,6 +67,7 @@ NOT_CERTIFIED = {
     ),
     "hashed as a whole with a salt that is erased; tests/conduct forges them": (
         "conduct_case conduct_entry conduct_file conduct_sitter conduct_ruling conduct_clause conduct_report"
+        " conduct_notice"
     ),
     "personal data from lists, which is erased": "contact import_change",
 }

@@ -6,7 +6,6 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from govern.conduct.models import Case
 from govern.conduct.queries.figures import count_by_clause
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM, Capacity, Role
@@ -18,7 +17,7 @@ from govern.people.members.rules.status import MemberStatus
 from govern.services.jobs.actions.queue import run_due
 from govern.services.notifications.models import Mail
 from tests.support import factories as make
-from tests.support.cases import APPEAL, PANEL, Matter, on, undertaking
+from tests.support.cases import APPEAL, PANEL, on, undertaking
 
 TODAY = date(2026, 11, 20)
 
@@ -105,23 +104,21 @@ def test_an_office_with_a_conflict_reads_nothing_and_is_told_the_way_out(cluster
 
 @pytest.mark.slow
 def test_any_other_sanction_has_the_same_appeal(cluster):
-    def newest():
-        return Matter(cluster, db.session.scalars(select(Case.id).order_by(Case.id.desc())).first())
-
     restrict_vote(SYSTEM, clinic(cluster), valid_from=TODAY, valid_to=None, reason="Rude", document="B-1")
-    restricted = newest()
+    restricted = cluster.newest()
     assert (restricted.row.appeal_by, restricted.waits_on_home("clinic")) == (date(2026, 12, 4), True)
     restricted.do("clinic", "appeal", text="We were not.").seat(APPEAL).rule(0, APPEAL)
     assert db.session.scalars(select(Restriction.lifted_on)).one() == TODAY
     move_member(SYSTEM, clinic(cluster), MemberStatus.SUSPENDED, on=TODAY, reason="No licence")
-    suspended = newest()
+    suspended = cluster.newest()
+    cluster.deliver()
     with on(2026, 12, 5):
         assert (suspended.row.outcome, suspended.refuses("clinic", "appeal", text="Late.")) == ("stands", True)
         move_member(
             SYSTEM, clinic(cluster), MemberStatus.EXCLUDED, on=date(2026, 12, 5), reason="Still none", document="B-2"
         )
     with on(2026, 12, 9):
-        excluded = newest().do("clinic", "appeal", text="Here it is.").seat(APPEAL).rule(0, APPEAL)
+        excluded = cluster.newest().do("clinic", "appeal", text="Here it is.").seat(APPEAL).rule(0, APPEAL)
         assert (excluded.row.outcome, clinic(cluster).status) == ("overturned", "active")
         assert cluster.client("clinic").get("/members/").status_code == 200
     assert count_by_clause(date(2026, 1, 1), date(2026, 12, 31)) == {}

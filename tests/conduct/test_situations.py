@@ -113,7 +113,11 @@ def test_members_talk_first_and_what_both_call_settled_is_not_published(cluster)
     case.do("clinic", "settle")
     assert (case.row.state, case.waits_on_home("hotel"), case.waits_on_home("clinic")) == ("talks", True, False)
     case.do("hotel", "settle")
-    assert (case.row.outcome, case.offered("office"), list_reports(TODAY)) == ("settled", {"write", "reopen"}, [])
+    assert (case.row.outcome, case.offered("office"), list_reports(TODAY)) == (
+        "settled",
+        {"write", "letter", "reopen"},
+        [],
+    )
     assert cluster.complain("hotel", tried="y").admit().row.state == "answer"
     assert cluster.complain("hotel").admit(danger="y").row.state == "answer"
     assert cluster.complain(name="Ana Reis", name_shown="y").admit().row.due_on == date(2026, 12, 18)

@@ -114,7 +114,7 @@ def test_what_a_member_has_to_show(world):  # noqa: F811
 
 @pytest.mark.reads_back("mail:case", "mail:case-soon", "mail:case-late", "mail:case-turn")
 def test_a_complaint(lite_app, at_d):
-    cluster = Cluster(lite_app)
+    cluster = Cluster(lite_app, delivers=False)
     box = Mailbox()
     clinic, office = (get_user(cluster.people[name]).email for name in ("clinic", "office"))
     case = cluster.complain(email="pat@example.org")
@@ -148,6 +148,6 @@ def test_a_complaint(lite_app, at_d):
         assert box.one("case", to=office).subject == f"Case {other.row.number} needs your attention"
         get_user(cluster.people["judge"]).active = True
         other.seat(["judge"]).rule(3, **undertaking(60)).accept().do("office", "report", report="A cure was promised.")
-    box.take()
+        box.take()
     with on(2026, 12, 8):
         assert box.one("case-turn", to=office).facts["Case"] == other.row.number

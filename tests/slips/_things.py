@@ -416,7 +416,7 @@ OFFERED = {
     "circulars.new": ("/messages/{circular}", "/messages/new?corrects={circular}"),
     "cluster.import_holidays": ("/settings/holidays", "/settings/holidays/1/remove"),
     "cluster.stage": ("/settings/stage", "/settings/stage"),
-    "conduct.new": ("/cases/2", "/cases/2?do=write"),
+    "conduct.new conduct.by_letter": ("/cases/2", "/cases/2?do=write"),
     "budgets.send": ("/budgets/departments/1", "/budgets/departments/1/next"),
     "dunning.send": ("/reminders/notices/4", "/reminders/members/11"),
     "meetings.add_to_minutes": ("/meetings/1/minutes", "/meetings/1/addenda"),

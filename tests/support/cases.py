@@ -7,8 +7,9 @@ from io import BytesIO
 
 import lxml.html
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, update
 
+from govern.conduct.actions.telling import follow_case_mails
 from govern.conduct.handlers import follow_cases
 from govern.conduct.models import Case
 from govern.extensions import db
@@ -16,6 +17,7 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Role
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import get_user
+from govern.people.accounts.rules.appointments import Awaits
 from govern.people.bodies.rules import BodyKind
 from govern.people.interests.actions import declare
 from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
@@ -38,10 +40,15 @@ PDF = b"%PDF-1.4 "
 
 
 class Cluster:
-    """People are called by what they are; "patient" is whoever holds the private link."""
+    """People are called by what they are; "patient" is whoever holds the private link.
 
-    def __init__(self, app):
+    If it ``delivers``, the mail server takes every email after each step.
+    """
+
+    def __init__(self, app, *, delivers=True):
         self.app, self.people, self.roles, self.clients = app, {}, {}, {}
+        self.delivers = delivers
+        self.refused = []
         make.cluster()
         clinics, hotels = make.category("CLI", "Clinics"), make.category("HOT", "Hotels")
         kinds = {"clinic": clinics, "rival": clinics, "third": clinics, "hotel": hotels}
@@ -80,7 +87,32 @@ class Cluster:
         sent = {"member_id": self.members[about], "happened_on": day, "text": "They promise a cure."} | given
         answer = self.client(by).post("/complain" if by == "patient" else "/cases/new", data=sent)
         assert answer.status_code == 303, errors(answer)
+        return self.newest()
+
+    def complain_by_letter(self, **given):
+        day = clock.now().date()
+        sent = {"member_id": self.members["clinic"], "happened_on": day, "dated_on": day, "name": "Ana Silva"}
+        answer = self.client("office").post("/cases/by-letter", data=sent | {"text": "They promise a cure."} | given)
+        assert answer.status_code == 303, errors(answer)
+        return self.newest()
+
+    def newest(self):
         return Matter(self, db.session.scalars(select(Case.id).order_by(Case.id.desc())).first())
+
+    def never_accepts(self, name):
+        db.session.execute(update(Appointment).filter_by(user_id=self.people[name]).values(awaits=Awaits.PERSON))
+
+    def refuse(self, name):
+        """From now on the mail server refuses this person's address."""
+        self.refused.append(self.people[name])
+
+    def deliver(self):
+        """The mail server takes or refuses what waits, and the worker notes it in the cases."""
+        waiting = update(Mail).where(Mail.sent_at.is_(None), Mail.given_up_at.is_(None))
+        refused = waiting.where(Mail.user_id.in_(self.refused))
+        db.session.execute(refused.values(given_up_at=clock.now(), last_error="550 no such user"))
+        db.session.execute(waiting.values(sent_at=clock.now()))
+        follow_case_mails()
 
     def add_colleague(self):
         self._add("colleague", make.staff("Olga Other"), "staff")
@@ -132,6 +164,8 @@ class Matter:
     def do(self, who, step, **given):
         answer = self.send(who, step, **given)
         assert answer.status_code == 303, (step, answer.status_code, errors(answer))
+        if self.cluster.delivers:
+            self.cluster.deliver()
         self.after()
         return self
 
@@ -142,6 +176,19 @@ class Matter:
         """Open the form, and send it with the key of what it shows."""
         [seen] = lxml.html.fromstring(self.page(who, step).text).xpath("//input[@name='seen']/@value")
         return self.do(who, step, seen=seen, **given)
+
+    def choices(self, who, step, field):
+        return lxml.html.fromstring(self.page(who, step).text).xpath(f"//input[@name='{field}']/@value")
+
+    def post_letter(self, party="member", how="The director, by registered post."):
+        return self.do("office", "sent", party=party, how=how)
+
+    def enter(self, what, **given):
+        """Enter a letter of today, with a scan."""
+        return self.do("office", "letter", **{"what": what, "dated_on": clock.now().date(), "files": upload()} | given)
+
+    def copy(self, party, who="office"):
+        return self.cluster.client(who).get(f"/cases/{self.id}/copy/{party}")
 
     def pass_on(self, **given):
         return self.confirm("office", "pass_on", **given)

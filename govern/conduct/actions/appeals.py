@@ -3,12 +3,12 @@
 from datetime import date
 
 from govern.conduct.actions.changes import CLOCK, StepInProgress, add_entry, close_case, enter_state, set_stance
-from govern.conduct.actions.hearing import ask_to_answer, stop_waiting
+from govern.conduct.actions.hearing import ask_to_answer, begin_answer, stop_waiting
 from govern.conduct.actions.results import follow_ruling
 from govern.conduct.actions.screening import hold
 from govern.conduct.models import Case, Ruling
 from govern.conduct.queries.position import is_moot, position_of
-from govern.conduct.rules.terms import Exclusion, Outcome, Rung, Side, Source, Stance, State, Step
+from govern.conduct.rules.terms import Exclusion, Outcome, Rung, Source, Stance, State, Step
 from govern.kernel.actor import SYSTEM
 from govern.people.members.actions.restrictions import lift_restriction, restrict_vote
 from govern.people.members.actions.status import move_member
@@ -29,8 +29,10 @@ def go_on(move: StepInProgress) -> None:
         make_final(case)
     elif case.awaited:
         stop_waiting(case)
+    elif case.state is State.TALKS:
+        begin_answer(move)
     else:
-        enter_state(case, State.ANSWER if case.state is State.TALKS else State.PANEL)
+        enter_state(case, State.PANEL)
 
 
 def accept(move: StepInProgress) -> None:
@@ -40,17 +42,12 @@ def accept(move: StepInProgress) -> None:
         make_final(move.case)
 
 
-def appeal(move: StepInProgress, *, party: str = "") -> None:
-    """Record an appeal. What has taken effect stays until it is decided.
-
-    ``party`` is given when the secretariat enters that party's letter.
-    """
+def appeal(move: StepInProgress) -> None:
+    """Record an appeal. What has taken effect stays until it is decided."""
     if move.case.state is not State.APPEAL:
         enter_state(move.case, State.APPEAL)
-    appellant = Side(party) if party else move.author.side
+    appellant = move.author.side
     set_stance(move.case, appellant, Stance.APPEALS)
-    if party == Side.COMPLAINANT:
-        move.entry.for_complainant = True
     hold(move.case, move.entry)
     # Of an appeal that is held, the member is asked when the secretariat passes it on.
     if not move.entry.held:

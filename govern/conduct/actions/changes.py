@@ -3,22 +3,22 @@
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from datetime import date
 from typing import NamedTuple
 
 from govern.conduct import mails
+from govern.conduct.actions.notices import drop_notices
 from govern.conduct.models import Case, CaseEntry, CaseFile
 from govern.conduct.queries.cases import NO_HANDLER
+from govern.conduct.queries.days import get_by_laws, last_day
 from govern.conduct.queries.papers import KNOWING
 from govern.conduct.queries.people import list_bench, list_readers
-from govern.conduct.queries.position import get_by_laws, position_of
+from govern.conduct.queries.position import position_of
 from govern.conduct.queries.reports import is_under_appeal
 from govern.conduct.queries.verification import fingerprint
 from govern.conduct.rules.bench import BENCH
-from govern.conduct.rules.deadlines import deadline
 from govern.conduct.rules.news import ASKING_NOTHING, FOR_MEMBER, ROUTINE
 from govern.conduct.rules.procedure import whose_turn
-from govern.conduct.rules.terms import BENCHES, PARTIES, READERS, Circle, Outcome, Side, Stance, State, Step
+from govern.conduct.rules.terms import BENCHES, PARTIES, READERS, TO_RESPOND, Circle, Outcome, Side, Stance, State, Step
 from govern.conduct.rules.withholding import BLACK
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
@@ -26,7 +26,7 @@ from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import list_holidays, today_here
+from govern.services.cluster.queries import today_here
 from govern.services.files.rules.uploads import CheckedUpload
 
 MOST_FILES = 20
@@ -85,8 +85,10 @@ def changing(case: Case, author: Author = CLOCK, *, is_new: bool = False) -> Ite
     # A side is also told when it has newly become its turn.
     news: dict[Side, list[Step]] = {side: [] for side in waited_for_now if side not in waited_before}
     for entry in new_entries:
-        for side in _concerned(case, entry, waited_for_now):
-            news.setdefault(side, []).append(entry.step)
+        owed = {notice.side for notice in entry.notices if notice.is_untold}
+        for side in _concerned(case, entry, waited_for_now) | owed:
+            is_own_letter = entry.is_letter and side is entry.side and entry.step is not Step.COMPLAIN
+            news.setdefault(side, []).append(Step.LETTER if is_own_letter else entry.step)
         # Whoever asked a second person hears the answer, even if the case no longer waits for the secretariat.
         if entry.step in {Step.APPROVE, Step.DECLINE} and author.user_id != asked_by:
             news.setdefault(Side.OFFICE, []).append(entry.step)
@@ -112,6 +114,8 @@ def _concerned(case: Case, entry: CaseEntry, turn: frozenset[Side]) -> frozenset
     readers = READERS[entry.circle]
     if entry.held:
         return KNOWING
+    if entry.step is Step.SENT:
+        return frozenset()
     if entry.step in FOR_MEMBER:
         readers -= {Side.COMPLAINANT}
     if entry.step in {Step.WRITE, Step.ARRANGE, Step.WITHDRAW, Step.PASS_ON, Step.ERASE}:
@@ -163,12 +167,6 @@ def add_entry(case: Case, author: Author, step: Step, text: str = "", files: Seq
     return entry
 
 
-def last_day(days: int, start: date | None = None) -> date:
-    """Return the last day of a period of so many days from ``start``, or from today, moved past days off."""
-    start = start or today_here()
-    return deadline(start, days, list_holidays(start.year, start.year + 2))
-
-
 def enter_state(case: Case, state: State) -> None:
     """Move the case into a state with a new last day. Stances and drafts of the state before lapse."""
     # The report can be shown during the remedy, and a party that has read it need not say so again at the closing.
@@ -182,6 +180,9 @@ def enter_state(case: Case, state: State) -> None:
     case.outcome = case.closed_on = case.paused_on = None
     case.proved = False
     case.awaited = case.silent = ""
+    # A member whose letter brings the case to the panel may still be owed the notice of other clauses.
+    if state is not State.PANEL:
+        drop_notices(case, TO_RESPOND)
     drop_draft(case)
 
 

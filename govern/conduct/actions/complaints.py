@@ -11,17 +11,18 @@ from govern.conduct.actions.changes import (
     StepInProgress,
     add_entry,
     changing,
+    close_case,
     drop_draft,
     enter_state,
-    last_day,
 )
-from govern.conduct.actions.hearing import ask_to_answer
+from govern.conduct.actions.hearing import ask_to_answer, begin_answer
+from govern.conduct.actions.notices import give_notice
 from govern.conduct.actions.screening import release
 from govern.conduct.models import Case, Charge, FurtherClause
 from govern.conduct.queries.clauses import list_clauses, promise_of
-from govern.conduct.queries.position import get_by_laws
+from govern.conduct.queries.days import get_by_laws, last_day
 from govern.conduct.rules.admission import FEWEST_BOUND, list_doubts
-from govern.conduct.rules.terms import Circle, Promise, Side, Source, State, Step
+from govern.conduct.rules.terms import PARTIES, Circle, Occasion, Outcome, Promise, Side, Source, State, Step
 from govern.extensions import db
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
@@ -29,12 +30,16 @@ from govern.services.cluster.actions import draw_number
 from govern.services.cluster.queries import today_here
 from govern.services.files.rules.uploads import CheckedUpload
 from govern.services.jobs.actions.submissions import find_made, note_made
+from govern.services.notifications.rules.letters import check_date
 from govern.standards.queries.commitments import list_parties
 
 
 @dataclass(frozen=True, slots=True)
 class Complaint:
-    """What somebody says of a member. ``tried``: they have asked it to put it right; ``sent``: a submission's key."""
+    """What somebody says of a member. ``tried``: they have asked it to put it right; ``sent``: a submission's key.
+
+    ``entered_by``: who of the secretariat entered it from a letter, which was ``dated_on`` that day.
+    """
 
     member_id: int
     happened_on: date
@@ -46,6 +51,8 @@ class Complaint:
     name_shown: bool = False
     locale: str = ""
     sent: str = ""
+    entered_by: str | None = None
+    dated_on: date | None = None
 
 
 def complain(author: Author, complaint: Complaint, source: Source, complainant_id: int | None = None) -> Case:
@@ -54,6 +61,8 @@ def complain(author: Author, complaint: Complaint, source: Source, complainant_i
     ``source`` says who complains; ``complainant_id`` is given if that is another member.
     """
     _check_day(complaint.happened_on)
+    if complaint.entered_by is not None:
+        check_date(complaint.dated_on, earliest=complaint.happened_on, today=today_here())
     # A form that is sent twice has the same key, and makes one case.
     if (known := find_made(complaint.sent)) is not None:
         case = db.session.get_one(Case, known)
@@ -73,7 +82,9 @@ def complain(author: Author, complaint: Complaint, source: Source, complainant_i
         told=source is Source.SELF,
     )
     with changing(case, author, is_new=True):
-        add_entry(case, author, Step.COMPLAIN, complaint.text, complaint.files)
+        entry = add_entry(case, author, Step.COMPLAIN, complaint.text, complaint.files)
+        entry.entered_by = complaint.entered_by
+        entry.dated_on = complaint.dated_on
     note_made(complaint.sent, case.id)
     return case
 
@@ -106,7 +117,9 @@ def _check_day(day: date) -> None:
 
 
 def doubts_of(case: Case) -> list[str]:
-    return list_doubts(case.entries[0].text, case.happened_on, case.received_on, get_by_laws().complain_months)
+    complaint = case.entries[0]
+    made_on = complaint.dated_on or case.received_on
+    return list_doubts(complaint.text, case.happened_on, made_on, get_by_laws().complain_months)
 
 
 def correct(move: StepInProgress, *, member_id: int, happened_on: date) -> None:
@@ -142,7 +155,16 @@ def admit(move: StepInProgress, *, clause: Sequence[str], danger: bool = False, 
     # The parties talk first, unless they already have, the complainant's name is withheld, or somebody is in danger.
     complainant_is_known = case.source is Source.MEMBER or (case.source is Source.PERSON and case.name_shown)
     talks = complainant_is_known and not (case.tried or danger) and get_by_laws().days_for(State.TALKS, case.source)
-    enter_state(case, State.TALKS if talks else State.ANSWER)
+    if talks:
+        enter_state(case, State.TALKS)
+        give_notice(case, move.entry, PARTIES, Occasion.TALKS)
+    else:
+        begin_answer(move)
+
+
+def refuse(move: StepInProgress) -> None:
+    close_case(move.case, Outcome.REFUSED)
+    give_notice(move.case, move.entry, [Side.COMPLAINANT], Occasion.RESULT)
 
 
 def change_clauses(move: StepInProgress, *, clause: Sequence[str]) -> None:

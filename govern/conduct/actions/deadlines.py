@@ -3,9 +3,9 @@
 from dataclasses import asdict
 from datetime import date
 
-from govern.conduct.actions.changes import StepInProgress, last_day
+from govern.conduct.actions.changes import StepInProgress
 from govern.conduct.models import ConductRules
-from govern.conduct.queries.position import get_by_laws
+from govern.conduct.queries.days import get_by_laws, last_day
 from govern.conduct.rules.deadlines import ByLaws
 from govern.extensions import db
 from govern.kernel.actor import Actor

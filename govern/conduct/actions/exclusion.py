@@ -3,12 +3,13 @@
 from flask_babel import gettext
 
 from govern.conduct.actions.changes import StepInProgress
+from govern.conduct.actions.notices import give_notice
 from govern.conduct.models import Case
 from govern.conduct.queries.papers import find_name_parts
 from govern.conduct.queries.people import list_names
 from govern.conduct.queries.reports import reports_of
 from govern.conduct.rules.reports import check_report
-from govern.conduct.rules.terms import Circle, Exclusion, Step
+from govern.conduct.rules.terms import Circle, Exclusion, Occasion, Side, Step
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -97,3 +98,4 @@ def exclude(move: StepInProgress) -> None:
         reason=case.sanction_number,
         document=move.entry.about,
     )
+    give_notice(case, move.entry, [Side.MEMBER], Occasion.RESULT)

@@ -1,12 +1,19 @@
 """Giving a party its days to answer while a bench has the case, so that nobody is ruled against unheard."""
 
-from govern.conduct.actions.changes import CLOCK, StepInProgress, add_entry, forget_answers, last_day
+from govern.conduct.actions.changes import CLOCK, StepInProgress, add_entry, enter_state, forget_answers
+from govern.conduct.actions.notices import drop_notices, give_notice
 from govern.conduct.models import Case
-from govern.conduct.queries.position import get_by_laws
-from govern.conduct.queries.submissions import last_submission_id
-from govern.conduct.rules.terms import BENCHES, Side, State, Step, read_sides, write_sides
+from govern.conduct.queries.days import get_by_laws, last_day
+from govern.conduct.queries.submissions import last_submission_id, list_written
+from govern.conduct.rules.terms import BENCHES, TO_RESPOND, Occasion, Side, State, Step, read_sides, write_sides
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+
+
+def begin_answer(move: StepInProgress) -> None:
+    """Give the member its days to answer the complaint."""
+    enter_state(move.case, State.ANSWER)
+    give_notice(move.case, move.entry, [Side.MEMBER], Occasion.ANSWER)
 
 
 def ask_to_answer(case: Case, sides: frozenset[Side]) -> None:
@@ -26,7 +33,9 @@ def ask_to_answer(case: Case, sides: frozenset[Side]) -> None:
         case.silent = write_sides(read_sides(case.silent) - sides)
     forget_answers(case)
     step = Step.ASK if Side.MEMBER in sides else Step.ASK_COMPLAINANT
-    add_entry(case, CLOCK, step).day = due_on
+    entry = add_entry(case, CLOCK, step)
+    entry.day = due_on
+    give_notice(case, entry, sides, Occasion.ANSWER)
 
 
 def note_answer(case: Case, side: Side | None) -> None:
@@ -53,8 +62,11 @@ def reply(move: StepInProgress, *, seen: int = 0) -> None:
 
 def stop_waiting(case: Case) -> None:
     """Let the bench rule without the answers that did not come in time."""
-    case.silent = write_sides(read_sides(case.silent) | read_sides(case.awaited))
+    unanswered = read_sides(case.awaited) - list_written(case)
+    case.silent = write_sides(read_sides(case.silent) | unanswered)
     case.awaited = ""
+    # An untold complainant delays nothing, and hears of the ruling instead.
+    drop_notices(case, TO_RESPOND)
     start_days_of_bench(case)
 
 

@@ -1,12 +1,14 @@
 """Giving the member the last word before a bench, and refusing submissions once the bench has closed them."""
 
-from govern.conduct.actions.changes import CLOCK, StepInProgress, add_entry, changing, forget_answers, last_day
-from govern.conduct.actions.hearing import check_all_read, note_answer, start_days_of_bench
+from govern.conduct.actions.changes import CLOCK, StepInProgress, add_entry, changing, forget_answers
+from govern.conduct.actions.hearing import check_all_read, note_answer, start_days_of_bench, stop_waiting
+from govern.conduct.actions.notices import give_notice
 from govern.conduct.models import Case, CaseEntry
-from govern.conduct.queries.submissions import is_submission, last_word_of
+from govern.conduct.queries.days import days_of, last_day
+from govern.conduct.queries.submissions import is_submission, last_word_of, list_written
 from govern.conduct.rules.last_word import LAST_WORD_DAYS, LastWord, explain_closing
 from govern.conduct.rules.procedure import Position
-from govern.conduct.rules.terms import Side, Step
+from govern.conduct.rules.terms import Occasion, Side, Step, read_sides
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.services.cluster.queries import today_here
@@ -18,23 +20,30 @@ def _is_due(case: Case) -> bool:
 
 
 def _has_lapsed(case: Case) -> bool:
-    if case.awaited or case.paused_on or case.due_on is None:
+    """Return whether days are over in which nobody had to act: a last word, or those that were left after a letter."""
+    awaited = read_sides(case.awaited)
+    if awaited:
+        is_optional = awaited <= list_written(case)
+    else:
+        is_optional = last_word_of(case).running
+    if not is_optional or case.paused_on:
         return False
-    return last_word_of(case).running and case.due_on < today_here()
+    due_on = days_of(case).due_on
+    return due_on is not None and due_on < today_here()
 
 
 def follow_days(case: Case) -> None:
-    """End the member's days if they have passed, or begin those that an older version of Govern did not give."""
+    """End a party's days if they have passed, and begin the member's last word if it is due."""
     if not (_is_due(case) or _has_lapsed(case)):
         return
     # Each is asked again under the lock, because somebody else may have been first.
     with changing(case):
-        if _is_due(case):
-            _offer_last_word(case)
-        elif _has_lapsed(case):
+        if not _is_due(case) and _has_lapsed(case):
             # Having nothing to add is usual, so the bench need not wait for the secretariat to move the case on.
             add_entry(case, CLOCK, Step.GO_ON)
-            start_days_of_bench(case)
+            stop_waiting(case)
+        if _is_due(case):
+            _offer_last_word(case)
 
 
 def _offer_last_word(case: Case) -> None:
@@ -46,7 +55,9 @@ def _offer_last_word(case: Case) -> None:
     case.due_on = due_on
     # Whoever agreed with a draft had not read this.
     forget_answers(case)
-    add_entry(case, CLOCK, Step.OFFER_LAST_WORD).day = due_on
+    entry = add_entry(case, CLOCK, Step.OFFER_LAST_WORD)
+    entry.day = due_on
+    give_notice(case, entry, [Side.MEMBER], Occasion.LAST_WORD)
 
 
 def have_last_word(move: StepInProgress, *, seen: int = 0) -> None:

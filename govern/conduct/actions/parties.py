@@ -1,9 +1,10 @@
 """What the parties write, settle and answer before a ruling."""
 
 from govern.conduct.actions.changes import StepInProgress, close_case, enter_state, set_stance
-from govern.conduct.actions.hearing import check_all_read, note_answer
+from govern.conduct.actions.hearing import begin_answer, check_all_read, note_answer
+from govern.conduct.actions.notices import drop_notices, give_notice
 from govern.conduct.queries.position import position_of
-from govern.conduct.rules.terms import PARTIES, Outcome, Side, Source, Stance, State, Step, own_circle
+from govern.conduct.rules.terms import PARTIES, Occasion, Outcome, Side, Source, Stance, State, Step, own_circle
 
 
 def write(move: StepInProgress, *, private: bool = False, arrangement: bool = False) -> None:
@@ -29,7 +30,7 @@ def disagree(move: StepInProgress) -> None:
     for side in PARTIES:
         set_stance(move.case, side, None)
     if move.case.state is State.TALKS:
-        enter_state(move.case, State.ANSWER)
+        begin_answer(move)
 
 
 def answer(move: StepInProgress, *, seen: int = 0) -> None:
@@ -43,7 +44,12 @@ def answer(move: StepInProgress, *, seen: int = 0) -> None:
 
 def reopen(move: StepInProgress) -> None:
     move.case.answered = False
-    enter_state(move.case, State.ANSWER if move.case.clause else State.RECEIVED)
+    # Nobody needs to hear any more that it was closed.
+    drop_notices(move.case, {Occasion.RESULT})
+    if move.case.clause:
+        begin_answer(move)
+    else:
+        enter_state(move.case, State.RECEIVED)
 
 
 def take_over(move: StepInProgress) -> None:
@@ -56,3 +62,5 @@ def end(move: StepInProgress) -> None:
     """Close the case early. A breach that is already final stays its outcome."""
     case = move.case
     close_case(case, Outcome.BREACH if case.rung and case.source is not Source.SANCTION else Outcome.ENDED)
+    drop_notices(case, {Occasion.APPEAL})
+    give_notice(case, move.entry, [Side.COMPLAINANT], Occasion.RESULT)

@@ -7,13 +7,14 @@ from govern.conduct import mails
 from govern.conduct.actions.appeals import drop_appeal, make_final
 from govern.conduct.actions.changes import Author, StepInProgress, close_case, empty_entries
 from govern.conduct.actions.hearing import note_answer
+from govern.conduct.actions.notices import drop_notices
 from govern.conduct.actions.requests import forget_request
 from govern.conduct.actions.screening import check_found
 from govern.conduct.models import Case
 from govern.conduct.queries.papers import KNOWING, as_passed_on
 from govern.conduct.queries.position import position_of
 from govern.conduct.rules.procedure import ABOUT_DATA
-from govern.conduct.rules.terms import Circle, Outcome, Side, Source, Stance, State, Step
+from govern.conduct.rules.terms import Circle, Occasion, Outcome, Side, Source, Stance, State, Step
 from govern.conduct.rules.withholding import BLACK, black_out, list_genitives, list_name_parts
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
@@ -57,6 +58,8 @@ def remove(move: StepInProgress, *, words: Sequence[str], file_ids: Sequence[int
     for entry in case.entries:
         if entry.side in KNOWING:
             entry.text = black_out(entry.text, words)
+        # The secretariat may have added the wrong scan to the member's letter.
+        if entry.side in KNOWING or entry.is_letter:
             entry.files = [file for file in entry.files if file.id not in file_ids]
     # The list of covered words must not keep them either.
     covered = [black_out(word, words) for word in case.covered_words]
@@ -80,6 +83,7 @@ def erase(move: StepInProgress) -> None:
     case.covered = None
     case.salt = token_hex(16)
     case.forgotten_on = today_here()
+    drop_notices(case, set(Occasion), Side.COMPLAINANT)
     _leave_case(move)
 
 

@@ -5,13 +5,15 @@ from secrets import token_hex
 
 from sqlalchemy import select
 
-from govern.conduct.actions.changes import CLOCK, StepInProgress, add_entry, changing, drop_draft, last_day
+from govern.conduct.actions.changes import CLOCK, StepInProgress, add_entry, changing, drop_draft
 from govern.conduct.actions.hearing import ask_to_answer
+from govern.conduct.actions.notices import give_notice
 from govern.conduct.models import Case, Sitter
 from govern.conduct.queries.cases import get_case
+from govern.conduct.queries.days import get_by_laws, last_day
 from govern.conduct.queries.people import list_bench, member_of
-from govern.conduct.queries.position import get_by_laws, position_of
-from govern.conduct.rules.terms import BENCHES, Circle, Exclusion, Rung, Side, Source, Stance, State, Step
+from govern.conduct.queries.position import position_of
+from govern.conduct.rules.terms import BENCHES, Circle, Exclusion, Occasion, Rung, Side, Source, Stance, State, Step
 from govern.extensions import db
 from govern.people.accounts.queries.people import get_user
 
@@ -56,6 +58,7 @@ def _change_party(case: Case, party_id: int) -> None:
     entry.about = case.party.name
     if case.state in {State.RULED, State.APPEAL} and case.told_rulings[-1].final_on is None:
         case.appeal_by = last_day(get_by_laws().appeal_days)
+        give_notice(case, entry, [Side.MEMBER], Occasion.APPEAL)
     if case.state is State.RULED:
         case.member_says = None
         case.due_on = entry.day = case.appeal_by

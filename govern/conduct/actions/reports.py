@@ -2,13 +2,14 @@
 
 from sqlalchemy import select
 
-from govern.conduct.actions.changes import CLOCK, StepInProgress, add_entry, changing, last_day, set_stance
+from govern.conduct.actions.changes import CLOCK, StepInProgress, add_entry, changing, set_stance
+from govern.conduct.actions.notices import drop_notices, give_notice
 from govern.conduct.models import Case, Reported
+from govern.conduct.queries.days import get_by_laws, last_day
 from govern.conduct.queries.papers import find_name_parts
 from govern.conduct.queries.people import list_names
-from govern.conduct.queries.position import get_by_laws
 from govern.conduct.rules.reports import check_report, list_possible_names, without_title
-from govern.conduct.rules.terms import PARTIES, Report, Stance, State, Step
+from govern.conduct.rules.terms import PARTIES, Occasion, Report, Side, Stance, State, Step
 from govern.conduct.rules.withholding import find_words
 from govern.extensions import db
 from govern.kernel.errors import InputError
@@ -32,6 +33,7 @@ def write_report(move: StepInProgress, *, report: str) -> None:
     # A closed case waits for nothing but its report, so that gives its last day.
     if case.state is State.CLOSED:
         case.due_on = reported.preview_by
+    give_notice(case, move.entry, PARTIES, Occasion.REPORT)
 
 
 def _check_names(move: StepInProgress, report: str) -> None:
@@ -69,6 +71,8 @@ def end_preview(case: Case) -> None:
     reported = case.newest_report
     if case.state is not State.CLOSED or reported.report is not Report.SHOWN or reported.preview_by is None:
         return
+    if case.list_untold(Side.MEMBER):
+        return
     if case.due_on == reported.preview_by and reported.preview_by < today_here():
         with changing(case):
             case.due_on = last_day(get_by_laws().admit_days)
@@ -82,6 +86,7 @@ def publish(move: StepInProgress) -> None:
     for each in earlier:
         if each.publish_by and each.report_number == reported.report_number:
             publish_result(case, each)
+    drop_notices(case, {Occasion.REPORT})
     reported.report = Report.PUBLISHED
     reported.publish_by = None
     reported.revised_on = today_here()
@@ -99,6 +104,8 @@ def keep_back(move: StepInProgress, *, which: int = 0) -> None:
         reported.withdrawn_notice_on = reported.notice_on
         reported.report = Report.KEPT_BACK
         reported.publish_by = reported.notice_on = None
+        if reported is move.case.newest_report:
+            drop_notices(move.case, {Occasion.REPORT})
 
 
 def restore(move: StepInProgress, *, which: int = 0) -> None:

@@ -2,12 +2,11 @@
 
 from datetime import date
 
-from govern.conduct.actions.changes import last_day
 from govern.conduct.actions.complaints import draw_case_number
 from govern.conduct.actions.reports import publish_result
 from govern.conduct.actions.requests import forget_request
 from govern.conduct.models import Case, LaterReport, Reported, Ruling
-from govern.conduct.queries.position import get_by_laws
+from govern.conduct.queries.days import get_by_laws, last_day
 from govern.conduct.queries.reports import names_member, names_member_on
 from govern.conduct.rules.terms import ABOUT_REPORTS, Report, Rung
 from govern.services.cluster.queries import today_here

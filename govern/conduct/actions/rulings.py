@@ -6,12 +6,25 @@ from typing import Any
 
 from govern.conduct.actions.appeals import make_final
 from govern.conduct.actions.changes import CLOCK, StepInProgress, add_entry, enter_state, forget_answers
+from govern.conduct.actions.notices import give_notice
 from govern.conduct.models import Case, Charge, Ruling
+from govern.conduct.queries.days import get_by_laws
 from govern.conduct.queries.people import list_bench
-from govern.conduct.queries.position import get_by_laws, proposed_rung
+from govern.conduct.queries.position import proposed_rung
 from govern.conduct.rules.bench import has_fallen, is_carried
 from govern.conduct.rules.rulings import Terms, check_findings, check_terms
-from govern.conduct.rules.terms import BENCHES, Side, Source, State, Step, own_circle
+from govern.conduct.rules.terms import (
+    BENCHES,
+    PARTIES,
+    Occasion,
+    Side,
+    Source,
+    State,
+    Step,
+    own_circle,
+    read_sides,
+    write_sides,
+)
 from govern.extensions import db
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
@@ -99,13 +112,28 @@ def _announce_ruling(case: Case, ruling: Ruling, names: str) -> None:
     """
     ruling.told_on = today_here()
     ruling.signed_by = names
-    # The ruling says so if the panel had to decide without the member's answer.
-    ruling.unanswered = not case.answered and ruling.side is Side.PANEL
+    _note_silence(case, ruling)
     entry = add_entry(case, CLOCK, Step.RULE)
     entry.about = names
     if ruling.side is Side.APPEAL:
-        ruling.silent = case.silent
         make_final(case)
+        give_notice(case, entry, PARTIES, Occasion.RESULT)
     else:
         enter_state(case, State.RULED)
         case.appeal_by = entry.day = case.due_on
+        give_notice(case, entry, PARTIES, Occasion.APPEAL)
+
+
+def _note_silence(case: Case, ruling: Ruling) -> None:
+    """Write into a ruling who did not respond, and how they were told. Of anybody untold it says nothing."""
+    if ruling.side is Side.APPEAL:
+        silent = read_sides(case.silent)
+    else:
+        silent = frozenset() if case.answered else frozenset({Side.MEMBER})
+    last_asked = {notice.side: notice for notice in case.notices if notice.occasion is Occasion.ANSWER}
+    told = [notice for side, notice in sorted(last_asked.items()) if side in silent and notice.told_on]
+    ruling.told_how = "\n".join(f"{notice.side} {notice.reach} {notice.told_on}" for notice in told) or None
+    if ruling.side is Side.APPEAL:
+        ruling.silent = write_sides(notice.side for notice in told)
+    else:
+        ruling.unanswered = bool(told)

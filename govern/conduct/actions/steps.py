@@ -6,11 +6,13 @@ from typing import Any
 from govern.conduct.actions.appeals import accept, appeal, drop_appeal, go_on
 from govern.conduct.actions.bench import replace, seat, stand_in, step_down
 from govern.conduct.actions.changes import Author, StepInProgress, add_entry, changing, close_case
-from govern.conduct.actions.complaints import admit, change_clauses, correct
+from govern.conduct.actions.complaints import admit, change_clauses, correct, refuse
 from govern.conduct.actions.deadlines import extend, pause, resume
 from govern.conduct.actions.exclusion import exclude, plead, propose_exclusion
 from govern.conduct.actions.hearing import reply
 from govern.conduct.actions.last_word import check_submission, follow_days, follow_step, have_last_word, waive_last_word
+from govern.conduct.actions.letters import enter_letter
+from govern.conduct.actions.notices import note_told
 from govern.conduct.actions.parties import answer, disagree, end, reopen, settle, show_name, take_over, write
 from govern.conduct.actions.personal_data import (
     change_address,
@@ -25,12 +27,13 @@ from govern.conduct.actions.reports import keep_back, note_seen, publish, restor
 from govern.conduct.actions.requests import answer_request, store_request
 from govern.conduct.actions.rulings import confirm, draft
 from govern.conduct.actions.screening import check_withheld, cover, hold, pass_on
+from govern.conduct.actions.telling import follow_mails, note_letter_sent
 from govern.conduct.actions.undertakings import confirm_kept, drop_round, prove, return_proof, send_back
 from govern.conduct.models import Case, Sitter
 from govern.conduct.queries.papers import as_passed_on
 from govern.conduct.queries.position import position_of
-from govern.conduct.rules.procedure import check_step, needs_second_person
-from govern.conduct.rules.terms import READERS, Outcome, Side, Step
+from govern.conduct.rules.procedure import Position, check_step, needs_second_person
+from govern.conduct.rules.terms import PARTIES, READERS, Outcome, Reach, Side, Step
 from govern.conduct.rules.withholding import DoubtError
 from govern.extensions import db
 from govern.kernel.errors import NotAllowedError
@@ -50,7 +53,7 @@ def approve(move: StepInProgress, *, seen: int) -> None:
 
 EFFECTS: Mapping[Step, Callable[..., object]] = {
     Step.ADMIT: admit,
-    Step.REFUSE: lambda move: close_case(move.case, Outcome.REFUSED),
+    Step.REFUSE: refuse,
     Step.CORRECT: correct,
     Step.WRITE: write,
     Step.NAME: show_name,
@@ -72,7 +75,7 @@ EFFECTS: Mapping[Step, Callable[..., object]] = {
     Step.GO_ON: go_on,
     Step.ACCEPT: accept,
     Step.APPEAL: appeal,
-    Step.LETTER: appeal,
+    Step.SENT: note_letter_sent,
     Step.DROP_APPEAL: drop_appeal,
     Step.PROVE: prove,
     Step.KEPT: confirm_kept,
@@ -119,12 +122,14 @@ def take(
     if author.side is None:
         raise NotAllowedError
     checked = given.pop("checked", False)
+    follow_mails(case)
     # A merger or the end of a term may have come with this day, before the daily job has run.
     follow_register(case)
     # A response or more time that comes just after the member's days still counts.
     if step not in {Step.LAST_WORD, Step.WAIVE, Step.EXTEND}:
         follow_days(case)
     with changing(case, author):
+        _note_present(case, author.side)
         at = position_of(case)
         check_step(at, step, author.side)
         # Whoever of the secretariat works on a case is noted, so that they can never sit on its panel.
@@ -133,19 +138,36 @@ def take(
         check_link_undisputed(case, step, author.side)
         if step is Step.REMOVE:
             check_removal(case, **given)
-        move = StepInProgress(author, case, add_entry(case, author, step, text, files))
-        if needs_second_person(at, step, author.side):
-            move.entry.step = Step.REQUEST
-            store_request(move, step, given)
+        if step is Step.LETTER:
+            move = enter_letter(author, case, text, files, **given)
         else:
-            EFFECTS[step](move, **given)
+            move = StepInProgress(author, case, add_entry(case, author, step, text, files))
+            _carry_out(move, at, given)
         check_submission(at, move.entry)
         _protect_complainant(move)
         follow_step(case, at)
+        # The step may have given its own author new days.
+        _note_present(case, author.side)
         if move.doubts and not checked:
             raise DoubtError(move.doubts)
     # The step may have linked the case, or put it before a bench that was appointed long ago.
     follow_register(case)
+
+
+def _note_present(case: Case, side: Side) -> None:
+    """Count a party that takes a step as told, because it has the whole case before it."""
+    if side in PARTIES:
+        note_told(case, case.list_untold(side), Reach.OWN)
+
+
+def _carry_out(move: StepInProgress, at: Position, given: Mapping[str, Any]) -> None:
+    """Let a step take effect, or store it as a request if it needs a second person."""
+    step = move.entry.step
+    if move.author.side and needs_second_person(at, step, move.author.side):
+        move.entry.step = Step.REQUEST
+        store_request(move, step, given)
+    else:
+        EFFECTS[step](move, **given)
 
 
 def _protect_complainant(move: StepInProgress) -> None:

@@ -47,6 +47,12 @@ def may_read_case(actor: Actor, case: Case) -> bool:
     return find_case(actor, case.id) is not None
 
 
+def may_print_copy(actor: Actor, case: Case) -> bool:
+    """Whoever of the secretariat handles a case may print what each party reads of it."""
+    reading = find_case(actor, case.id)
+    return reading is not None and reading.side is Side.OFFICE
+
+
 def get_by_token(token: str) -> CaseReading:
     """Return the case behind a private link, as its complainant reads it, or raise NotFoundError."""
     found = db.session.scalar(select(Case).where(Case.token == token))
@@ -90,7 +96,8 @@ def waits_for_handler(actor: Actor) -> tuple[ColumnElement[bool], ...]:
 
 def find_ended_link(token: str) -> CaseEntry | None:
     """Return the entry of the step that ended this private link."""
-    return db.session.scalar(select(CaseEntry).where(CaseEntry.ended_link == sha256_hex(token.encode())))
+    statement = select(CaseEntry).where(CaseEntry.ended_link == sha256_hex(token.encode()))
+    return db.session.scalars(statement).unique().first()
 
 
 def list_others(actor: Actor, case: Case) -> Sequence[Case]:

@@ -2,7 +2,7 @@
 
 from sqlalchemy import select
 
-from govern.conduct.queries.position import get_by_laws
+from govern.conduct.queries.days import get_by_laws
 from govern.extensions import db
 from govern.people.members.models import Member, Succession
 from govern.people.members.queries.mergers import list_heirs

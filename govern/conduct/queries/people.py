@@ -23,6 +23,7 @@ from govern.people.interests.queries import holds_on
 from govern.people.members.models import Member, Succession
 from govern.people.members.queries.mergers import absorbed_by, list_heirs, select_heirs
 from govern.services.cluster.queries import today_here
+from govern.tasks.mails.readers import Reader, readers_for_member
 from govern.tasks.rules import ANSWERING_ROLES
 
 _POST = aliased(Appointment)
@@ -229,8 +230,23 @@ def list_readers(case: Case, side: Side) -> Sequence[User]:
     return db.session.scalars(select(User).where(User.id.in_(_select_answering(member_id, day)), User.active)).all()
 
 
+def list_invited(case: Case, side: Side) -> list[Reader]:
+    """Return who would read the case for this party's member once they accept their invitation."""
+    member_id = member_of(case, side)
+    if member_id is None:
+        return []
+    return [reader for reader in readers_for_member(member_id).values() if reader.invitation]
+
+
+def has_address(case: Case, side: Side) -> bool:
+    """Return whether an email can be written to this party."""
+    if side is Side.COMPLAINANT and case.email:
+        return True
+    return bool(list_readers(case, side) or list_invited(case, side))
+
+
 def member_of(case: Case, side: Side) -> int | None:
-    """Return the member that is this side of the case today, after any merger. The accused is none until it is told."""
+    """Return the member that is this side today, after any merger. The accused is none until it may read it."""
     if side not in PARTIES:
         return None
     heirs = list_heirs(today_here())

@@ -1,19 +1,18 @@
 """Where a case stands in the procedure, and which measure would follow."""
 
 from collections.abc import Sequence
-from dataclasses import fields
 
 from sqlalchemy import or_, select
 from sqlalchemy.orm import joinedload
 
-from govern.conduct.models import Case, Charge, ConductRules
+from govern.conduct.models import Case, Charge
+from govern.conduct.queries.days import days_of, get_by_laws
 from govern.conduct.queries.people import list_bench
-from govern.conduct.queries.submissions import last_word_of
-from govern.conduct.rules.deadlines import ByLaws
+from govern.conduct.queries.submissions import last_word_of, list_written
 from govern.conduct.rules.last_word import are_submissions_closed
 from govern.conduct.rules.procedure import Position
 from govern.conduct.rules.rulings import REMEMBERED_MONTHS, propose_rung
-from govern.conduct.rules.terms import ABOUT_REPORTS, BENCHES, Rung, Side, Source, read_sides
+from govern.conduct.rules.terms import ABOUT_REPORTS, BENCHES, PARTIES, Reach, Rung, Side, Source, read_sides
 from govern.extensions import db
 from govern.people.members.queries.membership import get_restriction, list_changes, list_statuses
 from govern.people.members.rules.status import GONE
@@ -21,26 +20,19 @@ from govern.services.cluster.queries import today_here
 from govern.tariffs.years import add_months
 
 
-def get_by_laws() -> ByLaws:
-    """The figures about complaints; the defaults until somebody sets them."""
-    found = db.session.get(ConductRules, 1)
-    if found is None:
-        return ByLaws()
-    figures = {field.name: getattr(found, field.name) for field in fields(ByLaws)}
-    return ByLaws(**figures)
-
-
 def position_of(case: Case) -> Position:
     """Collect from a stored case the facts that the pure rules of the procedure decide on."""
     rulings = case.told_rulings
     last_word = last_word_of(case)
+    days = days_of(case)
+    untold = case.list_untold()
     return Position(
         state=case.state,
         source=case.source,
         today=today_here(),
-        due_on=case.due_on,
-        appeal_by=case.appeal_by,
-        preview_by=case.newest_report.preview_by,
+        due_on=days.due_on,
+        appeal_by=days.appeal_by,
+        preview_by=days.preview_by,
         outcome=case.outcome,
         says={Side.MEMBER: case.member_says, Side.COMPLAINANT: case.complainant_says},
         rung=case.rung,
@@ -70,6 +62,11 @@ def position_of(case: Case) -> Position:
         withdrawn=any(reported.is_withdrawn for reported in case.reports),
         approver=_find_approver(case),
         erased=case.erased_on is not None,
+        admitted=case.told,
+        untold=frozenset(notice.side for notice in untold),
+        unreached=frozenset(notice.side for notice in untold if notice.reach is Reach.UNREACHED),
+        by_post=frozenset(filter(case.can_post_to, PARTIES)),
+        written=list_written(case),
     )
 
 

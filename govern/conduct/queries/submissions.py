@@ -2,7 +2,7 @@
 
 from govern.conduct.models import Case, CaseEntry
 from govern.conduct.rules.last_word import LastWord, Taken, read_last_word
-from govern.conduct.rules.terms import BENCHES, Circle, Side, Step
+from govern.conduct.rules.terms import BENCHES, RESPONSES, TO_RESPOND, Circle, Side, Step
 from govern.conduct.rules.withholding import BLACK
 
 
@@ -49,5 +49,16 @@ def list_unanswered(case: Case) -> list[CaseEntry]:
     return unanswered
 
 
+def list_written(case: Case) -> frozenset[Side]:
+    """Return the parties whose letter with a response was entered since they were last asked for one."""
+    written: set[Side] = set()
+    for entry in case.entries:
+        if entry.is_letter and entry.step in RESPONSES and entry.side:
+            written.add(entry.side)
+        written -= {notice.side for notice in entry.notices if notice.occasion in TO_RESPOND}
+    return frozenset(written)
+
+
 def _as_taken(entry: CaseEntry) -> Taken:
-    return Taken(entry.step, entry.side, is_submission(entry))
+    is_notice = any(notice.side is Side.MEMBER for notice in entry.notices)
+    return Taken(entry.step, entry.side, is_submission(entry), is_letter=entry.is_letter, is_notice=is_notice)

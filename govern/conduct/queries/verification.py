@@ -18,10 +18,10 @@ _UNHASHED = frozenset({"waits_for", "content"})
 
 
 def fingerprint(case: Case) -> str:
-    """Return the hash of a case with its salt, entries, files, sitters and rulings. The log holds only this hash."""
+    """Return the hash of a case with its salt and all its rows. The log holds only this hash."""
     files = [file for entry in case.entries for file in entry.files]
     rows = (case, *case.entries, *files, *case.sitters, *case.rulings, *case.further_clauses, *case.reports[1:])
-    return digest([_facts(row) for row in rows])
+    return digest([_facts(row) for row in (*rows, *case.notices)])
 
 
 def _facts(row: Model) -> dict[str, Any]:

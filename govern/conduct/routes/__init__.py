@@ -1,3 +1,3 @@
 """The views of complaints and cases. Importing a module adds its views to the blueprint."""
 
-from govern.conduct.routes import cases, complaining, office
+from govern.conduct.routes import cases, complaining, copies, office

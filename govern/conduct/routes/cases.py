@@ -22,6 +22,7 @@ from govern.conduct.queries.cases import (
     may_read_case,
 )
 from govern.conduct.queries.papers import (
+    KNOWING,
     as_passed_on,
     get_file,
     list_for_member,
@@ -39,7 +40,7 @@ from govern.conduct.routes.blueprint import bp
 from govern.conduct.routes.complaining import count_step
 from govern.conduct.routes.steps import form_of, key_shown, name_reports
 from govern.conduct.rules.procedure import STEPS, check_step, may_take_step, needs_second_person, whose_turn
-from govern.conduct.rules.terms import BENCHES, Side, State, Step
+from govern.conduct.rules.terms import BENCHES, Side, Source, State, Step
 from govern.conduct.rules.withholding import DoubtError
 from govern.config import address
 from govern.extensions import csrf
@@ -164,7 +165,8 @@ def _page(reading: CaseReading, author: Author, where: dict[str, Any], **options
         whom_to_appoint=ANOTHER_IN_SECRETARIAT,
         offers=offers,
         labels=labels,
-        **_papers(reading),
+        **describe_case(reading),
+        **_describe_for_page(reading),
     )
 
 
@@ -198,30 +200,49 @@ def _back(case: Case, where: dict[str, Any]) -> Response:
     return redirect(url_for("overview.home"), code=303)
 
 
-def _papers(reading: CaseReading) -> dict[str, Any]:
-    """Return the parts of the case that this side may read."""
+def describe_case(reading: CaseReading) -> dict[str, Any]:
+    """Return the parts of the case that this side may read, for its page and for its printed copy."""
     case, side = reading
-    manages = side is Side.OFFICE
-    draft = case.draft
-    # The secretariat is warned if nobody with an account can read the case for the accused member.
-    unreached = manages and case.told and case.state is not State.CLOSED and not list_readers(case, Side.MEMBER)
+    # The complainant's name is withheld from the member and the panels, unless they agreed to show it.
+    name = case.name if case.name_shown or side in KNOWING else ""
     return {
         "case": case,
         "side": side,
         "papers": list_papers(reading),
+        "name": name,
+        "complainant": _name_complainant(case, name),
+        "reports": reports_of(case, today_here(), preview=True),
+        "name_file": name_file,
+    }
+
+
+def _name_complainant(case: Case, name: str) -> str:
+    match case.source:
+        case Source.PERSON:
+            return name or (_("Name known only to the secretariat") if case.name else _("Not named"))
+        case Source.OFFICE:
+            return str(_("Secretariat"))
+        case Source.SELF:
+            return str(_("The member itself"))
+    return case.complainant.name if case.complainant else ""
+
+
+def _describe_for_page(reading: CaseReading) -> dict[str, Any]:
+    case, side = reading
+    manages = side is Side.OFFICE
+    draft = case.draft
+    # Days that an older version began run on without any record of a notice, so the secretariat is warned instead.
+    has_no_record = manages and case.told and case.state is not State.CLOSED and not case.notices
+    return {
         # Complainant and secretariat also see how the member reads it.
         "passed": {entry.id: as_passed_on(case, entry).text for entry in list_for_member(case)},
-        # The complainant's name is withheld from the member and the panels, unless they agreed to show it.
-        "name": case.name if case.name_shown or manages or side is Side.COMPLAINANT else "",
         # A draft ruling is secret to the panel that is writing it.
         "draft": draft if draft is not None and draft.side is side else None,
         "benches": {bench_side: list_bench(case, bench_side) for bench_side in BENCHES.values()},
-        "reports": reports_of(case, today_here(), preview=True),
         # The member's earlier breach is not for the complainant.
         "earlier": find_earlier(case) if case.clause and side is not Side.COMPLAINANT else None,
         # Before admitting a complaint, the secretariat looks for duplicates.
         "others": list_others(actor(), case) if manages and case.state is State.RECEIVED else (),
         "linked": list_linked(actor(), case) if manages else (),
-        "unreached": unreached,
-        "name_file": name_file,
+        "may_be_untold": has_no_record and not list_readers(case, Side.MEMBER),
     }

@@ -1,6 +1,7 @@
 """Making a complaint: anybody without an account, or a member or the secretariat in its own name."""
 
 import hmac
+from dataclasses import replace
 from datetime import timedelta
 
 from flask import redirect, request, url_for
@@ -11,14 +12,14 @@ from werkzeug.wrappers import Response
 from govern.conduct.actions import complaints
 from govern.conduct.actions.changes import Author
 from govern.conduct.actions.complaints import Complaint
-from govern.conduct.forms import ComplaintForm, PublicComplaintForm, offer
+from govern.conduct.forms import ComplaintByLetterForm, ComplaintForm, PublicComplaintForm, offer
 from govern.conduct.models import Case
 from govern.conduct.queries.cases import may_read_case
+from govern.conduct.queries.days import get_by_laws
 from govern.conduct.queries.parties import list_lately_absorbed
-from govern.conduct.queries.position import get_by_laws
 from govern.conduct.routes.blueprint import bp
 from govern.conduct.routes.steps import members_today
-from govern.conduct.rules.access import may_complain
+from govern.conduct.rules.access import may_complain, may_manage_cases
 from govern.conduct.rules.terms import Side, Source
 from govern.config import secret
 from govern.database import start_writing
@@ -131,12 +132,34 @@ def new() -> Response:
     """Let a member or the secretariat complain in its own name."""
     form = _offered(ComplaintForm())
     if form.validate_on_submit() and (case := attempt(form, lambda: _file(_complaint(form)))):
-        flash_message(_("The complaint number is %(number)s.", number=case.number))
-        # Somebody of the secretariat with a conflict of interest may not read even the case that they entered.
-        reads = may_read_case(actor(), case)
-        return redirect(url_for("conduct.show", case_id=case.id) if reads else url_for("conduct.index"), code=303)
+        return _lead_to(case)
     form.ask_for_files_again()
     return page("conduct/new.html", form=form, manages=actor().is_staff)
+
+
+@bp.route("/cases/by-letter", methods=["GET", "POST"])
+@allow(may_manage_cases)
+@reads_first
+def by_letter() -> Response:
+    """Let the secretariat enter the complaint of a person who wrote a letter. It never sees their private link."""
+    form = _offered(ComplaintByLetterForm())
+    if form.validate_on_submit() and (case := attempt(form, lambda: _enter(_complaint(form)))):
+        return _lead_to(case)
+    form.ask_for_files_again()
+    return page("conduct/by_letter.html", form=form)
+
+
+def _enter(complaint: Complaint) -> Case:
+    me = actor()
+    entered = replace(complaint, entered_by=me.name)
+    return complaints.complain(Author(Side.COMPLAINANT, me.user_id), entered, Source.PERSON)
+
+
+def _lead_to(case: Case) -> Response:
+    flash_message(_("The complaint number is %(number)s.", number=case.number))
+    # Somebody of the secretariat with a conflict of interest may not read even the case that they entered.
+    reads = may_read_case(actor(), case)
+    return redirect(url_for("conduct.show", case_id=case.id) if reads else url_for("conduct.index"), code=303)
 
 
 def _file(complaint: Complaint) -> Case:

@@ -1,10 +1,13 @@
 """How cases are said on pages, and which form each step has."""
 
+from datetime import date
 from typing import NamedTuple
 
 from govern.conduct import forms
+from govern.conduct.models import Case, Ruling
+from govern.conduct.rules.letters import LetterKind
 from govern.conduct.rules.procedure import ABOUT_DATA
-from govern.conduct.rules.terms import Circle, Outcome, Promise, Rung, Side, State, Step
+from govern.conduct.rules.terms import Circle, Outcome, Promise, Reach, Rung, Side, State, Step
 from govern.kernel.messages import gettext as _
 
 
@@ -235,7 +238,7 @@ OFFERS = {
     ),
     Step.REPORT: Offer(
         _("Write the report"),
-        _("Report shown to the parties"),
+        _("Report written for the parties to read"),
         forms.ReportForm,
         _(
             "Say what happened and what others can learn. Mention any undertaking, and how long a suspension lasts. "
@@ -295,14 +298,12 @@ OFFERS = {
     ),
     Step.DROP_APPEAL: Offer(_("Withdraw the appeal"), _("Appeal withdrawn"), _NOTE),
     Step.LETTER: Offer(
-        _("Enter an appeal that came by letter"),
-        _("Appeal received by letter"),
+        _("Enter a letter"),
+        _("The letter has been saved."),
         forms.LetterForm,
-        _(
-            "If it arrived late, say why you are accepting it. Anything already in effect remains so "
-            "until the appeal is decided."
-        ),
+        _("It counts as the writer's own step, and does not shorten their days."),
     ),
+    Step.SENT: Offer(_("I have sent the letter"), _("Letter sent"), forms.SentForm),
     Step.BACK: Offer(
         _("Send a broken undertaking back to the panel"),
         _("Back to the panel: was the undertaking broken?"),
@@ -336,12 +337,24 @@ OFFERS = {
     Step.END: Offer(_("Close the case early"), _("Closed early"), _REASON),
 }
 SAYS_WHO_READS = frozenset(
-    {Step.REFUSE, Step.ANSWER, Step.CONFIRM, Step.PROVE, Step.NOT_KEPT, Step.PLEAD, Step.WRITE, *ABOUT_DATA}
+    {
+        Step.REFUSE,
+        Step.ANSWER,
+        Step.CONFIRM,
+        Step.PROVE,
+        Step.NOT_KEPT,
+        Step.PLEAD,
+        Step.WRITE,
+        Step.LETTER,
+        *ABOUT_DATA,
+    }
 )
 """Steps whose text has readers of its own, which their form names. Every other form says that all sides read it."""
 OFFERS_TO_ASKER = OFFERS | {Step.DECLINE: Offer(_("Withdraw the request"), _("Request withdrawn"), forms.SeenForm)}
 DONE = {step: offer.done for step, offer in OFFERS.items()} | {
     Step.COMPLAIN: _("Complaint"),
+    # Only older versions stored a letter under this step, and each was an appeal.
+    Step.LETTER: _("Appeal received by letter"),
     Step.SANCTION: _("Decision against the member"),
     Step.FALL: _("Two panel members disagree with the draft: write another draft"),
     Step.RULE: _("Ruling given by the panel"),
@@ -418,6 +431,29 @@ CIRCLES = {
     Circle.PANEL: _("Only for the panel"),
     Circle.APPEAL: _("Only for the panel"),
 }
+LETTERS = {
+    (Side.MEMBER, LetterKind.RESPONSE): _("The member's response"),
+    (Side.MEMBER, LetterKind.APPEAL): _("The member's appeal"),
+    (Side.MEMBER, LetterKind.PROOF): _("The member's proof for the undertaking"),
+    (Side.MEMBER, LetterKind.STATEMENT): _("The member's statement for the assembly"),
+    (Side.MEMBER, LetterKind.MESSAGE): _("Another letter from the member"),
+    (Side.MEMBER, LetterKind.PRIVATE): _("Another letter from the member, not for the complainant"),
+    (Side.COMPLAINANT, LetterKind.RESPONSE): _("The complainant's response to the appeal"),
+    (Side.COMPLAINANT, LetterKind.APPEAL): _("The complainant's appeal"),
+    (Side.COMPLAINANT, LetterKind.MESSAGE): _("Another letter from the complainant"),
+    (Side.COMPLAINANT, LetterKind.PRIVATE): _("Another letter from the complainant, only for the secretariat"),
+}
+COPIES = {Side.MEMBER: _("Print the member's copy"), Side.COMPLAINANT: _("Print the complainant's copy")}
+BY_LETTER = {
+    Step.ANSWER: _("You can respond to the complaint."),
+    Step.REPLY: _("You can respond to the appeal."),
+    Step.LAST_WORD: _("You can respond to what was added."),
+    Step.APPEAL: _("You can appeal. Say what is wrong."),
+    Step.PROVE: _("Send proof that you have done what the ruling requires."),
+    Step.SEEN: _("Tell us if something in the report is wrong or identifies you."),
+    Step.PLEAD: _("You can send a statement for the assembly, which all members will see."),
+}
+"""What a printed copy asks of its reader, by the step that the page would offer."""
 PROMISES = {
     Promise.KEPT: _("The member had said that it complied."),
     Promise.OPEN: _("The clause was binding on the member, which had not said that it complied."),
@@ -430,3 +466,23 @@ PROMISES = {
 def name_result(rung: int, *, on_undertaking: bool) -> str:
     names = RUNGS_ON_UNDERTAKING if on_undertaking else RUNGS
     return names[Rung(rung)]
+
+
+def name_ruling(case: Case, ruling: Ruling) -> str:
+    if case.is_complaint:
+        return name_result(ruling.rung, on_undertaking=ruling.round > 0)
+    return VERDICTS[Rung(ruling.rung)]
+
+
+def say_told(side: Side, reach: Reach, day: date | None) -> str:
+    """Say how far a notice to a party has got."""
+    match reach:
+        case Reach.EMAIL:
+            return _("%(party)s: told by email on %(day)s.", party=SIDES[side], day=day)
+        case Reach.LETTER:
+            return _("%(party)s: the secretariat sent a letter on %(day)s.", party=SIDES[side], day=day)
+        case Reach.OWN:
+            return _("%(party)s: knew of it by %(day)s, and wrote about the case.", party=SIDES[side], day=day)
+        case Reach.DROPPED:
+            return _("%(party)s: was not told.", party=SIDES[side])
+    return _("%(party)s: not told yet.", party=SIDES[side])

@@ -12,8 +12,9 @@ from govern.conduct.actions.deadlines import set_by_laws
 from govern.conduct.forms import ByLawsForm, offer
 from govern.conduct.models import Case
 from govern.conduct.queries.cases import has_case_without_handler, may_list_cases, select_cases
+from govern.conduct.queries.days import get_by_laws
 from govern.conduct.queries.figures import COLUMNS, count_by_clause
-from govern.conduct.queries.position import get_by_laws
+from govern.conduct.queries.notices import list_with_untold_member
 from govern.conduct.queries.reports import list_reports
 from govern.conduct.routes import labels
 from govern.conduct.routes.blueprint import bp
@@ -42,9 +43,11 @@ def index() -> Response:
     # A closed case can still wait for its report.
     running = (Case.state != State.CLOSED) | (Case.waits_for > "")
     statement, backwards = keyset(own if everything or not me.is_staff else own.where(running), Case.id)
+    cases = cut(db.session.scalars(statement).all(), backwards=backwards)
     return page(
         "conduct/index.html",
-        cases=cut(db.session.scalars(statement).all(), backwards=backwards),
+        cases=cases,
+        untold=list_with_untold_member([case.id for case in cases.rows]),
         everything=everything,
         unkept=has_case_without_handler(me),
         may_complain=any_role(may_complain),

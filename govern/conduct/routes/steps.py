@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import fields
 from typing import Any
 
+from flask import request
 from flask_babel import gettext as _
 
 from govern.conduct import forms
@@ -13,6 +14,7 @@ from govern.conduct.forms import StepForm, offer
 from govern.conduct.models import Case, Reported, Ruling
 from govern.conduct.queries.cases import CaseReading, list_linkable
 from govern.conduct.queries.clauses import list_clauses
+from govern.conduct.queries.days import get_by_laws
 from govern.conduct.queries.papers import (
     KNOWING,
     as_passed_on,
@@ -22,12 +24,13 @@ from govern.conduct.queries.papers import (
     name_file,
 )
 from govern.conduct.queries.people import list_bench, list_seat_holders
-from govern.conduct.queries.position import find_earlier, get_by_laws, list_repeated, proposed_rung
+from govern.conduct.queries.position import find_earlier, list_repeated, proposed_rung
 from govern.conduct.queries.reports import may_be_guessed, names_member
 from govern.conduct.queries.submissions import last_submission_id
 from govern.conduct.routes import labels
 from govern.conduct.rules.bench import BENCH, propose_bench
 from govern.conduct.rules.last_word import LAST_WORD_DAYS, explain_closing
+from govern.conduct.rules.letters import list_possible_letters
 from govern.conduct.rules.procedure import ABOUT_DATA, Position, needs_second_person
 from govern.conduct.rules.rulings import Terms
 from govern.conduct.rules.terms import BENCHES, Report, Rung, Side, Source, State, Step, own_circle
@@ -234,6 +237,8 @@ def _write(form: StepForm, reading: CaseReading, at: Position) -> Notes:
         del form.private
     if reading.side is not Side.OFFICE or at.bench is None:
         del form.arrangement
+    # The box must be there before a file is sent, because a refusal loses the file.
+    form.has_doubts = reading.side is Side.OFFICE and reading.case.is_withheld
     if reading.side not in KNOWING or at.bench is None:
         return []
     if at.submissions_closed:
@@ -280,7 +285,7 @@ def _cover(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
 
 def _remove(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
     case = reading.case
-    files = [file for entry in case.entries if entry.side in KNOWING for file in entry.files]
+    files = [file for entry in case.entries if entry.side in KNOWING or entry.is_letter for file in entry.files]
     offer(form.file_ids, {file.id: name_file(case, file) for file in files})
     return []
 
@@ -348,9 +353,35 @@ def _back(_form: StepForm, reading: CaseReading, at: Position) -> Notes:
     return [_("The last ruling set no new undertaking. Do not send back a breach that a panel has already ruled on.")]
 
 
-def _letter(form: StepForm, _opened: CaseReading, at: Position) -> Notes:
-    offer(form.party, {side.value: labels.SIDES[side] for side in sorted(at.parties)})
-    return []
+def _letter(form: StepForm, reading: CaseReading, at: Position) -> Notes:
+    possible = list_possible_letters(at)
+    offer(form.what, {f"{side}:{kind}": labels.LETTERS[side, kind] for side, kind in possible})
+    notes = []
+    if reading.case.is_withheld and Side.COMPLAINANT in at.writers:
+        notes.append(
+            _("The member gets a letter from the complainant only after you have checked it and passed it on.")
+        )
+    if at.is_final and Step.APPEAL in possible.values():
+        notes.append(_("The ruling is final. After a late appeal it stays in effect until the appeal is decided."))
+    return notes
+
+
+def _sent(form: StepForm, reading: CaseReading, at: Position) -> Notes:
+    """Offer the untold parties, and say what the letter must hold, which may have grown since it was printed."""
+    untold = sorted(at.untold & at.by_post)
+    offer(form.party, {side.value: labels.SIDES[side] for side in untold})
+    if not untold:
+        return []
+    if not form.is_submitted():
+        form.party.data = untold[0].value if len(untold) == 1 else request.args.get("party")
+    newest = [notice for notice in reading.case.list_untold() if notice.side in untold][-1].entry
+    return [
+        _(
+            "The copy that you sent must include “%(step)s” of %(day)s.",
+            step=labels.DONE[newest.step],
+            day=shown(newest.on),
+        )
+    ]
 
 
 _FILLERS: Mapping[Step, Callable[[StepForm, CaseReading, Position], Notes]] = {
@@ -365,6 +396,7 @@ _FILLERS: Mapping[Step, Callable[[StepForm, CaseReading, Position], Notes]] = {
     Step.DRAFT: _draft,
     Step.WRITE: _write,
     Step.LETTER: _letter,
+    Step.SENT: _sent,
     Step.BACK: _back,
     Step.KEEP_BACK: _keep_back,
     Step.RESTORE: _restore,

@@ -10,7 +10,7 @@ def may_complain(actor: Actor) -> bool:
 
 
 def may_manage_cases(actor: Actor) -> bool:
-    """The secretariat may enter what the by-laws say about complaints."""
+    """The secretariat may enter a patient's letter, and what the by-laws say about complaints."""
     return actor.is_staff
 
 

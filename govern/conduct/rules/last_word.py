@@ -18,11 +18,16 @@ _OPENING = frozenset(
 
 
 class Taken(NamedTuple):
-    """A step that was taken. It ``is_submission`` if it brought the bench something from the member's opponent."""
+    """A step that was taken. It ``is_submission`` if it brought the bench something from the member's opponent.
+
+    It ``is_notice`` if the member is sent the whole case with it.
+    """
 
     step: Step
     side: Side | None
     is_submission: bool
+    is_letter: bool = False
+    is_notice: bool = False
 
     @property
     def answers_all(self) -> bool:
@@ -39,9 +44,14 @@ class LastWord(NamedTuple):
 def read_last_word(steps: Iterable[Taken]) -> LastWord:
     """Go through the steps of a case, the oldest first, and return what the member has not yet answered."""
     found = LastWord()
+    has_unsent = False
     for taken in steps:
+        has_unsent = (has_unsent or taken.is_submission) and not taken.is_notice
         if taken.is_submission:
             found = found._replace(owed=True)
+        elif taken.is_letter and taken.answers_all:
+            # A letter answers only what was sent to the member, and ends none of its days.
+            found = found._replace(owed=found.owed and has_unsent)
         elif taken.step is Step.OFFER_LAST_WORD:
             found = LastWord(running=True)
         elif taken.step is Step.GO_ON:

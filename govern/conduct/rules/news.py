@@ -6,6 +6,7 @@ from govern.conduct.rules.terms import Step
 from govern.kernel.messages import gettext as _
 
 _HEADLINES = (
+    ({Step.LETTER}, _("The secretariat has entered your letter")),
     ({Step.FINAL}, _("The ruling is final")),
     ({Step.RULE}, _("The panel has ruled")),
     ({Step.PUBLISH, Step.RESTORE}, _("Report published")),
@@ -17,7 +18,7 @@ _HEADLINES = (
     ({Step.REOPEN, Step.TAKE_OVER}, _("Case reopened")),
     ({Step.BACK}, _("The case is back with the panel")),
     ({Step.DROP_BACK}, _("Question about the undertaking withdrawn")),
-    ({Step.APPEAL, Step.LETTER}, _("Appeal received")),
+    ({Step.APPEAL}, _("Appeal received")),
     ({Step.DROP_APPEAL}, _("Appeal withdrawn")),
     ({Step.OFFER_LAST_WORD}, _("Something has been added, and the member can respond")),
     ({Step.ANSWER, Step.REPLY, Step.LAST_WORD}, _("There is a response to read")),
@@ -55,6 +56,7 @@ ROUTINE = frozenset(
 ASKING_NOTHING = frozenset(
     {
         Step.WRITE,
+        Step.LETTER,
         Step.ARRANGE,
         Step.SEAT,
         Step.STAND_IN,

@@ -35,6 +35,9 @@ class Position:
     Something of the complainant is ``held`` until the secretariat passes it on. The ``approver`` must answer a request.
     A complainant is ``forgotten`` once their data were erased. ``noticed``: the result is public without a report.
     ``report`` is the state of the newest one; ``reported_before``: an earlier one is public, or is due to be.
+    The ``untold`` parties are owed a notice, and to the ``unreached`` among them no email is on its way. Those
+    ``by_post`` can be sent a letter. The last days move on while the member is untold, so it is never late. A party
+    has ``written`` if its response was entered as a letter: it keeps its days, but is no longer asked.
     """
 
     state: State
@@ -70,11 +73,26 @@ class Position:
     reported_before: bool = False
     withdrawn: bool = False
     approver: Side | None = None
+    admitted: bool = True
+    untold: frozenset[Side] = frozenset()
+    unreached: frozenset[Side] = frozenset()
+    by_post: frozenset[Side] = PARTIES
+    written: frozenset[Side] = frozenset()
 
     @property
     def parties(self) -> frozenset[Side]:
         has_complainant = self.source in {Source.PERSON, Source.MEMBER} and not self.forgotten
         return PARTIES if has_complainant else frozenset({Side.MEMBER})
+
+    @property
+    def writers(self) -> frozenset[Side]:
+        """The parties that can have written about the case."""
+        return self.parties if self.admitted else self.parties - {Side.MEMBER}
+
+    @property
+    def to_write(self) -> frozenset[Side]:
+        """The parties that the secretariat must send a letter."""
+        return self.unreached & self.by_post & self.parties
 
     @property
     def bench(self) -> Side | None:
@@ -134,7 +152,7 @@ _NOBODY = frozenset[Side]()
 
 def whose_turn(at: Position) -> frozenset[Side]:
     """Return the sides that the case waits for. Once their last day has passed, the secretariat must act too."""
-    turn = _OFFICE if at.held else _NOBODY
+    turn = _OFFICE if at.held or at.to_write else _NOBODY
     if at.approver is not None:
         turn |= {at.approver}
     if at.paused or at.erased:
@@ -175,6 +193,7 @@ def _turn_at_bench(at: Position) -> frozenset[Side]:
     turn = at.awaited
     if at.last_word:
         turn |= _MEMBER
+    turn -= at.written
     bench = BENCHES[at.state]
     if at.seated < BENCH:
         turn |= _OFFICE
@@ -202,7 +221,7 @@ def _may_reply(at: Position, side: Side) -> bool:
 
 
 def _may_go_on(at: Position, _side: Side) -> bool:
-    waits_for_party = at.state in {State.TALKS, State.ANSWER, State.RULED} or bool(at.awaited)
+    waits_for_party = at.state in {State.TALKS, State.ANSWER, State.RULED} or bool(at.awaited - at.written)
     return at.is_late and waits_for_party
 
 
@@ -260,10 +279,9 @@ def _may_end(at: Position, _side: Side) -> bool:
     return at.state in {State.TALKS, State.ANSWER}
 
 
-def _may_enter_appeal(at: Position, _side: Side) -> bool:
-    """Let the secretariat enter an appeal by letter, even a late one, unless one was heard or the assembly has it."""
-    ruled = at.state is State.RULED or at.is_final or at.outcome is Outcome.STANDS
-    return ruled and not at.heard and at.exclusion is Exclusion.NONE
+def _may_answer(at: Position, side: Side) -> bool:
+    """Let the member answer until the ruling, and within its days also after a letter was entered for it."""
+    return at.state is State.ANSWER or (at.state is State.PANEL and (not at.answered or side in at.awaited))
 
 
 def _in(*states: State) -> Callable[[Position, Side], bool]:
@@ -282,10 +300,11 @@ _RUNNING = _in(State.TALKS, State.ANSWER, State.PANEL, State.APPEAL, State.REMED
 STEPS: Mapping[Step, tuple[frozenset[Side], Callable[[Position, Side], bool]]] = {
     Step.APPROVE: (_OFFICE | _SITTERS, lambda at, side: side is at.approver),
     Step.DECLINE: (_OFFICE | _SITTERS, lambda at, side: at.approver is not None and side in {at.approver, Side.OFFICE}),
+    Step.SENT: (_OFFICE, lambda at, _: bool(at.untold & at.by_post)),
     Step.PASS_ON: (_OFFICE, lambda at, _: at.held),
     Step.ADMIT: (_OFFICE, _in(State.RECEIVED)),
     Step.REFUSE: (_OFFICE, _in(State.RECEIVED)),
-    Step.ANSWER: (_MEMBER, lambda at, _: at.state is State.ANSWER or (at.state is State.PANEL and not at.answered)),
+    Step.ANSWER: (_MEMBER, _may_answer),
     Step.REPLY: (PARTIES, _may_reply),
     Step.LAST_WORD: (_MEMBER, lambda at, _: at.last_word),
     Step.WAIVE: (_MEMBER, lambda at, _: at.last_word),
@@ -323,6 +342,7 @@ STEPS: Mapping[Step, tuple[frozenset[Side], Callable[[Position, Side], bool]]] =
     Step.EXCLUDE: (_OFFICE, lambda at, _: at.may_exclude and at.exclusion is Exclusion.ADOPTED),
     Step.RESUME: (_OFFICE, lambda at, _: at.paused),
     Step.WRITE: (frozenset(Side), lambda _at, _: True),
+    Step.LETTER: (_OFFICE, lambda at, _: bool(at.writers)),
     Step.CLOSE_SUBMISSIONS: (_SITTERS, lambda at, side: side is at.bench and not at.submissions_closed),
     Step.OPEN_SUBMISSIONS: (_SITTERS, lambda at, side: side is at.bench and at.submissions_closed),
     Step.CORRECT: (_OFFICE, _in(State.RECEIVED)),
@@ -335,8 +355,7 @@ STEPS: Mapping[Step, tuple[frozenset[Side], Callable[[Position, Side], bool]]] =
     Step.REPLACE: (_OFFICE, lambda at, _: at.seated > 0),
     Step.STEP_DOWN: (_SITTERS, lambda at, side: side is at.bench),
     Step.DROP_APPEAL: (PARTIES, lambda at, side: at.state is State.APPEAL and at.says.get(side) is Stance.APPEALS),
-    Step.LETTER: (_OFFICE, _may_enter_appeal),
-    Step.BACK: (_OFFICE, lambda at, _: at.is_final and at.undertaken),
+    Step.BACK: (_OFFICE, lambda at, _: at.is_final and at.undertaken and Side.MEMBER not in at.untold),
     Step.DROP_BACK: (_OFFICE, lambda at, _: at.state is State.PANEL and at.round > 0),
     Step.KEEP_BACK: (
         _OFFICE,
@@ -353,7 +372,9 @@ STEPS: Mapping[Step, tuple[frozenset[Side], Callable[[Position, Side], bool]]] =
     Step.ERASE: (_OFFICE | {Side.COMPLAINANT}, _has_link),
 }
 """Who takes a step, and when."""
-_WHILE_PAUSED = frozenset({Step.RESUME, Step.WRITE, Step.WITHDRAW, Step.SETTLE, Step.STEP_DOWN, Step.END})
+_WHILE_PAUSED = frozenset(
+    {Step.SENT, Step.LETTER, Step.RESUME, Step.WRITE, Step.WITHDRAW, Step.SETTLE, Step.STEP_DOWN, Step.END}
+)
 ABOUT_DATA = frozenset({Step.REMOVE, Step.ADDRESS, Step.NEW_LINK, Step.ERASE})
 """The steps that change the complainant's data, or who can read them."""
 _ON_REQUESTS = frozenset({Step.APPROVE, Step.DECLINE})
@@ -388,6 +409,8 @@ def check_step(at: Position, step: Step, side: Side) -> None:
         return
     if step is Step.APPEAL and at.appeal_by is not None and at.appeal_by < at.today:
         raise RuleBrokenError(_("The appeal deadline was %(day)s. Write to the secretariat.", day=at.appeal_by))
+    if step in {Step.GO_ON, Step.PUBLISH, Step.BACK} and Side.MEMBER in at.untold:
+        raise RuleBrokenError(_("The member has not been told yet. Its days do not run until then."))
     if step in {Step.DRAFT, Step.CONFIRM} and at.held:
         raise RuleBrokenError(
             _("The secretariat has yet to pass on something from the complainant. The panel can rule after that.")

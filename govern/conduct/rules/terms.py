@@ -185,8 +185,38 @@ class Step(StrEnum):
     OPEN_SUBMISSIONS = auto()
     RESTORE = auto()
     DROP_BACK = auto()
+    SENT = auto()
 
 
+class Occasion(StrEnum):
+    """What a notice gives its party days for. That of a ``RESULT`` asks for nothing."""
+
+    TALKS = auto()
+    ANSWER = auto()
+    LAST_WORD = auto()
+    APPEAL = auto()
+    REPORT = auto()
+    RESULT = auto()
+
+
+class Reach(StrEnum):
+    """How far a notice has got.
+
+    ``SENDING``: an email is on its way. ``UNREACHED``: none is. ``EMAIL`` and ``LETTER``: the party was told in that
+    way. ``OWN``: the party's own step shows that it knew. ``DROPPED``: the case moved on before it was told.
+    """
+
+    SENDING = auto()
+    UNREACHED = auto()
+    EMAIL = auto()
+    LETTER = auto()
+    OWN = auto()
+    DROPPED = auto()
+
+
+UNTOLD = (Reach.SENDING, Reach.UNREACHED)
+TO_RESPOND = frozenset({Occasion.TALKS, Occasion.ANSWER, Occasion.LAST_WORD})
+RESPONSES = frozenset({Step.ANSWER, Step.REPLY, Step.LAST_WORD})
 ABOUT_REPORTS = frozenset({Step.KEEP_BACK, Step.RESTORE})
 PARTIES = frozenset({Side.COMPLAINANT, Side.MEMBER})
 BENCHES = {State.PANEL: Side.PANEL, State.APPEAL: Side.APPEAL}

@@ -93,6 +93,7 @@ CASE_TABLES = (
     "conduct_case",
     "conduct_clause",
     "conduct_entry",
+    "conduct_notice",
     "conduct_ruling",
     "conduct_report",
     "conduct_sitter",

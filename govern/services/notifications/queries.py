@@ -12,7 +12,7 @@ from govern.database import Folded, at_this_instant
 from govern.extensions import db
 from govern.services.notifications.models import Mail, NoticeMail, NoticeParty
 from govern.services.notifications.rules.delivery import REMEDIES, Cause
-from govern.services.notifications.rules.notices import MEMBER_PARTY, Telling
+from govern.services.notifications.rules.notices import MEMBER_PARTY, ON_ITS_WAY, Telling
 
 LATE = timedelta(hours=4)
 """A mail that the server has not taken for so long is shown; shorter troubles end by themselves."""
@@ -201,6 +201,24 @@ def find_deliveries(topic: str) -> dict[str, Delivery]:
         if sent_at is not None and user_id is not None:
             deliveries.setdefault(party, Delivery(sent_at, user_id))
     return deliveries
+
+
+def _carries(topic: Any, party: Any) -> ColumnElement[bool]:
+    return and_(NoticeMail.topic == topic, NoticeMail.party == party, Mail.key == NoticeMail.mail_key)
+
+
+def first_taken_at(topic: Any, party: Any) -> ColumnElement[datetime | None]:
+    """Return, as a column, when the mail server first took a mail with a notice. Topic and party are columns too."""
+    taken = select(func.min(Mail.sent_at)).where(_carries(topic, party), was_taken())
+    return taken.correlate_except(Mail, NoticeMail).scalar_subquery()
+
+
+def is_on_its_way(topic: Any, party: Any) -> ColumnElement[bool]:
+    """Condition: a mail with a notice waits, and not yet for so long that somebody should write by other means."""
+    is_waiting = and_(
+        Mail.sent_at.is_(None), Mail.given_up_at.is_(None), Mail.created_at > at_this_instant(-ON_ITS_WAY)
+    )
+    return exists().where(_carries(topic, party), is_waiting).correlate_except(Mail, NoticeMail)
 
 
 def failed_to_reach(topic_start: str, key: Any, member_id: Any) -> ColumnElement[bool]:

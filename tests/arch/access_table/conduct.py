@@ -10,6 +10,8 @@ TABLE = {
     "conduct.figures": ("may_read_figures", READERS),
     "conduct.by_laws": ("may_manage_cases", OFFICE),
     "conduct.new": ("may_complain", OFFICE | OWNERS),
+    "conduct.by_letter": ("may_manage_cases", OFFICE),
+    "conduct.copy": ("may_print_copy", OFFICE, {"party": "member"}),
     "conduct.show": ("may_read_case", OFFICE),
     "conduct.file": ("may_read_case", OFFICE),
     "conduct.complain": ("public: Anybody may complain about a member, with or without a name", None),

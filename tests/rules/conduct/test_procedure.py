@@ -12,7 +12,7 @@ from govern.conduct.rules.terms import Exclusion, Report, Side, Source, Stance, 
 from govern.kernel.errors import InputError
 
 BEFORE, TODAY, AFTER = (date(2027, 5, day) for day in (2, 3, 4))
-NO_WAY_ON = {Step.WRITE, Step.PAUSE, Step.STEP_DOWN, Step.NAME}
+NO_WAY_ON = {Step.WRITE, Step.PAUSE, Step.STEP_DOWN, Step.NAME, Step.LETTER}
 
 
 def test_whoever_has_the_turn_can_move_the_case_and_an_open_case_is_somebodys_turn():

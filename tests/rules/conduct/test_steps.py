@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 
+from govern.conduct.rules.letters import list_possible_letters
 from govern.conduct.rules.procedure import Position, check_step, may_take_step, whose_turn
 from govern.conduct.rules.terms import Exclusion, Outcome, Report, Side, Source, Stance, State, Step
 from tests.support.rule_tables import ALLOWED, expect
@@ -95,17 +96,40 @@ def test_whose_turn(state, changes, turn):
         ("end", "ruled", {"source": Source.SANCTION}, ""),
         ("end", "ruled", {"source": Source.SANCTION, "moot": True}, "office"),
         ("end", "closed", {"source": Source.SANCTION, "moot": True}, ""),
-        ("letter", "ruled", {}, "office"),
-        ("letter", "panel", {}, ""),
-        ("letter", "closed", {"rung": 1}, "office"),
-        ("letter", "closed", {"source": Source.SANCTION, "outcome": Outcome.STANDS}, "office"),
-        ("letter", "closed", {"rung": 1, "heard": True}, ""),
-        ("letter", "closed", {"rung": 5, "exclusion": Exclusion.PROPOSED}, ""),
+        ("letter", "panel", {}, "office"),
+        ("letter", "received", {"source": Source.OFFICE, "admitted": False}, ""),
+        ("sent", "answer", {}, ""),
+        ("sent", "answer", {"untold": {Side.MEMBER}, "paused": True}, "office"),
+        ("sent", "ruled", {"untold": {Side.COMPLAINANT}, "by_post": {Side.MEMBER}}, ""),
     ],
 )
 def test_who_may_take_a_step(step, state, changes, sides):
     at = position(state, **changes)
     assert " ".join(side for side in Side if may_take_step(at, Step(step), side)) == sides
+
+
+@pytest.mark.parametrize(
+    ("state", "changes", "of_member", "of_complainant"),
+    [
+        ("received", {"admitted": False}, "", ""),
+        ("talks", {}, "answer", ""),
+        ("answer", {}, "answer", ""),
+        ("answer", {"paused": True}, "", ""),
+        ("panel", {}, "answer", ""),
+        ("panel", {"answered": True}, "last_word", ""),
+        ("ruled", {}, "appeal", "appeal"),
+        ("appeal", {"says": {Side.MEMBER: Stance.APPEALS}, "awaited": {Side.COMPLAINANT}}, "last_word", "reply appeal"),
+        ("remedy", {"rung": 2}, "appeal prove", "appeal"),
+        ("closed", {"source": Source.SANCTION, "outcome": Outcome.STANDS}, "appeal", ""),
+        ("closed", {"rung": 5, "heard": True}, "plead", ""),
+        ("closed", {"rung": 5, "exclusion": Exclusion.PROPOSED}, "", ""),
+    ],
+)
+def test_what_a_letter_can_be_besides_a_message(state, changes, of_member, of_complainant):
+    possible = list_possible_letters(position(state, **changes))
+    for party, expected in ((Side.MEMBER, of_member), (Side.COMPLAINANT, of_complainant)):
+        steps = [step for (side, _kind), step in possible.items() if side is party and step is not Step.WRITE]
+        assert " ".join(steps) == expected
 
 
 @pytest.mark.parametrize(

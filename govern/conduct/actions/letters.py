@@ -1,0 +1,95 @@
+"""Entering a party's letter. It becomes that party's own entry, and only its label names the secretariat."""
+
+from collections.abc import Sequence
+from datetime import date
+
+from govern.conduct.actions.appeals import appeal
+from govern.conduct.actions.changes import Author, StepInProgress, add_entry, enter_state, forget_answers
+from govern.conduct.actions.exclusion import plead
+from govern.conduct.actions.hearing import note_answer
+from govern.conduct.actions.notices import note_told
+from govern.conduct.actions.parties import write
+from govern.conduct.actions.undertakings import prove
+from govern.conduct.models import Case, CaseEntry
+from govern.conduct.queries.position import position_of
+from govern.conduct.rules.letters import LetterKind, list_possible_letters
+from govern.conduct.rules.terms import TO_RESPOND, Occasion, Reach, Side, State, Step, write_sides
+from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.services.cluster.queries import today_here
+from govern.services.files.rules.uploads import CheckedUpload
+from govern.services.notifications.rules.letters import check_date
+
+_ANSWERS_TO = {LetterKind.RESPONSE: TO_RESPOND, LetterKind.APPEAL: {Occasion.APPEAL}}
+
+
+def enter_letter(  # noqa: PLR0913 - the fields of its form
+    secretary: Author,
+    case: Case,
+    text: str,
+    files: Sequence[CheckedUpload],
+    *,
+    party: str,
+    kind: LetterKind = LetterKind.APPEAL,
+    dated_on: date | None = None,
+) -> StepInProgress:
+    """Add a letter as the step of its writer, and carry that out. Only the form of earlier releases has no date."""
+    side = Side(party)
+    step = list_possible_letters(position_of(case)).get((side, kind))
+    if step is None:
+        raise RuleBrokenError(_("The case has moved on. Choose again what the letter is."))
+    if kind is LetterKind.STATEMENT and not text:
+        raise InputError(_("Type the statement, because the assembly gets only its text."))
+    if not text and not files:
+        raise InputError(_("Add a scan of the letter, or type what it says."))
+    if dated_on is not None:
+        check_date(dated_on, earliest=case.happened_on if case.is_complaint else case.received_on, today=today_here())
+
+    writer = Author(side)
+    entry = add_entry(case, writer, step, text, files)
+    entry.entered_by = secretary.name
+    entry.dated_on = dated_on
+    _note_known(case, entry, kind)
+    move = StepInProgress(writer, case, entry)
+    match kind:
+        case LetterKind.RESPONSE:
+            _respond(case, side, step)
+        case LetterKind.APPEAL:
+            appeal(move)
+        case LetterKind.PROOF:
+            prove(move)
+        case LetterKind.STATEMENT:
+            plead(move)
+        case LetterKind.MESSAGE | LetterKind.PRIVATE:
+            write(move, private=kind is LetterKind.PRIVATE)
+    return move
+
+
+def _note_known(case: Case, letter: CaseEntry, kind: LetterKind) -> None:
+    """Count a party as told, from today, of what its letter answers. Nobody then needs to write to it about that."""
+    written_on = letter.dated_on or letter.on
+    known = []
+    for notice in case.list_untold(letter.side):
+        if notice.occasion in _ANSWERS_TO.get(kind, ()) and notice.entry.on <= written_on:
+            known.append(notice)
+    note_told(case, known, Reach.OWN)
+
+
+def _respond(case: Case, side: Side, step: Step) -> None:
+    """Count a response. The party keeps the days that it still has, so a wrong entry cannot shut it out."""
+    at = position_of(case)
+    if step is not Step.REPLY:
+        case.answered = True
+    if case.state is State.TALKS:
+        return
+    is_awaited = case.state is State.ANSWER or side in at.awaited
+    keeps_days = is_awaited and not at.is_late
+    if case.state is State.ANSWER:
+        enter_state(case, State.PANEL)
+        if keeps_days:
+            case.awaited = write_sides([side])
+            case.due_on = at.due_on
+    elif keeps_days:
+        forget_answers(case)
+    else:
+        note_answer(case, side)

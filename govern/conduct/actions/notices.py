@@ -1,0 +1,45 @@
+"""Owing a party a notice, and starting its days once it is told."""
+
+from collections.abc import Collection, Iterable, Sequence
+from datetime import date
+
+from govern.conduct.models import Case, CaseEntry, Notice
+from govern.conduct.queries.days import days_if_told
+from govern.conduct.queries.people import has_address
+from govern.conduct.rules.terms import Occasion, Reach, Side
+from govern.services.cluster.queries import today_here
+
+
+def give_notice(case: Case, entry: CaseEntry, sides: Iterable[Side], occasion: Occasion) -> None:
+    """Note that these parties must be told of an entry. The emails are written when the change is complete."""
+    for side in sorted(sides):
+        is_emailed = has_address(case, side)
+        # Somebody who gave no address and wrote no letter follows the case by the private link alone.
+        if side is Side.COMPLAINANT and not (case.has_complainant and (is_emailed or case.can_post_to(side))):
+            continue
+        entry.notices.append(
+            Notice(side=side, occasion=occasion, reach=Reach.SENDING if is_emailed else Reach.UNREACHED)
+        )
+
+
+def note_told(case: Case, notices: Sequence[Notice], reach: Reach, on: date | None = None) -> None:
+    """Record that these notices have reached their party, and give it its full days from then."""
+    on = on or today_here()
+    for notice in notices:
+        before = days_if_told(case, [], on)
+        after = days_if_told(case, [notice], on)
+        case.due_on = after.due_on
+        case.appeal_by = after.appeal_by
+        case.newest_report.preview_by = after.preview_by
+        if notice.entry.day is not None and after != before:
+            days = {Occasion.APPEAL: after.appeal_by, Occasion.REPORT: after.preview_by}
+            notice.entry.day = days.get(notice.occasion, after.due_on)
+        notice.reach = reach
+        notice.told_on = on
+
+
+def drop_notices(case: Case, occasions: Collection[Occasion], side: Side | None = None) -> None:
+    """Stop waiting to tell anybody, or this side, of something that no longer asks anything of them."""
+    for notice in case.list_untold(side):
+        if notice.occasion in occasions:
+            notice.reach = Reach.DROPPED

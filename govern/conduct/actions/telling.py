@@ -1,0 +1,77 @@
+"""How a party comes to be told: by an email that the mail server took, or by the secretariat's letter."""
+
+from govern.conduct import mails
+from govern.conduct.actions.changes import StepInProgress, changing, wake_case
+from govern.conduct.actions.notices import note_told
+from govern.conduct.models import Case
+from govern.conduct.queries.cases import get_case
+from govern.conduct.queries.notices import list_mail_news, list_with_mail_news
+from govern.conduct.queries.position import position_of
+from govern.conduct.rules.procedure import whose_turn
+from govern.conduct.rules.terms import Reach, Side, Step, own_circle
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.services.cluster.queries import day_here
+from govern.services.jobs.actions.periodic import do_each
+from govern.services.notifications.rules.letters import check_how
+
+
+def follow_case_mails() -> None:
+    """Start the days of parties whose email has left, and ask the secretariat to write to others. This is periodic."""
+    do_each("case to give notice of", list_with_mail_news(), lambda key: follow_mails(get_case(key)))
+
+
+def follow_mails(case: Case) -> None:
+    """Write into the case what became of the emails to its untold parties. Most often there is nothing."""
+    if not list_mail_news(case):
+        return
+    with changing(case):
+        to_write = position_of(case).to_write
+        waited = case.waits_for.split()
+        due_on = case.due_on
+        # Asked again under the lock, because somebody else may have been first.
+        news = list_mail_news(case)
+        for notice, taken_at in news:
+            if taken_at is None:
+                notice.reach = Reach.UNREACHED
+            else:
+                note_told(case, [notice], Reach.EMAIL, day_here(taken_at))
+        is_extended = case.due_on != due_on
+        at = position_of(case)
+        if at.to_write - to_write:
+            wake_case(case)
+    if not news:
+        return
+    turn = whose_turn(at)
+    last = news[-1].notice
+    if at.to_write - to_write:
+        mails.send_news(case, f"{last.entry_id}:{last.side}", [Side.OFFICE], turn)
+    elif newly_waited_for := turn.difference(waited):
+        mails.send_turn(case, newly_waited_for, turn)
+    if is_extended:
+        # The email that was held up named an earlier day.
+        told = {notice.side for notice, taken_at in news if taken_at}
+        mails.send_news(case, f"{last.entry_id}:{case.due_on}", told, turn, steps=[Step.EXTEND])
+
+
+def write_to_unreached(case: Case) -> None:
+    """Email once more each party that nothing has reached. It may have a new delegate, or a corrected address."""
+    at = position_of(case)
+    for side in sorted(at.untold):
+        notice = case.list_untold(side)[-1]
+        if notice.reach is Reach.UNREACHED:
+            key = f"{notice.entry_id}:{notice.occasion}"
+            mails.send_news(case, key, [side], whose_turn(at), steps=[notice.entry.step])
+
+
+def note_letter_sent(move: StepInProgress, *, party: str) -> None:
+    """Take the secretariat's word that it has written to a party. The days run from now, never from earlier."""
+    case = move.case
+    side = Side(party)
+    check_how(move.entry.text)
+    notices = case.list_untold(side)
+    if not notices or not case.can_post_to(side):
+        raise RuleBrokenError(_("This party has already been told."))
+    # The words may hold an address, which the other party must not learn.
+    move.entry.circle = own_circle(side)
+    note_told(case, notices, Reach.LETTER)

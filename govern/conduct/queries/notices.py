@@ -1,0 +1,53 @@
+"""Which notices wait for their party, and what became of the emails that carry them."""
+
+from collections.abc import Collection, Sequence
+from datetime import datetime
+from typing import Any, NamedTuple
+
+from sqlalchemy import ColumnElement, String, and_, cast, exists, or_, select
+
+from govern.conduct.models import Case, CaseEntry, Notice
+from govern.conduct.rules.terms import UNTOLD, Reach, Side
+from govern.extensions import db
+from govern.services.notifications.queries import first_taken_at, is_on_its_way
+
+_TOPIC = "case:" + cast(CaseEntry.case_id, String) + ":" + cast(CaseEntry.id, String)
+_PARTY = cast(Notice.side, String)
+_TAKEN_AT = first_taken_at(_TOPIC, _PARTY)
+_HAS_FAILED = and_(Notice.reach == Reach.SENDING, ~is_on_its_way(_TOPIC, _PARTY))
+_HAS_NEWS = and_(Notice.entry_id == CaseEntry.id, Notice.reach.in_(UNTOLD), or_(_TAKEN_AT.is_not(None), _HAS_FAILED))
+
+
+class MailNews(NamedTuple):
+    """An email with this notice was taken by the mail server; without ``taken_at``, none is on its way any more."""
+
+    notice: Notice
+    taken_at: datetime | None
+
+
+def topic_of(notice: Notice) -> str:
+    """Return the name under which the emails with this notice are noted. It must agree with ``_TOPIC``."""
+    return f"case:{notice.entry.case_id}:{notice.entry.id}"
+
+
+def list_mail_news(case: Case) -> list[MailNews]:
+    """Return what the case does not yet say about the emails to its untold parties."""
+    if not case.list_untold():
+        return []
+    statement = select(Notice, _TAKEN_AT).where(_HAS_NEWS, CaseEntry.case_id == case.id).order_by(Notice.id)
+    return [MailNews(*row) for row in db.session.execute(statement)]
+
+
+def list_with_mail_news() -> Sequence[int]:
+    """Return the keys of the cases for which ``list_mail_news`` has something."""
+    return db.session.scalars(select(CaseEntry.case_id).where(_HAS_NEWS).distinct().order_by(CaseEntry.case_id)).all()
+
+
+def has_untold_member(case_id: Any) -> ColumnElement[bool]:
+    """Condition: the days of this case do not run, because the member has yet to be told."""
+    is_untold = and_(Notice.side == Side.MEMBER, Notice.reach.in_(UNTOLD))
+    return exists().where(CaseEntry.case_id == case_id, Notice.entry_id == CaseEntry.id, is_untold)
+
+
+def list_with_untold_member(case_ids: Collection[int]) -> set[int]:
+    return set(db.session.scalars(select(Case.id).where(Case.id.in_(case_ids), has_untold_member(Case.id))))

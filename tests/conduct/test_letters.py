@@ -1,0 +1,166 @@
+"""Letters that the secretariat enters for a party, and the copies that it prints for one."""
+
+from datetime import date
+
+import pytest
+from sqlalchemy import select
+
+from govern.conduct.actions.changes import MOST_FILES
+from govern.conduct.queries.verification import check_cases
+from govern.extensions import db
+from govern.people.members.models import Restriction
+from tests.support.cases import APPEAL, on, stored, undertaking, upload
+from tests.support.documents import pdf
+from tests.support.pages import has
+from tests.support.readback import pdf_text
+
+
+def kinds_offered(case):
+    return case.choices("office", "letter", "what")
+
+
+def test_a_member_that_never_signs_in_answers_appeals_and_wins(cluster):
+    cluster.never_accepts("clinic")
+    cluster.refuse("clinic")
+    case = cluster.complain().admit().post_letter()
+    with on(2026, 11, 30):
+        case.enter("member:response", dated_on="2026-11-26").seat()
+        letter = case.row.entries[-2]
+        assert (letter.step, letter.side, letter.by, letter.dated_on) == ("answer", "member", "", date(2026, 11, 26))
+        assert letter.entered_by in case.page("judge").text
+        # It has answered and is asked for nothing more, but keeps its days.
+        assert (case.row.state, case.row.due_on, case.row.waits_for) == ("panel", date(2026, 12, 11), "")
+        assert has(case.page("judge"), "days-kept")
+        assert "draft" not in case.offered("judge")
+    with on(2026, 12, 14):
+        assert case.row.waits_for == "panel"
+        assert not case.rule(4, months=6).post_letter().row.told_rulings[0].unanswered
+        case.enter("member:appeal")
+    with on(2027, 1, 5):
+        case.do("office", "go_on").seat(APPEAL).rule(0, APPEAL).post_letter()
+        assert (case.row.outcome, db.session.scalars(select(Restriction)).all()) == ("no_breach", [])
+    assert check_cases().faults == []
+
+
+def test_a_wrong_entry_cannot_shut_a_member_out(cluster):
+    case = cluster.complain().admit().enter("member:response", text="We admit it all.").seat()
+    assert "entered your letter" in cluster.mails("clinic")[1].subject
+    assert "response to read" not in cluster.mails("clinic")[1].subject
+    case.do("clinic", "answer", text="We wrote no such letter.")
+    assert "draft" in case.offered("judge")
+
+
+def test_a_late_answer_counts_at_once_and_the_panel_confirms_its_draft_again(cluster):
+    case = cluster.complain().admit()
+    with on(2026, 12, 14):
+        case.do("office", "go_on").seat().do("judge", "draft", rung=1, reasons="So.", departure="Small.")
+        case.enter("member:response")
+        assert [sitter.agrees for sitter in case.row.sitters if sitter.side == "panel"] == [None] * 3
+        assert not case.rule(1, seen=case.row.draft.id).row.told_rulings[0].unanswered
+
+
+def test_a_defence_that_comes_during_the_talks_is_not_silence(cluster):
+    case = cluster.complain("third").admit().enter("member:response")
+    assert (case.row.state, case.row.answered) == ("talks", True)
+
+
+def test_a_letter_does_not_answer_what_the_member_was_never_sent(cluster):
+    case = cluster.complain().admit().do("patient", "write", text="And another thing.").pass_on()
+    case.enter("member:response").seat()
+    with on(2026, 12, 14):
+        cluster.deliver()
+        assert (case.row.entries[-1].step, case.row.due_on) == ("offer_last_word", date(2026, 12, 21))
+        case.enter("member:response")
+        assert (case.row.due_on, case.row.waits_for) == (date(2026, 12, 21), "")
+    with on(2026, 12, 22):
+        assert "draft" in case.offered("judge")
+
+
+def test_a_letter_shows_that_its_writer_knew_unless_it_is_older_than_the_notice(cluster):
+    cluster.refuse("clinic")
+    case = cluster.complain().admit()
+    with on(2026, 11, 30):
+        case.do("office", "clauses", clause=f"{cluster.edition}/M-02", text="The other one.")
+        case.enter("member:response", dated_on="2026-11-25")
+    assert [notice.reach for notice in case.row.notices] == ["own", "unreached"]
+    with on(2027, 2, 1):
+        assert "draft" not in case.seat().offered("judge")
+
+
+def test_a_letter_proves_but_nothing_can_be_given_up_for_a_party(cluster):
+    case = cluster.complain().hear().rule(2, **undertaking())
+    other_letters = ["member:message", "member:private"]
+    assert kinds_offered(case)[:3] == ["member:appeal", *other_letters]
+    for kind in ("accept", "waive", "settle", "withdraw", "drop_appeal", "response"):
+        assert case.refuses("office", "letter", what=f"member:{kind}", dated_on="2026-11-20", text="We give up.")
+    case.accept().enter("member:proof", text="Our new price list.")
+    assert (case.row.proved, "price list" in case.page("patient").text) == (True, False)
+
+
+@pytest.mark.parametrize(
+    "wrong", [{"what": ""}, {"dated_on": ""}, {"dated_on": "2026-11-21"}, {"dated_on": "2026-11-01"}, {"text": ""}]
+)
+def test_a_letter_needs_its_kind_a_possible_date_and_its_words_or_scan(cluster, wrong):
+    case = cluster.complain().admit()
+    letter = {"what": "member:response", "dated_on": "2026-11-20", "text": "We do not."}
+    assert case.refuses("office", "letter", **letter | wrong)
+    assert not case.row.answered
+
+
+def test_a_letter_counts_against_the_files_of_its_writer(cluster):
+    case = cluster.complain().admit()
+    case.do("clinic", "write", text="Ours.", files=[upload() for _ in range(MOST_FILES)])
+    assert case.refuses("office", "letter", what="member:message", dated_on="2026-11-20", files=upload())
+    case.enter("complainant:message")
+
+
+def test_the_box_for_a_withheld_name_is_there_before_a_file_is_chosen(cluster):
+    case = cluster.complain(name="Ana Silva").admit()
+    assert has(case.page("office", "write"), "checked")
+    case.do("office", "write", text="A letter.", files=upload(), checked="y")
+    # A party's letter needs none: the complainant's is checked when it is passed on.
+    assert case.enter("complainant:message").row.entries[-1].held
+
+
+@pytest.mark.slow
+@pytest.mark.reads_back("export:conduct.copy")
+def test_a_copy_holds_what_its_party_may_read_in_words_and_scans(cluster):
+    def scan(word):
+        return upload(pdf([word]))
+
+    case = cluster.complain_by_letter(name="Ana Quokka", text="Ana Quokka was promised a cure.", files=scan("Quokka"))
+    assert case.copy("member").status_code == 404
+    case.do("office", "cover", words="Ana\nQuokka", file_ids=[1]).admit(checked="y")
+    case.enter("complainant:message", text="", files=scan("Numbat")).pass_on(checked="y")
+    case.enter("complainant:message", text="Bilby", files=scan("Dingo"))
+    case.enter("complainant:private", text="Potoroo", files=scan("Wallaby"))
+    case.enter("member:private", text="Echidna", files=scan("Possum"))
+    case.enter("member:response", text="Galah", files=scan("Kookaburra"))
+    case.seat().do("judge", "write", text="Lyrebird", private="y")
+    of_complainant = ["Quokka", "Numbat", "Bilby", "Dingo", "Potoroo", "Wallaby"]
+    planted = [*of_complainant, "Echidna", "Possum", "Galah", "Kookaburra", "Lyrebird"]
+
+    def words_in(party):
+        text = pdf_text(case.copy(party).data)
+        return [word for word in planted if word in text]
+
+    assert words_in("member") == ["Numbat", "Echidna", "Galah"]
+    assert words_in("complainant") == ["Quokka", "Bilby", "Potoroo", "Galah", "Kookaburra"]
+    assert [case.copy("member", who).status_code for who in ("clinic", "judge", "board")] == [404] * 3
+    assert case.copy("panel").status_code == 404
+
+    cluster.add_colleague()
+    case.do("office", "erase", text="She wrote to us.").confirm("colleague", "approve")
+    assert [word for word in of_complainant if word in stored()] == []
+
+
+@pytest.mark.slow
+def test_a_copy_gives_the_ruling_and_the_last_day_that_sending_it_today_would(cluster):
+    case = cluster.complain().hear()
+    cluster.refuse("clinic")
+    case.rule(3)
+    with on(2027, 2, 1):
+        text = " ".join(pdf_text(case.copy("member").data).split())
+    assert "We read the advert." in text
+    assert "15 Feb 2027" in text
+    assert "4 Dec 2026" not in text

@@ -1,0 +1,208 @@
+"""A party's days start when it is told: by an email that the mail server took, or by the secretariat's letter."""
+
+import re
+from datetime import UTC, date, datetime, timedelta
+
+import pytest
+from sqlalchemy import delete, select
+
+from govern.conduct.actions.telling import follow_case_mails
+from govern.conduct.models import Notice
+from govern.conduct.queries.reports import list_reports
+from govern.conduct.queries.verification import check_cases
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import SYSTEM
+from govern.people.members.actions.status import move_member
+from govern.people.members.models import Member, Restriction
+from govern.people.members.rules.status import MemberStatus
+from govern.services.notifications.models import Mail
+from tests.support import factories as make
+from tests.support.cases import APPEAL, on, undertaking
+from tests.support.pages import has
+
+TODAY = date(2026, 11, 20)
+
+
+def reaches(case, side="member"):
+    return [notice.reach for notice in case.row.notices if notice.side == side]
+
+
+def test_an_invited_delegate_is_written_to_and_can_answer_from_that_email(cluster):
+    cluster.never_accepts("clinic")
+    cluster.delivers = False
+    case = cluster.complain().admit()
+    [mail] = cluster.mails("clinic")
+    [address] = re.findall(r"/ballot-link/\S+", mail.text)
+    assert "promise" not in mail.text
+    # While the email is on its way, nobody is asked for a letter.
+    assert (reaches(case), case.row.waits_for) == (["sending"], "member")
+
+    cluster.deliver()
+    assert (reaches(case), case.row.due_on) == (["email"], date(2026, 12, 11))
+    delegate = cluster.app.test_client()
+    assert "They promise a cure." in delegate.post(address, follow_redirects=True).text
+
+
+@pytest.mark.parametrize("accepted", [True, False])
+def test_the_days_to_answer_wait_for_a_letter_when_the_address_is_refused(cluster, accepted):
+    if not accepted:
+        cluster.never_accepts("clinic")
+    cluster.refuse("clinic")
+    case = cluster.complain().admit()
+    assert (reaches(case), case.waits_on_home("office")) == (["unreached"], True)
+    assert "Send it a letter" in cluster.mails("office")[-1].text
+
+    with on(2027, 2, 1):
+        assert has(case.page("office"), "write-to-member")
+        assert case.refuses("office", "go_on")
+        assert case.refuses("office", "sent", party="member", how=" ")
+        assert not [mail for mail in cluster.mails("clinic") if mail.key.split(":")[-2] in {"late", "soon"}]
+        case.post_letter()
+        assert (case.row.due_on, case.row.waits_for) == (date(2027, 2, 22), "member")
+        assert case.refuses("office", "sent", party="member", how="Again.")
+    with on(2027, 2, 22):
+        assert case.refuses("office", "go_on")
+    with on(2027, 2, 23):
+        ruling = case.do("office", "go_on").seat().rule(1).row.told_rulings[0]
+        assert (ruling.unanswered, ruling.tellings) == (True, [("member", "letter", date(2027, 2, 1))])
+        assert has(case.page("judge"), "told-1")
+    assert check_cases().faults == []
+
+
+def test_an_email_that_is_held_up_moves_the_last_day_and_says_so(cluster):
+    cluster.delivers = False
+    case = cluster.complain().admit()
+    with clock.frozen_at(clock.now() + timedelta(minutes=31)):
+        follow_case_mails()
+        assert case.row.waits_for == "member office"
+    with clock.frozen_at(datetime(2026, 11, 24, 9, tzinfo=UTC)):
+        cluster.deliver()
+    assert (reaches(case), case.row.due_on, case.row.waits_for) == (["email"], date(2026, 12, 15), "member")
+    assert "15 Dec 2026" in " ".join(cluster.mails("clinic")[-1].text.split())
+
+
+def test_a_delegate_who_is_appointed_later_gets_the_notice(cluster):
+    cluster.refuse("clinic")
+    case = cluster.complain().admit()
+    make.delegate(db.session.get_one(Member, cluster.members["clinic"]), "Nora New")
+    with on(2026, 11, 23):
+        cluster.deliver()
+    assert (reaches(case), case.row.due_on) == (["email"], date(2026, 12, 14))
+
+
+def test_no_ruling_is_final_or_public_until_the_member_has_had_its_days(cluster):
+    case = cluster.complain().hear()
+    cluster.refuse("clinic")
+    case.rule(4, months=6).do("patient", "accept")
+    with on(2027, 3, 1):
+        assert (case.row.state, db.session.scalars(select(Restriction)).all()) == ("ruled", [])
+        assert has(case.page("judge"), "untold-member")
+        assert case.refuses("office", "go_on")
+        assert "appeal" in case.offered("clinic")
+        assert case.post_letter().row.appeal_by == date(2027, 3, 15)
+    with on(2027, 3, 15):
+        assert case.row.state == "ruled"
+    with on(2027, 3, 16):
+        assert db.session.scalars(select(Restriction.valid_from)).one() == date(2027, 3, 16)
+        case.do("office", "report", report="A cure was promised.").do("patient", "seen")
+    with on(2027, 4, 5):
+        assert case.refuses("office", "publish")
+        assert case.post_letter().row.preview_by == date(2027, 4, 19)
+    with on(2027, 4, 20):
+        assert case.do("office", "publish").row.report == "published"
+
+
+def test_the_result_of_an_appeal_is_not_published_or_enforced_untold(cluster):
+    case = cluster.complain().hear().rule(1).do("patient", "appeal", text="Too mild.").pass_on()
+    case.do("clinic", "reply", text="It was right.").seat(APPEAL)
+    cluster.refuse("clinic")
+    case.rule(3, APPEAL, **undertaking())
+    with on(2027, 3, 1):
+        assert list_reports(date(2027, 3, 1)) == []
+        assert case.refuses("office", "back", text="Not kept.")
+        assert case.post_letter().row.due_on == date(2027, 3, 15)
+    with on(2027, 3, 2):
+        assert [report.member for report in list_reports(date(2027, 3, 2))] == ["Clinic House"]
+
+
+def test_the_last_word_waits_for_its_notice(cluster):
+    case = cluster.complain().hear()
+    cluster.refuse("clinic")
+    case.do("patient", "write", text="And another thing.").pass_on()
+    with on(2026, 12, 14):
+        assert "draft" not in case.offered("judge")
+        assert case.post_letter().row.due_on == date(2026, 12, 21)
+    with on(2026, 12, 22):
+        assert "draft" in case.offered("judge")
+
+
+def test_a_member_that_acts_in_the_case_has_its_days_from_then(cluster):
+    cluster.refuse("clinic")
+    case = cluster.complain().admit()
+    with on(2026, 12, 14):
+        case.do("clinic", "write", text="We have only just seen this.")
+    assert (reaches(case), case.row.due_on, case.row.waits_for) == (["own"], date(2027, 1, 4), "member")
+
+
+def test_a_member_untold_of_a_ruling_keeps_its_appeal_when_the_complainant_appeals_and_withdraws(cluster):
+    case = cluster.complain().hear()
+    cluster.refuse("clinic")
+    case.rule(3).do("patient", "appeal", text="Too mild.").pass_on()
+    with on(2027, 2, 1):
+        assert case.do("patient", "drop_appeal").row.state == "ruled"
+        assert case.post_letter().row.due_on == date(2027, 2, 15)
+        assert reaches(case)[1:] == ["letter", "dropped"]
+
+
+def test_a_sanction_applies_from_its_day_and_only_its_appeal_waits(cluster):
+    cluster.never_accepts("clinic")
+    cluster.refuse("clinic")
+    clinic = db.session.get_one(Member, cluster.members["clinic"])
+    move_member(SYSTEM, clinic, MemberStatus.SUSPENDED, on=TODAY, reason="No licence")
+    case = cluster.newest()
+    with on(2027, 2, 1):
+        assert (case.row.member.status, case.row.state, case.waits_on_home("office")) == ("suspended", "ruled", True)
+        case.post_letter()
+    with on(2027, 2, 16):
+        assert case.row.outcome == "stands"
+
+
+def test_an_untold_patient_delays_nothing_is_not_called_silent_and_keeps_the_late_appeal(cluster):
+    case = cluster.complain_by_letter().hear(checked="y").rule(3)
+    assert has(case.page("office"), "write-to-complainant")
+    with on(2026, 12, 5):
+        assert case.row.final_on == date(2026, 12, 5)
+        case.enter("complainant:appeal").pass_on(checked="y")
+        assert case.row.state == "appeal"
+
+    other = cluster.complain_by_letter().hear(checked="y").rule(3).do("clinic", "appeal", text="Too hard.")
+    with on(2026, 12, 14):
+        ruling = other.do("office", "go_on").seat(APPEAL).rule(1, APPEAL).row.told_rulings[-1]
+        assert (ruling.silent, ruling.tellings) == ("", [])
+        other.post_letter("complainant", "To 12 Quokka Street.")
+        assert ["Quokka" in other.page(who).text for who in ("office", "clinic", "notary")] == [True, False, False]
+        assert not has(other.page("office"), "write-to-complainant")
+
+
+def test_a_patient_who_was_told_of_the_appeal_is_called_silent_and_telling_only_extends(cluster):
+    case = cluster.complain_by_letter().hear(checked="y").rule(3).do("clinic", "appeal", text="Too hard.")
+    case.do("office", "extend", day="2027-01-29", text="Holidays.")
+    with on(2026, 11, 25):
+        assert case.post_letter("complainant").row.due_on == date(2027, 1, 29)
+    with on(2027, 2, 1):
+        ruling = case.do("office", "go_on").seat(APPEAL).rule(1, APPEAL).row.told_rulings[-1]
+    assert (ruling.silent, ruling.tellings) == ("complainant", [("complainant", "letter", date(2026, 11, 25))])
+
+
+def test_nobody_is_asked_to_write_to_a_person_who_only_holds_the_link(cluster):
+    case = cluster.complain().hear().rule(1)
+    assert (reaches(case, "complainant"), case.row.waits_for) == ([], "complainant member")
+
+
+def test_days_without_a_record_of_their_notice_run_on_and_call_nobody_silent(cluster):
+    case = cluster.complain().admit()
+    db.session.execute(delete(Notice))
+    db.session.execute(delete(Mail))
+    with on(2026, 12, 12):
+        assert not case.do("office", "go_on").seat().rule(1).row.told_rulings[0].unanswered
