@@ -19,7 +19,7 @@ from wtforms import (
     TextAreaField,
 )
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import InputRequired, Length, NumberRange, Optional
+from wtforms.validators import AnyOf, InputRequired, Length, NumberRange, Optional
 
 from govern.conduct.rules.letters import LetterKind
 from govern.conduct.rules.metadata import strip_metadata
@@ -140,7 +140,10 @@ class ComplaintByLetterForm(PublicComplaintForm, EnteredLetterForm):
     files = MultipleFileField(_l("Scan of the letter"), description=_FILES)
     tried = BooleanField(_l("They have already asked the organisation to put it right"))
     name = StringField(_l("Name of the complainant"), [_LINE], [_stripped])
-    name_shown = BooleanField(_l("The letter says that the name can be shared with the organisation and the panel"))
+    name_shown = BooleanField(
+        _l("The letter says that the name can be shared with the organisation and the panel"),
+        description=_l("Otherwise they will not get the scan either, unless you release it."),
+    )
     email = EmailField(
         _l("Email address"),
         [Optional(), _LINE, an_email],
@@ -201,8 +204,7 @@ class LetterForm(StepForm, EnteredLetterForm):
 
 
 class SentForm(StepForm, LetterSentForm):
-    order = ("party", "how")
-    party = RadioField(_l("Who did you write to?"), [_CHOSEN])
+    party = HiddenField(validators=[AnyOf(sorted(PARTIES), _l("Choose an answer."))])
 
     def values(self) -> dict[str, Any]:
         values = super().values()

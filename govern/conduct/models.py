@@ -191,6 +191,11 @@ class Case(ReportColumns, Model):
         return self.token is not None and not self.name_shown
 
     @property
+    def hides_scans(self) -> bool:
+        """Whether the complainant's letters are held back at first, because a letter is signed with the name."""
+        return self.is_withheld and bool(self.name)
+
+    @property
     def is_complaint(self) -> bool:
         return self.source is not Source.SANCTION
 

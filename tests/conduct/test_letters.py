@@ -119,7 +119,8 @@ def test_the_box_for_a_withheld_name_is_there_before_a_file_is_chosen(cluster):
     assert has(case.page("office", "write"), "checked")
     case.do("office", "write", text="A letter.", files=upload(), checked="y")
     # A party's letter needs none: the complainant's is checked when it is passed on.
-    assert case.enter("complainant:message").row.entries[-1].held
+    assert case.enter("complainant:message", text="It still hurts.").row.entries[-1].held
+    assert case.refuses("office", "letter", what="complainant:message", dated_on="2026-11-20", files=upload())
 
 
 @pytest.mark.slow
@@ -130,8 +131,11 @@ def test_a_copy_holds_what_its_party_may_read_in_words_and_scans(cluster):
 
     case = cluster.complain_by_letter(name="Ana Quokka", text="Ana Quokka was promised a cure.", files=scan("Quokka"))
     assert case.copy("member").status_code == 404
-    case.do("office", "cover", words="Ana\nQuokka", file_ids=[1]).admit(checked="y")
-    case.enter("complainant:message", text="", files=scan("Numbat")).pass_on(checked="y")
+    case.do("office", "cover", words="Ana\nQuokka", file_ids=[1]).admit()
+    # The scan of her letter is held back until the secretariat releases it.
+    case.enter("complainant:message", text="A receipt.", files=scan("Numbat")).pass_on()
+    assert case.row.entries[-2].files[0].held_back
+    case.do("office", "cover", words="Ana\nQuokka", file_ids=[1], checked="y")
     case.enter("complainant:message", text="Bilby", files=scan("Dingo"))
     case.enter("complainant:private", text="Potoroo", files=scan("Wallaby"))
     case.enter("member:private", text="Echidna", files=scan("Possum"))

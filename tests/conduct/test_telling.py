@@ -169,14 +169,14 @@ def test_a_sanction_applies_from_its_day_and_only_its_appeal_waits(cluster):
 
 
 def test_an_untold_patient_delays_nothing_is_not_called_silent_and_keeps_the_late_appeal(cluster):
-    case = cluster.complain_by_letter().hear(checked="y").rule(3)
+    case = cluster.complain_by_letter().hear().rule(3)
     assert has(case.page("office"), "write-to-complainant")
     with on(2026, 12, 5):
         assert case.row.final_on == date(2026, 12, 5)
-        case.enter("complainant:appeal").pass_on(checked="y")
+        case.enter("complainant:appeal", text="Too mild.").pass_on()
         assert case.row.state == "appeal"
 
-    other = cluster.complain_by_letter().hear(checked="y").rule(3).do("clinic", "appeal", text="Too hard.")
+    other = cluster.complain_by_letter().hear().rule(3).do("clinic", "appeal", text="Too hard.")
     with on(2026, 12, 14):
         ruling = other.do("office", "go_on").seat(APPEAL).rule(1, APPEAL).row.told_rulings[-1]
         assert (ruling.silent, ruling.tellings) == ("", [])
@@ -186,7 +186,7 @@ def test_an_untold_patient_delays_nothing_is_not_called_silent_and_keeps_the_lat
 
 
 def test_a_patient_who_was_told_of_the_appeal_is_called_silent_and_telling_only_extends(cluster):
-    case = cluster.complain_by_letter().hear(checked="y").rule(3).do("clinic", "appeal", text="Too hard.")
+    case = cluster.complain_by_letter().hear().rule(3).do("clinic", "appeal", text="Too hard.")
     case.do("office", "extend", day="2027-01-29", text="Holidays.")
     with on(2026, 11, 25):
         assert case.post_letter("complainant").row.due_on == date(2027, 1, 29)

@@ -17,7 +17,7 @@ from govern.conduct.actions.changes import (
 )
 from govern.conduct.actions.hearing import ask_to_answer, begin_answer
 from govern.conduct.actions.notices import give_notice
-from govern.conduct.actions.screening import release
+from govern.conduct.actions.screening import mark_as_letter, release
 from govern.conduct.models import Case, Charge, FurtherClause
 from govern.conduct.queries.clauses import list_clauses, promise_of
 from govern.conduct.queries.days import get_by_laws, last_day
@@ -83,8 +83,8 @@ def complain(author: Author, complaint: Complaint, source: Source, complainant_i
     )
     with changing(case, author, is_new=True):
         entry = add_entry(case, author, Step.COMPLAIN, complaint.text, complaint.files)
-        entry.entered_by = complaint.entered_by
-        entry.dated_on = complaint.dated_on
+        if complaint.entered_by is not None:
+            mark_as_letter(case, entry, complaint.entered_by, complaint.dated_on)
     note_made(complaint.sent, case.id)
     return case
 

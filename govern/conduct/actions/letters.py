@@ -9,6 +9,7 @@ from govern.conduct.actions.exclusion import plead
 from govern.conduct.actions.hearing import note_answer
 from govern.conduct.actions.notices import note_told
 from govern.conduct.actions.parties import write
+from govern.conduct.actions.screening import mark_as_letter
 from govern.conduct.actions.undertakings import prove
 from govern.conduct.models import Case, CaseEntry
 from govern.conduct.queries.position import position_of
@@ -38,17 +39,14 @@ def enter_letter(  # noqa: PLR0913 - the fields of its form
     step = list_possible_letters(position_of(case)).get((side, kind))
     if step is None:
         raise RuleBrokenError(_("The case has moved on. Choose again what the letter is."))
-    if kind is LetterKind.STATEMENT and not text:
-        raise InputError(_("Type the statement, because the assembly gets only its text."))
-    if not text and not files:
-        raise InputError(_("Add a scan of the letter, or type what it says."))
+    if not text:
+        _check_scan_is_enough(case, side, kind, files)
     if dated_on is not None:
         check_date(dated_on, earliest=case.happened_on if case.is_complaint else case.received_on, today=today_here())
 
     writer = Author(side)
     entry = add_entry(case, writer, step, text, files)
-    entry.entered_by = secretary.name
-    entry.dated_on = dated_on
+    mark_as_letter(case, entry, secretary.name, dated_on)
     _note_known(case, entry, kind)
     move = StepInProgress(writer, case, entry)
     match kind:
@@ -63,6 +61,15 @@ def enter_letter(  # noqa: PLR0913 - the fields of its form
         case LetterKind.MESSAGE | LetterKind.PRIVATE:
             write(move, private=kind is LetterKind.PRIVATE)
     return move
+
+
+def _check_scan_is_enough(case: Case, side: Side, kind: LetterKind, files: Sequence[CheckedUpload]) -> None:
+    if not files:
+        raise InputError(_("Add a scan of the letter, or type what it says."))
+    if kind is LetterKind.STATEMENT:
+        raise InputError(_("Type the statement, because the assembly gets only its text."))
+    if side is Side.COMPLAINANT and case.hides_scans and kind is not LetterKind.PRIVATE:
+        raise InputError(_("Type what the letter says, because the member will not get the scan."))
 
 
 def _note_known(case: Case, letter: CaseEntry, kind: LetterKind) -> None:

@@ -1,6 +1,7 @@
 """Keeping a withheld name from the member: holding papers, covering words, and passing them on."""
 
 from collections.abc import Sequence
+from datetime import date
 
 from govern.conduct.actions.changes import StepInProgress, wake_case
 from govern.conduct.actions.hearing import ask_to_answer
@@ -19,6 +20,15 @@ def hold(case: Case, entry: CaseEntry) -> None:
     if case.is_withheld and case.told and entry in list_for_member(case):
         entry.held = True
         wake_case(case)
+
+
+def mark_as_letter(case: Case, entry: CaseEntry, entered_by: str, dated_on: date | None) -> None:
+    """Say who entered a party's letter, and hold back a scan that would show a withheld name."""
+    entry.entered_by = entered_by
+    entry.dated_on = dated_on
+    if entry.is_complainants and case.hides_scans:
+        for file in entry.files:
+            file.held_back = True
 
 
 def release(move: StepInProgress, seen: int) -> list[CaseEntry]:

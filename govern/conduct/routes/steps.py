@@ -357,29 +357,31 @@ def _letter(form: StepForm, reading: CaseReading, at: Position) -> Notes:
     possible = list_possible_letters(at)
     offer(form.what, {f"{side}:{kind}": labels.LETTERS[side, kind] for side, kind in possible})
     notes = []
-    if reading.case.is_withheld and Side.COMPLAINANT in at.writers:
+    if reading.case.hides_scans and Side.COMPLAINANT in at.writers:
         notes.append(
-            _("The member gets a letter from the complainant only after you have checked it and passed it on.")
+            _(
+                "If the letter is the complainant's, type what it says without the name. The member will not get the scan."
+            )
         )
     if at.is_final and Step.APPEAL in possible.values():
         notes.append(_("The ruling is final. After a late appeal it stays in effect until the appeal is decided."))
     return notes
 
 
-def _sent(form: StepForm, reading: CaseReading, at: Position) -> Notes:
-    """Offer the untold parties, and say what the letter must hold, which may have grown since it was printed."""
-    untold = sorted(at.untold & at.by_post)
-    offer(form.party, {side.value: labels.SIDES[side] for side in untold})
+def _sent(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
+    """Say what the letter must hold, because the case may have grown since the copy was printed."""
+    if not form.is_submitted():
+        form.party.data = request.args.get("party", Side.MEMBER)
+    untold = [notice for notice in reading.case.list_untold() if notice.side == form.party.data]
     if not untold:
         return []
-    if not form.is_submitted():
-        form.party.data = untold[0].value if len(untold) == 1 else request.args.get("party")
-    newest = [notice for notice in reading.case.list_untold() if notice.side in untold][-1].entry
+    notice = untold[-1]
     return [
         _(
-            "The copy that you sent must include “%(step)s” of %(day)s.",
-            step=labels.DONE[newest.step],
-            day=shown(newest.on),
+            "%(party)s: the copy that you sent must include “%(step)s” of %(day)s.",
+            party=labels.SIDES[notice.side],
+            step=labels.DONE[notice.entry.step],
+            day=shown(notice.entry.on),
         )
     ]
 

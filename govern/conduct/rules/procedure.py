@@ -409,6 +409,8 @@ def check_step(at: Position, step: Step, side: Side) -> None:
         return
     if step is Step.APPEAL and at.appeal_by is not None and at.appeal_by < at.today:
         raise RuleBrokenError(_("The appeal deadline was %(day)s. Write to the secretariat.", day=at.appeal_by))
+    if step is Step.SENT:
+        raise RuleBrokenError(_("This party has already been told."))
     if step in {Step.GO_ON, Step.PUBLISH, Step.BACK} and Side.MEMBER in at.untold:
         raise RuleBrokenError(_("The member has not been told yet. Its days do not run until then."))
     if step in {Step.DRAFT, Step.CONFIRM} and at.held:
