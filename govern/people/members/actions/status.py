@@ -22,6 +22,7 @@ from govern.people.members.queries.membership import get_by_laws, list_changes, 
 from govern.people.members.rules.periods import check_period
 from govern.people.members.rules.status import (
     GONE,
+    JOINING,
     ON_THE_ROLL,
     MemberStatus,
     check_document,
@@ -138,8 +139,11 @@ def _follow_change(actor: Actor, member: Member, on: date) -> None:
 
 def _update_member_row(member: Member, to: MemberStatus, on: date) -> None:
     """Copy a new change into the member's own row: the days at once, the status only if its day has come."""
-    if to in ON_THE_ROLL:
-        member.joined_on = member.joined_on or on
+    if to in ON_THE_ROLL and member.joined_on is None:
+        # A member that was imported without a date joined on a day that nobody knows.
+        first_change = list_changes(member.id)[-1]
+        if first_change.before in JOINING:
+            member.joined_on = on
     elif to in GONE:
         check_period(member.joined_on, on)
     today = today_here()
