@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import Row, Select, and_, exists, or_, select
+from sqlalchemy import Row, Select, and_, or_, select
 from sqlalchemy.orm import aliased
 
 from govern.database import at_this_instant
@@ -15,11 +15,10 @@ from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind
-from govern.reviews.models import LetterPart, Review, ReviewPause
+from govern.reviews.models import Review, ReviewPause
 from govern.reviews.queries.liaisons import has_conflict_of_interest, nobody_answers
-from govern.reviews.queries.reviews import FIRST_ID, IS_PAUSED, IS_WAITING, REPLY_ID
+from govern.reviews.queries.reviews import FIRST_ID, HAS_WAITING_LETTER, IS_PAUSED, IS_WAITING, REPLY_ID
 from govern.reviews.rules.access import acts_as_liaison
-from govern.reviews.rules.letters import LetterEffect
 from govern.services.cluster.models import Department
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.queries.register import is_in_force
@@ -105,13 +104,12 @@ def _select_stuck_lines(today: date) -> Select[*tuple[Any, ...]]:
 
 
 def _select_waiting_lines() -> Select[*tuple[Any, ...]]:
-    awaits_second_person = exists().where(LetterPart.review_id == Review.id, LetterPart.effect == LetterEffect.WAITS)
     return (
         select(FIRST_ID.label("first_id"), Review.ends_at, Decision.number, Decision.shown_title.label("title"))
         .add_columns(Department.name.label("department"))
         .join_from(Review, Decision, Decision.id == Review.decision_id)
         .join(Department, Department.id == Review.department_id)
-        .where(IS_WAITING, ~awaits_second_person)
+        .where(IS_WAITING, ~HAS_WAITING_LETTER)
         .order_by(Review.ends_at.nulls_last(), Review.id)
     )
 

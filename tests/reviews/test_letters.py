@@ -21,6 +21,8 @@ from govern.reviews.actions.reminders import remind_departments
 from govern.reviews.models import Letter, Review, Suspension
 from govern.reviews.queries.checks import check_ends, check_record
 from govern.reviews.queries.reviews import get_line
+from govern.reviews.queries.wording import STATES
+from govern.reviews.rules.clock import ReviewState
 from govern.reviews.rules.letters import LetterDraft, LetterKind
 from govern.reviews.second_person import describe_entry
 from govern.services.cluster.queries import get_department_by_id, today_here
@@ -272,6 +274,15 @@ def test_a_letter_that_waits_holds_back_no_email_about_other_lines(office):
     with on_day(16):
         record_deemings()
         assert box.one("review-deemed", to=liaison).items == ["- L6 Line L6"]
+
+
+def test_a_department_is_not_called_silent_while_its_letter_waits(office):
+    office.write("staff", "agrees", dated=2)
+    silent = str(STATES[ReviewState.DEEMED])
+    with on_day(16):
+        secretary = office.client("staff")
+        assert silent not in secretary.get(f"/reviews/{L2}").text
+        assert silent in secretary.get(f"/reviews/{HEALTH_L6}").text
 
 
 def test_the_days_of_a_question_in_the_post_are_given_back(office):

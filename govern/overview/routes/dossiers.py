@@ -20,8 +20,8 @@ from govern.overview.routes.decision_rows import EFFECTS, OUTCOMES, effect_tag
 from govern.overview.routes.register_entries import ACTS
 from govern.overview.rules.access import may_export_decision, may_read_dossier, may_read_register
 from govern.overview.rules.decision_state import BY_ACT, BY_REVIEW, DecisionState
-from govern.reviews.queries.reviews import group_lines
-from govern.reviews.queries.wording import name_reservation, write_out_letters
+from govern.reviews.queries.reviews import ReviewLine, group_lines
+from govern.reviews.queries.wording import ANSWER_WAITS, name_reservation, write_out_letters
 from govern.reviews.routes.reservations import show_reservations
 from govern.reviews.rules.access import may_read_reviews
 from govern.reviews.rules.clock import ReviewState
@@ -241,7 +241,7 @@ def _page_values(dossier: Dossier, acts: Sequence[ActLine], reader: Actor) -> di
         "effect": effect_tag(dossier.state, dossier.effect),
         "say": contest_words,
         "lines": _subject_rows(dossier),
-        "reviews": [(review, *REVIEW_WORDS[review.lead.state]) for review in group_lines(dossier.reviews)],
+        "reviews": [(review, *_tag_review(review.lead)) for review in group_lines(dossier.reviews)],
         "opens_reviews": may_read_reviews(reader),
         "write_out_letters": write_out_letters,
         "name_reservation": name_reservation,
@@ -342,3 +342,9 @@ def _roll_row(entry: RollEntry, detail: VoteDetail, question: dict[str, Any], re
         tone, word, _icon = VOTED[answer]
         row = RollRow(elector, tone, str(word), voter=entry.voter)
     return row if answer == entry.choice else row._replace(note=_("Corrected"))
+
+
+def _tag_review(line: ReviewLine) -> tuple[str, str]:
+    if line.only_seems_silent:
+        return "info", ANSWER_WAITS
+    return REVIEW_WORDS[line.state]

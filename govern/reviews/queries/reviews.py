@@ -12,8 +12,9 @@ from govern.database import at_this_instant, fetch
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
-from govern.reviews.models import Review, ReviewPause
+from govern.reviews.models import LetterPart, Review, ReviewPause
 from govern.reviews.rules.clock import OPEN, TICK, ReviewState, state_when
+from govern.reviews.rules.letters import LetterEffect
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import day_here
 from govern.voting.votes.models import Decision
@@ -46,6 +47,7 @@ class ReviewLine:
     reply_by: date | None
     reply_id: int | None
     shown_title: str
+    has_waiting_letter: bool
 
     @property
     def id(self) -> int:
@@ -58,6 +60,11 @@ class ReviewLine:
     @property
     def state(self) -> ReviewState:
         return state_when(self.review, paused=self.paused, now=clock.now())
+
+    @property
+    def only_seems_silent(self) -> bool:
+        """Whether its days have run out while the department's letter waits for a second person."""
+        return self.state is ReviewState.DEEMED and self.has_waiting_letter
 
     @property
     def last_day(self) -> date | None:
@@ -120,6 +127,9 @@ IS_WAITING = and_(
     IS_OPEN, or_(IS_PAUSED, Review.ends_at.is_(None), ~Review.silence_agrees, Review.ends_at > at_this_instant())
 )
 """Conditions on lines: there is no answer; a question holds the clock; the state is one of ``OPEN``."""
+HAS_WAITING_LETTER = (
+    exists().where(LetterPart.review_id == Review.id, LetterPart.effect == LetterEffect.WAITS).correlate(Review)
+)
 _REPLY_BY = select(func.max(ReviewPause.due_on)).where(*_QUESTION_WAITS).correlate(Review).scalar_subquery()
 REPLY_ID = select(func.max(ReviewPause.reply_id)).where(*_QUESTION_WAITS).correlate(Review).scalar_subquery()
 _SIBLING = aliased(Review)
@@ -212,7 +222,7 @@ def lines_statement() -> Select[*tuple[Any, ...]]:
     """Select the columns of ReviewLine, for ``read_lines``."""
     return (
         select(Review, Decision.number, Decision.title, Decision.vote_id, Department.name)
-        .add_columns(IS_PAUSED, _REPLY_BY, REPLY_ID, Decision.shown_title)
+        .add_columns(IS_PAUSED, _REPLY_BY, REPLY_ID, Decision.shown_title, HAS_WAITING_LETTER)
         .join(Decision, Decision.id == Review.decision_id)
         .join(Department, Department.id == Review.department_id)
     )

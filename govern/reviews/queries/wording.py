@@ -20,6 +20,7 @@ STATES = {
     ReviewState.PAUSED: _("Paused"),
     ReviewState.WITHDRAWN: _("Withdrawn"),
 }
+ANSWER_WAITS = _("Answer awaits confirmation")
 KINDS = {
     LetterKind.AGREES: _("No objection"),
     LetterKind.CONDITIONS: _("No objection, with conditions"),
@@ -44,6 +45,10 @@ EFFECTS = {
     LetterEffect.REFUSED: _("Not confirmed, so it does not count"),
     LetterEffect.UNDONE: _("Entered by mistake, so it does not count"),
 }
+
+
+def name_state(line: ReviewLine) -> str:
+    return ANSWER_WAITS if line.only_seems_silent else STATES[line.state]
 
 
 def name_effect(kind: LetterKind, effect: LetterEffect) -> str:
@@ -126,12 +131,12 @@ def write_out_letters(review: Correspondence) -> list[str]:
 def list_states(lines: Sequence[ReviewLine]) -> list[str]:
     """Return a row for each state that these lines of a decision are in, with their names and reservations."""
     reservations = list_reservations([lines[0].number])
-    names: dict[ReviewState, list[str]] = {}
+    names: dict[str, list[str]] = {}
     for line in lines:
         flags = {flag_reservation(each) for each in reservations if each.line.id == line.id and line.state in FREE}
         name = f"{line.name} ({', '.join(sorted(flags))})" if flags else line.name
-        names.setdefault(line.state, []).append(name)
-    return [f"{STATES[state]}: {'; '.join(of_state)}" for state, of_state in names.items()]
+        names.setdefault(str(name_state(line)), []).append(name)
+    return [f"{state}: {'; '.join(of_state)}" for state, of_state in names.items()]
 
 
 def say_how_told(review: Review) -> str:

@@ -13,7 +13,7 @@ from govern.finance.ledger.routes.exports import amount_cell
 from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
 from govern.reviews.queries.letters import find_answer, list_reservations
-from govern.reviews.queries.wording import GROUNDS, STATES, flag_reservation, list_tellings, write_out
+from govern.reviews.queries.wording import GROUNDS, STATES, flag_reservation, list_tellings, name_state, write_out
 from govern.reviews.queries.years import DepartmentYear, YearRow, get_year, list_years
 from govern.reviews.routes.blueprint import bp
 from govern.reviews.rules.access import may_read_reviews
@@ -126,7 +126,7 @@ def _cells(row: YearRow) -> list[Cell]:
         currency,
         row.informed_on or "",
         row.last_day or "",
-        str(STATES[row.state]),
+        str(name_state(row.line)),
         row.ended_on or "",
         review.answered_by,
         ground,
@@ -170,6 +170,7 @@ def _context(reviews: DepartmentYear) -> dict[str, Any]:
         "found": reviews,
         "now": clock.now(),
         "states": STATES,
+        "name_state": name_state,
         "reservations": list_reservations({row.line.number for row in reviews.rows}),
         "flag_reservation": flag_reservation,
         "write_out": write_out,
