@@ -7,13 +7,15 @@ from govern.kernel import clock
 from govern.kernel.messages import gettext as _
 from govern.patients.models import PatientNote, PatientRound
 from govern.patients.queries.answers import list_staff_ids
-from govern.patients.queries.rounds import AskedMember, list_asked
+from govern.patients.queries.rounds import AskedMember, list_asked, round_topic
 from govern.patients.rules.figures import NIGHTS_MEAN, PATIENTS_MEAN
 from govern.people.accounts.actions.login import accepting_button, link_for_invited
 from govern.people.accounts.actions.mails import link_accepts
 from govern.services.cluster.queries import get_cluster, translated_for
 from govern.services.notifications.actions.formats import link
+from govern.services.notifications.actions.notices import add_parties, note_mails
 from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.rules.notices import party_of
 from govern.services.notifications.rules.shape import Part
 from govern.tasks.mails.readers import Reader, readers_for_member
 
@@ -39,9 +41,12 @@ def ask_members(patient_round: PatientRound, today: date) -> None:
     question = patient_round.question
     year = str(patient_round.year)
     occasion = f"{patient_round.opened_at:%Y%m%d%H%M%S%f}:{year}:{question.closes_on}"
+    mails = []
     for member, reader in list_readers(patient_round, today):
         if member.answered_at is not None:
             continue
+        key = f"patients-asked:{occasion}:{member.member_id}:{reader.user.id}"
+        mails.append((party_of(member.member_id, None), key))
         with translated_for(reader.user):
             text: list[Part] = [
                 _(
@@ -61,7 +66,7 @@ def ask_members(patient_round: PatientRound, today: date) -> None:
             if reader.invitation:
                 text.append(link_accepts(reader.invitation))
             queue_mail(
-                key=f"patients-asked:{occasion}:{member.member_id}:{reader.user.id}",
+                key=key,
                 to=reader.user.email,
                 subject=_("Your figures on patients from abroad in %(year)s", year=year),
                 text=text,
@@ -69,6 +74,9 @@ def ask_members(patient_round: PatientRound, today: date) -> None:
                 user_id=reader.user.id,
                 secret=reader.invitation is not None,
             )
+    asked = list_asked(patient_round.year, question, today)
+    add_parties(round_topic(patient_round), {party_of(member.member_id, None): member.name for member in asked})
+    note_mails(round_topic(patient_round), mails)
 
 
 def _link_to_answer(patient_round: PatientRound, reader: Reader) -> str:

@@ -27,6 +27,7 @@ from govern.voting.votes.queries.votes import get_vote, get_vote_detail
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import factories
 from tests.support import membership as board
+from tests.support.mailbox import send_all
 
 house = board.house
 
@@ -119,7 +120,7 @@ def refused(app, house):
     found.completed_on = found.proposed_on = board.TODAY
     conclude(SYSTEM, found, outcome="rejected", decision="2026-009", on=board.TODAY, appeal=False)
     tell_applicant(SYSTEM, found, reasons="No licence was shown.", link="https://example.org/x")
-    db.session.commit()
+    send_all()
     return found
 
 

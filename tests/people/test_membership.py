@@ -39,6 +39,7 @@ from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import factories
 from tests.support import membership as shared
 from tests.support.factories import ZONE
+from tests.support.mailbox import send_all
 from tests.support.membership import TODAY, applied, brought_to_the_board, browse, decide, member, on_roll
 from tests.support.pages import flashed, text_in
 from tests.support.todo import waiting_for
@@ -104,6 +105,7 @@ def test_a_refusal_needs_reasons_and_can_be_appealed_in_time(app, house):
     assert "needs reasons in writing" in refused.text
     client.post(f"/members/applications/{key}/answer", data={"reasons": "No licence was shown."})
     assert "No licence was shown." in visitor.get(address).text
+    send_all()
     with clock.frozen_at(clock.now() + timedelta(days=31)):
         assert "Grounds" not in visitor.get(address).text
         assert visitor.post(f"{address}/appeal", data={"grounds": "We have one."}).status_code == 422

@@ -47,7 +47,7 @@ STEPS = {
         delete_category delete_class delete_college delete_licence discard edit edit_application
         edit_category edit_class edit_college edit_contact edit_criterion edit_licence edit_minimum
         edit_person edit_site end_licence end_representative examine invitations lift propose_appeal
-        propose_application remove_minimum remove_person remove_site retire_criterion undo
+        propose_application refusal_posted remove_minimum remove_person remove_site retire_criterion undo
         withdraw_application""",
     "moving_in": "cancel check_minutes columns earlier_holders show undo undo_minutes",
     "overview": """answer_past decision_title end_entry feed_update item_title make_accounts make_pack

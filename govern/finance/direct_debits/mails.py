@@ -4,7 +4,13 @@ from collections.abc import Collection, Sequence
 from datetime import date
 
 from govern.finance.direct_debits.models import Debit, DebitBatch
-from govern.finance.direct_debits.queries.batches import get_batch, get_debit, list_announced_before, list_debits
+from govern.finance.direct_debits.queries.batches import (
+    batch_topic,
+    get_batch,
+    get_debit,
+    list_announced_before,
+    list_debits,
+)
 from govern.finance.direct_debits.rules.bank_file import EURO
 from govern.finance.dues.actions.notices import Change
 from govern.finance.dues.mails import account_parts
@@ -19,7 +25,9 @@ from govern.kernel import clock
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
+from govern.services.notifications.actions.notices import note_told_by
 from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.rules.notices import party_of
 from govern.services.notifications.rules.shape import Fact, Facts, Words
 
 
@@ -29,14 +37,19 @@ def announce_debits(batch: DebitBatch, sender: Sender) -> None:
     told_before = list_announced_before(batch)
     contacts = contacts_of({debit.mandate.member_id for debit in debits}, today_here())
     for debit in debits:
-        for contact in contacts.get(debit.mandate.member_id, ()):
+        member = debit.mandate.member
+        keys = []
+        for contact in contacts.get(member.id, ()):
+            key = f"debit:{debit.id}:{contact.id or contact.email}"
+            keys.append(key)
             with translated_for(contact):
                 queue_mail(
-                    key=f"debit:{debit.id}:{contact.id or contact.email}",
+                    key=key,
                     to=contact.email,
                     user_id=contact.id,
                     **_announcement(debit, sender, told_before),
                 )
+        note_told_by(batch_topic(batch.id), party_of(member.id, None), member.name, keys)
 
 
 def rewrite_announcement(key: Sequence[str]) -> Words | None:

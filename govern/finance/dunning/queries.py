@@ -20,6 +20,7 @@ from govern.finance.dues.models import OpenItem
 from govern.finance.dues.queries.accounts import arrears_count_from, open_on, small_amount_on
 from govern.finance.dues.queries.invoices import is_overdue
 from govern.finance.dues.queries.tariffs import find_tariff
+from govern.finance.dues.queries.unsent import IS_UNDELIVERED
 from govern.finance.dues.rules.standing import DAYS_TO_PAY
 from govern.finance.dunning.models import (
     DunningHold,
@@ -52,10 +53,14 @@ from govern.finance.ledger.rules.booking_texts import read_text
 from govern.kernel.findings import Finding, of_certified_rows
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
-from govern.people.members.queries.register import member_card
+from govern.people.members.queries.register import member_card, on_the_roll
+from govern.services.notifications.queries import reached_nobody
 
 SOME = 100
 """Notices shown at once."""
+REMINDER_TOPIC = "reminder:"
+_no_email_got_out = (DunningNotice.sent_to == "") | reached_nobody(REMINDER_TOPIC, DunningNotice.id)
+_IS_TO_POST = _no_email_got_out & DunningNotice.id.not_in(select(DunningLetter.notice_id))
 
 
 @dataclass(frozen=True, slots=True)
@@ -260,9 +265,25 @@ def list_notices(member_id: int | None = None) -> Sequence[DunningNotice]:
 
 def list_letters() -> Sequence[DunningNotice]:
     """Return the reminders that reached nobody by email and were not posted yet, oldest first."""
-    unposted = DunningNotice.sent_to == "", DunningNotice.id.not_in(select(DunningLetter.notice_id))
-    statement = select(DunningNotice).where(*unposted).options(joinedload(DunningNotice.member))
+    statement = select(DunningNotice).where(_IS_TO_POST).options(joinedload(DunningNotice.member))
     return db.session.scalars(statement.order_by(DunningNotice.id).limit(SOME)).all()
+
+
+def list_untold_debtors(on: date) -> dict[int, str]:
+    """Return, by id, the names of members with an overdue bill that neither reached them nor was reminded of."""
+    # Nobody knows how an imported bill was sent.
+    was_issued_here = Invoice.sequence > 0
+    reminded = select(DunningItem.instalment_id).join(DunningNotice).where(~_IS_TO_POST)
+    told_fees = select(DunningNotice.fee_invoice_id).where(DunningNotice.fee_invoice_id.is_not(None), ~_IS_TO_POST)
+    statement = (
+        select(Member.id, Member.name)
+        .join_from(OpenItem, OpenItem.member)
+        .where(on_the_roll(on), open_on(on), is_overdue(on), OpenItem.instalment_id.not_in(reminded))
+        .where(OpenItem.invoice_id.in_(select(Invoice.id).where(IS_UNDELIVERED, was_issued_here)))
+        .where(OpenItem.invoice_id.not_in(told_fees))
+        .order_by(Member.code)
+    )
+    return {member.id: member.name for member in db.session.execute(statement)}
 
 
 def find_letter(notice_id: int) -> DunningLetter | None:

@@ -22,6 +22,7 @@ from govern.people.members.models import Member
 from govern.people.members.queries.register import on_the_roll
 from govern.services.notifications.queries import failed_to_reach
 from govern.tasks.models import Task
+from govern.tasks.queries.shared import TASK_TOPIC
 from govern.tasks.queries.tasks import COUNTS_AS_DONE
 from govern.voting.votes.models import Elector, Vote
 from govern.voting.votes.queries.electors import TOOK_PART
@@ -98,9 +99,11 @@ def _meetings_by_member(day: date) -> Select[*tuple[Any, ...]]:
 
 
 def _tasks_by_member(day: date) -> Select[*tuple[Any, ...]]:
+    was_not_told = failed_to_reach(TASK_TOPIC, func.coalesce(Task.parent_id, Task.id), Task.member_id)
     return (
         select(Task.member_id, func.count().filter(COUNTS_AS_DONE), func.count())
         .where(Task.member_id.is_not(None), Task.state.not_in(GIVEN_UP), was_due(day))
+        .where(or_(COUNTS_AS_DONE, ~was_not_told))
         .group_by(Task.member_id)
     )
 

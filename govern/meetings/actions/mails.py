@@ -1,6 +1,6 @@
 """The mails about minutes, each in its reader's language."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from json import loads
 from typing import NamedTuple
 
@@ -17,6 +17,7 @@ from govern.meetings.queries.decided import list_decided
 from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.queries.next_agenda import meeting_day_text
 from govern.meetings.queries.participants import list_invited_readers, list_participants
+from govern.meetings.queries.reach import minutes_topic
 from govern.meetings.rules.corrections import describe_silence
 from govern.meetings.rules.document import ENCLOSED_MINUTES
 from govern.meetings.rules.lifecycle import Participant
@@ -26,9 +27,13 @@ from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import list_holders
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.rules.sign_in import INVITATION_LIFETIME
+from govern.people.bodies.rules import BodyKind
+from govern.people.members.queries.register import list_roll
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.formats import link
+from govern.services.notifications.actions.notices import begin_notice, note_mails
 from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.rules.notices import party_of
 from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Part, Quote
 from govern.voting.votes.rules.decisions import ONLY_ADVICE
 from govern.voting.votes.rules.results import winners_of
@@ -61,10 +66,13 @@ def send_circulated(
     ``approved`` are earlier minutes that were sealed just now, of which this email tells too.
     """
     tasks = tasks_by_reader(meeting)
+    keys = {}
     for reader in recipients.accepted:
+        key = f"minutes-circulated:{meeting.id}:{reader.user_id}"
+        keys[reader.user_id] = key
         with translated_for(reader):
             queue_mail(
-                key=f"minutes-circulated:{meeting.id}:{reader.user_id}",
+                key=key,
                 to=reader.email,
                 subject=_describe_minutes(meeting),
                 text=[
@@ -82,6 +90,23 @@ def send_circulated(
             text = [*_describe_circulated(meeting, approved), own_tasks]
             key = f"minutes-waiting:{meeting.id}:{invitation.user_id}"
             send_to_invited(meeting, invitation, key=key, subject=_describe_minutes(meeting), text=text)
+            keys[invitation.user_id] = key
+    note_who_may_correct(meeting, recipients, keys)
+
+
+def note_who_may_correct(meeting: Meeting, recipients: Recipients, keys: Mapping[int, str]) -> None:
+    """Keep the record of whom the days for corrections were announced to. ``keys`` are those of the mails, by user."""
+    people = list_participants(meeting.body, today_here())
+    names = {party_of(person.member_id, person.seat_id): person.organisation for person in people}
+    if meeting.body_kind is BodyKind.ASSEMBLY:
+        names |= {party_of(member.id, None): member.name for member in list_roll(today_here())}
+    mails = []
+    readers: list[Participant | Appointment] = [*people, *recipients.accepted, *recipients.invited]
+    for reader in readers:
+        if reader.user_id in keys:
+            mails.append((party_of(reader.member_id, reader.seat_id), keys[reader.user_id]))
+    begin_notice(minutes_topic(meeting.id), names)
+    note_mails(minutes_topic(meeting.id), mails)
 
 
 def _describe_minutes(meeting: Meeting) -> str:

@@ -9,7 +9,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings.actions.mails import get_recipients, send_to_invited
+from govern.meetings.actions.mails import get_recipients, note_who_may_correct, send_to_invited
 from govern.meetings.models import ActionItem, Correction, ItemDecision, Meeting, MinutesDocument
 from govern.meetings.queries.decided import IS_DRAFT, list_decided
 from govern.meetings.queries.document import (
@@ -101,8 +101,11 @@ def _mail_changes(
     # Readers have the secretary's file already, unless this is a new one. Typed minutes change with each correction.
     has_new_file = not meeting.has_document or any(version.document.item_id is None for version in versions)
     recipients = get_recipients(meeting)
+    keys = {}
     changes_by_locale = {}
     for reader in recipients.accepted:
+        key = f"minutes-revised:{meeting.id}:{meeting.revision}:{reader.user_id}"
+        keys[reader.user_id] = key
         with translated_for(reader):
             if reader.locale not in changes_by_locale:
                 changes_by_locale[reader.locale] = _list_changes(meeting, corrections, versions)
@@ -110,7 +113,7 @@ def _mail_changes(
             accepted = _("Your correction was accepted: %(title)s", title=meeting.shown_title)
             answers = [Quote(request.text, accepted) for request in settled if request.user_id == reader.user_id]
             queue_mail(
-                key=f"minutes-revised:{meeting.id}:{meeting.revision}:{reader.user_id}",
+                key=key,
                 to=reader.email,
                 subject=_name_corrected(meeting),
                 text=[
@@ -126,8 +129,10 @@ def _mail_changes(
     for invitation in recipients.invited:
         with translated_for(invitation.user):
             key = f"minutes-revised:{meeting.id}:{meeting.revision}:{invitation.user_id}"
+            keys[invitation.user_id] = key
             text = [_("The minutes have been corrected."), describe_silence(meeting.corrections_until)]
             send_to_invited(meeting, invitation, key=key, subject=_name_corrected(meeting), text=text)
+    note_who_may_correct(meeting, recipients, keys)
 
 
 def _name_corrected(meeting: Meeting) -> str:

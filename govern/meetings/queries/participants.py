@@ -24,7 +24,7 @@ from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.queries import list_chair_seats, list_seat_lines
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
-from govern.people.members.queries.register import list_roll
+from govern.people.members.queries.register import list_roll, on_the_roll
 from govern.people.members.rules.voting_rights import RollMember, why_no_vote
 from govern.services.cluster.queries import today_here
 
@@ -144,8 +144,9 @@ def list_without_delegate(body: Body, day: date, invited: Collection[int | None]
     """
     if body.kind is not BodyKind.ASSEMBLY:
         return []
-    member_ids = [member.id for member in list_roll(day) if member.id not in invited]
-    if not member_ids:
+    roll = db.session.scalars(select(Member).where(on_the_roll(day)).order_by(Folded(Member.name)))
+    members = [member for member in roll if member.id not in invited]
+    if not members:
         return []
 
     future_delegates = (
@@ -157,10 +158,10 @@ def list_without_delegate(body: Body, day: date, invited: Collection[int | None]
     delegate_emails: dict[int | None, list[str]] = {}
     for member_id, email in db.session.execute(future_delegates):
         delegate_emails.setdefault(member_id, []).append(email)
-    billing_contacts = contacts_of(member_ids, day)
+    billing_contacts = contacts_of([member.id for member in members], day)
 
     addressees = []
-    for member in db.session.scalars(select(Member).where(Member.id.in_(member_ids)).order_by(Folded(Member.name))):
+    for member in members:
         addresses = [*delegate_emails.get(member.id, ()), *addresses_in(member.email)]
         if not addresses:
             addresses = [contact.email for contact in billing_contacts.get(member.id, ())]

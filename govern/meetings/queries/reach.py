@@ -26,6 +26,11 @@ def change_topic(meeting_id: int) -> str:
     return f"meeting-change:{meeting_id}"
 
 
+def minutes_topic(meeting_id: int) -> str:
+    """Name the news that the minutes can be corrected. Corrections begin it again, as they do its days."""
+    return f"minutes:{meeting_id}"
+
+
 def premise_of_meeting(meeting_id: int) -> str:
     """Describe what must still be so when an invitation leaves. Waiting mails store this string."""
     meeting = db.session.get(Meeting, meeting_id)

@@ -11,12 +11,14 @@ from govern.meetings.models import Meeting
 from govern.meetings.queries.approval import SigningCase, count_unanswered, get_signing, list_deciding
 from govern.meetings.queries.item_lines import list_item_lines
 from govern.meetings.queries.meetings import get_meeting
+from govern.meetings.queries.reach import minutes_topic
 from govern.meetings.routes import labels
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.routes.minutes import show_minutes
 from govern.meetings.rules import approval
 from govern.meetings.rules.access import may_ask_correction, may_manage_meetings, may_oversee_meeting
 from govern.meetings.rules.lifecycle import MinutesState
+from govern.services.notifications.queries import list_untold
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, accepted, flash_message, run_and_flash, submitted
 from govern.web.pages import page
@@ -44,6 +46,7 @@ def approve(meeting: Meeting) -> Response:
             may_manage=may_manage_meetings(actor()),
             deciding=list_deciding(meeting),
             window=labels.window_of(meeting),
+            untold=list_untold(minutes_topic(meeting.id)),
             unanswered=count_unanswered(meeting.id),
         )
     message = _("The minutes have been approved and can no longer be changed.")

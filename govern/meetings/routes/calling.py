@@ -7,6 +7,7 @@ from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
+from govern.finance.dunning.queries import list_untold_debtors
 from govern.meetings.actions.calling import call_meeting, cancel_meeting, state_posted_notice
 from govern.meetings.actions.deleting import delete_meeting, deletion_of_meeting
 from govern.meetings.forms.planning import CallForm, PostedNoticeForm, ReasonForm
@@ -23,6 +24,8 @@ from govern.meetings.routes.register import stands_alone
 from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.competition import blocking_sentences, blocking_words
 from govern.meetings.rules.planning import check_prepared
+from govern.people.bodies.rules import BodyKind
+from govern.services.cluster.queries import today_here
 from govern.services.deletions.routes import deletion_page
 from govern.voting.votes.queries.documents import documents_by_motion
 from govern.voting.votes.queries.unreached import list_unreached
@@ -62,6 +65,7 @@ def call(meeting: Meeting) -> Response:
         lines=lines,
         has_votes=bool(vote_texts),
         unreached=list_unreached(meeting.body_id),
+        untold_debtors=list_untold_debtors(today_here()).values() if meeting.body_kind is BodyKind.ASSEMBLY else (),
         has_secret_election=bool(list_secret_elections(meeting, lines)),
         unanswered=list_unanswered_nominees(meeting.id),
         second_call=meeting.starts_at + timedelta(minutes=wait) if wait else None,

@@ -14,6 +14,8 @@ from govern.patients.models import PatientAnswer, PatientNote, PatientRound
 from govern.patients.rules.rounds import Question
 from govern.people.members.models import Member
 from govern.people.members.queries.register import on_the_roll
+from govern.services.notifications.queries import list_untold
+from govern.services.notifications.rules.notices import party_of
 
 
 class AskedMember(NamedTuple):
@@ -72,3 +74,14 @@ def list_members_by_category(today: date) -> defaultdict[int, list[int]]:
 
 def has_answers(year: int) -> bool:
     return db.session.scalar(select(PatientAnswer.member_id).filter_by(year=year).limit(1)) is not None
+
+
+def round_topic(patient_round: PatientRound) -> str:
+    """Name the request for figures. A year that is withdrawn and asked about again is another request."""
+    return f"patients:{patient_round.year}:{patient_round.opened_at:%Y%m%d%H%M%S%f}"
+
+
+def list_untold_ids(patient_round: PatientRound, asked: Sequence[AskedMember]) -> set[int]:
+    """Return the ids of those members whom no request for figures has reached."""
+    untold = {telling.party for telling in list_untold(round_topic(patient_round))}
+    return {member.member_id for member in asked if party_of(member.member_id, None) in untold}

@@ -141,6 +141,7 @@ def show_round(patient_round: PatientRound) -> Response:
         form=form,
         round=patient_round,
         asked=asked,
+        untold_ids=rounds.list_untold_ids(patient_round, asked),
         answered=len(answered),
         today=today,
         first_day=first_day_of_result(patient_round.year, patient_round.closes_on),

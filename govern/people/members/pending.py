@@ -21,6 +21,7 @@ from govern.people.members.models import (
     Licence,
     Member,
 )
+from govern.people.members.queries.applications import NEEDS_ANSWER
 from govern.people.members.queries.licences import LOOKS_AHEAD, STAFF_LOOKS_AHEAD, ends_by
 from govern.people.members.rules.status import ON_THE_ROLL
 
@@ -110,7 +111,6 @@ def _applications() -> Iterator[PendingItem]:
 def _select_applications() -> Select[*tuple[Any, ...]]:
     """Select the applications in which the next step is the secretariat's."""
     needs_vote = and_(Application.outcome == "", Application.vote_id.is_(None))
-    needs_answer = and_(Application.outcome != "", Application.told_on.is_(None))
     appeal_needs_vote = and_(
         Application.appealed_on.is_not(None),
         Application.appeal_vote_id.is_(None),
@@ -118,7 +118,7 @@ def _select_applications() -> Select[*tuple[Any, ...]]:
     )
     return (
         select(Application.id, Application.name, Application.number, Application.answer_on, Application.appealed_on)
-        .where(Application.withdrawn_on.is_(None), or_(needs_vote, needs_answer, appeal_needs_vote))
+        .where(Application.withdrawn_on.is_(None), or_(needs_vote, NEEDS_ANSWER, appeal_needs_vote))
         .order_by(Application.id)
     )
 

@@ -10,6 +10,7 @@ from sqlalchemy.orm import aliased
 
 from govern.database import Folded, at_this_instant
 from govern.extensions import db
+from govern.kernel import clock
 from govern.services.notifications.models import Mail, NoticeMail, NoticeParty
 from govern.services.notifications.rules.delivery import REMEDIES, Cause
 from govern.services.notifications.rules.notices import MEMBER_PARTY, ON_ITS_WAY, Telling
@@ -181,6 +182,23 @@ def list_tellings(topics: Collection[str]) -> dict[str, list[Telling]]:
         if row.kept == row.written:
             tellings[row.topic].append(Telling(row.party, row.name, row.owed_since, row.told_at, row.written))
     return tellings
+
+
+def list_untold(topic: str) -> list[Telling]:
+    """Return the parties for which no mail about a topic has got out, nor has just been written."""
+    now = clock.now()
+    untold = [telling for telling in list_tellings([topic])[topic] if telling.told_at is None]
+    return [telling for telling in untold if not telling.mails or now - telling.owed_since >= ON_ITS_WAY]
+
+
+def reached_nobody(topic_start: str, key: Any) -> ColumnElement[bool]:
+    """Condition: no mail of a notice got out, and none will. It is false without a record. ``key`` is a column."""
+    topic = topic_start + cast(key, String)
+    still_waits = and_(Mail.sent_at.is_(None), Mail.given_up_at.is_(None))
+    may_arrive = exists().where(
+        NoticeMail.topic == NoticeParty.topic, Mail.key == NoticeMail.mail_key, or_(was_taken(), still_waits)
+    )
+    return exists().where(NoticeParty.topic == topic, ~may_arrive)
 
 
 class Delivery(NamedTuple):

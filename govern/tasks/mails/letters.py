@@ -16,9 +16,11 @@ from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.rules.sign_in import INVITATION_LIFETIME
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.notifications.actions.formats import link
+from govern.services.notifications.actions.notices import note_told_by
 from govern.services.notifications.actions.preferences import wants_summary
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.mail import MailKind
+from govern.services.notifications.rules.notices import party_of
 from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Part, Quote
 from govern.tasks.mails.readers import (
     Reader,
@@ -32,6 +34,7 @@ from govern.tasks.mails.readers import (
 from govern.tasks.models import Goal, Task, TaskEvent
 from govern.tasks.queries.goals import describe_aim, find_goal
 from govern.tasks.queries.owners import name_of
+from govern.tasks.queries.shared import task_topic
 from govern.tasks.rules import (
     REASONS,
     SECRETARIAT,
@@ -92,11 +95,14 @@ def _mail_new_task(
         # The task reaches its owner. Otherwise one task for all members would fill the secretariat's inbox.
         readers = [reader for reader in readers if not reader.stands_in]
     aim = _aim_of_task(task)
+    keys = {}
     for reader in readers:
         if reader.user.id == giver_id or (reader.acts and reader.user.id in told):
             continue
         if reader.invitation and reader.invitation.id in told_invitations:
             continue
+        key = f"task-assigned:{event.id}:{reader.user.id}"
+        keys[reader.user.id] = key
         with translated_for(reader.user):
             day = shown(task.due_on)
             title = _title_for(task, reader)
@@ -124,7 +130,7 @@ def _mail_new_task(
                 facts.append(Fact(_("Source"), task.source_label, wraps=True))
                 detail = task.detail
             queue_mail(
-                key=f"task-assigned:{event.id}:{reader.user.id}",
+                key=key,
                 to=reader.user.email,
                 subject=subject,
                 text=[opening, withheld, Facts(facts), _link_accepts(reader)],
@@ -133,6 +139,11 @@ def _mail_new_task(
                 user_id=reader.user.id,
                 secret=reader.invitation is not None,
             )
+    own_people = [reader.user.id for reader in readers if not reader.stands_in]
+    # Somebody who was left out knows of the task already.
+    if task.member_id is not None and all(user_id in keys for user_id in own_people):
+        own_keys = [keys[user_id] for user_id in own_people]
+        note_told_by(task_topic(task), party_of(task.member_id, None), str(_owner_name(task)), own_keys)
 
 
 def _opening_for_stand_in(task: Task) -> str:

@@ -15,11 +15,40 @@ from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.queries import list_seats
 from govern.people.members.models import Category, Member
 from govern.people.members.queries.register import on_the_roll
+from govern.services.notifications.queries import list_untold
+from govern.services.notifications.rules.notices import party_of
 from govern.tasks.models import Task, TaskSeries
 from govern.tasks.queries.access import has_conflict, is_answered_by, is_owned_by
 from govern.tasks.queries.owners import list_people
-from govern.tasks.rules import ALL_MEMBERS, NAMED_PEOPLE, UNFINISHED, Owner, Share, TaskState, is_personal, owner_of
+from govern.tasks.rules import (
+    ALL_MEMBERS,
+    NAMED_PEOPLE,
+    TO_DO,
+    UNFINISHED,
+    Owner,
+    Share,
+    TaskState,
+    is_personal,
+    owner_of,
+)
 from govern.voting.votes.queries.access import seat_holder
+
+TASK_TOPIC = "task:"
+
+
+def task_topic(task: Task) -> str:
+    """Name the news of a task to the members that own it. The parts of a shared task have one topic."""
+    return f"{TASK_TOPIC}{task.parent_id or task.id}"
+
+
+def name_untold_owners(task: Task) -> list[str]:
+    """Name the members that still have to do a task, or a part of it, and that its email has not reached."""
+    untold = list_untold(task_topic(task)) if task.circle or task.member_id else []
+    if not untold:
+        return []
+    parts = list_parts([task.id]) if task.circle else [task]
+    owners = {party_of(part.member_id, None) for part in parts if part.state in TO_DO}
+    return [telling.name for telling in untold if telling.party in owners]
 
 
 def list_circles(day: date) -> list[tuple[str, str]]:

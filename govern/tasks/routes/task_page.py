@@ -32,7 +32,13 @@ from govern.tasks.queries.goals import (
 )
 from govern.tasks.queries.lists import get_row, list_part_rows
 from govern.tasks.queries.owners import list_other_owners, list_owners
-from govern.tasks.queries.shared import find_own_part_id, find_running_series, list_names, list_unasked
+from govern.tasks.queries.shared import (
+    find_own_part_id,
+    find_running_series,
+    list_names,
+    list_unasked,
+    name_untold_owners,
+)
 from govern.tasks.queries.tasks import get_task, read_task
 from govern.tasks.routes.blueprint import bp
 from govern.tasks.routes.rows import answer_in_row, is_from_row
@@ -231,6 +237,7 @@ def _task_page(
         today=today,
         parts=list_part_rows(task) if task.circle and follows else (),
         unasked=list_names(list_unasked(task, today)) if follows else (),
+        untold=name_untold_owners(task) if manages else (),
         newcomer_due_on=rules.newcomer_due_on(task.due_on, today),
         follows=follows,
         next_due_on=_next_due_on(task),

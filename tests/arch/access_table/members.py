@@ -52,6 +52,7 @@ KEPT = (
     "complete_application",
     "propose_application",
     "propose_appeal",
+    "refusal_posted",
     "withdraw_application",
     "answer_application",
     "appeal_application",

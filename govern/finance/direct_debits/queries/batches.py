@@ -54,6 +54,11 @@ class Collectable:
         return ""
 
 
+def batch_topic(batch_id: int) -> str:
+    """Name the notice that members get before their accounts are debited."""
+    return f"debit-batch:{batch_id}"
+
+
 def get_batch(batch_id: int) -> DebitBatch:
     return fetch(DebitBatch, batch_id)
 

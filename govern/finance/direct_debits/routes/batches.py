@@ -13,6 +13,7 @@ from govern.finance.direct_debits.actions.batches import check_current, prepare_
 from govern.finance.direct_debits.forms import BatchForm, DayForm
 from govern.finance.direct_debits.models import DebitBatch
 from govern.finance.direct_debits.queries.batches import (
+    batch_topic,
     for_one_file,
     get_batch,
     list_batches,
@@ -30,6 +31,7 @@ from govern.services.cluster.queries import get_cluster, today_here, uses
 from govern.services.cluster.rules.settings import Extra
 from govern.services.files.queries import get_file
 from govern.services.files.routes import send_file
+from govern.services.notifications.queries import list_untold
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, attempt, date_value, flash_message, submitted
 from govern.web.pages import page
@@ -108,8 +110,10 @@ def batch(batch: DebitBatch) -> Response:
 
 
 def _batch_page(batch: DebitBatch, form: DayForm) -> Response:
+    is_to_come = batch.withdrawn_on is None and today_here() <= batch.collect_on
     return page(
         "direct_debits/batch.html",
+        untold=list_untold(batch_topic(batch.id)) if is_to_come else [],
         form=form,
         batch=batch,
         hand_in=hand_in_days(batch.collect_on),

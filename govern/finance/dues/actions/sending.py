@@ -15,7 +15,13 @@ from govern.finance.dues.mails import (
 from govern.finance.dues.queries.asking import ask_invoice, ask_invoices
 from govern.finance.invoices.actions.sending import ENCLOSURE, note_sendings
 from govern.finance.invoices.models import Invoice, InvoiceSending
-from govern.finance.invoices.queries.invoices import find_replacement, get_invoice, is_cancelled, list_replaced
+from govern.finance.invoices.queries.invoices import (
+    SENDING_TOPIC,
+    find_replacement,
+    get_invoice,
+    is_cancelled,
+    list_replaced,
+)
 from govern.finance.invoices.queries.papers import parties_of
 from govern.finance.invoices.queries.payers import contacts_of
 from govern.finance.invoices.rules.claims import DEBIT_NOTE, NOTES
@@ -24,7 +30,9 @@ from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.cluster.queries import today_here, translated_for
+from govern.services.notifications.actions.notices import note_told_by
 from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.rules.notices import party_of
 from govern.services.notifications.rules.shape import Words
 
 SENDING = "invoice-sending"
@@ -67,18 +75,22 @@ def send_invoices(actor: Actor, invoices: Sequence[Invoice], *, on: date) -> lis
         if old := replaced.get(invoice.id):
             papers.append(old.note)
             note_sendings(actor, {old.note: readers[invoice]})
+        keys = []
         for person in readers[invoice]:
+            key = f"invoice-sending:{sending.id}:{person.id or person.email}:{asked.member_id}"
+            keys.append(key)
             with translated_for(person):
                 words = invoice_words(invoice, parties[invoice.id].name, asked, replaced=old)
                 if person.id is None:  # nobody at that address can sign in
                     words["button"] = None
                 queue_mail(
-                    key=f"invoice-sending:{sending.id}:{person.id or person.email}:{asked.member_id}",
+                    key=key,
                     to=person.email,
                     user_id=person.id,
                     enclosure=" ".join(f"{ENCLOSURE}:{paper.id}" for paper in papers),
                     **words,
                 )
+        note_told_by(f"{SENDING_TOPIC}{sending.id}", party_of(asked.member_id, None), parties[invoice.id].name, keys)
     return sendings
 
 

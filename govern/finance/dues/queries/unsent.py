@@ -8,11 +8,11 @@ from sqlalchemy import ColumnElement, Row, func, select
 from govern.extensions import db
 from govern.finance.dues.queries.invoices import is_to_send
 from govern.finance.invoices.models import Invoice, InvoiceSending
-from govern.finance.invoices.queries.invoices import never_cancelled
+from govern.finance.invoices.queries.invoices import SENDING_COUNTS, never_cancelled
 from govern.finance.invoices.rules.claims import NOTES, OPENING
 from govern.people.members.models import Member
 
-_delivered = select(InvoiceSending.invoice_id).where((InvoiceSending.sent_to != "") | InvoiceSending.by_post)
+_delivered = select(InvoiceSending.invoice_id).where(SENDING_COUNTS)
 IS_UNDELIVERED = Invoice.kind.not_in([OPENING, *NOTES]) & Invoice.id.not_in(_delivered) & never_cancelled()
 
 
@@ -23,7 +23,7 @@ def list_undelivered(on: date, *only: ColumnElement[bool]) -> Sequence[Row[Invoi
 
 
 def list_unreached(year: int, on: date) -> Sequence[Row[Invoice, str]]:
-    """Return those of a fiscal year that were to be emailed, and had no address to go to."""
+    """Return those of a fiscal year that were to be emailed, and had no address that works."""
     was_tried = Invoice.id.in_(select(InvoiceSending.invoice_id))
     return list_undelivered(on, Invoice.fiscal_year == year, was_tried)
 

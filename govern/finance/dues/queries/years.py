@@ -26,7 +26,7 @@ from govern.finance.dues.queries.unbilled import list_billed_earlier, list_resum
 from govern.finance.dues.rules.assessment import Assessed, Computation, assess_all, has_joining_fee
 from govern.finance.dues.rules.earlier_billing import less_earlier
 from govern.finance.invoices.models import Invoice, InvoiceSending
-from govern.finance.invoices.queries.invoices import never_cancelled
+from govern.finance.invoices.queries.invoices import SENDING_COUNTS, never_cancelled
 from govern.finance.invoices.rules.claims import DUES
 from govern.kernel.texts import fold
 from govern.people.members.models import Member, Succession
@@ -301,7 +301,7 @@ def _done(year: int) -> Sequence[Any]:
             case((Invoice.id.is_(None), last.scalar_subquery())).label("cancelled_id"),
             is_to_send(today_here()).label("is_to_send"),
             sent.label("sent"),
-            sent.where((InvoiceSending.sent_to != "") | InvoiceSending.by_post).label("reached"),
+            sent.where(SENDING_COUNTS).label("reached"),
         )
         .join(member_card, member_card.c.id == Assessment.member_id)
         .outerjoin(Invoice, standing)

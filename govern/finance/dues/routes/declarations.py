@@ -158,7 +158,7 @@ def query_units(declaration: UnitDeclaration) -> Response:
     if submitted(
         form,
         lambda: actions.query_units(actor(), declaration, remark=text_value(form.remark), on=today_here()),
-        _("The question has been sent to the member."),
+        _("Saved. The member can read your question beside its figure, but gets no email."),
     ):
         return redirect(url_for("dues.units"), code=303)
     return _units_page(_offered(UnitsForm(formdata=None)), query=form)

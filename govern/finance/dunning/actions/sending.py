@@ -12,11 +12,11 @@ from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.actions.invoicing import charge_costs
 from govern.finance.dunning.mails import ReminderText
 from govern.finance.dunning.models import DunningItem, DunningLetter, DunningNotice, DunningRun
-from govern.finance.dunning.queries import get_notice, get_terms, list_cases, preview
+from govern.finance.dunning.queries import REMINDER_TOPIC, get_notice, get_terms, list_cases, preview
 from govern.finance.dunning.rules.schedule import DunningStep
 from govern.finance.dunning.rules.texts import find_language
 from govern.finance.invoices.actions.sending import ENCLOSURE, note_sendings
-from govern.finance.invoices.queries.invoices import get_invoice
+from govern.finance.invoices.queries.invoices import SENDING_TOPIC, get_invoice
 from govern.finance.invoices.queries.numbering import check_numbering
 from govern.finance.invoices.queries.papers import party_of
 from govern.finance.invoices.queries.payers import Contact, contacts_of
@@ -31,7 +31,9 @@ from govern.people.members.queries.register import get_member
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.services.jobs.actions.queue import enqueue
+from govern.services.notifications.actions.notices import note_told_by
 from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.rules.notices import party_of as notice_party_of
 from govern.services.notifications.rules.shape import Words
 
 SEND_JOB = "dunning.send"
@@ -85,10 +87,12 @@ def _send(actor: Actor, run: DunningRun, step: DunningStep, people: list[Contact
     case = step.case
     language = find_language(case.language) or cluster.locale
     fee = None
+    topics = []
     if step.fee_minor:
         text = compose_text("reminder_fee", level=step.level)
         fee = charge_costs(actor, get_member(case.member_id), amount_minor=step.fee_minor, text=text, issued_on=on)
-        note_sendings(actor, {fee: people})
+        (sending,) = note_sendings(actor, {fee: people})
+        topics.append(f"{SENDING_TOPIC}{sending.id}")
     party = party_of(case.member_id)
     country = country_names(language).get(party.country, party.country)
     with force_locale(language):
@@ -118,13 +122,17 @@ def _send(actor: Actor, run: DunningRun, step: DunningStep, people: list[Contact
     db.session.add_all(items)
     db.session.flush()
     enclosure = f"{ENCLOSURE}:{reminder.enclosed.id}" if reminder.enclosed else ""
+    keys = []
     with force_locale(language):
         for person in people:
             words = reminder.as_mail()
             if person.id is None:  # nobody at that address can sign in
                 words["button"] = None
             key = f"dunning:{notice.id}:{person.id or person.email}"
+            keys.append(key)
             queue_mail(key=key, to=person.email, user_id=person.id, enclosure=enclosure, **words)
+    for topic in [*topics, f"{REMINDER_TOPIC}{notice.id}"]:
+        note_told_by(topic, notice_party_of(case.member_id, None), case.name, keys)
     after = {"member": case.code, "level": step.level, "total_minor": case.total}
     after["people"] = [person.id for person in people if person.id is not None]
     record(actor, "dunning.notice_sent", "dunning_notice", notice.id, after=after)

@@ -11,18 +11,19 @@ from govern.kernel.messages import gettext as _
 
 PLACEHOLDERS = ("member", "amount", "days", "items", "references", "iban", "fee", "suspended_on", "cluster")
 PLACE = re.compile(r"\{([^{}]*)\}")
+PLAIN_TEXT = _(
+    "To {member}\n\nPlease pay:\n\n{items}\n\n"
+    "Account: {iban}\nReference: {references}\n\nIf you have paid in the meantime, thank you.\n\n{cluster}\n"
+)
 TEXTS = (
     (
         _("Reminder: {amount} of your dues is late"),
-        _(
-            "To {member}\n\nPlease pay:\n\n{items}\n\n"
-            "Account: {iban}\nReference: {references}\n\nIf you have paid in the meantime, thank you.\n\n{cluster}\n"
-        ),
+        PLAIN_TEXT,
     ),
     (
         _("Second reminder: {amount} of your dues is {days} days late"),
         _(
-            "To {member}\n\nWe have reminded you before. Please pay:\n\n{items}\n\n"
+            "To {member}\n\nPlease pay:\n\n{items}\n\n"
             "If you cannot pay now, ask for instalments: after {suspended_on} you cannot vote until you have paid "
             "or agreed on them.\n\n"
             "Account: {iban}\nReference: {references}\n\nIf you have paid in the meantime, thank you.\n\n{cluster}\n"
@@ -31,7 +32,7 @@ TEXTS = (
     (
         _("Last reminder: after {suspended_on} you cannot vote until you have paid"),
         _(
-            "To {member}\n\nWe have reminded you twice. Please pay:\n\n{items}\n\n"
+            "To {member}\n\nPlease pay:\n\n{items}\n\n"
             "After {suspended_on} you cannot vote until you have paid or agreed on instalments.\n\n"
             "Account: {iban}\nReference: {references}\n\nIf you have paid in the meantime, thank you.\n\n{cluster}\n"
         ),
@@ -42,17 +43,11 @@ SUSPENDED = _("Your vote is suspended until you have paid or agreed on instalmen
 TEXTS_WHEN_SUSPENDED = (
     (
         _("Second reminder: {amount} of your dues is {days} days late"),
-        _(
-            "To {member}\n\nWe have reminded you before. Please pay:\n\n{items}\n\n"
-            "Account: {iban}\nReference: {references}\n\nIf you have paid in the meantime, thank you.\n\n{cluster}\n"
-        ),
+        PLAIN_TEXT,
     ),
     (
         _("Last reminder: your vote is suspended until you have paid"),
-        _(
-            "To {member}\n\nWe have reminded you twice. Please pay:\n\n{items}\n\n"
-            "Account: {iban}\nReference: {references}\n\nIf you have paid in the meantime, thank you.\n\n{cluster}\n"
-        ),
+        PLAIN_TEXT,
     ),
 )
 """The later levels without their warning of a day that has passed. ``SUSPENDED`` is added to them."""

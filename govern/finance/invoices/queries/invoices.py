@@ -16,6 +16,7 @@ from govern.finance.invoices.rules.claims import DUES, NOTES
 from govern.kernel.actor import Actor
 from govern.people.members.queries.mergers import list_heirs
 from govern.services.cluster.queries import today_here
+from govern.services.notifications.queries import reached_nobody
 
 
 def live_on(day: date) -> ColumnElement[bool]:
@@ -96,6 +97,12 @@ def remainder_of(invoice: Invoice) -> Remainder:
 def find_order(invoice: Invoice) -> str:
     """Return the payer's purchase order, "" for none."""
     return db.session.scalar(select(InvoiceParty.purchase_order).where(InvoiceParty.invoice_id == invoice.id)) or ""
+
+
+SENDING_TOPIC = "bill:"
+_was_emailed = (InvoiceSending.sent_to != "") & ~reached_nobody(SENDING_TOPIC, InvoiceSending.id)
+SENDING_COUNTS = InvoiceSending.by_post | _was_emailed
+"""Condition on a sending: it went by post, or to an address, and its emails are not known to have failed."""
 
 
 def find_sending(invoice: Invoice) -> InvoiceSending | None:

@@ -6,8 +6,10 @@ from flask_babel import gettext as _
 
 from govern.kernel.messages import shown
 from govern.people.members.models import Application
+from govern.people.members.queries.applications import REFUSAL_TOPIC
 from govern.people.members.rules.admission import ADMITTED
 from govern.services.cluster.queries import get_cluster, translated_for
+from govern.services.notifications.actions.notices import note_told_by
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Fact, Facts, Outcome, Part, Quote
 
@@ -57,6 +59,9 @@ def send_duplicate_warning(application: Application, newer: Application, address
 def send_answer(application: Application, address: str, appeal_on: date) -> None:
     """Mail the board's answer; a refusal comes with its reasons and the last day to appeal."""
     cluster = get_cluster()
+    key = f"application-answered:{application.id}"
+    if application.outcome != ADMITTED:
+        note_told_by(f"{REFUSAL_TOPIC}{application.id}", "applicant", application.number, [key])
     with translated_for():
         text: list[Part]
         if application.outcome == ADMITTED:
@@ -73,7 +78,7 @@ def send_answer(application: Application, address: str, appeal_on: date) -> None
         if address:
             button = (_("See the application"), address)
         queue_mail(
-            key=f"application-answered:{application.id}",
+            key=key,
             to=application.email,
             subject=_("Your application to %(cluster)s", cluster=cluster.name),
             text=text,

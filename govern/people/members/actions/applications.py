@@ -20,7 +20,13 @@ from govern.people.members.actions.application_mails import (
 from govern.people.members.actions.licences import add_licence
 from govern.people.members.actions.register import add_member, add_site, report_units
 from govern.people.members.models import Application, ApplicationAnswer, Category, Member
-from govern.people.members.queries.applications import find_application, list_answers, list_criteria
+from govern.people.members.queries.applications import (
+    REFUSAL_TOPIC,
+    find_appeal_period,
+    find_application,
+    list_answers,
+    list_criteria,
+)
 from govern.people.members.queries.membership import get_by_laws
 from govern.people.members.queries.register import next_code
 from govern.people.members.rules.admission import (
@@ -43,6 +49,7 @@ from govern.services.audit.actions import record
 from govern.services.cluster.actions import draw_number
 from govern.services.cluster.queries import in_cluster_language, today_here, translated_for
 from govern.services.jobs.actions.submissions import find_made, note_made
+from govern.services.notifications.actions.notices import begin_notice
 from govern.tariffs.years import add_months
 
 SERIES = "application"
@@ -268,11 +275,11 @@ def change_applicant(actor: Actor, application: Application, *, name: str, conta
 
 
 def tell_applicant(actor: Actor, application: Application, *, reasons: str, link: str) -> None:
-    """Send the answer in writing, with reasons when it is a refusal. The time to appeal runs from today."""
+    """Send the answer in writing, with reasons when it is a refusal. The time to appeal runs once it has left."""
     check_state(state_of(application), ApplicationState.ADMITTED, ApplicationState.REFUSED)
     check_reasons(application.outcome, reasons)
     if application.told_on is not None:
-        raise RuleBrokenError(_("The applicant was told on %(day)s.", day=application.told_on))
+        raise RuleBrokenError(_("The answer was already written on %(day)s.", day=application.told_on))
     application.reasons = reasons.strip()
     application.told_on = today_here()
     # The deadline is stored, so that a later change of the by-laws does not move what the applicant was told.
@@ -282,11 +289,26 @@ def tell_applicant(actor: Actor, application: Application, *, reasons: str, link
     record(actor, "application.answered", "application", application.id, after={"reasons": application.reasons})
 
 
+def note_refusal_posted(actor: Actor, application: Application) -> None:
+    """Start the days to appeal today, on the secretariat's word that it has sent the refusal by letter."""
+    check_state(state_of(application), ApplicationState.REFUSED)
+    if application.told_on is None or application.appeal_on is None or find_appeal_period(application):
+        raise RuleBrokenError(_("This step is not possible in the current state of the application."))
+    today = today_here()
+    application.appeal_on += today - application.told_on
+    application.told_on = today
+    # What becomes of the email no longer matters.
+    begin_notice(f"{REFUSAL_TOPIC}{application.id}", {})
+    db.session.flush()
+    record(actor, "application.answer_posted", "application", application.id, after={"on": today})
+
+
 def appeal(actor: Actor, application: Application, *, grounds: str) -> None:
     """Record the applicant's appeal to the assembly against a refusal; RuleBrokenError when it comes too late."""
     check_state(state_of(application), ApplicationState.REFUSED)
     today = today_here()
-    check_appeal(application.appeal_on, today)
+    period = find_appeal_period(application)
+    check_appeal(period.last_day if period else None, today)
     if not grounds.strip():
         raise RuleBrokenError(_("Say what the assembly should reconsider."))
     application.appealed_on = today

@@ -5,6 +5,8 @@ from flask_babel import gettext as _
 from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.kernel.messages import shown
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.invited import list_invited_to_act
 from govern.people.accounts.queries.people import list_representatives
 from govern.people.members.queries.licences import list_expiring
 from govern.people.members.rules.licences import warning_due
@@ -15,7 +17,7 @@ WARNED_ROLES = frozenset({Role.DELEGATE, Role.MEMBER_ADMIN})
 
 
 def warn_of_licences(_arguments: object = None) -> None:
-    """Daily job: warn a member's delegate and administrators 90 and 30 days before one of its licences ends."""
+    """Daily job: warn a member's delegate and administrators, invited ones too, before a licence ends."""
     cluster = find_cluster()
     if cluster is None:  # the worker also runs before the cluster is founded
         return
@@ -24,7 +26,8 @@ def warn_of_licences(_arguments: object = None) -> None:
         warning = warning_due(licence.valid_to, today)
         if licence.valid_to is None or not warning:  # 0: it has expired, and it is too late for a warning
             continue
-        for appointment, person in list_representatives(member.id, today):
+        invited = list_invited_to_act(Appointment.member_id == member.id, today)
+        for appointment, person in [*list_representatives(member.id, today), *invited]:
             if appointment.role not in WARNED_ROLES:
                 continue
             with translated_for(person):

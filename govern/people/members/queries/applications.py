@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import date
+from typing import NamedTuple
 
 from sqlalchemy import ColumnElement, Row, Select, and_, func, or_, select
 from sqlalchemy.orm import contains_eager, joinedload
@@ -10,6 +11,34 @@ from govern.database import fetch
 from govern.extensions import db
 from govern.people.members.models import Application, ApplicationAnswer, Criterion, Member
 from govern.people.members.queries.register import on_the_roll
+from govern.services.cluster.queries import day_here
+from govern.services.notifications.queries import list_tellings, reached_nobody
+
+REFUSAL_TOPIC = "refusal:"
+_refusal_failed = and_(Application.appealed_on.is_(None), reached_nobody(REFUSAL_TOPIC, Application.id))
+NEEDS_ANSWER = and_(Application.outcome != "", or_(Application.told_on.is_(None), _refusal_failed))
+"""Condition: the board has decided, and the secretariat has yet to tell the applicant."""
+
+
+class AppealPeriod(NamedTuple):
+    told_on: date
+    last_day: date
+
+
+def find_appeal_period(application: Application) -> AppealPeriod | None:
+    """Return when a refused applicant was told and until when it can appeal, or None while it has not been told."""
+    if application.told_on is None or application.appeal_on is None:
+        return None
+    topic = f"{REFUSAL_TOPIC}{application.id}"
+    tellings = list_tellings([topic])[topic]
+    if not tellings:
+        # It went by post, or before emails were followed up.
+        return AppealPeriod(application.told_on, application.appeal_on)
+    if tellings[0].told_at is None:
+        return None
+    told_on = day_here(tellings[0].told_at)
+    days_lost = told_on - application.told_on
+    return AppealPeriod(told_on, application.appeal_on + days_lost)
 
 
 def find_application(number: str) -> Application | None:
@@ -27,8 +56,7 @@ def list_applications(*, open_only: bool) -> Sequence[Application]:
         return db.session.scalars(statement.order_by(Application.id.desc()).limit(200)).all()
     undecided = Application.outcome == ""
     appeal_undecided = and_(Application.appealed_on.is_not(None), Application.appeal_outcome == "")
-    not_yet_answered = and_(Application.told_on.is_(None), Application.outcome != "")
-    waiting = statement.where(Application.withdrawn_on.is_(None), or_(undecided, appeal_undecided, not_yet_answered))
+    waiting = statement.where(Application.withdrawn_on.is_(None), or_(undecided, appeal_undecided, NEEDS_ANSWER))
     return db.session.scalars(waiting.order_by(Application.received_on, Application.id)).all()
 
 

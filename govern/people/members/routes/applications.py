@@ -21,8 +21,14 @@ from govern.people.members.forms.applications import (
 )
 from govern.people.members.forms.fields import texts_of
 from govern.people.members.models import Application
+from govern.people.members.queries.applications import (
+    find_appeal_period,
+    list_answers,
+    list_applications,
+    list_criteria,
+    list_rivals,
+)
 from govern.people.members.queries.applications import get_application as load
-from govern.people.members.queries.applications import list_answers, list_applications, list_criteria, list_rivals
 from govern.people.members.queries.categories import get_category, list_categories
 from govern.people.members.queries.composition import share_inside
 from govern.people.members.queries.membership import get_by_laws
@@ -82,6 +88,7 @@ def _page(application: Application, sent_form: Any = None) -> Response:
         after=share.with_applicant(inside=application.inside_territory),
         laws=get_by_laws(),
         today=today,
+        period=find_appeal_period(application),
         link=status_address(application.number),
     )
 
@@ -171,6 +178,12 @@ def answer_application(application: Application) -> Response:
     if submitted(form, act, _("The response has been sent.")):
         return _at(application.id)
     return page("members/answer_application.html", form=form, application=application)
+
+
+@bp.post("/applications/<int:application_id>/posted")
+@allow(may_manage_members, application=load)
+def refusal_posted(application: Application) -> Response:
+    return _step(application, actions.note_refusal_posted, _("Saved."))
 
 
 @bp.route("/applications/<int:application_id>/appeal", methods=["GET", "POST"])

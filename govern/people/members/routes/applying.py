@@ -16,7 +16,7 @@ from govern.people.accounts.rules.limits import Limit
 from govern.people.members.actions import applications as actions
 from govern.people.members.forms.applications import AppealForm, ApplicationForm, application_form_for
 from govern.people.members.models import Application, Category, Criterion
-from govern.people.members.queries.applications import find_application, list_criteria
+from govern.people.members.queries.applications import find_appeal_period, find_application, list_criteria
 from govern.people.members.queries.categories import get_category, list_categories
 from govern.people.members.queries.membership import get_by_laws
 from govern.people.members.routes.blueprint import bp
@@ -108,7 +108,8 @@ def _status(token: str, form: AppealForm) -> Response:
     state = state_of(application)
     # The page shows the board's decision only once the secretariat has sent it with its reasons.
     knows_decision = application.told_on is not None or state in {ApplicationState.APPEALED, ApplicationState.DECIDED}
-    in_time = application.appeal_on is not None and today_here() <= application.appeal_on
+    period = find_appeal_period(application)
+    in_time = period is None or today_here() <= period.last_day
     return page(
         "members/application_status.html",
         form=form,
@@ -116,7 +117,8 @@ def _status(token: str, form: AppealForm) -> Response:
         application=application,
         state=state,
         told=knows_decision,
-        may_appeal=state is ApplicationState.REFUSED and in_time,
+        period=period,
+        may_appeal=state is ApplicationState.REFUSED and knows_decision and in_time,
     )
 
 

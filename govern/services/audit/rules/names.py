@@ -30,6 +30,7 @@ ACTIONS = {
     "amendment.reopened": _("Amendment undecided again"),
     "amendment.voting": _("Amendment put to the vote"),
     "amendment.withdrawn": _("Amendment withdrawn"),
+    "application.answer_posted": _("Answer to an application sent by post"),
     "application.answered": _("Application answered"),
     "application.appeal_proposed": _("Appeal put on the agenda"),
     "application.appealed": _("Appeal against a refusal received"),

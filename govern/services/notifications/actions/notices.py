@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 
-from sqlalchemy import and_, delete, exists, insert, select
+from sqlalchemy import and_, delete, exists, select
 
 from govern import database
 from govern.extensions import db
@@ -15,10 +15,15 @@ def begin_notice(topic: str, names: Mapping[str, str]) -> None:
     """Note whom to tell from now on, with each party's name. This replaces an earlier notice of the topic."""
     db.session.execute(delete(NoticeMail).where(NoticeMail.topic == topic))
     db.session.execute(delete(NoticeParty).where(NoticeParty.topic == topic))
+    add_parties(topic, names)
+
+
+def add_parties(topic: str, names: Mapping[str, str]) -> None:
+    """Note further parties to tell, each with its name. What is known of the others stays."""
     now = clock.now()
     rows = [{"topic": topic, "party": party, "name": name, "owed_since": now} for party, name in names.items()]
     if rows:
-        db.session.execute(insert(NoticeParty), rows)
+        db.session.execute(database.upsert_into(NoticeParty).on_conflict_do_nothing(), rows)
 
 
 def note_mails(topic: str, mails: Iterable[tuple[str, str]]) -> None:
@@ -26,6 +31,12 @@ def note_mails(topic: str, mails: Iterable[tuple[str, str]]) -> None:
     rows = [{"topic": topic, "party": party, "mail_key": key} for party, key in set(mails)]
     if rows:
         db.session.execute(database.upsert_into(NoticeMail).on_conflict_do_nothing(), rows)
+
+
+def note_told_by(topic: str, party: str, name: str, mail_keys: Iterable[str]) -> None:
+    """Note that one party has to be told, and which queued mails do that."""
+    add_parties(topic, {party: name})
+    note_mails(topic, [(party, key) for key in mail_keys])
 
 
 def note_mail_with_link(topic: str, party: str, link: str) -> None:

@@ -114,7 +114,7 @@ def tell_departments_of_withdrawal(vote: Vote, reason: str) -> None:
         return
 
     def write() -> mails.Letter:
-        message = _("Your department was asked to comment on this text. The vote on it has been withdrawn.")
+        message = _("The vote on this text has been withdrawn. It needs no more comments from your department.")
         reason_line = _("Reason: %(reason)s", reason=reason)
         return mails.Letter(_("Vote withdrawn"), message, inside=reason_line if reason else "")
 

@@ -181,10 +181,14 @@ def _list_expected(vote: Vote) -> list[RollLine]:
     return [line for line in roll if line.entitled]
 
 
-def tell_elector(vote: Vote, member_id: int | None, seat_id: int | None, key: str, write: Writer) -> None:
-    """Write to those who vote for one member or one seat, or are invited to."""
+def tell_elector(vote: Vote, member_id: int | None, seat_id: int | None, key: str, write: Writer) -> list[str]:
+    """Write to those who vote for one member or one seat, or are invited to. Return the keys of the mails."""
     electors = [(member_id, seat_id)]
-    tell(vote, list_readers(electors), key, write, list_invited_for(electors))
+    readers = list_readers(electors)
+    invited = list_invited_for(electors)
+    tell(vote, readers, key, write, invited)
+    users = [user for user, _role in readers] + [user for _post, user in invited]
+    return [f"{key}-{user.id}" for user in users]
 
 
 def tell_delegate(arguments: Mapping[str, Any]) -> None:

@@ -11,11 +11,14 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster
+from govern.services.notifications.actions.notices import note_told_by
 from govern.services.notifications.actions.queue import drop_waiting
+from govern.services.notifications.rules.notices import party_of
 from govern.voting.bylaws.rules.roll import RollLine
 from govern.voting.votes import signals
 from govern.voting.votes.actions import mails
 from govern.voting.votes.models import RecusalContest, ToldRecusal, Vote
+from govern.voting.votes.queries.reach import recusal_topic
 from govern.voting.votes.queries.recusals import get_recusals, list_holders_behind
 from govern.voting.votes.queries.votes import lock_vote
 from govern.voting.votes.rules import recusals
@@ -99,8 +102,14 @@ def mail_proposed_recusals(vote: Vote) -> None:
     if found.detail.state is not VoteState.PREPARED:
         return
     for proposal in found.proposals:
-        key = f"recusal-{vote.id}-{proposal.code}"
-        mails.tell_elector(vote, proposal.member_id, proposal.seat_id, key, partial(_write_proposal, vote, proposal))
+        _tell_once(vote, proposal, partial(_write_proposal, vote, proposal))
+
+
+def _tell_once(vote: Vote, recused: recusals.ProposedRecusal | RollLine, write: mails.Writer) -> None:
+    """Tell an elector of its recusal. The key is the same however it came about, so nobody is told twice."""
+    keys = mails.tell_elector(vote, recused.member_id, recused.seat_id, f"recusal-{vote.id}-{recused.code}", write)
+    if vote.opens_at is None:
+        note_told_by(recusal_topic(vote.id), party_of(recused.member_id, recused.seat_id), recused.label, keys)
 
 
 def _write_proposal(vote: Vote, proposal: recusals.ProposedRecusal) -> mails.Letter:
@@ -143,9 +152,7 @@ def tell_recused(vote: Vote, roll: Iterable[RollLine]) -> None:
         for line in recused:
             drop_waiting(f"recusal-{vote.id}-{line.code}-")
     for line in recused:
-        # This is also the key of the mail about a proposed recusal, so nobody is told twice.
-        key = f"recusal-{vote.id}-{line.code}"
-        mails.tell_elector(vote, line.member_id, line.seat_id, key, partial(_write_recusal, vote, line))
+        _tell_once(vote, line, partial(_write_recusal, vote, line))
 
 
 def _write_recusal(vote: Vote, line: RollLine) -> mails.Letter:

@@ -47,6 +47,10 @@ def call_topic(vote_id: int) -> str:
     return f"{CALL_TOPIC}{vote_id}"
 
 
+def recusal_topic(vote_id: int) -> str:
+    return f"vote-recusal:{vote_id}"
+
+
 def reach_of_vote(vote: Vote) -> VoteReach:
     """Return who was told in time, late or not at all. A vote in a meeting relies on the meeting's notice."""
     if vote.room is not None or vote.recorded or not (vote.announced_at or vote.opens_at):

@@ -15,11 +15,13 @@ from werkzeug.wrappers import Response
 from govern.counting.electors import Elector
 from govern.counting.motion import count_motion
 from govern.finance.dues.queries.reductions import sum_waiting
-from govern.finance.dunning.queries import bank_known_until
+from govern.finance.dunning.queries import bank_known_until, list_untold_debtors
 from govern.people.accounts.queries.people import list_invited, list_seat_holders
 from govern.people.members.rules.admission import SUBJECT as ADMISSION
 from govern.services.cluster.queries import today_here, translated_for, uses
 from govern.services.cluster.rules.settings import Extra
+from govern.services.notifications.queries import list_untold
+from govern.services.notifications.rules.notices import party_of
 from govern.voting.bylaws.queries.profiles import as_shown, bylaw_of
 from govern.voting.bylaws.rules.choices import METHOD_EXPLANATIONS, WITH_MAJORITY
 from govern.voting.bylaws.rules.roll import RollLine, explain_before_opening, is_for_late_dues
@@ -31,6 +33,7 @@ from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.forms.lifecycle import ConfirmedOpeningForm, OpeningForm
 from govern.voting.votes.queries.confirmed_words import list_confirmed_words
 from govern.voting.votes.queries.proposals import find_proposed, has_brought_into_force
+from govern.voting.votes.queries.reach import recusal_topic
 from govern.voting.votes.queries.recusals import get_recusals, list_entered_recusals, list_voting_sisters
 from govern.voting.votes.queries.roll import Opening, days_proposed, list_without_voter, plan_opening
 from govern.voting.votes.queries.subjects import list_reviewing_departments
@@ -251,6 +254,8 @@ def _check_page_values(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
         "has_budget_lines": any(subject.kind == BUDGET_LINE for subject in planned.subjects),
         "vote_labels": labels,
         "unreached": list_unreached(vote.vote.body_id),
+        "untold_debtors": _name_untold_debtors(planned),
+        "untold_recused": _name_untold_recused(planned, vote),
         "remarks": [
             *remark_on_footing(planned, vote),
             *unreviewed,
@@ -309,6 +314,19 @@ def _remark_on_arrears(planned: Opening) -> list[Remark]:
         read = _("You have bank statements up to %(day)s.", day=formats.current().day(known))
     since = _("First book any recent payments, so that these members can vote.")
     return [Remark(title, f"{read} {since}")]
+
+
+def _name_untold_debtors(planned: Opening) -> list[str]:
+    suspended = [line for line in planned.roll if is_for_late_dues(line.reason)]
+    untold = list_untold_debtors(planned.day) if suspended else {}
+    return [line.label for line in suspended if line.member_id in untold]
+
+
+def _name_untold_recused(planned: Opening, vote: VoteDetail) -> list[str]:
+    """Name those who are about to lose their chance to object to a recusal, because its email has not reached them."""
+    recused = {party_of(line.member_id, line.seat_id) for line in planned.roll if line.recused}
+    untold = list_untold(recusal_topic(vote.vote.id)) if recused else []
+    return [telling.name for telling in untold if telling.party in recused]
 
 
 def _remark_on_waiting_reductions(planned: Opening) -> list[Remark]:
