@@ -9,6 +9,7 @@ A member *commits* itself to a *question*, which is what a clause asks, whatever
 An edition can be its author's *document*, which members answer as a *whole* or through a *checklist* of clauses.
 A *correction* puts right how a line of a file was read; a draft keeps its corrections beside its text.
 *Evidence* covers a period. A *checker* who is no competitor accepts evidence and grants requests.
+The secretariat *enters* answers, evidence and confirmations from a member's *letter*, where it may check that member.
 
 The state of an edition follows from the vote on it, the reviews and the clock: it is a draft, at the vote, adopted, in
 force, and at last superseded. Its *course* is the edition together with all of that.

@@ -22,8 +22,26 @@ class Checked:
 
 
 @certified()
+class MemberLetter(Model):
+    """A member's letter from which the secretariat entered answers, evidence or a confirmation. Its scan is a paper."""
+
+    __tablename__ = "standard_letter"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"), index=True)
+    dated_on: Mapped[date]
+    entered_at: Mapped[datetime] = mapped_column(Instant)
+    entered_by: Mapped[str]
+
+    member: Mapped[Member] = relationship(viewonly=True)
+
+
+@certified()
 class Answer(Checked, Model):
-    """A member's word on a clause, only added to. ``words_hash`` names the question; the newest to it counts."""
+    """A member's word on a clause. ``words_hash`` names the question; the newest to it counts.
+
+    With ``letter_id``, ``given_by`` is who entered it. Only such an answer is ever deleted, when its entry is undone.
+    """
 
     __tablename__ = "standard_answer"
     __table_args__ = (
@@ -41,7 +59,9 @@ class Answer(Checked, Model):
     reason: Mapped[str] = mapped_column(default="")
     given_at: Mapped[datetime] = mapped_column(Instant)
     given_by: Mapped[str]
+    letter_id: Mapped[int | None] = mapped_column(ForeignKey("standard_letter.id"))
 
+    letter: Mapped[MemberLetter | None] = relationship(viewonly=True)
     member: Mapped[Member] = relationship(viewonly=True)
     standard: Mapped["Standard"] = relationship(viewonly=True)
 
@@ -56,6 +76,7 @@ class Evidence(Checked, Model):
 
     Evidence that is offered again gets a row, and so a verdict, of its own; ``original_id`` names its first row.
     ``member_ends_on`` and ``partner_ends_on``: the last day that each side has set by ending it, and can take back.
+    ``letter_id`` and ``confirmation_letter_id``: the letters from which it, and its confirmation, were entered.
     """
 
     __tablename__ = "evidence"
@@ -76,7 +97,11 @@ class Evidence(Checked, Model):
     original_id: Mapped[int | None] = mapped_column(ForeignKey("evidence.id"))
     member_ends_on: Mapped[date | None]
     partner_ends_on: Mapped[date | None]
+    letter_id: Mapped[int | None] = mapped_column(ForeignKey("standard_letter.id"))
+    confirmation_letter_id: Mapped[int | None] = mapped_column(ForeignKey("standard_letter.id"))
 
+    letter: Mapped[MemberLetter | None] = relationship(foreign_keys=letter_id, viewonly=True)
+    confirmation_letter: Mapped[MemberLetter | None] = relationship(foreign_keys=confirmation_letter_id, viewonly=True)
     member: Mapped[Member] = relationship(foreign_keys=member_id, viewonly=True)
     licence: Mapped[Licence | None] = relationship(viewonly=True)
     partner: Mapped[Member | None] = relationship(foreign_keys=partner_id, viewonly=True)
@@ -118,6 +143,7 @@ class Gap(Model):
     """The member has lacked the agreement that a clause needs ``since`` a day, or will lack it from that day on.
 
     Like ``Waiting``, this is worked out after each change and every day, for Home and the reminders to read.
+    ``awaits_confirmation``: it has handed one in, which the other side has not confirmed.
     """
 
     __tablename__ = "standard_gap"
@@ -126,6 +152,7 @@ class Gap(Model):
     standard_id: Mapped[int] = mapped_column(ForeignKey("standard.id"), primary_key=True)
     code: Mapped[str] = mapped_column(primary_key=True)
     since: Mapped[date]
+    awaits_confirmation: Mapped[bool] = mapped_column(default=False, server_default=false())
 
 
 class Announcement(Model):

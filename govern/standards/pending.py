@@ -139,10 +139,14 @@ def _list_gaps(actor: Actor, today: date) -> Iterator[PendingItem]:
         last_day = gap.since - timedelta(days=1) if gap.since > today else None
         if actor.is_staff and last_day:
             headline = _("%(name)s: the agreement for %(code)s is about to end", name=gap.name, code=gap.code)
+        elif actor.is_staff and gap.awaits_confirmation:
+            headline = _("%(name)s: the agreement for %(code)s has not been confirmed", name=gap.name, code=gap.code)
         elif actor.is_staff:
             headline = _("%(name)s needs an agreement for %(code)s", name=gap.name, code=gap.code)
         elif last_day:
             headline = _("Your agreement for %(code)s is about to end", code=gap.code)
+        elif gap.awaits_confirmation:
+            headline = _("Your agreement for %(code)s has not been confirmed", code=gap.code)
         else:
             headline = _("You need an agreement for %(code)s", code=gap.code)
         link = link_to("standards.commitment", member_id=gap.member_id, standard_id=gap.standard_id, code=gap.code)
@@ -152,7 +156,9 @@ def _list_gaps(actor: Actor, today: date) -> Iterator[PendingItem]:
 @build_once
 def _select_gaps(*, of_all: bool) -> Select[*tuple[Any, ...]]:
     statement = (
-        select(Gap.member_id, Gap.standard_id, Gap.code, Gap.since, Member.name, Standard.title)
+        select(
+            Gap.member_id, Gap.standard_id, Gap.code, Gap.since, Gap.awaits_confirmation, Member.name, Standard.title
+        )
         .join_from(Gap, Member)
         .join_from(Gap, Standard)
         .order_by(Member.code, Gap.standard_id, Gap.code)

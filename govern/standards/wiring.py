@@ -42,9 +42,11 @@ from govern.standards.queries.documents import EDITION_PLACE, find_edition_paper
 from govern.standards.queries.editions import list_courses, list_replaced, list_replacements
 from govern.standards.queries.faults import check_editions, find_faults_of_motion
 from govern.standards.queries.laws import CHANGED
+from govern.standards.queries.letters import LETTER_PLACE
 from govern.standards.routes.blueprint import bp
 from govern.standards.routes.documents import EDITION_FILES
 from govern.standards.routes.evidence import PAPERS
+from govern.standards.routes.letters import SCANS
 from govern.standards.routes.notation import NOTATION
 from govern.standards.routes.revision import describe_before_opening
 from govern.standards.routes.search import find_clauses
@@ -138,7 +140,7 @@ def register(app: Flask) -> None:
     replaced_editions.fill(app, list_replaced)
     settled.connect(app, enter_adopted)
     consequences.connect(app, say_in_force)
-    holders.fill(app, {"evidence": PAPERS, EDITION_PLACE: EDITION_FILES})
+    holders.fill(app, {"evidence": PAPERS, LETTER_PLACE: SCANS, EDITION_PLACE: EDITION_FILES})
     source_links.fill(app, {CHANGED: lambda _key: url_for("standards.laws"), SOURCE: _link_to_standard})
     checks.connect(app, check_editions)
     extra_data.fill(app, {Extra.STANDARDS: exists(Standard.id)})

@@ -64,7 +64,8 @@ STEPS = {
     "reviews": "confirm confirm_undo extend letter_sent new_letter refuse refuse_undo reply undo",
     "secret_ballots": "key_holders open_ballots passphrase",
     "standards": """add_source change checker delete_draft delete_law edit_law judge_evidence judge_request move
-        correct_lines discard remove revise set_answering set_kind""",
+        correct_lines discard remove revise set_answering set_kind answer confirm_evidence keep_all new_evidence
+        undo_letter""",
     "system": "ask_for_key back_up check download prepare_download",
     "tasks": "add_parts answer_longer cancel close_goal complete edit judge reassign remind reopen stop",
     "votes": """annul check check_extension confirm_address contest_recusal delete edit extension notice

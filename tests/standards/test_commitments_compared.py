@@ -16,6 +16,7 @@ from govern.standards.queries.editions import list_courses
 from govern.standards.queries.history import history_of
 from tests.support import factories as make
 from tests.support.commitments import CARE, TODAY, add, adopt, client_of, file, mails, say, staff_of, state
+from tests.support.mailbox import Mailbox
 from tests.support.pages import figures, to_do
 
 
@@ -104,6 +105,8 @@ def test_after_ninety_days_a_member_is_reminded_and_two_weeks_later_the_board_he
     follow(79)  # the standard has been in force for ten days already
     assert mails(general) == []
     follow(80)
+    with clock.frozen_at(clock.now() + timedelta(days=80)):
+        Mailbox().take()
     follow(93)
     assert mails(general) == ["2 clauses are waiting for your answer"]
     assert mails(chair) == []

@@ -63,7 +63,7 @@ AREAS = (
         "standards",
         is_record_keeper,
         """standard standard_edition standard_reviewer standard_answer evidence evidence_clause instrument
-        source_change""",
+        source_change standard_letter""",
     ),
     Area(
         "books",

@@ -10,4 +10,5 @@ motion, task, review: overview (attachments.py). body: overview (shelf.py). agen
 comment: discussion (papers.py). paper_vote: paper_decisions (confirming.py). evidence: standards (evidence.py).
 proof: budgets (spending.py). indicator: insights (proofs.py). old_minutes: meetings (old_minutes.py).
 minutes_file: meetings (document.py). message: circulars (routes.py). edition: standards (documents.py).
+standard_letter: standards (letters.py).
 """

@@ -18,13 +18,13 @@ from govern.services.cluster.queries import get_set_up_day, today_here
 from govern.services.jobs.actions.queue import enqueue
 from govern.services.jobs.rules import Finish
 from govern.services.notifications.rules.shape import Item, Listing, Part
-from govern.standards.mails import MailText, mail_member
+from govern.standards.mails import MailText, mail_member, note_asked
 from govern.standards.models import Announcement
 from govern.standards.queries.commitments import CommitmentLine, Party, list_parties, open_book
 from govern.standards.queries.editions import AdoptedEdition, in_force
+from govern.standards.queries.reach import answers_topic
 from govern.standards.rules.commitments import Proof
 from govern.standards.rules.document import is_whole
-from govern.tasks.mails.readers import Reader
 
 FIRST_RUN = "first run"
 
@@ -66,11 +66,7 @@ def announce(arguments: Mapping[str, Any]) -> Finish:
             continue
         for member in list_parties(today, Member.id.in_(arguments["members"])):
             lines = book.lines_of_standard(member, questionnaire)
-            words = partial(_write, adopted, member, lines, book.list_lost_evidence(member, questionnaire))
-            key = f"standard-in-force:{_key_of(adopted)}:{member.id}"
-            path = f"/standards/commitments/{member.id}" if lines else f"/standards/{adopted.standard.code}"
-            # The secretariat knows, and would get an email for each member that has nobody in Govern yet.
-            mails.append(partial(mail_member, member.id, key, path, words))
+            mails.append(partial(_send, adopted, member, lines, book.list_lost_evidence(member, questionnaire)))
 
     def write() -> None:
         for send in mails:
@@ -79,9 +75,21 @@ def announce(arguments: Mapping[str, Any]) -> Finish:
     return write
 
 
-def _write(
-    adopted: AdoptedEdition, member: Party, lines: Sequence[CommitmentLine], lost: Sequence[Proof], reader: Reader
-) -> MailText:
+def announcement_key(adopted: AdoptedEdition, member_id: int) -> str:
+    return f"standard-in-force:{_key_of(adopted)}:{member_id}"
+
+
+def _send(adopted: AdoptedEdition, member: Party, lines: Sequence[CommitmentLine], lost: Sequence[Proof]) -> None:
+    key = announcement_key(adopted, member.id)
+    path = f"/standards/commitments/{member.id}" if lines else f"/standards/{adopted.standard.code}"
+    write = partial(_write, adopted, member, lines)
+    # The secretariat knows, and would get an email for each member that has nobody in Govern yet.
+    mail_member(member.id, key, path, partial(write, lost), for_invited=partial(write, ()), passed_on=False)
+    for due_on in {line.due_on(member.joined_on) for line in lines if line.waits}:
+        note_asked(member.id, answers_topic(member.id, due_on), key)
+
+
+def _write(adopted: AdoptedEdition, member: Party, lines: Sequence[CommitmentLine], lost: Sequence[Proof]) -> MailText:
     subject = _("%(title)s is in force", title=f"{adopted.standard.title} {adopted.edition.label}")
     parts: list[Part] = [_("It applies from %(day)s.", day=shown(adopted.since))]
     # A clause that was left unanswered in the edition before keeps its earlier date.
@@ -93,10 +101,8 @@ def _write(
             parts.append(_ask_for_clauses(member, count, due_on))
     if not due:
         parts.append(_("%(name)s has no clauses to answer.", name=member.name))
-    # The address of somebody who has not accepted may be wrong, so it gets no names of evidence or partners.
-    if reader.invitation is None:
-        items = [Item(proof.title, note=proof.name_of_other_side(member.id)) for proof in lost]
-        parts.append(Listing(items, _("Evidence and agreements that no longer count for changed or deleted clauses")))
+    items = [Item(proof.title, note=proof.name_of_other_side(member.id)) for proof in lost]
+    parts.append(Listing(items, _("Evidence and agreements that no longer count for changed or deleted clauses")))
     if any(line.offers for line in lines):
         parts.append(_("You can offer your earlier evidence again."))
     return subject, parts, _("Answer") if due else _("View")

@@ -5,6 +5,7 @@ from datetime import date
 from functools import partial
 from uuid import uuid4
 
+from flask_babel import gettext as _
 from sqlalchemy import delete, select
 
 from govern.database import upsert_into
@@ -12,12 +13,15 @@ from govern.database.statements import has_rows
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.kernel.errors import RuleBrokenError
+from govern.people.members.models import Member
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 from govern.services.jobs.actions.queue import enqueue
 from govern.services.jobs.rules import Finish
-from govern.standards.models import Answer, Standard, Waiting
+from govern.standards.models import Answer, MemberLetter, Standard, Waiting
 from govern.standards.queries.commitments import count_waiting, find_party, list_parties, list_waiting, open_book
+from govern.standards.queries.letters import list_answered_in_govern
 from govern.standards.queries.questions import Question
 from govern.standards.rules.commitments import Choice, check_answer
 
@@ -30,15 +34,22 @@ def answer_clauses(  # noqa: PLR0913 - the parts of an answer
     *,
     until: date | None = None,
     reason: str = "",
+    letter: MemberLetter | None = None,
 ) -> list[Answer]:
     """Store the same answer of a member to each of these questions. Its earlier answers stay on record."""
     check_answer(choice, until, reason, today_here())
+    # The member may be answering while its letter is entered.
+    db.session.execute(select(Member.id).where(Member.id == member_id).with_for_update(key_share=True))
+    if letter is not None:
+        _check_not_answered(member_id, questions)
     # Only an exception has a last day, and "we comply" needs no reason.
     if choice is not Choice.EXCEPTION:
         until = None
     if choice is Choice.KEPT:
         reason = ""
-    content = {"choice": choice, "until": until, "reason": reason.strip()}
+    content: dict[str, object] = {"choice": choice, "until": until, "reason": reason.strip()}
+    if letter is not None:
+        content["letter_id"] = letter.id
     now = clock.now()
     answers = [
         Answer(
@@ -59,6 +70,14 @@ def answer_clauses(  # noqa: PLR0913 - the parts of an answer
         about = {"member": member_id, "standard": standard.code, "clause": answer.code, "words": question.key}
         record(actor, "commitment.given", "commitment", answer.id, after=about | content)
     return answers
+
+
+def _check_not_answered(member_id: int, questions: Sequence[Question]) -> None:
+    own = list_answered_in_govern(member_id)
+    for question in questions:
+        if question.address in own:
+            code = question.clause.code
+            raise RuleBrokenError(_("The member has answered %(code)s in Govern. Only it can change that.", code=code))
 
 
 def recount(*member_ids: int) -> None:

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Collection, Sequence
 from datetime import date
 from functools import partial
+from uuid import uuid4
 
 from flask_babel import gettext as _
 from sqlalchemy import select
@@ -16,11 +17,12 @@ from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
-from govern.standards.mails import MailText, mail_owner
-from govern.standards.models import Evidence, EvidenceClause
+from govern.standards.actions.gaps import store_gaps
+from govern.standards.mails import MailText, mail_member, note_asked, write_agreement_news
+from govern.standards.models import Evidence, EvidenceClause, MemberLetter
 from govern.standards.queries.evidence import concerns, in_effect, lock_evidence, out_of_network
 from govern.standards.queries.questions import Question
-from govern.tasks.rules import Owner
+from govern.standards.queries.reach import agreement_topic
 
 
 def add_evidence(  # noqa: PLR0913 - the fields of a piece of evidence
@@ -34,6 +36,7 @@ def add_evidence(  # noqa: PLR0913 - the fields of a piece of evidence
     partner_id: int | None = None,
     questions: Collection[Question],
     files: Sequence[Upload] = (),
+    letter: MemberLetter | None = None,
 ) -> Evidence:
     """Hand in evidence for some questions: files, a licence of the member, or an agreement with a partner.
 
@@ -52,6 +55,8 @@ def add_evidence(  # noqa: PLR0913 - the fields of a piece of evidence
         "covers_from": covers_from,
         "covers_to": covers_to,
     }
+    if letter is not None:
+        values["letter_id"] = letter.id
     piece = Evidence(member_id=member_id, added_at=clock.now(), added_by=actor.signature, **values)
     db.session.add(piece)
     db.session.flush()
@@ -64,9 +69,16 @@ def add_evidence(  # noqa: PLR0913 - the fields of a piece of evidence
         if refused:
             raise InputError(refused)
     if partner_id is not None:
-        name = get_member(member_id).name
-        mail_about_agreement(piece, partner_id, "asked", lambda: _write_request(name, piece.title))
+        _ask_partner(piece, partner_id)
+        store_gaps(member_id)
     return piece
+
+
+def _ask_partner(piece: Evidence, partner_id: int) -> None:
+    key = f"agreement-asked:{piece.id}"
+    words = partial(_write_request, piece.member.name, piece.title)
+    mail_member(partner_id, key, f"/standards/evidence/{piece.id}", words, for_invited=_write_request_to_invited)
+    note_asked(partner_id, agreement_topic(piece.id), key)
 
 
 def link_questions(piece: Evidence, questions: Collection[Question]) -> None:
@@ -94,22 +106,27 @@ def _check_partner(partner_id: int, questions: Collection[Question]) -> None:
             )
 
 
-def confirm_agreement(actor: Actor, evidence_id: int) -> None:
-    """Confirm, as the partner, that there is such an agreement."""
+def confirm_agreement(actor: Actor, evidence_id: int, letter: MemberLetter | None = None) -> None:
+    """Confirm, as the partner or from its ``letter``, that there is such an agreement."""
     piece = lock_unended(evidence_id)
     if piece.confirmed_at is not None:
         raise RuleBrokenError(_("This agreement has already been confirmed."))
     piece.confirmed_at = clock.now()
-    record(actor, "evidence.confirmed", "evidence", piece.id)
-    mail_about_agreement(piece, piece.member_id, "confirmed", lambda: _write_confirmation(actor, piece.title))
+    after = None
+    if letter is not None:
+        piece.confirmation_letter_id = letter.id
+        after = {"letter_id": letter.id}
+    record(actor, "evidence.confirmed", "evidence", piece.id, after=after)
+    # An entered confirmation can be undone, and the next one is news again.
+    words = partial(_write_confirmation, actor, piece.title, letter)
+    mail_about_agreement(piece, piece.member_id, f"confirmed:{uuid4().hex}", words)
 
 
 def mail_about_agreement(
     piece: Evidence, member_id: int, what: str, words: Callable[[], MailText], *, but: int = 0
 ) -> None:
-    mail_owner(
-        Owner(member_id=member_id), f"agreement-{what}:{piece.id}", f"/standards/evidence/{piece.id}", words, but=but
-    )
+    key = f"agreement-{what}:{piece.id}"
+    mail_member(member_id, key, f"/standards/evidence/{piece.id}", words, for_invited=write_agreement_news, but=but)
 
 
 def _write_request(name: str, title: str) -> MailText:
@@ -117,8 +134,19 @@ def _write_request(name: str, title: str) -> MailText:
     return _("%(name)s has asked you to confirm an agreement", name=name), text, _("Confirm or refuse")
 
 
-def _write_confirmation(actor: Actor, title: str) -> MailText:
+def _write_request_to_invited() -> MailText:
+    text = _("You can confirm it in Govern, or by writing to the secretariat.")
+    return _("Another member has asked you to confirm an agreement"), text, ""
+
+
+def _write_confirmation(actor: Actor, title: str, letter: MemberLetter | None) -> MailText:
     text = _("%(by)s has confirmed it. It will count once it has been checked.", by=actor.signature)
+    if letter is not None:
+        text = _(
+            "%(name)s has confirmed it in a letter, which %(by)s has entered. It will count once it has been checked.",
+            name=letter.member.name,
+            by=actor.signature,
+        )
     return _("Your agreement has been confirmed: %(title)s", title=title), text, _("See the agreement")
 
 

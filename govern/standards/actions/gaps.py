@@ -31,7 +31,8 @@ def store_gaps(*member_ids: int) -> None:
             since = cover.ends_on + timedelta(days=1)
         else:
             since = min(today, first_days.get((member_id, standard_id, code), today))
-        rows.append({"member_id": member_id, "standard_id": standard_id, "code": code, "since": since})
+        values = {"since": since, "awaits_confirmation": cover.awaits_confirmation}
+        rows.append({"member_id": member_id, "standard_id": standard_id, "code": code, **values})
     if rows:
         # The daily job may be storing the same gaps.
         db.session.execute(upsert_into(Gap).on_conflict_do_nothing(), rows)

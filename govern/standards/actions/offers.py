@@ -18,7 +18,7 @@ from govern.services.notifications.rules.shape import Item, Listing
 from govern.standards.actions.answers import answer_clauses, recount
 from govern.standards.actions.evidence import link_questions, mail_about_agreement
 from govern.standards.mails import MailText
-from govern.standards.models import Evidence
+from govern.standards.models import Evidence, MemberLetter
 from govern.standards.queries.commitments import Party, open_book
 from govern.standards.queries.evidence import concerns
 from govern.standards.queries.questions import Question
@@ -30,6 +30,7 @@ _COPIED = (
     "licence_id",
     "partner_id",
     "confirmed_at",
+    "confirmation_letter_id",
     "covers_from",
     "covers_to",
     "member_ends_on",
@@ -37,7 +38,14 @@ _COPIED = (
 )
 
 
-def offer_again(actor: Actor, member: Party, *, evidence_ids: Collection[str], keys: Collection[str]) -> None:
+def offer_again(
+    actor: Actor,
+    member: Party,
+    *,
+    evidence_ids: Collection[str],
+    keys: Collection[str],
+    letter: MemberLetter | None = None,
+) -> None:
     """Have this evidence checked for the questions with these keys, and say "we comply" to those that wait."""
     # The other side may be offering or ending the same agreement.
     db.session.execute(select(Evidence.id).where(concerns(member.id)).order_by(Evidence.id).with_for_update())
@@ -51,15 +59,18 @@ def offer_again(actor: Actor, member: Party, *, evidence_ids: Collection[str], k
     if not lines or set(proofs) != set(evidence_ids) or {line.question.key for line in lines} != set(keys):
         raise RuleBrokenError(_("This evidence has already been offered, or can no longer be used for this clause."))
     for proof in proofs.values():
-        _copy(actor, member, proof, [line.question for line in lines if proof in line.offers])
-    answer_clauses(actor, member.id, [line.question for line in lines if line.waits])
+        _copy(actor, member, proof, [line.question for line in lines if proof in line.offers], letter)
+    answer_clauses(actor, member.id, [line.question for line in lines if line.waits], letter=letter)
     recount(member.id)
 
 
-def _copy(actor: Actor, member: Party, proof: Proof, questions: Sequence[Question]) -> None:
+def _copy(
+    actor: Actor, member: Party, proof: Proof, questions: Sequence[Question], letter: MemberLetter | None
+) -> None:
     """Store evidence once more, unchecked. The earlier row keeps its verdict for the clauses that it still proves."""
     earlier = fetch(Evidence, proof.id)
     values = {name: getattr(earlier, name) for name in _COPIED}
+    values["letter_id"] = letter.id if letter else None
     piece = Evidence(original_id=proof.original_id, added_at=clock.now(), added_by=actor.signature, **values)
     db.session.add(piece)
     db.session.flush()

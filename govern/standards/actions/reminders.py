@@ -9,7 +9,7 @@ from uuid import uuid4
 
 from flask_babel import gettext as _
 from flask_babel import ngettext
-from sqlalchemy import delete, func, select
+from sqlalchemy import delete, select
 
 from govern.database import Folded
 from govern.extensions import db
@@ -22,17 +22,25 @@ from govern.reviews.queries.reviews import Correspondence
 from govern.services.cluster.queries import find_cluster, today_here
 from govern.services.jobs.actions.queue import enqueue
 from govern.services.jobs.rules import Finish
-from govern.services.notifications.rules.shape import Item, Listing
-from govern.standards.actions.announcing import plan_announcements
+from govern.services.notifications.rules.shape import Item, Listing, Part
+from govern.standards.actions.announcing import announcement_key, plan_announcements
 from govern.standards.actions.answers import recount
 from govern.standards.actions.evidence import follow_agreements
 from govern.standards.actions.gaps import store_gaps
-from govern.standards.mails import MailText, mail_owner
-from govern.standards.models import Gap, Standard, Waiting
-from govern.standards.queries.commitments import CommitmentLine, count_waiting, list_parties, list_waiting, open_book
+from govern.standards.mails import MailText, mail_body, mail_member, note_asked
+from govern.standards.models import Answer, Gap, Standard, Waiting
+from govern.standards.queries.commitments import (
+    CommitmentLine,
+    Party,
+    count_waiting,
+    list_parties,
+    list_waiting,
+    open_book,
+)
 from govern.standards.queries.editions import list_courses
-from govern.standards.rules.commitments import BOARD_DELAY, GAP_INTERVAL, WARNING_PERIOD, State
-from govern.tasks.rules import Owner
+from govern.standards.queries.reach import answers_topic, list_due_days, list_unreached
+from govern.standards.rules.commitments import ANSWER_PERIOD, BOARD_DELAY, GAP_INTERVAL, WARNING_PERIOD, State
+from govern.tasks.mails.readers import readers_for_member
 from govern.voting.votes.models import Decision
 
 MEMBERS_PER_JOB = 3
@@ -93,12 +101,9 @@ def remind_members(arguments: Mapping[str, Any]) -> Finish:
         mails += _list_warnings(member.id, lines, today)
         mails += _list_gap_reminders(member.id, lines, today)
         due_on = min((day for day, _number in waiting.values()), default=None)
-        if due_on is not None and due_on <= today:
-            clauses = sum(number for _day, number in waiting.values())
-            key = f"commitments-late:{member.id}:{due_on}"
-            path = f"/standards/commitments/{member.id}"
-            reminder = partial(_write_reminder, clauses, due_on)
-            mails.append(partial(mail_owner, Owner(member_id=member.id), key, path, reminder))
+        # A member that has nobody to write to is known to be unreached before any reminder.
+        if due_on is not None and (due_on <= today or not readers_for_member(member.id)):
+            mails.append(partial(_remind, member, lines, due_on))
 
     def write() -> None:
         follow_agreements(*member_ids)
@@ -110,9 +115,22 @@ def remind_members(arguments: Mapping[str, Any]) -> Finish:
     return write
 
 
+def _remind(member: Party, lines: Sequence[CommitmentLine], due_on: date) -> None:
+    """Remind a member if its answers are due, and record which emails have asked for them."""
+    waiting = [line for line in lines if line.waits]
+    key = f"commitments-late:{member.id}:{due_on}"
+    if due_on <= today_here():
+        path = f"/standards/commitments/{member.id}"
+        mail_member(member.id, key, path, partial(_write_reminder, len(waiting), due_on))
+    # An announcement may have gone out before such records were kept.
+    first_due = [line for line in waiting if line.state is State.OPEN and line.due_on(member.joined_on) == due_on]
+    editions = {line.standard_id: line.question.adopted for line in first_due}
+    announcements = [announcement_key(adopted, member.id) for adopted in editions.values()]
+    note_asked(member.id, answers_topic(member.id, due_on), key, *announcements)
+
+
 def _list_warnings(member_id: int, lines: Sequence[CommitmentLine], today: date) -> list[Callable[[], None]]:
     """Return a function that sends a warning for each exception, or last proof of a clause, that ends soon."""
-    owner = Owner(member_id=member_id)
     mails: list[Callable[[], None]] = []
     for line in lines:
         ends_on = line.ends_on
@@ -122,13 +140,20 @@ def _list_warnings(member_id: int, lines: Sequence[CommitmentLine], today: date)
         proof = line.last_proof
         path = f"/standards/commitments/{member_id}/{line.standard_id}/{code}"
         if line.state is State.EXCEPTION and line.objection is not None:
-            write = partial(_write_exception_ends, code, ends_on)
-            mails.append(partial(mail_owner, owner, f"exception-ends:{line.objection.id}", path, write))
+            mails.append(partial(_warn_of_exception, line.objection, path, code, ends_on))
         # The register of members warns of a licence that ends.
         elif proof is not None and not proof.licensed:
             write = partial(_write_proof_ends, proof.title, code, ends_on)
-            mails.append(partial(mail_owner, owner, f"proof-ends:{proof.original_id}:{ends_on}", path, write))
+            untitled = partial(_write_proof_ends, None, code, ends_on)
+            key = f"proof-ends:{proof.original_id}:{ends_on}"
+            mails.append(partial(mail_member, member_id, key, path, write, for_invited=untitled))
     return mails
+
+
+def _warn_of_exception(request: Answer, path: str, code: str, ends_on: date) -> None:
+    key = f"exception-ends:{request.id}"
+    mail_member(request.member_id, key, path, partial(_write_exception_ends, code, ends_on))
+    note_asked(request.member_id, answers_topic(request.member_id, ends_on + ANSWER_PERIOD), key)
 
 
 def _list_gap_reminders(member_id: int, lines: Sequence[CommitmentLine], today: date) -> list[Callable[[], None]]:
@@ -142,7 +167,8 @@ def _list_gap_reminders(member_id: int, lines: Sequence[CommitmentLine], today: 
             number = (yesterday - gap.since) // GAP_INTERVAL
             key = f"agreement-missing:{member_id}:{gap.standard_id}:{gap.code}:{gap.since}:{number}"
             path = f"/standards/commitments/{member_id}/{gap.standard_id}/{gap.code}"
-            mails.append(partial(mail_owner, Owner(member_id=member_id), key, path, partial(_write_gap, gap.code)))
+            write = partial(_write_unconfirmed if gap.awaits_confirmation else _write_gap, gap.code)
+            mails.append(partial(mail_member, member_id, key, path, write))
     return mails
 
 
@@ -151,14 +177,19 @@ def _write_gap(code: str) -> MailText:
     return _("You need an agreement for %(code)s", code=code), text, _("Add an agreement")
 
 
+def _write_unconfirmed(code: str) -> MailText:
+    text = _("Ask the other member to confirm it in Govern, or by writing to the secretariat.")
+    return _("Your agreement for %(code)s has not been confirmed", code=code), text, _("View")
+
+
 def _write_exception_ends(code: str, day: date) -> MailText:
     text = _("Say whether you now comply with %(code)s or need more time.", code=code)
     return _("Your exception to %(code)s ends on %(day)s", code=code, day=shown(day)), text, _("Answer")
 
 
-def _write_proof_ends(title: str, code: str, day: date) -> MailText:
+def _write_proof_ends(title: str | None, code: str, day: date) -> MailText:
     text = _("After that date you will have no evidence for %(code)s. Add new evidence.", code=code)
-    return _("%(title)s expires on %(day)s", title=title, day=shown(day)), text, _("Add evidence")
+    return _("%(title)s expires on %(day)s", title=title or _("Evidence"), day=shown(day)), text, _("Add evidence")
 
 
 def _write_reminder(clauses: int, due_on: date) -> MailText:
@@ -173,27 +204,44 @@ def _write_reminder(clauses: int, due_on: date) -> MailText:
 
 
 def tell_board(_arguments: object = None) -> None:
-    """Name to the board the members that have not answered two weeks after their reminder. This is a job."""
-    due = func.min(Waiting.due_on)
-    late = select(Member.name, due).join(Waiting).group_by(Member.id).having(due <= today_here() - BOARD_DELAY)
-    named: defaultdict[date, list[str]] = defaultdict(list)
-    for name, due_on in db.session.execute(late.order_by(Folded(Member.name))).all():
-        named[due_on].append(name)
-    boards = [Owner(body_id=body.id) for body in list_bodies() if body.kind is BodyKind.BOARD]
-    for due_on, members in named.items():
+    """Name to the board the members whose answers are two weeks overdue, and those that nothing reached. A job."""
+    due_days = list_due_days(Waiting.due_on <= today_here() - BOARD_DELAY)
+    unreached_ids = list_unreached(due_days, is_final=True)
+    late = select(Member.id, Member.name).where(Member.id.in_(due_days)).order_by(Folded(Member.name))
+    silent: defaultdict[date, list[str]] = defaultdict(list)
+    unreached: defaultdict[date, list[str]] = defaultdict(list)
+    for member_id, name in db.session.execute(late).all():
+        names = unreached if member_id in unreached_ids else silent
+        names[due_days[member_id]].append(name)
+    board_ids = [body.id for body in list_bodies() if body.kind is BodyKind.BOARD]
+    for due_on in sorted(set(due_days.values())):
         unanswered = select(Waiting.standard_id).where(Waiting.due_on == due_on)
         titles = select(Standard.title).where(Standard.id.in_(unanswered)).order_by(Standard.code)
-        write = partial(_write_to_board, due_on, members, db.session.scalars(titles).all())
-        for board in boards:
-            mail_owner(board, f"commitments-named:{due_on}", "/standards/matrix", write)
+        standards = ", ".join(db.session.scalars(titles))
+        write = partial(_write_to_board, due_on, silent[due_on], unreached[due_on], standards)
+        for board_id in board_ids:
+            mail_body(board_id, f"commitments-named:{due_on}", "/standards/matrix", write)
 
 
-def _write_to_board(due_on: date, members: Sequence[str], standards: Sequence[str]) -> MailText:
-    subject = ngettext(
-        "%(num)s member has not said whether it complies with %(standards)s",
-        "%(num)s members have not said whether they comply with %(standards)s",
-        len(members),
-        standards=", ".join(standards),
-    )
-    text = _("The answers were due on %(day)s. These members have not answered:", day=shown(due_on))
-    return subject, [text, Listing([Item(name) for name in members])], _("See all answers")
+def _write_to_board(due_on: date, silent: Sequence[str], unreached: Sequence[str], standards: str) -> MailText:
+    parts: list[Part] = []
+    if silent:
+        subject = ngettext(
+            "%(num)s member has not said whether it complies with %(standards)s",
+            "%(num)s members have not said whether they comply with %(standards)s",
+            len(silent),
+            standards=standards,
+        )
+        parts.append(_("The answers were due on %(day)s. These members have not answered:", day=shown(due_on)))
+        parts.append(Listing([Item(name) for name in silent]))
+    else:
+        subject = ngettext(
+            "%(num)s member has not been reached about %(standards)s",
+            "%(num)s members have not been reached about %(standards)s",
+            len(unreached),
+            standards=standards,
+        )
+    if unreached:
+        parts.append(_("No email has reached these members, so they may not know that they have to answer:"))
+        parts.append(Listing([Item(name) for name in unreached]))
+    return subject, parts, _("See all answers")

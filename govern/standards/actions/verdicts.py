@@ -8,14 +8,15 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.services.audit.actions import record
+from govern.services.cluster.queries import today_here
 from govern.services.notifications.rules.shape import Quote
 from govern.standards.actions.answers import recount
 from govern.standards.actions.evidence import lock_unended
 from govern.standards.actions.gaps import store_gaps
-from govern.standards.mails import MailText, mail_owner
+from govern.standards.mails import MailText, ask_to_accept, mail_member, note_asked
 from govern.standards.models import Answer, Checked, Evidence, Standard
-from govern.standards.rules.commitments import Choice, Verdict
-from govern.tasks.rules import Owner
+from govern.standards.queries.reach import answers_topic
+from govern.standards.rules.commitments import ANSWER_PERIOD, Choice, Verdict
 
 
 def check_evidence(actor: Actor, evidence_id: int, verdict: Verdict, note: str = "") -> None:
@@ -32,10 +33,11 @@ def check_evidence(actor: Actor, evidence_id: int, verdict: Verdict, note: str =
     if verdict is Verdict.RETURNED or was_returned:
         key = f"evidence-{verdict}:{piece.id}:{piece.checked_at}"
         path = f"/standards/evidence/{piece.id}"
-        mail_owner(Owner(member_id=piece.member_id), key, path, partial(_write_verdict, piece, piece.check_note))
+        untitled = partial(_write_verdict_to_invited, verdict)
+        mail_member(piece.member_id, key, path, partial(_write_verdict, piece, piece.check_note), for_invited=untitled)
         if piece.partner_id is not None:
             # The note is left out, as it may speak of files that the other side cannot read.
-            mail_owner(Owner(member_id=piece.partner_id), key, path, partial(_write_verdict, piece, ""))
+            mail_member(piece.partner_id, key, path, partial(_write_verdict, piece, ""), for_invited=untitled)
 
 
 def check_request(actor: Actor, answer: Answer, verdict: Verdict, note: str = "") -> None:
@@ -47,7 +49,10 @@ def check_request(actor: Actor, answer: Answer, verdict: Verdict, note: str = ""
         store_gaps(answer.member_id)
     key = f"request:{answer.id}:{verdict}:{answer.checked_at}"
     path = f"/standards/commitments/{answer.member_id}"
-    mail_owner(Owner(member_id=answer.member_id), key, path, partial(_write_decision, answer))
+    write = partial(_write_decision, answer)
+    mail_member(answer.member_id, key, path, partial(write, answer.check_note), for_invited=partial(write, ""))
+    if verdict is Verdict.RETURNED:
+        note_asked(answer.member_id, answers_topic(answer.member_id, today_here() + ANSWER_PERIOD), key)
 
 
 def name_checker(actor: Actor, standard: Standard, user_id: int | None) -> None:
@@ -77,7 +82,12 @@ def _write_verdict(piece: Evidence, note: str) -> MailText:
     return subject, [text, Quote(note)], _("See the evidence")
 
 
-def _write_decision(answer: Answer) -> MailText:
+def _write_verdict_to_invited(verdict: Verdict) -> MailText:
+    subject = _("Evidence accepted") if verdict is Verdict.ACCEPTED else _("Evidence returned")
+    return subject, ask_to_accept(), ""
+
+
+def _write_decision(answer: Answer, note: str) -> MailText:
     if answer.verdict is Verdict.ACCEPTED:
         subject = _("Your request about %(code)s has been granted", code=answer.code)
         text = _("%(by)s has granted it.", by=answer.checked_by)
@@ -86,4 +96,4 @@ def _write_decision(answer: Answer) -> MailText:
         subject = _("Your request about %(code)s has been refused", code=answer.code)
         text = _("%(by)s has not accepted it.", by=answer.checked_by)
         button = _("Answer")
-    return subject, [text, Quote(answer.check_note)], button
+    return subject, [text, Quote(note)], button

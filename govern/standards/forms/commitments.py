@@ -1,19 +1,22 @@
 """The forms for answers to clauses, for evidence, and for checking both."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from flask_wtf.file import MultipleFileField
-from wtforms import HiddenField, RadioField, SelectField, StringField, TextAreaField
+from flask_wtf.file import FileField, MultipleFileField
+from wtforms import BooleanField, HiddenField, RadioField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, Optional
 
+from govern.services.attachments.actions import Upload
 from govern.services.attachments.forms import uploads
-from govern.services.attachments.rules.uploads import LONGEST_TITLE
+from govern.services.attachments.rules.uploads import LARGEST, LONGEST_TITLE
 from govern.services.cluster.forms import DayToCome
-from govern.standards.rules.commitments import Choice, Verdict
+from govern.services.notifications.forms import EnteredLetterForm
+from govern.standards.actions.letters import GivenLetter
+from govern.standards.rules.commitments import CHOICE_NAMES, Verdict
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, EditForm, Required, text_value
 
@@ -26,16 +29,34 @@ class AnswerForm(EditForm):
     words = HiddenField()
     choice = RadioField(
         _l("Your answer"),
-        choices=[
-            SelectChoice(Choice.KEPT.value, _l("We comply")),
-            SelectChoice(Choice.EXCEPTION.value, _l("We need an exception")),
-            SelectChoice(Choice.EXEMPT.value, _l("It does not apply to us")),
-            SelectChoice(Choice.DISSENT.value, _l("We do not agree")),
-        ],
+        choices=[SelectChoice(choice.value, name) for choice, name in CHOICE_NAMES.items()],
         validators=[InputRequired(_l("Choose an answer."))],
     )
     until = DayToCome(_l("Last day of the exception"), validators=[Optional()])
     reason = TextAreaField(_l("Reason"), validators=[Length(max=LONGEST)])
+
+
+class LetterForm(EnteredLetterForm):
+    """What the secretariat adds to a member's form. ``earlier_letter`` is 0 for a new letter."""
+
+    largest = LARGEST
+
+    earlier_letter = SelectField(_l("The member's letter"), coerce=int, default=0)
+    scan = FileField(_l("Scan of the letter"))
+
+    def to_letter(self, scans: Sequence[Upload]) -> GivenLetter:
+        return GivenLetter(self.dated_on.data, scans, self.earlier_letter.data or None)
+
+
+class EnteredAnswerForm(AnswerForm, LetterForm):
+    """An answer to one clause, from a letter."""
+
+
+class EnteredComplianceForm(LetterForm):
+    """The clauses that a letter complies with, and those for which it offers the earlier evidence ``again``."""
+
+    clauses = CheckboxList(_l("We comply"), validate_choice=False)
+    again = CheckboxList(_l("We comply, with the same evidence"), validate_choice=False)
 
 
 class VerdictForm(FlaskForm):
@@ -87,3 +108,14 @@ class EvidenceForm(FlaskForm):
             "partner_id": int(key) if kind == "member" else None,
             "files": uploads(self.files.data or []),
         }
+
+
+class EnteredEvidenceForm(EvidenceForm, LetterForm):
+    """Evidence, from a letter."""
+
+    complies = BooleanField(
+        _l("The letter also says that the member complies with these clauses"),
+        description=_l(
+            "Evidence only counts for a clause that has been answered. Answers already given do not change."
+        ),
+    )

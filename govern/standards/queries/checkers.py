@@ -16,9 +16,15 @@ from govern.people.bodies.models import Seat
 from govern.people.interests.ownership import select_sisters
 from govern.people.members.models import Member
 from govern.services.cluster.queries import today_here
-from govern.standards.models import Answer, Evidence, EvidenceClause, Standard
+from govern.standards.models import Answer, Evidence, EvidenceClause, MemberLetter, Standard
+from govern.standards.queries.commitments import Party
 from govern.standards.queries.evidence import in_effect, is_newest
-from govern.standards.rules.access import may_end_evidence, may_read_all_answers
+from govern.standards.rules.access import (
+    may_answer_clauses,
+    may_confirm_agreement,
+    may_end_evidence,
+    may_read_all_answers,
+)
 from govern.standards.rules.commitments import REQUESTS, Proof
 from govern.tasks.rules import answers_for
 
@@ -116,6 +122,35 @@ def may_check_evidence(actor: Actor, proof: Proof) -> bool:
 def may_check_request(actor: Actor, answer: Answer) -> bool:
     """The secretariat and the standard's checker may decide on exceptions, except for their category or group."""
     return may_see_checks(actor) and has_rows(select(Answer.id).where(Answer.id == answer.id, checks_request(actor)))
+
+
+def list_too_close(actor: Actor) -> set[int]:
+    """Return the ids of the members that the person may neither check nor enter letters for."""
+    return set(db.session.scalars(_select_too_close(actor)))
+
+
+def may_enter_letters(actor: Actor, *member_ids: int | None) -> bool:
+    """The secretariat may enter the letters of members that it may check."""
+    return actor.is_staff and list_too_close(actor).isdisjoint(member_ids)
+
+
+def may_give_answers(actor: Actor, member: Party) -> bool:
+    """Delegates, deputies and administrators of a member, and the secretariat from the letter of a member that it
+    can check, may say what the member keeps, and prove it."""
+    return may_answer_clauses(actor, member) or may_enter_letters(actor, member.id)
+
+
+def may_give_confirmation(actor: Actor, proof: Proof) -> bool:
+    """Delegates, deputies and administrators of the other member, and the secretariat from that member's letter if it
+    can check both sides, may confirm an agreement."""
+    if proof.partner_id is None:
+        return False
+    return may_confirm_agreement(actor, proof) or may_enter_letters(actor, proof.member_id, proof.partner_id)
+
+
+def may_correct_letter(actor: Actor, letter: MemberLetter) -> bool:
+    """The secretariat may undo the entry of a member's letter, except for its own category or group."""
+    return may_enter_letters(actor, letter.member_id)
 
 
 def may_read_files(actor: Actor, proof: Proof) -> bool:

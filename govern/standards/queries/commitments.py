@@ -8,6 +8,7 @@ from functools import cache
 from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, Row, func, select
+from sqlalchemy.orm import joinedload
 
 from govern.extensions import db
 from govern.kernel.errors import NotFoundError
@@ -271,4 +272,4 @@ def list_answers(member_id: int, question: Question) -> Sequence[Answer]:
     """Return all that the member answered to this question and to its predecessors, newest first."""
     own = select(Answer).where(Answer.member_id == member_id, Answer.standard_id == question.adopted.standard.id)
     found = own.where(Answer.words_hash.in_({question.key, *question.earlier}))
-    return db.session.scalars(found.order_by(Answer.id.desc())).all()
+    return db.session.scalars(found.options(joinedload(Answer.letter)).order_by(Answer.id.desc())).all()

@@ -143,6 +143,7 @@ def _select_proofs(day: date) -> Select[*tuple[Any, ...]]:
             owner_category.code,
             func.coalesce(partner_category.code, ""),
             func.coalesce(Evidence.original_id, Evidence.id),
+            or_(Evidence.letter_id.is_not(None), Evidence.confirmation_letter_id.is_not(None)),
         )
         .join(owner, owner.id == Evidence.member_id)
         .outerjoin(partner, partner.id == Evidence.partner_id)

@@ -20,7 +20,7 @@ class Cover(NamedTuple):
     """With whom a member has a checked, running agreement that fits a clause.
 
     ``ends_on``: its last day with any partner, if that is near. ``awaits_check``: a further one only lacks the check.
-    ``has_running``: one runs today, checked or not.
+    ``has_running``: one runs today, checked or not. ``awaits_confirmation``: the other side has yet to confirm one.
     """
 
     member: Party
@@ -28,6 +28,7 @@ class Cover(NamedTuple):
     ends_on: date | None
     awaits_check: bool
     has_running: bool
+    awaits_confirmation: bool
 
     @property
     def needs_action(self) -> bool:
@@ -135,10 +136,12 @@ def _cover_of(book: CommitmentBook, member: Party, question: Question) -> Cover:
     ends_on = None
     if last and last.last and last.last <= day + WARNING_PERIOD:
         ends_on = last.last
+    unconfirmed = [proof for proof in fitting if not proof.confirmed and not proof.ended]
     return Cover(
         member=member,
         partner_ids=frozenset(filter(None, partner_ids)),
         ends_on=ends_on,
         has_running=bool(running),
+        awaits_confirmation=any(day <= (proof.last or day) for proof in unconfirmed),
         awaits_check=any(not proof.verdict and proof.counts_from(day) for proof in fitting),
     )

@@ -20,6 +20,7 @@ from govern.standards.rules.changes import Change
 from govern.standards.rules.clause_changes import compare_clause, list_changed_meanings
 from govern.standards.rules.clauses import Clause, read_clauses
 from govern.standards.rules.commitments import RequiredKeys
+from govern.standards.rules.document import is_whole
 from govern.standards.rules.marks import substance_of
 from govern.standards.rules.pairing import follow_clauses
 from govern.standards.rules.revision_notes import Origin, read_notes
@@ -46,6 +47,25 @@ class Question:
     since: date
     earlier: frozenset[str]
     before: "Question | None" = field(compare=False, repr=False)
+
+    @property
+    def address(self) -> tuple[int, str]:
+        """The id of its standard and its key, by which answers name it."""
+        return self.adopted.standard.id, self.key
+
+    @property
+    def name(self) -> str:
+        """Its code and words or, where a document is answered as a whole, the title of the standard."""
+        if is_whole(self.adopted.text):
+            return self.adopted.standard.title
+        return f"{self.clause.code} {self.clause.words}"
+
+    @property
+    def adopted_on(self) -> date:
+        """The day on which it was first adopted. Nobody can have answered it before."""
+        if self.before and self.before.key == self.key:
+            return self.before.adopted_on
+        return min(self.adopted.adopted_on, self.adopted.since)
 
     def find_difference(self, keys: Collection[str]) -> Difference | None:
         """Compare it with the last of its earlier forms that has one of these keys, or return None if none has."""

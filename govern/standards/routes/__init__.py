@@ -10,6 +10,7 @@ from govern.standards.routes import (
     evidence,
     founding,
     laws,
+    letters,
     printing,
     register,
 )

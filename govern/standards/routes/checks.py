@@ -7,6 +7,7 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.database import fetch
+from govern.services.attachments.queries import list_papers
 from govern.services.cluster.queries import today_here
 from govern.standards.actions.verdicts import check_evidence, check_request, name_checker
 from govern.standards.forms.commitments import CheckerForm, VerdictForm
@@ -20,11 +21,12 @@ from govern.standards.queries.checkers import (
 )
 from govern.standards.queries.editions import get_by_code, in_force
 from govern.standards.queries.evidence import get_proof
+from govern.standards.queries.letters import LETTER_PLACE
 from govern.standards.queries.questions import get_catalogue
 from govern.standards.routes.blueprint import bp
 from govern.standards.routes.evidence import evidence_page
 from govern.standards.routes.tabs import list_tabs
-from govern.standards.rules.access import may_draft_standard
+from govern.standards.rules.access import may_draft_standard, may_read_answers
 from govern.standards.rules.clauses import Clause
 from govern.standards.rules.commitments import Proof
 from govern.web.access import actor, allow
@@ -67,8 +69,15 @@ def judge_request(answer: Answer) -> Response:
 
     if submitted(form, act, _("Saved.")):
         return _redirect_after_verdict(url_for(".judge_request", answer_id=answer.id))
+    readable_ids = [answer.letter_id] if answer.letter_id and may_read_answers(actor(), answer.member) else []
     return page(
-        "standards/commitments/request.html", fragment="judged", form=form, answer=answer, clause=_find_clause(answer)
+        "standards/commitments/request.html",
+        fragment="judged",
+        form=form,
+        answer=answer,
+        clause=_find_clause(answer),
+        scans=list_papers(LETTER_PLACE, readable_ids),
+        enters=actor().is_staff,
     )
 
 

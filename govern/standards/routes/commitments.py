@@ -13,16 +13,22 @@ from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.reviews.queries.letters import list_reservations
 from govern.reviews.routes.reservations import ShownReservation, show_reservations
+from govern.services.attachments.actions import Upload
+from govern.services.attachments.queries import list_papers
 from govern.services.cluster.queries import today_here
 from govern.standards.actions.answers import answer_clauses, recount
 from govern.standards.actions.gaps import store_gaps
-from govern.standards.forms.commitments import AnswerForm
-from govern.standards.queries.checkers import may_check_request
+from govern.standards.actions.letters import enter_answer, enter_compliance
+from govern.standards.forms.commitments import AnswerForm, EnteredAnswerForm, EnteredComplianceForm
+from govern.standards.queries.checkers import may_check_request, may_enter_letters, may_give_answers
 from govern.standards.queries.commitments import CommitmentLine, Party, find_party, list_answers, open_book
+from govern.standards.queries.letters import LETTER_PLACE, list_answer_letters
 from govern.standards.queries.network import list_partner_standings
 from govern.standards.queries.questions import Catalogue
+from govern.standards.queries.reach import list_unreached
 from govern.standards.routes import labels
 from govern.standards.routes.blueprint import bp
+from govern.standards.routes.letters import flash_entered, offer_letters, read_scans_and_lock
 from govern.standards.routes.notation import wording
 from govern.standards.rules.access import may_answer_clauses, may_read_answers
 from govern.standards.rules.commitments import WARNING_PERIOD, Choice, State
@@ -30,6 +36,7 @@ from govern.web.access import actor, allow
 from govern.web.forms import accepted, editing, flash_message, run_and_flash, text_value
 from govern.web.pages import page
 from govern.web.shell import wants_fragment
+from govern.web.transaction import reads_first
 
 
 class StateTag(NamedTuple):
@@ -63,19 +70,46 @@ def commitments(member: Party) -> Response:
 
 
 @bp.post("/commitments/<int:member_id>")
-@allow(may_answer_clauses, member=find_party)
+@allow(may_give_answers, member=find_party)
+@reads_first
 def keep_all(member: Party) -> Response:
     """Say "we comply" to all clauses that wait, provided they are those that the page showed."""
+    scans = read_scans_and_lock()
     waiting = [line for line in _list_lines(member) if line.waits]
+    if not may_answer_clauses(actor(), member):
+        return _enter_compliance(member, waiting, scans)
 
     def act() -> None:
-        if request.form.get("shown") != _fingerprint(waiting):
-            raise RuleBrokenError(_("The clauses you need to respond to have changed. Read them again."))
+        _check_shown(waiting)
         answer_clauses(actor(), member.id, [line.question for line in waiting])
         recount(member.id)
 
     run_and_flash(act, ngettext("%(num)s answer has been saved.", "%(num)s answers have been saved.", len(waiting)))
     return redirect(url_for(".commitments", member_id=member.id), code=303)
+
+
+def _enter_compliance(member: Party, waiting: Sequence[CommitmentLine], scans: Sequence[Upload]) -> Response:
+    """Enter a letter that says "we comply" to the ticked clauses."""
+    form = EnteredComplianceForm()
+    offer_letters(form, member.id)
+
+    def act() -> None:
+        _check_shown(waiting)
+        again = [line for line in waiting if _tick_of(line) in (form.again.data or ())]
+        lines = [line for line in waiting if _tick_of(line) in (form.clauses.data or ()) or line in again]
+        enter_compliance(actor(), member, form.to_letter(scans), lines, again)
+        recount(member.id)
+        if again:
+            store_gaps(member.id)
+
+    if not (form.validate_on_submit() and accepted(form, act)):
+        return _list_page(member, form)
+    flash_entered(member.id)
+    return redirect(url_for(".commitments", member_id=member.id), code=303)
+
+
+def _tick_of(line: CommitmentLine) -> str:
+    return f"{line.standard_id}-{line.clause.code}"
 
 
 @bp.get("/commitments/<int:member_id>/<int:standard_id>/<string:code>")
@@ -88,9 +122,11 @@ def commitment(member: Party, standard_id: int, code: str) -> Response:
 
 
 @bp.post("/commitments/<int:member_id>/<int:standard_id>/<string:code>")
-@allow(may_answer_clauses, member=find_party)
+@allow(may_give_answers, member=find_party)
+@reads_first
 def answer(member: Party, standard_id: int, code: str) -> Response:
     """Save the answer to one clause, and go on to the next that waits."""
+    scans = read_scans_and_lock()
     book = open_book(today_here(), member.id)
     lines = book.lines_of(member)
     line = _find_line(lines, standard_id, code)
@@ -101,9 +137,12 @@ def answer(member: Party, standard_id: int, code: str) -> Response:
         if form.words.data != line.question.key:
             raise RuleBrokenError(_("The text of %(code)s has changed. Read it again.", code=code))
         choice = Choice(form.choice.data)
-        answer_clauses(
-            actor(), member.id, [line.question], choice, until=form.until.data, reason=text_value(form.reason)
-        )
+        until = form.until.data
+        reason = text_value(form.reason)
+        if isinstance(form, EnteredAnswerForm):
+            enter_answer(actor(), member.id, form.to_letter(scans), line.question, choice, until=until, reason=reason)
+        else:
+            answer_clauses(actor(), member.id, [line.question], choice, until=until, reason=reason)
         recount(member.id)
         if line.state is State.EXEMPT:
             store_gaps(member.id)
@@ -115,7 +154,10 @@ def answer(member: Party, standard_id: int, code: str) -> Response:
     following = _find_next_waiting(lines, line)
     if wants_fragment():
         return _list_page(member, just_answered=code, following=following)
-    flash_message(_("%(code)s: your answer has been saved.", code=code))
+    if isinstance(form, EnteredAnswerForm):
+        flash_entered(member.id)
+    else:
+        flash_message(_("%(code)s: your answer has been saved.", code=code))
     anchor = None
     if following:
         next_standard_id, next_code = following
@@ -145,13 +187,21 @@ def _find_line(lines: Sequence[CommitmentLine], standard_id: int, code: str) -> 
 
 def _build_form(member: Party, line: CommitmentLine) -> AnswerForm:
     answers = list_answers(member.id, line.question)
-    return editing(
-        AnswerForm, obj=next((earlier for earlier in answers if earlier.words_hash == line.question.key), None)
-    )
+    last = next((earlier for earlier in answers if earlier.words_hash == line.question.key), None)
+    if not may_enter_letters(actor(), member.id):
+        return editing(AnswerForm, obj=last)
+    form = editing(EnteredAnswerForm, obj=last)
+    offer_letters(form, member.id)
+    return form
 
 
 def _fingerprint(lines: Sequence[CommitmentLine]) -> str:
     return sha256_hex(" ".join(line.question.key for line in lines).encode())
+
+
+def _check_shown(waiting: Sequence[CommitmentLine]) -> None:
+    if request.form.get("shown") != _fingerprint(waiting):
+        raise RuleBrokenError(_("The clauses you need to respond to have changed. Read them again."))
 
 
 def _reservations_on(lines: Sequence[CommitmentLine]) -> list[ShownReservation]:
@@ -161,13 +211,26 @@ def _reservations_on(lines: Sequence[CommitmentLine]) -> list[ShownReservation]:
 
 
 def _list_page(
-    member: Party, form: AnswerForm | None = None, just_answered: str = "", following: tuple[int, str] | None = None
+    member: Party,
+    form: AnswerForm | EnteredComplianceForm | None = None,
+    just_answered: str = "",
+    following: tuple[int, str] | None = None,
 ) -> Response:
     """Show a member's commitments. ``just_answered`` is a clause's code, and ``following`` the address of the next."""
     today = today_here()
     book = open_book(today, member.id)
     lines = book.lines_of(member)
     waiting = [line for line in lines if line.waits]
+    enters = may_enter_letters(actor(), member.id)
+    entry = form if isinstance(form, EnteredComplianceForm) else None
+    letter_ids = list_answer_letters(member.id)
+    # None stands for an answer that the member gave in Govern.
+    has_open = any(letter_ids.get(line.question.address, 0) is not None for line in waiting)
+    if enters and has_open and entry is None:
+        entry = EnteredComplianceForm(formdata=None, clauses=[_tick_of(line) for line in waiting])
+        offer_letters(entry, member.id)
+    answers = may_answer_clauses(actor(), member)
+    due_days = {member.id: min(line.due_on(member.joined_on) for line in waiting)} if waiting and not answers else {}
     return page(
         "standards/commitments/index.html",
         fragment="answers",
@@ -186,7 +249,12 @@ def _list_page(
         today=today,
         soon=today + WARNING_PERIOD,
         with_us=book.with_us(member.id),
-        answers=may_answer_clauses(actor(), member),
+        answers=answers,
+        enters=enters,
+        entry=entry,
+        tick_of=_tick_of,
+        letter_ids=letter_ids,
+        is_unreached=bool(list_unreached(due_days)),
     )
 
 
@@ -194,6 +262,7 @@ def _clause_page(catalogue: Catalogue, member: Party, line: CommitmentLine, form
     standings = {}
     if line.clause.partner and line.proofs:
         standings = list_partner_standings(catalogue, line.question, member.id)
+    earlier = list_answers(member.id, line.question)
     return page(
         "standards/commitments/show.html",
         standard_labels=labels,
@@ -205,7 +274,10 @@ def _clause_page(catalogue: Catalogue, member: Party, line: CommitmentLine, form
         partners=wording().partners(line.clause),
         standings=standings,
         tag=STATES[line.state],
-        earlier=list_answers(member.id, line.question),
+        earlier=earlier,
+        scans=list_papers(LETTER_PLACE, {answer.letter_id for answer in earlier if answer.letter_id}),
+        enters=isinstance(form, EnteredAnswerForm),
+        is_own=any(answer.words_hash == line.question.key and not answer.letter_id for answer in earlier),
         today=today_here(),
         answers=may_answer_clauses(actor(), member),
         checks=line.objection is not None and may_check_request(actor(), line.objection),

@@ -6,9 +6,11 @@ from flask import get_template_attribute, request, url_for
 from werkzeug.wrappers import Response
 
 from govern.services.cluster.queries import today_here
+from govern.standards.models import Waiting
 from govern.standards.queries.comparisons import get_matrix
 from govern.standards.queries.network import list_network
 from govern.standards.queries.questions import get_catalogue
+from govern.standards.queries.reach import list_due_days, list_unreached
 from govern.standards.routes import labels
 from govern.standards.routes.blueprint import bp
 from govern.standards.routes.commitments import STATES
@@ -55,6 +57,7 @@ def matrix() -> Response:
         standard_labels=labels,
         standard=standard,
         matrix=get_matrix(catalogue, chosen) if chosen else None,
+        unreached=list_unreached(list_due_days(Waiting.standard_id == standard.id)) if standard else set(),
         row=max(0, request.args.get("row", 0, type=int)),
         column=max(0, request.args.get("column", 0, type=int)),
         height=PAGE_SIZE,

@@ -29,6 +29,12 @@ class Choice(StrEnum):
     DISSENT = "dissent"
 
 
+CHOICE_NAMES = {
+    Choice.KEPT: _("We comply"),
+    Choice.EXCEPTION: _("We need an exception"),
+    Choice.EXEMPT: _("It does not apply to us"),
+    Choice.DISSENT: _("We do not agree"),
+}
 REQUESTS = (Choice.EXCEPTION, Choice.EXEMPT)
 
 
@@ -82,7 +88,8 @@ class Proof(NamedTuple):
     ``licensed``: by a licence of the register; ``partner``: the member that confirms it, "" where nobody has to.
     ``ended``: one of both sides has ended it, or the partner said no. ``lapsed``: one side of the agreement is out of
     the network. ``serves``: the keys of the questions, by standard. ``outdated``: none of them is asked any more.
-    ``original_id``: the same for all rows of evidence that was offered again.
+    ``original_id``: the same for all rows of evidence that was offered again. ``is_entered``: it, or its
+    confirmation, came by letter.
     """
 
     id: int
@@ -101,6 +108,7 @@ class Proof(NamedTuple):
     owner_category: str
     partner_category: str
     original_id: int
+    is_entered: bool
     serves: Mapping[int, frozenset[str]]
     outdated: bool
 

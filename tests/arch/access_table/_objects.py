@@ -46,7 +46,7 @@ from govern.services.files.actions.exports import add_export
 from govern.services.files.rules.uploads import check_upload
 from govern.standards.actions.answers import answer_clauses
 from govern.standards.actions.evidence import add_evidence
-from govern.standards.models import Edition, Standard
+from govern.standards.models import Edition, MemberLetter, Standard
 from govern.standards.queries.questions import get_catalogue
 from govern.standards.rules.commitments import Choice
 from govern.tasks.actions.goals import set_goal
@@ -208,8 +208,12 @@ def _agreement(delegate, day):
     db.session.add(edition)
     db.session.flush()
     door = next(each for each in get_catalogue(day).current if each.adopted.standard is standard).questions
+    letter = MemberLetter(member_id=other, dated_on=day, entered_at=clock.now(), entered_by="Board")
+    db.session.add(letter)
+    db.session.flush()
     return {
-        "request": answer_clauses(_staff(), other, door, Choice.EXEMPT, reason="We have no door.")[0],
+        "member_letter": letter,
+        "request": answer_clauses(_staff(), other, door, Choice.EXEMPT, reason="We have no door.", letter=letter)[0],
         "draft": edition,
         "standard": standard,
         "agreement": add_evidence(_staff(), other, questions=door, **proof),

@@ -21,6 +21,7 @@ SIGNED_COLUMNS = {
     "paper": ("by", "taken_by"),
     "interest": ("declared_by",),
     "standard_answer": ("given_by", "checked_by"),
+    "standard_letter": ("entered_by",),
     "evidence": ("added_by", "checked_by", "ended_by"),
     "item_proposal": ("by",),
     "demand": ("by",),

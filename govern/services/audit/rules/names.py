@@ -116,6 +116,8 @@ ACTIONS = {
     "comment.disposed": _("Comment answered"),
     "comment.written": _("Comment added"),
     "commitment.given": _("Commitment made"),
+    "commitment.letter_entered": _("Member's letter entered"),
+    "commitment.letter_undone": _("Entry of a letter undone"),
     "composition.below_minimum": _("Composition below the minimum"),
     "conduct_rules.set": _("Rules for complaints changed"),
     "contact.changed": _("Contact person edited"),
