@@ -211,11 +211,11 @@ class Case(ReportColumns, Model):
         return any(entry.is_complainants and entry.is_letter for entry in self.entries)
 
     @property
-    def notices(self) -> list["Notice"]:
+    def notices(self) -> list["CaseNotice"]:
         """The oldest first."""
         return [notice for entry in self.entries for notice in entry.notices]
 
-    def list_untold(self, side: Side | None = None) -> list["Notice"]:
+    def list_untold(self, side: Side | None = None) -> list["CaseNotice"]:
         """Return the notices that have yet to reach this party, or any."""
         return [notice for notice in self.notices if notice.is_untold and side in {None, notice.side}]
 
@@ -366,8 +366,8 @@ class CaseEntry(Model):
     dated_on: Mapped[date | None]
 
     files: Mapped[list["CaseFile"]] = relationship(order_by="CaseFile.id", cascade=_OWNED, lazy="selectin")
-    notices: Mapped[list["Notice"]] = relationship(
-        order_by="Notice.id", cascade=_OWNED, lazy="joined", back_populates="entry"
+    notices: Mapped[list["CaseNotice"]] = relationship(
+        order_by="CaseNotice.id", cascade=_OWNED, lazy="joined", back_populates="entry"
     )
 
     @property
@@ -379,7 +379,7 @@ class CaseEntry(Model):
         return self.side is Side.COMPLAINANT or bool(self.for_complainant)
 
 
-class Notice(Model):
+class CaseNotice(Model):
     """That a party must be told of an entry, and when and how it was. Entries of older versions have none."""
 
     __tablename__ = "conduct_notice"

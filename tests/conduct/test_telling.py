@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import delete, select
 
 from govern.conduct.actions.telling import follow_case_mails
-from govern.conduct.models import Notice
+from govern.conduct.models import CaseNotice
 from govern.conduct.queries.reports import list_reports
 from govern.conduct.queries.verification import check_cases
 from govern.extensions import db
@@ -202,7 +202,7 @@ def test_nobody_is_asked_to_write_to_a_person_who_only_holds_the_link(cluster):
 
 def test_days_without_a_record_of_their_notice_run_on_and_call_nobody_silent(cluster):
     case = cluster.complain().admit()
-    db.session.execute(delete(Notice))
+    db.session.execute(delete(CaseNotice))
     db.session.execute(delete(Mail))
     with on(2026, 12, 12):
         assert not case.do("office", "go_on").seat().rule(1).row.told_rulings[0].unanswered

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable, Sequence
 from datetime import date
 
-from govern.conduct.models import Case, CaseEntry, Notice
+from govern.conduct.models import Case, CaseEntry, CaseNotice
 from govern.conduct.queries.days import days_if_told
 from govern.conduct.queries.people import has_address
 from govern.conduct.rules.terms import Occasion, Reach, Side
@@ -18,11 +18,11 @@ def give_notice(case: Case, entry: CaseEntry, sides: Iterable[Side], occasion: O
         if side is Side.COMPLAINANT and not (case.has_complainant and (is_emailed or case.can_post_to(side))):
             continue
         entry.notices.append(
-            Notice(side=side, occasion=occasion, reach=Reach.SENDING if is_emailed else Reach.UNREACHED)
+            CaseNotice(side=side, occasion=occasion, reach=Reach.SENDING if is_emailed else Reach.UNREACHED)
         )
 
 
-def note_told(case: Case, notices: Sequence[Notice], reach: Reach, on: date | None = None) -> None:
+def note_told(case: Case, notices: Sequence[CaseNotice], reach: Reach, on: date | None = None) -> None:
     """Record that these notices have reached their party, and give it its full days from then."""
     on = on or today_here()
     for notice in notices:

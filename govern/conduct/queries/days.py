@@ -5,7 +5,7 @@ from dataclasses import fields
 from datetime import date
 from typing import NamedTuple
 
-from govern.conduct.models import Case, ConductRules, Notice
+from govern.conduct.models import Case, CaseNotice, ConductRules
 from govern.conduct.rules.deadlines import ByLaws, deadline
 from govern.conduct.rules.last_word import LAST_WORD_DAYS
 from govern.conduct.rules.terms import Occasion, Report, Side, State
@@ -41,7 +41,7 @@ def days_of(case: Case) -> Days:
     return days_if_told(case, case.list_untold(Side.MEMBER), today_here())
 
 
-def days_if_told(case: Case, notices: Sequence[Notice], on: date) -> Days:
+def days_if_told(case: Case, notices: Sequence[CaseNotice], on: date) -> Days:
     """Return the last days once these notices have reached their party on that day. None gets earlier."""
     # The days of a pause are added when it ends, so these count from its beginning.
     start = min(on, case.paused_on or on)
