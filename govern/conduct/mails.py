@@ -161,7 +161,7 @@ def _queue_for_reader(case: Case, key: str, side: Side, reader: Reader, news: Ne
             return
         text.append(link_accepts(reader.invitation))
         button = accepting_button(reader.invitation, path)
-        small = _("You can also respond by writing to the secretariat.")
+        small = _("If you prefer paper, ask the secretariat for a copy and respond by letter.")
     queue_mail(
         key=mail_key,
         to=reader.user.email,

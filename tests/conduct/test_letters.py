@@ -160,11 +160,12 @@ def test_a_copy_holds_what_its_party_may_read_in_words_and_scans(cluster):
 
 @pytest.mark.slow
 def test_a_copy_gives_the_ruling_and_the_last_day_that_sending_it_today_would(cluster):
-    case = cluster.complain().hear()
     cluster.refuse("clinic")
-    case.rule(3)
+    case = cluster.complain().admit().enter("member:response").seat()
+    with on(2026, 12, 14):
+        case.rule(3)
     with on(2027, 2, 1):
         text = " ".join(pdf_text(case.copy("member").data).split())
     assert "We read the advert." in text
-    assert "15 Feb 2027" in text
-    assert "4 Dec 2026" not in text
+    assert "You can appeal. Say what is wrong. Last day: Mon 15 Feb 2027" in text
+    assert "28 Dec 2026" not in text

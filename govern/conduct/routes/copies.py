@@ -17,7 +17,7 @@ from govern.conduct.routes import labels
 from govern.conduct.routes.blueprint import bp
 from govern.conduct.routes.cases import describe_case
 from govern.conduct.rules.procedure import may_take_step
-from govern.conduct.rules.terms import PARTIES, Side
+from govern.conduct.rules.terms import PARTIES, RESPONSES, Side
 from govern.finance.invoices.queries.papers import sender_on
 from govern.kernel.errors import NotFoundError
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
@@ -74,7 +74,9 @@ def _context(reading: CaseReading) -> dict[str, Any]:
     # Sending it can only make these days later.
     days = days_if_told(case, case.list_untold(side) + case.list_untold(Side.MEMBER), today)
     at = replace(position_of(case), **days._asdict())
-    can_send = [(step, text) for step, text in labels.BY_LETTER.items() if may_take_step(at, step, side)]
+    can_send = {step: text for step, text in labels.BY_LETTER.items() if may_take_step(at, step, side)}
+    if side in at.written:
+        can_send = {step: text for step, text in can_send.items() if step not in RESPONSES}
     with translated_for():
         described = describe_case(reading)
     return described | {
@@ -82,7 +84,7 @@ def _context(reading: CaseReading) -> dict[str, Any]:
         "sender": replace(sender_on(today), iban=""),  # it asks for no payment
         "today": today,
         "at": at,
-        "can_send": [] if side in at.written else can_send,
+        "can_send": can_send,
         "answer_to": cluster.help_email,
         "labels": labels,
     }

@@ -445,6 +445,7 @@ LETTERS = {
 }
 COPIES = {Side.MEMBER: _("Print the member's copy"), Side.COMPLAINANT: _("Print the complainant's copy")}
 BY_LETTER = {
+    Step.DISAGREE: _("Try to reach an agreement with the other party, and tell us whether you have."),
     Step.ANSWER: _("You can respond to the complaint."),
     Step.REPLY: _("You can respond to the appeal."),
     Step.LAST_WORD: _("You can respond to what was added."),

@@ -360,7 +360,8 @@ def _letter(form: StepForm, reading: CaseReading, at: Position) -> Notes:
     if reading.case.hides_scans and Side.COMPLAINANT in at.writers:
         notes.append(
             _(
-                "If the letter is the complainant's, type what it says without the name. The member will not get the scan."
+                "If the letter is the complainant's, type what it says without the name."
+                " The member will not get the scan."
             )
         )
     if at.is_final and Step.APPEAL in possible.values():
