@@ -11,6 +11,13 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import delete, select, update
 
+from govern.conduct.actions.changes import Author
+from govern.conduct.actions.steps import take
+from govern.conduct.actions.telling import follow_case_mails
+from govern.conduct.handlers import follow_cases
+from govern.conduct.models import Case
+from govern.conduct.queries.verification import check_cases
+from govern.conduct.rules.terms import Side, Step
 from govern.extensions import db
 from govern.finance.direct_debits.actions.batches import prepare_batch
 from govern.finance.direct_debits.actions.mandates import add_mandate
@@ -32,20 +39,27 @@ from govern.people.bodies.models import Body
 from govern.people.members.actions.applications import conclude, submit_application
 from govern.people.members.actions.licence_warnings import warn_of_licences
 from govern.people.members.actions.licences import add_licence
+from govern.people.members.actions.restrictions import restrict_vote
 from govern.people.members.queries.applications import find_appeal_period, get_application
 from govern.people.members.queries.register import get_member
 from govern.reviews.actions.clocks import start_reviews
 from govern.reviews.actions.telling import lock_up_to_date
 from govern.reviews.queries.reviews import lines_of
+from govern.services.audit.queries.facts import check_facts
 from govern.services.cluster.models import Cluster
 from govern.services.cluster.queries import today_here
+from govern.services.jobs.actions.queue import run_due
 from govern.services.notifications.actions.queue import send_again
 from govern.services.notifications.models import Mail, NoticeParty
+from govern.standards.actions.reminders import plan_reminders
+from govern.standards.models import Standard
 from govern.tasks.actions.giving import give_task
 from govern.tasks.rules import Terms as TaskTerms
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories, meetings, reviews
 from tests.support.bills import APRIL, JANUARY, bill_year
+from tests.support.cases import upload
+from tests.support.commitments import adopt, file
 from tests.support.dues import on_day
 from tests.support.online import adopt_rule, draft_vote, instant, on, open_until, press, read_english, work
 from tests.support.pages import has, text_in, to_do
@@ -53,6 +67,12 @@ from tests.support.small_cluster import Person, SmallCluster
 
 INVITED = "never accepted"
 REFUSED = "address refused"
+CLAUSES = """C-01 MUST Sterilisation is logged.
+Proof: the log
+
+A-01 MUST Another member takes over patients at night.
+Proof by another member: the agreement
+"""
 SUSPENDED_BY = date(2027, 7, 1)
 """A day on which the bills of January have cost the vote."""
 
@@ -327,7 +347,71 @@ def appeal_of_an_applicant(world):
     return still_open
 
 
+def _adopt_standard():
+    """Put a standard in force, tell the members, and return the ids of the standard and its edition."""
+    standard = factories.add(Standard(code="CARE", title="Care"))
+    ids = standard.id, adopt(standard, "1", CLAUSES, today_here()).id
+    plan_reminders()
+    db.session.commit()
+    run_due()
+    return ids
+
+
+def answers_to_a_standard(world):
+    _adopt_standard()
+    world.deliver()
+    with on(2):
+        page = world.page("/standards/matrix")
+    member_ids = [person.member_id for person in world.cluster.delegates]
+    return world.among(member_id for member_id in member_ids if has(page, f"unreached-{member_id}"))
+
+
+def confirmation_of_an_agreement(world):
+    standard_id, _edition_id = _adopt_standard()
+    owner = world.cluster.delegates[0]
+    pages = {}
+    for kind, person in world.both.items():
+        agreement = {"source": f"member-{person.member_id}", "title": "Night cover", "clauses": f"{standard_id}-A-01"}
+        address = f"/standards/commitments/{owner.member_id}/evidence/new"
+        pages[kind] = press(owner, address, covers_from="2026-12-01", **agreement).location
+    world.deliver()
+    with on(2):
+        return {kind for kind, page in pages.items() if has(world.page(page), "unreached")}
+
+
+def _admit_complaint(world, person, edition_id):
+    secretary = world.cluster.secretary
+    case = press(secretary, "/cases/new", member_id=person.member_id, happened_on="2026-12-01", text="No log.").location
+    press(secretary, f"{case}?do=admit", clause=f"{edition_id}/C-01")
+    world.deliver()
+    follow_case_mails()
+    return case
+
+
+def answer_to_a_complaint(world):
+    """Return against whom the case cannot go on when the usual days are long over."""
+    _standard_id, edition_id = _adopt_standard()
+    cases = {kind: _admit_complaint(world, person, edition_id) for kind, person in world.both.items()}
+    with on_day(APRIL):
+        client = world.cluster.secretary.client()
+        return {kind for kind, case in cases.items() if client.post(f"{case}?do=go_on").status_code == 422}
+
+
+def appeal_against_a_sanction(world):
+    for person in world.both.values():
+        member = get_member(person.member_id)
+        restrict_vote(world.staff, member, valid_from=today_here(), valid_to=None, reason="No licence", document="B-1")
+    world.deliver()
+    with on_day(APRIL):
+        follow_cases()
+    return world.among(db.session.scalars(select(Case.member_id).filter_by(state="ruled")))
+
+
 DEADLINES = {
+    answer_to_a_complaint: {REFUSED},
+    appeal_against_a_sanction: {REFUSED},
+    answers_to_a_standard: {REFUSED},
+    confirmation_of_an_agreement: {REFUSED},
     notice_of_a_vote: {REFUSED},
     closing_of_a_vote: {REFUSED},
     objection_to_a_recusal: {REFUSED},
@@ -367,3 +451,39 @@ def test_an_applicant_has_all_its_days_from_when_it_is_told(world, by_post):
     with on(12):
         assert world.cluster.secretary.client().post(posted).status_code == 422
     assert find_appeal_period(get_application(application_id)) == (date(2026, 12, 11), date(2027, 1, 10))
+
+
+def _rule(world, side, rung):
+    """Let three stand-ins agree on a ruling in the only case."""
+    for number in range(3):
+        press(world.cluster.secretary, "/cases/1?do=stand_in", name=f"{side} {number}", email=f"{side}{number}@a.mx")
+    case = db.session.get_one(Case, 1)
+    first, *others = [Author(side, sitter.user_id) for sitter in case.sitters if sitter.side is side]
+    take(first, case, Step.DRAFT, rung=rung, reasons="We read the log.", departure="Grave.")
+    for other in others:
+        take(other, case, Step.CONFIRM, seen=case.draft.id, agrees=True)
+    world.deliver()
+    follow_case_mails()
+
+
+def test_a_member_that_no_email_reaches_commits_shows_evidence_answers_appeals_and_wins(world):
+    secretary, member_id = world.cluster.secretary, world.refused.member_id
+    db.session.get_one(Appointment, world.refused.appointment_id).awaits = Awaits.PERSON
+    standard_id, edition_id = _adopt_standard()
+    certificate = {"source": "papers", "title": "Log", "covers_from": "2026-01-01", "clauses": f"{standard_id}-C-01"}
+    address = f"/standards/commitments/{member_id}/evidence/new"
+    page = press(secretary, address, dated_on="2026-12-01", complies="y", files=file(), **certificate).location
+    press(secretary, f"{page}/verdict", verdict="accepted")
+
+    case = _admit_complaint(world, world.refused, edition_id)
+    press(secretary, f"{case}?do=sent", party="member", how="By courier")
+    press(secretary, f"{case}?do=letter", what="member:response", dated_on="2026-12-01", files=upload())
+    with on(28):
+        _rule(world, Side.PANEL, 3)
+        press(secretary, f"{case}?do=sent", party="member", how="By courier")
+        press(secretary, f"{case}?do=letter", what="member:appeal", dated_on="2026-12-28", files=upload())
+        _rule(world, Side.APPEAL, 0)
+        assert "With evidence" in text_in(world.page("/standards/matrix"), f"member-{member_id}")
+    won = db.session.get_one(Case, 1)
+    assert (won.promise, won.outcome, won.told_rulings[0].unanswered) == ("kept", "no_breach", False)
+    assert [*check_facts().faults, *check_cases().faults] == []

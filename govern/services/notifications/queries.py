@@ -187,8 +187,7 @@ def list_tellings(topics: Collection[str]) -> dict[str, list[Telling]]:
 def list_untold(topic: str) -> list[Telling]:
     """Return the parties for which no mail about a topic has got out, nor has just been written."""
     now = clock.now()
-    untold = [telling for telling in list_tellings([topic])[topic] if telling.told_at is None]
-    return [telling for telling in untold if not telling.mails or now - telling.owed_since >= ON_ITS_WAY]
+    return [telling for telling in list_tellings([topic])[topic] if telling.is_unreached(now)]
 
 
 def reached_nobody(topic_start: str, key: Any) -> ColumnElement[bool]:

@@ -8,8 +8,7 @@ from sqlalchemy import ColumnElement, func, select
 from govern.extensions import db
 from govern.kernel import clock
 from govern.services.cluster.queries import day_here
-from govern.services.notifications.queries import list_tellings
-from govern.services.notifications.rules.notices import judge_reach
+from govern.services.notifications.queries import list_tellings, list_untold
 from govern.standards.models import Answer, Waiting
 from govern.standards.rules.commitments import ANSWER_PERIOD
 
@@ -24,12 +23,12 @@ def agreement_topic(evidence_id: int) -> str:
 
 def _list_untold(topics: Collection[str], *, is_final: bool) -> set[str]:
     """Return the topics whose member was not reached. One without a record says nothing, and is not among them."""
+    now = clock.now()
     untold = set()
     for topic, tellings in list_tellings(topics).items():
-        reach = judge_reach(tellings, lambda _told_at: False, now=clock.now(), is_final=is_final)
-        # Where there was nobody to write to, nothing is on its way.
-        if reach.untold or any(not telling.mails for telling in reach.on_its_way):
-            untold.add(topic)
+        for telling in tellings:
+            if telling.is_unreached(now) or (is_final and telling.told_at is None):
+                untold.add(topic)
     return untold
 
 
@@ -60,4 +59,4 @@ def list_due_days(*wanted: ColumnElement[bool]) -> dict[int, date]:
 
 def is_partner_unreached(evidence_id: int) -> bool:
     """Return whether the request to confirm an agreement has not reached its other side."""
-    return bool(_list_untold([agreement_topic(evidence_id)], is_final=False))
+    return bool(list_untold(agreement_topic(evidence_id)))

@@ -24,6 +24,11 @@ class Telling(NamedTuple):
     told_at: datetime | None
     mails: int
 
+    def is_unreached(self, now: datetime) -> bool:
+        """Return whether no mail has got out, and none has just been written."""
+        is_on_its_way = self.mails > 0 and now - self.owed_since < ON_ITS_WAY
+        return self.told_at is None and not is_on_its_way
+
 
 @dataclass(frozen=True, slots=True)
 class Reach:
