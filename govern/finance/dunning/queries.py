@@ -20,7 +20,6 @@ from govern.finance.dues.models import OpenItem
 from govern.finance.dues.queries.accounts import arrears_count_from, open_on, small_amount_on
 from govern.finance.dues.queries.invoices import is_overdue
 from govern.finance.dues.queries.tariffs import find_tariff
-from govern.finance.dues.queries.unsent import IS_UNDELIVERED
 from govern.finance.dues.rules.standing import DAYS_TO_PAY
 from govern.finance.dunning.models import (
     DunningHold,
@@ -46,14 +45,15 @@ from govern.finance.dunning.rules.schedule import (
     why_bank_is_behind,
 )
 from govern.finance.dunning.rules.texts import default_text, find_language
-from govern.finance.invoices.models import Instalment, Invoice
-from govern.finance.invoices.queries.invoices import never_cancelled
+from govern.finance.invoices.models import Instalment, Invoice, InvoiceSending
+from govern.finance.invoices.queries.invoices import WAS_EMAILED, never_cancelled
 from govern.finance.invoices.rules.claims import OPENING
 from govern.finance.ledger.rules.booking_texts import read_text
 from govern.kernel.findings import Finding, of_certified_rows
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
 from govern.people.members.queries.register import member_card, on_the_roll
+from govern.services.cluster.queries import day_here
 from govern.services.notifications.queries import reached_nobody
 
 SOME = 100
@@ -270,20 +270,32 @@ def list_letters() -> Sequence[DunningNotice]:
 
 
 def list_untold_debtors(on: date) -> dict[int, str]:
-    """Return, by id, the names of members with an overdue bill that neither reached them nor was reminded of."""
+    """Return, by id, the names of members with an overdue bill of which no email has told them.
+
+    A bill that was posted counts only if that was before it fell due, so that posting it today hides nobody.
+    """
     # Nobody knows how an imported bill was sent.
-    was_issued_here = Invoice.sequence > 0
-    reminded = select(DunningItem.instalment_id).join(DunningNotice).where(~_IS_TO_POST)
-    told_fees = select(DunningNotice.fee_invoice_id).where(DunningNotice.fee_invoice_id.is_not(None), ~_IS_TO_POST)
+    issued_here = select(Invoice.id).where(Invoice.kind != OPENING, Invoice.sequence > 0)
+    emailed = select(InvoiceSending.invoice_id).where(WAS_EMAILED)
+    reminded = select(DunningItem.instalment_id).join(DunningNotice).where(~_no_email_got_out)
+    posted = select(func.min(InvoiceSending.sent_at)).where(
+        InvoiceSending.invoice_id == OpenItem.invoice_id, InvoiceSending.by_post
+    )
+    # A fee is charged by its reminder, and goes out with it.
+    fees = select(DunningNotice.fee_invoice_id).where(DunningNotice.fee_invoice_id.is_not(None))
     statement = (
-        select(Member.id, Member.name)
+        select(Member.id, Member.name, OpenItem.due_on, posted.scalar_subquery().label("posted_at"))
         .join_from(OpenItem, OpenItem.member)
         .where(on_the_roll(on), open_on(on), is_overdue(on), OpenItem.instalment_id.not_in(reminded))
-        .where(OpenItem.invoice_id.in_(select(Invoice.id).where(IS_UNDELIVERED, was_issued_here)))
-        .where(OpenItem.invoice_id.not_in(told_fees))
+        .where(OpenItem.invoice_id.in_(issued_here), OpenItem.invoice_id.not_in(emailed))
+        .where(OpenItem.invoice_id.not_in(fees.where(~_IS_TO_POST)))
         .order_by(Member.code)
     )
-    return {member.id: member.name for member in db.session.execute(statement)}
+    untold = {}
+    for item in db.session.execute(statement):
+        if item.posted_at is None or day_here(item.posted_at) > item.due_on:
+            untold[item.id] = item.name
+    return untold
 
 
 def find_letter(notice_id: int) -> DunningLetter | None:

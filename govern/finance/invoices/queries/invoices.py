@@ -100,8 +100,8 @@ def find_order(invoice: Invoice) -> str:
 
 
 SENDING_TOPIC = "bill:"
-_was_emailed = (InvoiceSending.sent_to != "") & ~reached_nobody(SENDING_TOPIC, InvoiceSending.id)
-SENDING_COUNTS = InvoiceSending.by_post | _was_emailed
+WAS_EMAILED = (InvoiceSending.sent_to != "") & ~reached_nobody(SENDING_TOPIC, InvoiceSending.id)
+SENDING_COUNTS = InvoiceSending.by_post | WAS_EMAILED
 """Condition on a sending: it went by post, or to an address, and its emails are not known to have failed."""
 
 
