@@ -106,6 +106,12 @@ def write_agreement_news() -> MailText:
     return gettext("There is news about one of your agreements"), ask_to_accept(), ""
 
 
+def or_by_letter(words: Callable[[], MailText]) -> MailText:
+    """Word a request for somebody who is only invited, and may never sign in."""
+    subject, text, label = words()
+    return subject, [*parts_of(text), gettext("You can also answer by writing to the secretariat.")], label
+
+
 def ask_to_accept() -> str:
     return str(gettext("To learn more, accept your invitation or ask the secretariat."))
 

@@ -11,6 +11,7 @@ from govern.people.accounts.models import Appointment
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
+from govern.services.cluster.queries import today_here
 from govern.services.jobs.actions.queue import run_due
 from govern.services.notifications.models import Mail, NoticeMail, NoticeParty
 from govern.standards.actions.reminders import plan_reminders
@@ -72,6 +73,27 @@ def test_the_board_and_the_lists_tell_not_reached_from_not_answered(world):
         # Whoever answers has heard of it.
         say(client_of(world, "sorriso"), world, "sorriso", "C-01")
         assert unreached(world) == {"new"}
+
+
+def test_a_second_edition_names_whom_it_did_not_reach_and_the_board_hears_of_all_who_owe(world):
+    box = Mailbox()
+    chair = make.seat_holder(make.seat(make.body("BOARD", "Board", BodyKind.BOARD), 1, "Seat")).email
+    with after(80):
+        follow()
+        box.take()
+        for code in ("C-01", "C-09"):
+            say(client_of(world, "general"), world, "general", code)
+    with after(100):
+        adopt(db.session.get_one(Standard, world["care"]), "1.1", CARE.replace("entrance", "desk"), today_here())
+        follow()
+        refuse_mails_to(world, "sorriso")
+        box.take()
+    with after(101):
+        assert unreached(world) == {"sorriso"}
+    with after(204):
+        follow()
+        mail = box.take("commitments-named", to=chair)[-1]
+    assert mail.items == ["- General Hospital", "- Lumen Eye Clinic", "- Sorriso Dental"]
 
 
 def test_an_announcement_counts_also_where_it_is_older_than_the_record(world):

@@ -18,7 +18,7 @@ from govern.services.cluster.queries import get_set_up_day, today_here
 from govern.services.jobs.actions.queue import enqueue
 from govern.services.jobs.rules import Finish
 from govern.services.notifications.rules.shape import Item, Listing, Part
-from govern.standards.mails import MailText, mail_member, note_asked
+from govern.standards.mails import MailText, mail_member, note_asked, or_by_letter
 from govern.standards.models import Announcement
 from govern.standards.queries.commitments import CommitmentLine, Party, list_parties, open_book
 from govern.standards.queries.editions import AdoptedEdition, in_force
@@ -83,8 +83,11 @@ def _send(adopted: AdoptedEdition, member: Party, lines: Sequence[CommitmentLine
     key = announcement_key(adopted, member.id)
     path = f"/standards/commitments/{member.id}" if lines else f"/standards/{adopted.standard.code}"
     write = partial(_write, adopted, member, lines)
+    for_invited = partial(write, ())
+    if any(line.waits for line in lines):
+        for_invited = partial(or_by_letter, for_invited)
     # The secretariat knows, and would get an email for each member that has nobody in Govern yet.
-    mail_member(member.id, key, path, partial(write, lost), for_invited=partial(write, ()), passed_on=False)
+    mail_member(member.id, key, path, partial(write, lost), for_invited=for_invited, passed_on=False)
     for due_on in {line.due_on(member.joined_on) for line in lines if line.waits}:
         note_asked(member.id, answers_topic(member.id, due_on), key)
 

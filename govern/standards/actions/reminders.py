@@ -1,6 +1,5 @@
 """What a day brings to commitments: clauses that wait, proofs and exceptions that end. Each is told once."""
 
-from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date, timedelta
 from functools import partial
@@ -27,7 +26,7 @@ from govern.standards.actions.announcing import announcement_key, plan_announcem
 from govern.standards.actions.answers import recount
 from govern.standards.actions.evidence import follow_agreements
 from govern.standards.actions.gaps import store_gaps
-from govern.standards.mails import MailText, mail_body, mail_member, note_asked
+from govern.standards.mails import MailText, mail_body, mail_member, note_asked, or_by_letter
 from govern.standards.models import Answer, Gap, Standard, Waiting
 from govern.standards.queries.commitments import (
     CommitmentLine,
@@ -121,7 +120,8 @@ def _remind(member: Party, lines: Sequence[CommitmentLine], due_on: date) -> Non
     key = f"commitments-late:{member.id}:{due_on}"
     if due_on <= today_here():
         path = f"/standards/commitments/{member.id}"
-        mail_member(member.id, key, path, partial(_write_reminder, len(waiting), due_on))
+        write = partial(_write_reminder, len(waiting), due_on)
+        mail_member(member.id, key, path, write, for_invited=partial(or_by_letter, write))
     # An announcement may have gone out before such records were kept.
     first_due = [line for line in waiting if line.state is State.OPEN and line.due_on(member.joined_on) == due_on]
     editions = {line.standard_id: line.question.adopted for line in first_due}
@@ -206,19 +206,22 @@ def _write_reminder(clauses: int, due_on: date) -> MailText:
 def tell_board(_arguments: object = None) -> None:
     """Name to the board the members whose answers are two weeks overdue, and those that nothing reached. A job."""
     due_days = list_due_days(Waiting.due_on <= today_here() - BOARD_DELAY)
-    unreached_ids = list_unreached(due_days, is_final=True)
+    unreached_ids = list_unreached(due_days)
+    if unreached_ids != list_unreached(due_days, is_final=True):
+        # A first request is only now on its way. Tomorrow it is known whom it has reached.
+        return
     late = select(Member.id, Member.name).where(Member.id.in_(due_days)).order_by(Folded(Member.name))
-    silent: defaultdict[date, list[str]] = defaultdict(list)
-    unreached: defaultdict[date, list[str]] = defaultdict(list)
-    for member_id, name in db.session.execute(late).all():
-        names = unreached if member_id in unreached_ids else silent
-        names[due_days[member_id]].append(name)
+    members = db.session.execute(late).all()
     board_ids = [body.id for body in list_bodies() if body.kind is BodyKind.BOARD]
     for due_on in sorted(set(due_days.values())):
-        unanswered = select(Waiting.standard_id).where(Waiting.due_on == due_on)
+        # Whoever was named before and has still not answered is named again, or the list would blame only the others.
+        overdue = [member for member in members if due_days[member.id] <= due_on]
+        silent = [member.name for member in overdue if member.id not in unreached_ids]
+        unreached = [member.name for member in overdue if member.id in unreached_ids]
+        unanswered = select(Waiting.standard_id).where(Waiting.due_on <= due_on)
         titles = select(Standard.title).where(Standard.id.in_(unanswered)).order_by(Standard.code)
         standards = ", ".join(db.session.scalars(titles))
-        write = partial(_write_to_board, due_on, silent[due_on], unreached[due_on], standards)
+        write = partial(_write_to_board, due_on, silent, unreached, standards)
         for board_id in board_ids:
             mail_body(board_id, f"commitments-named:{due_on}", "/standards/matrix", write)
 
@@ -232,7 +235,7 @@ def _write_to_board(due_on: date, silent: Sequence[str], unreached: Sequence[str
             len(silent),
             standards=standards,
         )
-        parts.append(_("The answers were due on %(day)s. These members have not answered:", day=shown(due_on)))
+        parts.append(_("These members still owe answers that were due by %(day)s:", day=shown(due_on)))
         parts.append(Listing([Item(name) for name in silent]))
     else:
         subject = ngettext(

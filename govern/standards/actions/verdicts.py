@@ -49,8 +49,8 @@ def check_request(actor: Actor, answer: Answer, verdict: Verdict, note: str = ""
         store_gaps(answer.member_id)
     key = f"request:{answer.id}:{verdict}:{answer.checked_at}"
     path = f"/standards/commitments/{answer.member_id}"
-    write = partial(_write_decision, answer)
-    mail_member(answer.member_id, key, path, partial(write, answer.check_note), for_invited=partial(write, ""))
+    words = partial(_write_decision, answer, with_note=True)
+    mail_member(answer.member_id, key, path, words, for_invited=partial(words, with_note=False))
     if verdict is Verdict.RETURNED:
         note_asked(answer.member_id, answers_topic(answer.member_id, today_here() + ANSWER_PERIOD), key)
 
@@ -87,7 +87,7 @@ def _write_verdict_to_invited(verdict: Verdict) -> MailText:
     return subject, ask_to_accept(), ""
 
 
-def _write_decision(answer: Answer, note: str) -> MailText:
+def _write_decision(answer: Answer, *, with_note: bool) -> MailText:
     if answer.verdict is Verdict.ACCEPTED:
         subject = _("Your request about %(code)s has been granted", code=answer.code)
         text = _("%(by)s has granted it.", by=answer.checked_by)
@@ -96,4 +96,4 @@ def _write_decision(answer: Answer, note: str) -> MailText:
         subject = _("Your request about %(code)s has been refused", code=answer.code)
         text = _("%(by)s has not accepted it.", by=answer.checked_by)
         button = _("Answer")
-    return subject, [text, Quote(note)], button
+    return subject, [text, Quote(answer.check_note) if with_note else ask_to_accept()], button

@@ -1,54 +1,56 @@
 """Which members no email has reached that asked them to answer clauses, or to confirm an agreement."""
 
-from collections.abc import Collection, Mapping
+from collections import defaultdict
+from collections.abc import Collection
 from datetime import date
+from operator import attrgetter
 
 from sqlalchemy import ColumnElement, func, select
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.services.cluster.queries import day_here
+from govern.services.notifications.models import NoticeParty
 from govern.services.notifications.queries import list_tellings, list_untold
+from govern.services.notifications.rules.notices import party_of
 from govern.standards.models import Answer, Waiting
-from govern.standards.rules.commitments import ANSWER_PERIOD
+
+ANSWERS = "answers:"
 
 
 def answers_topic(member_id: int, due_on: date) -> str:
-    return f"answers:{member_id}:{due_on}"
+    return f"{ANSWERS}{member_id}:{due_on}"
 
 
 def agreement_topic(evidence_id: int) -> str:
     return f"agreement:{evidence_id}"
 
 
-def _list_untold(topics: Collection[str], *, is_final: bool) -> set[str]:
-    """Return the topics whose member was not reached. One without a record says nothing, and is not among them."""
-    now = clock.now()
-    untold = set()
-    for topic, tellings in list_tellings(topics).items():
-        for telling in tellings:
-            if telling.is_unreached(now) or (is_final and telling.told_at is None):
-                untold.add(topic)
-    return untold
+def list_unreached(member_ids: Collection[int], *, is_final: bool = False) -> set[int]:
+    """Return those of these members that the last request for answers has not reached, nor any email since.
 
-
-def list_unreached(due_days: Mapping[int, date], *, is_final: bool = False) -> set[int]:
-    """Return those of these members that nothing has told of the answers that are due on their day.
-
-    ``is_final``: an email that is still on its way has not reached them either.
+    ``is_final``: an email that is still on its way has not reached them either. Without a record nobody is among them.
     """
-    if not due_days:
+    if not member_ids:
         return set()
-    topics = {answers_topic(member_id, due_on): member_id for member_id, due_on in due_days.items()}
-    unreached = {topics[topic] for topic in _list_untold(topics, is_final=is_final)}
-    if not unreached:
-        return unreached
-    last_answers = select(Answer.member_id, func.max(Answer.given_at)).where(Answer.member_id.in_(unreached))
-    for member_id, given_at in db.session.execute(last_answers.group_by(Answer.member_id)):
-        # A member that has answered a part has heard of it in another way.
-        if day_here(given_at) >= due_days[member_id] - ANSWER_PERIOD:
-            unreached.remove(member_id)
-    return unreached
+    now = clock.now()
+    parties = {party_of(member_id, None): member_id for member_id in member_ids}
+    topics = select(NoticeParty.topic).where(NoticeParty.topic.startswith(ANSWERS), NoticeParty.party.in_(parties))
+    by_member = defaultdict(list)
+    for tellings in list_tellings(db.session.scalars(topics).all()).values():
+        for telling in tellings:
+            by_member[parties[telling.party]].append(telling)
+    asked_at = {}
+    for member_id, tellings in by_member.items():
+        last = max(tellings, key=attrgetter("owed_since"))
+        was_told = any(telling.told_at and telling.told_at >= last.owed_since for telling in tellings)
+        if not was_told and (last.is_unreached(now) or (is_final and last.told_at is None)):
+            asked_at[member_id] = last.owed_since
+    if not asked_at:
+        return set()
+    # A member that has answered a part since then has heard of it in another way.
+    last_answers = select(Answer.member_id, func.max(Answer.given_at)).where(Answer.member_id.in_(asked_at))
+    answers = db.session.execute(last_answers.group_by(Answer.member_id))
+    return asked_at.keys() - {member_id for member_id, given_at in answers if given_at >= asked_at[member_id]}
 
 
 def list_due_days(*wanted: ColumnElement[bool]) -> dict[int, date]:

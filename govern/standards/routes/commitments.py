@@ -230,7 +230,6 @@ def _list_page(
         entry = EnteredComplianceForm(formdata=None, clauses=[_tick_of(line) for line in waiting])
         offer_letters(entry, member.id)
     answers = may_answer_clauses(actor(), member)
-    due_days = {member.id: min(line.due_on(member.joined_on) for line in waiting)} if waiting and not answers else {}
     return page(
         "standards/commitments/index.html",
         fragment="answers",
@@ -254,7 +253,7 @@ def _list_page(
         entry=entry,
         tick_of=_tick_of,
         letter_ids=letter_ids,
-        is_unreached=bool(list_unreached(due_days)),
+        is_unreached=bool(waiting and not answers and list_unreached([member.id])),
     )
 
 
