@@ -203,6 +203,11 @@ class LetterForm(StepForm, EnteredLetterForm):
         return values | {"party": party, "kind": LetterKind(kind)}
 
 
+class TakeBackForm(ReasonForm):
+    order = ("letter_id", "text")
+    letter_id = RadioField(_l("Which letter?"), [_CHOSEN], coerce=int)
+
+
 class SentForm(StepForm, LetterSentForm):
     party = HiddenField(validators=[AnyOf(sorted(PARTIES), _l("Choose an answer."))])
 

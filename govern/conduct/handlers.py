@@ -64,7 +64,7 @@ def follow_cases(_arguments: object = None) -> None:
 def _remind(case: Case, waited: Sequence[str], today: date) -> None:
     """Email whoever is late, will soon be, or was not among the sides that the case ``waited`` for yesterday."""
     turn = note_turn(case)
-    untold = {notice.side for notice in case.list_untold()}
+    untold = {notice.side for notice in case.list_untold() if notice.occasion is not Occasion.NEWS}
     # Days that have not begun can neither pass nor be about to.
     due_on = None if Side.MEMBER in untold else case.due_on
     # The second argument is the mail's key, so each reminder goes out once and not every day.

@@ -72,10 +72,10 @@ def send_turn(case: Case, sides: Collection[Side], turn: Collection[Side]) -> No
 
 
 def _last_day_for(case: Case, side: Side) -> date | None:
-    if side is Side.OFFICE and case.list_untold(Side.MEMBER):
+    if side is Side.OFFICE and case.days_wait:
         return None
     # Only during an undertaking, a request or a notice can a side's day differ from the stored one.
-    if case.state is State.REMEDY or case.asked_step or case.list_untold(Side.MEMBER):
+    if case.state is State.REMEDY or case.asked_step or case.days_wait:
         return position_of(case).last_day_for(side)
     return case.due_on
 

@@ -14,6 +14,7 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.conduct.rules.terms import (
     UNTOLD,
+    WITH_DAYS,
     Circle,
     Exclusion,
     Occasion,
@@ -208,12 +209,24 @@ class Case(ReportColumns, Model):
         """Return whether the secretariat can write to this party: to any member, and to a person who wrote to it."""
         if side is Side.MEMBER or self.source is Source.MEMBER:
             return True
-        return any(entry.is_complainants and entry.is_letter for entry in self.entries)
+        letters = [entry for entry in self.entries if entry.is_letter and not entry.is_taken_back]
+        return any(letter.is_complainants for letter in letters)
 
     @property
     def notices(self) -> list["CaseNotice"]:
         """The oldest first."""
         return [notice for entry in self.entries for notice in entry.notices]
+
+    @property
+    def days_wait(self) -> bool:
+        """Whether the member has days that do not run, because it has yet to be told."""
+        return any(notice.occasion in WITH_DAYS for notice in self.list_untold(Side.MEMBER))
+
+    @property
+    def entered_letters(self) -> list["CaseEntry"]:
+        """Those that can be taken back. A complaint that was entered by mistake is refused instead."""
+        letters = [entry for entry in self.entries[1:] if entry.entered_by is not None]
+        return [letter for letter in letters if not letter.is_taken_back]
 
     def list_untold(self, side: Side | None = None) -> list["CaseNotice"]:
         """Return the notices that have yet to reach this party, or any."""
@@ -375,6 +388,10 @@ class CaseEntry(Model):
         return self.entered_by is not None or self.step is Step.LETTER
 
     @property
+    def is_taken_back(self) -> bool:
+        return self.is_letter and self.circle is Circle.OFFICE
+
+    @property
     def is_complainants(self) -> bool:
         return self.side is Side.COMPLAINANT or bool(self.for_complainant)
 
@@ -396,6 +413,10 @@ class CaseNotice(Model):
     @property
     def is_untold(self) -> bool:
         return self.reach in UNTOLD
+
+    @property
+    def is_routine(self) -> bool:
+        return self.occasion is Occasion.NEWS and self.reach in {Reach.SENDING, Reach.EMAIL, Reach.OWN}
 
 
 class CaseFile(Model):
@@ -438,6 +459,7 @@ class Ruling(Model):
 
     ``cleared``: the labels of the clauses that were not broken, one a line. ``silent``: who did not answer the appeal.
     ``told_how``: for each party that it calls silent, a line with the side, the ``Reach`` and the day of its notice.
+    ``days_served``: how long its suspension had run when an appeal turned out to be in time, and stopped it.
     """
 
     __tablename__ = "conduct_ruling"
@@ -462,6 +484,7 @@ class Ruling(Model):
     cleared: Mapped[str | None]
     silent: Mapped[str | None]
     told_how: Mapped[str | None]
+    days_served: Mapped[int | None]
     restriction_id: Mapped[int | None] = mapped_column(ForeignKey("restriction.id"))
 
     @property

@@ -22,9 +22,11 @@ def upgrade() -> None:
     op.add_column("conduct_entry", sa.Column("entered_by", sa.String()))
     op.add_column("conduct_entry", sa.Column("dated_on", sa.Date()))
     op.add_column("conduct_ruling", sa.Column("told_how", sa.String()))
+    op.add_column("conduct_ruling", sa.Column("days_served", sa.Integer()))
 
 
 def downgrade() -> None:
+    op.drop_column("conduct_ruling", "days_served")
     op.drop_column("conduct_ruling", "told_how")
     op.drop_column("conduct_entry", "dated_on")
     op.drop_column("conduct_entry", "entered_by")

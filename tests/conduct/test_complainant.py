@@ -75,7 +75,7 @@ def test_the_days_to_answer_an_appeal_begin_when_the_member_can_read_it(cluster,
     case = cluster.complain().hear().rule(0).do(who, step, party="complainant", text="Look again.").seat(APPEAL)
     assert (case.row.waits_for, case.refuses("professor", "draft", rung=0, reasons="No.")) == ("office", True)
     with on(2026, 12, 1):
-        assert (case.pass_on().row.waits_for, case.row.due_on) == ("member", date(2026, 12, 22))
+        assert ("member" in case.pass_on().row.waits_for, case.row.due_on) == (True, date(2026, 12, 22))
 
 
 def test_a_photo_is_stored_without_its_author(cluster):

@@ -24,8 +24,8 @@ def test_a_member_that_never_signs_in_answers_appeals_and_wins(cluster):
     cluster.refuse("clinic")
     case = cluster.complain().admit().post_letter()
     with on(2026, 11, 30):
-        case.enter("member:response", dated_on="2026-11-26").seat()
-        letter = case.row.entries[-2]
+        case.enter("member:response", dated_on="2026-11-26").seat().post_letter()
+        letter = case.row.entries[-3]
         assert (letter.step, letter.side, letter.by, letter.dated_on) == ("answer", "member", "", date(2026, 11, 26))
         assert letter.entered_by in case.page("judge").text
         # It has answered and is asked for nothing more, but keeps its days.
@@ -37,7 +37,7 @@ def test_a_member_that_never_signs_in_answers_appeals_and_wins(cluster):
         assert not case.rule(4, months=6).post_letter().row.told_rulings[0].unanswered
         case.enter("member:appeal")
     with on(2027, 1, 5):
-        case.do("office", "go_on").seat(APPEAL).rule(0, APPEAL).post_letter()
+        case.do("office", "go_on").seat(APPEAL).post_letter().rule(0, APPEAL).post_letter()
         assert (case.row.outcome, db.session.scalars(select(Restriction)).all()) == ("no_breach", [])
     assert check_cases().faults == []
 
@@ -123,8 +123,69 @@ def test_the_box_for_a_withheld_name_is_there_before_a_file_is_chosen(cluster):
     assert case.refuses("office", "letter", what="complainant:message", dated_on="2026-11-20", files=upload())
 
 
+def suspensions():
+    return db.session.execute(select(Restriction.valid_from, Restriction.valid_to, Restriction.lifted_on)).all()
+
+
+@pytest.mark.parametrize("ending", ["lost", "withdrawn"])
+def test_an_appeal_that_was_in_the_post_gives_the_vote_back_and_the_days_served_count(cluster, ending):
+    case = cluster.complain().hear().rule(4, months=1)
+    with on(2026, 12, 5):
+        assert suspensions() == [(date(2026, 12, 5), date(2027, 1, 4), None)]
+    with on(2026, 12, 10):
+        case.enter("member:appeal", dated_on="2026-12-04")
+        assert suspensions()[0].lifted_on == date(2026, 12, 10)
+    with on(2027, 3, 1):
+        if ending == "lost":
+            case.do("office", "go_on").seat(APPEAL).rule(4, APPEAL, months=1)
+        else:
+            case.do("clinic", "drop_appeal")
+        assert suspensions()[1:] == [(date(2027, 3, 1), date(2027, 3, 26), None)]
+
+
+def test_an_appeal_that_is_dated_too_late_leaves_the_suspension(cluster):
+    case = cluster.complain().hear().rule(4, months=1)
+    with on(2026, 12, 10):
+        case.enter("member:appeal", dated_on="2026-12-05")
+        assert (case.row.state, suspensions()[0].lifted_on) == ("appeal", None)
+
+
+def take_back(case):
+    return case.do("office", "take_back", letter_id=case.row.entered_letters[-1].id, text="The wrong case.")
+
+
+def test_a_response_that_is_taken_back_is_hidden_and_its_party_is_asked_again(cluster):
+    case = cluster.complain().admit().enter("member:response", text="Quokka").seat()
+    with on(2026, 11, 30):
+        take_back(case)
+        assert ["Quokka" in case.page(who).text for who in ("office", "clinic", "patient", "judge")] == [
+            True,
+            *[False] * 3,
+        ]
+        assert cluster.client("judge").get("/cases/1/files/1").status_code == 404
+        assert (case.row.answered, case.row.waits_for, case.row.due_on) == (False, "member", date(2026, 12, 21))
+        assert "taken back" in cluster.mails("clinic")[-1].subject
+        assert "take_back" not in case.offered("office")
+
+
+def test_taking_back_an_appeal_costs_its_party_no_days(cluster):
+    case = cluster.complain().hear().rule(4, months=1).enter("member:appeal")
+    with on(2026, 12, 10):
+        take_back(case)
+        assert (case.row.state, case.row.member_says, case.row.due_on) == ("ruled", None, date(2026, 12, 24))
+    assert (suspensions(), check_cases().faults) == ([], [])
+
+
+def test_the_complainants_letter_is_not_entered_as_the_members_unasked(cluster):
+    case = cluster.complain(name="Ana Silva").admit()
+    letter = {"what": "member:message", "dated_on": "2026-11-20", "text": "It still hurts. Ana Silva"}
+    assert case.refuses("office", "letter", **letter)
+    # The member may really have guessed the name.
+    case.do("office", "letter", checked="y", **letter)
+
+
 @pytest.mark.slow
-@pytest.mark.reads_back("export:conduct.copy")
+@pytest.mark.reads_back("export:conduct.copy", "pdf:conduct/copy.html")
 def test_a_copy_holds_what_its_party_may_read_in_words_and_scans(cluster):
     def scan(word):
         return upload(pdf([word]))
@@ -161,7 +222,7 @@ def test_a_copy_holds_what_its_party_may_read_in_words_and_scans(cluster):
 @pytest.mark.slow
 def test_a_copy_gives_the_ruling_and_the_last_day_that_sending_it_today_would(cluster):
     cluster.refuse("clinic")
-    case = cluster.complain().admit().enter("member:response").seat()
+    case = cluster.complain().admit().enter("member:response").seat().post_letter()
     with on(2026, 12, 14):
         case.rule(3)
     with on(2027, 2, 1):

@@ -1,5 +1,5 @@
-"""Random lives of cases beside a small model: nobody rules with a conflict, nobody is ruled against unheard, and the
-public record only grows.
+"""Random lives of cases beside a small model: nobody rules with a conflict, nobody is ruled against unheard or
+untold, and the public record only grows.
 """
 
 from collections import Counter
@@ -48,6 +48,7 @@ WEIGHTS = {
     Step.BACK: 4,
     Step.DROP_BACK: 0.5,
     Step.LETTER: 2,
+    Step.SENT: 25,
     Step.DROP_APPEAL: 0.3,
     Step.CLAUSES: 0.3,
 }
@@ -65,6 +66,7 @@ class Life:
         self.ties = {("dentist", "rival"), ("hotelier", "hotel")}
         self.unseated = set()
         self.owed = {Side.MEMBER: self.now}
+        self.is_untold = True
         self.accused_at = None
         self.findings = None
         self.drafted = None
@@ -90,6 +92,7 @@ class Life:
         # After a ruling, the successor's turn is to appeal.
         if old == accused and self.case.row.state in {"answer", "panel", "appeal"}:
             self.owed[Side.MEMBER] = self.now
+            self.is_untold = True
         self.done["merger"] += 1
 
     def end_seat(self):
@@ -157,6 +160,7 @@ class Life:
             Step.STAND_IN: {"name": f"Guest {number}", "email": f"guest{number}@example.org"},
             Step.REPORT: {"report": f"Account {self.done[Step.REPORT]}."},
             Step.CONFIRM: {"seen": seen, "agrees": True},
+            Step.SENT: {"party": max(position_of(self.case.row).untold, default="")},
             Step.LETTER: {"party": self.chance.choice(sorted(PARTIES))},
             Step.CLAUSES: {"clause": [f"{self.cluster.edition}/{code}" for code in codes]},
         }.get(step, {})
@@ -164,6 +168,10 @@ class Life:
     def note(self, step, side):
         self.done[step] += 1
         case = self.case.row
+        if side is Side.MEMBER and self.is_untold:
+            self.note_told(step)
+        if step is Step.SENT:
+            return
         if side is Side.MEMBER and step in {Step.ANSWER, Step.REPLY, Step.LAST_WORD, Step.WAIVE}:
             self.accused_at = None
         elif side is Side.COMPLAINANT or (side, step) == (Side.OFFICE, Step.WRITE):
@@ -176,13 +184,34 @@ class Life:
             self.owed.pop(side, None)
         elif step in {Step.APPEAL, Step.LETTER}:
             self.owed |= dict.fromkeys(PARTIES - {side}, self.now)
+            self.is_untold |= side is Side.COMPLAINANT
         elif step in {Step.BACK, Step.CLAUSES}:
             self.owed[Side.MEMBER] = self.now
+            self.is_untold = True
         elif step is Step.DROP_BACK:
             self.owed = {}
         elif step is Step.DROP_APPEAL:
             [other] = PARTIES - {side}
             self.owed.pop(other, None)
+
+    def note_told(self, step):
+        """The member's days begin anew with the secretariat's letter, or with its own step."""
+        if step is Step.LETTER:
+            return
+        self.is_untold = False
+        if Side.MEMBER in self.owed:
+            self.owed[Side.MEMBER] = self.now
+
+    def live(self):
+        deeds = {self.step: 75, self.wait: 14, self.merge: 4, self.end_seat: 4, self.declare_tie: 3}
+        for deed in self.chance.choices(list(deeds), list(deeds.values()), k=150):
+            with clock.frozen_at(self.now):
+                deed()
+                self.cluster.deliver()
+                self.is_untold &= bool(self.cluster.refused)
+                self.compare()
+                self.compare_public()
+        assert check_cases().faults == []
 
     def compare(self):
         case = self.case.row
@@ -197,6 +226,7 @@ class Life:
         signed = set(case.told_rulings[-1].signed_by.split(", "))
         assert len(signed - {get_user(key).name for key in self.barred()}) == 3
         assert all(self.now > since + ANSWER_DAYS for since in self.owed.values()), self.owed
+        assert not (self.is_untold and Side.MEMBER in self.owed)
         assert case.party.id == self.cluster.members[self.owner["clinic"]]
         assert self.accused_at is None or self.now > self.accused_at + LAST_WORD_DAYS
         self.owed = {}
@@ -234,15 +264,19 @@ class Life:
 @pytest.mark.parametrize("seed", [6, pytest.param(7, marks=pytest.mark.sweep)])
 def test_no_ruling_is_by_somebody_with_a_conflict_or_against_somebody_without_a_turn(cluster, seed):
     life = Life(cluster, seed)
-    deeds = {life.step: 75, life.wait: 14, life.merge: 4, life.end_seat: 4, life.declare_tie: 3}
-    for deed in life.chance.choices(list(deeds), list(deeds.values()), k=150):
-        with clock.frozen_at(life.now):
-            deed()
-            db.session.commit()
-            life.compare()
-            life.compare_public()
-    assert check_cases().faults == []
+    life.live()
     assert life.rulings >= 3
     assert life.done.keys() >= {"merger", "ended seat", Step.APPEAL, Step.GO_ON, Step.BACK, Step.DROP_BACK}
     assert life.done.keys() >= {"late accusation", "partial appeal", "addition"}
     assert set(life.named.values()) == {None, "Clinic House"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.sweep) for seed in range(1, 6))])
+def test_no_ruling_is_against_a_member_whose_days_have_not_run_from_a_letter(cluster, seed):
+    for name in cluster.members:
+        cluster.refuse(name)
+    life = Life(cluster, seed)
+    life.live()
+    assert life.rulings >= 2
+    assert life.done.keys() >= {Step.SENT, Step.GO_ON, Step.APPEAL}

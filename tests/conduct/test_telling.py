@@ -25,7 +25,7 @@ TODAY = date(2026, 11, 20)
 
 
 def reaches(case, side="member"):
-    return [notice.reach for notice in case.row.notices if notice.side == side]
+    return [notice.reach for notice in case.row.notices if notice.side == side and notice.occasion != "news"]
 
 
 def test_an_invited_delegate_is_written_to_and_can_answer_from_that_email(cluster):
@@ -64,7 +64,7 @@ def test_the_days_to_answer_wait_for_a_letter_when_the_address_is_refused(cluste
     with on(2027, 2, 22):
         assert case.refuses("office", "go_on")
     with on(2027, 2, 23):
-        ruling = case.do("office", "go_on").seat().rule(1).row.told_rulings[0]
+        ruling = case.do("office", "go_on").seat().post_letter().rule(1).row.told_rulings[0]
         assert (ruling.unanswered, ruling.tellings) == (True, [("member", "letter", date(2027, 2, 1))])
         assert has(case.page("judge"), "told-1")
     assert check_cases().faults == []
@@ -135,6 +135,16 @@ def test_the_last_word_waits_for_its_notice(cluster):
         assert case.post_letter().row.due_on == date(2026, 12, 21)
     with on(2026, 12, 22):
         assert "draft" in case.offered("judge")
+
+
+def test_no_panel_rules_before_its_question_has_been_posted(cluster):
+    case = cluster.complain().hear()
+    cluster.refuse("clinic")
+    due_on = case.do("judge", "write", text="Send us the signed estimate.").row.due_on
+    assert (case.row.waits_for, "draft" in case.offered("judge")) == ("office", False)
+    with on(2026, 11, 25):
+        case.post_letter()
+    assert (case.row.waits_for, case.row.due_on) == ("panel", due_on)
 
 
 def test_a_member_that_acts_in_the_case_has_its_days_from_then(cluster):

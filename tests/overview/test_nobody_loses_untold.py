@@ -209,12 +209,21 @@ def vote_lost_for_arrears(world):
         return before_assembly
 
 
-def vote_lost_after_a_bill_by_post(world):
+def _post_bill(world, day):
     _send_bills(world)
-    with on_day(SUSPENDED_BY):
+    with on_day(day):
         bill_id = db.session.scalar(select(Invoice.id).filter_by(member_id=world.refused.member_id))
         press(world.cluster.secretary, "/dues/invoices/send", invoice=bill_id, do="posted")
+    with on_day(SUSPENDED_BY):
         return _untold_debtors(world)
+
+
+def vote_lost_after_a_bill_by_post(world):
+    return _post_bill(world, JANUARY)
+
+
+def vote_lost_after_a_bill_that_was_posted_too_late(world):
+    return _post_bill(world, SUSPENDED_BY)
 
 
 def vote_lost_for_a_bill_emailed_before_there_was_a_record(world):
@@ -237,7 +246,7 @@ def reminder_with_a_fee(world):
     return world.among(notice.member_id for notice in list_letters())
 
 
-def vote_lost_after_a_reminder_by_post(world):
+def vote_lost_after_a_reminder_posted_that_day(world):
     _remind(world)
     with on_day(SUSPENDED_BY):
         (letter,) = list_letters()
@@ -426,9 +435,10 @@ DEADLINES = {
     due_date_of_a_bill: {REFUSED},
     vote_lost_for_arrears: {REFUSED},
     vote_lost_after_a_bill_by_post: set(),
+    vote_lost_after_a_bill_that_was_posted_too_late: {REFUSED},
     vote_lost_for_a_bill_emailed_before_there_was_a_record: set(),
     reminder_with_a_fee: {REFUSED},
-    vote_lost_after_a_reminder_by_post: set(),
+    vote_lost_after_a_reminder_posted_that_day: {REFUSED},
     notice_of_a_direct_debit: {REFUSED},
 }
 
@@ -457,6 +467,9 @@ def _rule(world, side, rung):
     """Let three stand-ins agree on a ruling in the only case."""
     for number in range(3):
         press(world.cluster.secretary, "/cases/1?do=stand_in", name=f"{side} {number}", email=f"{side}{number}@a.mx")
+    world.deliver()
+    follow_case_mails()
+    press(world.cluster.secretary, "/cases/1?do=sent", party="member", how="By courier")
     case = db.session.get_one(Case, 1)
     first, *others = [Author(side, sitter.user_id) for sitter in case.sitters if sitter.side is side]
     take(first, case, Step.DRAFT, rung=rung, reasons="We read the log.", departure="Grave.")

@@ -49,7 +49,7 @@ class Office:
 
     def __init__(self, app, kind):
         if kind == "case":
-            self.cluster = cases.Cluster(app)
+            self.cluster = cases.Cluster(app, delivers=False)
             asker = db.session.get_one(User, self.cluster.people["office"])
         else:
             house = story.found(members=["M01", "M02"], weights=False)

@@ -1,14 +1,15 @@
 """Accepting or appealing a ruling, and letting it take effect."""
 
-from datetime import date
+from datetime import date, timedelta
 
 from govern.conduct.actions.changes import CLOCK, StepInProgress, add_entry, close_case, enter_state, set_stance
 from govern.conduct.actions.hearing import ask_to_answer, begin_answer, stop_waiting
+from govern.conduct.actions.notices import give_notice
 from govern.conduct.actions.results import follow_ruling
 from govern.conduct.actions.screening import hold
 from govern.conduct.models import Case, Ruling
 from govern.conduct.queries.position import is_moot, position_of
-from govern.conduct.rules.terms import Exclusion, Outcome, Rung, Source, Stance, State, Step
+from govern.conduct.rules.terms import Exclusion, Occasion, Outcome, Rung, Side, Source, Stance, State, Step
 from govern.kernel.actor import SYSTEM
 from govern.people.members.actions.restrictions import lift_restriction, restrict_vote
 from govern.people.members.actions.status import move_member
@@ -58,20 +59,40 @@ def drop_appeal(move: StepInProgress) -> None:
     """Withdraw a party's appeal. If no other is left, the ruling applies again, and the other party keeps its days."""
     case = move.case
     set_stance(case, move.author.side, None)
+    return_to_ruling(case)
+    # Withdrawing counts as accepting the ruling.
+    if case.state is State.RULED:
+        accept(move)
+
+
+def return_to_ruling(case: Case) -> None:
+    """Let the ruling apply again if no appeal is left. It is final if the time to appeal is over."""
     if Stance.APPEALS in {case.member_says, case.complainant_says}:
         return
     enter_state(case, State.RULED)
     case.due_on = case.appeal_by
-    # If the time to appeal is over, the ruling is final. Otherwise withdrawing counts as accepting it.
     if position_of(case).is_late:
         make_final(case)
-    else:
-        accept(move)
+
+
+def stop_suspension(case: Case) -> None:
+    """Give the vote back, because the appeal was in time and the ruling should not have become final."""
+    ruling = case.appealed
+    if ruling is None or ruling.restriction_id is None:
+        return
+    restriction = get_restriction(ruling.restriction_id)
+    today = today_here()
+    is_over = restriction.valid_to is not None and restriction.valid_to < today
+    if restriction.lifted_on is not None or is_over:
+        return
+    ruling.days_served = (ruling.days_served or 0) + (today - restriction.valid_from).days
+    _lift(restriction.id, restriction.reason)
+    ruling.restriction_id = None
 
 
 def make_final(case: Case) -> None:
     """Let the last ruling of a case take effect, then close the case or wait for the member's undertaking."""
-    add_entry(case, CLOCK, Step.FINAL)
+    entry = add_entry(case, CLOCK, Step.FINAL)
     # The case is an appeal against a sanction that was decided elsewhere, which now stands or is undone.
     if case.source is Source.SANCTION:
         _decide_sanction(case)
@@ -80,7 +101,12 @@ def make_final(case: Case) -> None:
     # After a late appeal was withdrawn, the ruling is in effect already.
     if ruling.final_on is None:
         _take_effect(case, ruling)
+    elif ruling.days_served is not None:
+        _suspend_vote(case, ruling)
     await_remedy_or_close(case)
+    # A ruling on an appeal is final at once, and has a notice of its own.
+    if ruling.rung and ruling.side is Side.PANEL:
+        give_notice(case, entry, [Side.MEMBER], Occasion.NEWS)
 
 
 def await_remedy_or_close(case: Case) -> None:
@@ -122,8 +148,7 @@ def _take_effect(case: Case, ruling: Ruling) -> None:
     case.cleared = cleared
     if appealed := case.find_appealed(ruling):
         _carry_over(appealed, ruling)
-    if ruling.rung == Rung.SUSPENSION and ruling.restriction_id is None and not is_moot(case):
-        _suspend_vote(case, ruling)
+    _suspend_vote(case, ruling)
 
 
 def _carry_over(appealed: Ruling, ruling: Ruling) -> None:
@@ -139,9 +164,15 @@ def _carry_over(appealed: Ruling, ruling: Ruling) -> None:
 
 
 def _suspend_vote(case: Case, ruling: Ruling) -> None:
+    """Suspend the vote if the ruling says so, for its months less the days that the member has served already."""
+    if ruling.rung != Rung.SUSPENSION or ruling.restriction_id is not None or is_moot(case):
+        return
     today = today_here()
-    # A suspension always has its months, so the 1 only satisfies the type checker.
-    until = last_of_months(today, ruling.months or 1)
+    # A suspension always has its months, so each ``or`` only satisfies the type checker.
+    until = last_of_months(today, ruling.months or 1) or today
+    until -= timedelta(days=sum(each.days_served or 0 for each in case.told_rulings if each.round == ruling.round))
+    if until < today:
+        return
     # The register of members learns only a number, and never that of an anonymous report.
     number = case.number_of(case.newest_report)
     restriction = restrict_vote(SYSTEM, case.party, valid_from=today, valid_to=until, reason=number, document=number)

@@ -5,9 +5,10 @@ from collections.abc import Sequence
 from sqlalchemy import func
 
 from govern.conduct.actions.changes import StepInProgress, drop_draft
+from govern.conduct.actions.notices import give_news
 from govern.conduct.models import Case, Sitter
 from govern.conduct.queries.people import Person, list_bench, list_people, list_seat_holders
-from govern.conduct.rules.bench import check_bench
+from govern.conduct.rules.bench import BENCH, check_bench
 from govern.conduct.rules.terms import BENCHES, Side, Step
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
@@ -68,6 +69,9 @@ def _appoint(move: StepInProgress, people: Sequence[Person]) -> None:
             Sitter(user_id=person.user.id, side=side, stand_in=person not in holders, of_member=not person.independent)
         )
     move.entry.about = ", ".join(person.user.name for person in people)
+    # A party may know of a tie that nobody has declared.
+    if len(bench) + len(people) == BENCH:
+        give_news(case, move.entry)
 
 
 def replace(move: StepInProgress, *, user_id: int) -> None:

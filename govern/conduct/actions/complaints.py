@@ -16,7 +16,7 @@ from govern.conduct.actions.changes import (
     enter_state,
 )
 from govern.conduct.actions.hearing import ask_to_answer, begin_answer
-from govern.conduct.actions.notices import give_notice
+from govern.conduct.actions.notices import give_news, give_notice
 from govern.conduct.actions.screening import mark_as_letter, release
 from govern.conduct.models import Case, Charge, FurtherClause
 from govern.conduct.queries.clauses import list_clauses, promise_of
@@ -160,6 +160,7 @@ def admit(move: StepInProgress, *, clause: Sequence[str], danger: bool = False, 
         give_notice(case, move.entry, PARTIES, Occasion.TALKS)
     else:
         begin_answer(move)
+        give_news(case, move.entry)
 
 
 def refuse(move: StepInProgress) -> None:

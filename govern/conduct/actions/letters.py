@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from datetime import date
 
-from govern.conduct.actions.appeals import appeal
+from govern.conduct.actions.appeals import appeal, stop_suspension
 from govern.conduct.actions.changes import Author, StepInProgress, add_entry, enter_state, forget_answers
 from govern.conduct.actions.exclusion import plead
 from govern.conduct.actions.hearing import note_answer
@@ -53,7 +53,7 @@ def enter_letter(  # noqa: PLR0913 - the fields of its form
         case LetterKind.RESPONSE:
             _respond(case, side, step)
         case LetterKind.APPEAL:
-            appeal(move)
+            _appeal(move)
         case LetterKind.PROOF:
             prove(move)
         case LetterKind.STATEMENT:
@@ -80,6 +80,17 @@ def _note_known(case: Case, letter: CaseEntry, kind: LetterKind) -> None:
         if notice.occasion in _ANSWERS_TO.get(kind, ()) and notice.entry.on <= written_on:
             known.append(notice)
     note_told(case, known, Reach.OWN)
+
+
+def _appeal(move: StepInProgress) -> None:
+    """Record an appeal, with the last day that it had. One that was in the post by then is in time."""
+    case = move.case
+    letter = move.entry
+    letter.day = case.appeal_by
+    appeal(move)
+    is_in_time = letter.dated_on is not None and letter.day is not None and letter.dated_on <= letter.day
+    if is_in_time and letter.side is Side.MEMBER:
+        stop_suspension(case)
 
 
 def _respond(case: Case, side: Side, step: Step) -> None:

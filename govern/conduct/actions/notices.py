@@ -6,13 +6,15 @@ from datetime import date
 from govern.conduct.models import Case, CaseEntry, CaseNotice
 from govern.conduct.queries.days import days_if_told
 from govern.conduct.queries.people import has_address
-from govern.conduct.rules.terms import Occasion, Reach, Side
+from govern.conduct.rules.terms import PARTIES, READERS, Occasion, Reach, Side
 from govern.services.cluster.queries import today_here
 
 
 def give_notice(case: Case, entry: CaseEntry, sides: Iterable[Side], occasion: Occasion) -> None:
     """Note that these parties must be told of an entry. The emails are written when the change is complete."""
     for side in sorted(sides):
+        if occasion is Occasion.NEWS and any(notice.side is side for notice in entry.notices):
+            continue
         is_emailed = has_address(case, side)
         # Somebody who gave no address and wrote no letter follows the case by the private link alone.
         if side is Side.COMPLAINANT and not (case.has_complainant and (is_emailed or case.can_post_to(side))):
@@ -20,6 +22,14 @@ def give_notice(case: Case, entry: CaseEntry, sides: Iterable[Side], occasion: O
         entry.notices.append(
             CaseNotice(side=side, occasion=occasion, reach=Reach.SENDING if is_emailed else Reach.UNREACHED)
         )
+
+
+def give_news(case: Case, entry: CaseEntry) -> None:
+    """Note that the parties who can read an entry must hear of it, though it gives them no days."""
+    readers = PARTIES & READERS[entry.circle]
+    if not case.told:
+        readers -= {Side.MEMBER}
+    give_notice(case, entry, readers, Occasion.NEWS)
 
 
 def note_told(case: Case, notices: Sequence[CaseNotice], reach: Reach, on: date | None = None) -> None:

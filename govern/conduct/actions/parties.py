@@ -2,7 +2,7 @@
 
 from govern.conduct.actions.changes import StepInProgress, close_case, enter_state, set_stance
 from govern.conduct.actions.hearing import begin_answer, check_all_read, note_answer
-from govern.conduct.actions.notices import drop_notices, give_notice
+from govern.conduct.actions.notices import drop_notices, give_news, give_notice
 from govern.conduct.queries.position import position_of
 from govern.conduct.rules.terms import PARTIES, Occasion, Outcome, Side, Source, Stance, State, Step, own_circle
 
@@ -12,6 +12,9 @@ def write(move: StepInProgress, *, private: bool = False, arrangement: bool = Fa
         move.entry.step = Step.ARRANGE
     if private and move.author.side is not None:
         move.entry.circle = own_circle(move.author.side)
+    # The secretariat or a bench may be asking for something. What an opponent writes is followed by a last word.
+    if move.author.side not in PARTIES:
+        give_news(move.case, move.entry)
 
 
 def show_name(move: StepInProgress) -> None:

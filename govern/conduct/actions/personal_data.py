@@ -58,8 +58,6 @@ def remove(move: StepInProgress, *, words: Sequence[str], file_ids: Sequence[int
     for entry in case.entries:
         if entry.side in KNOWING:
             entry.text = black_out(entry.text, words)
-        # The secretariat may have added the wrong scan to the member's letter.
-        if entry.side in KNOWING or entry.is_letter:
             entry.files = [file for file in entry.files if file.id not in file_ids]
     # The list of covered words must not keep them either.
     covered = [black_out(word, words) for word in case.covered_words]

@@ -9,7 +9,7 @@ from govern.conduct.queries.days import get_by_laws, last_day
 from govern.conduct.queries.papers import find_name_parts
 from govern.conduct.queries.people import list_names
 from govern.conduct.rules.reports import check_report, list_possible_names, without_title
-from govern.conduct.rules.terms import PARTIES, Occasion, Report, Side, Stance, State, Step
+from govern.conduct.rules.terms import PARTIES, Occasion, Report, Stance, State, Step
 from govern.conduct.rules.withholding import find_words
 from govern.extensions import db
 from govern.kernel.errors import InputError
@@ -71,7 +71,7 @@ def end_preview(case: Case) -> None:
     reported = case.newest_report
     if case.state is not State.CLOSED or reported.report is not Report.SHOWN or reported.preview_by is None:
         return
-    if case.list_untold(Side.MEMBER):
+    if case.days_wait:
         return
     if case.due_on == reported.preview_by and reported.preview_by < today_here():
         with changing(case):

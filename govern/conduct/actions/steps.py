@@ -27,10 +27,11 @@ from govern.conduct.actions.reports import keep_back, note_seen, publish, restor
 from govern.conduct.actions.requests import answer_request, store_request
 from govern.conduct.actions.rulings import confirm, draft
 from govern.conduct.actions.screening import check_withheld, cover, hold, pass_on
+from govern.conduct.actions.taking_back import take_back
 from govern.conduct.actions.telling import follow_mails, note_letter_sent
 from govern.conduct.actions.undertakings import confirm_kept, drop_round, prove, return_proof, send_back
 from govern.conduct.models import Case, Sitter
-from govern.conduct.queries.papers import as_passed_on
+from govern.conduct.queries.papers import as_passed_on, list_name_warnings
 from govern.conduct.queries.position import position_of
 from govern.conduct.rules.procedure import Position, check_step, needs_second_person
 from govern.conduct.rules.terms import PARTIES, READERS, Outcome, Reach, Side, Step
@@ -76,6 +77,7 @@ EFFECTS: Mapping[Step, Callable[..., object]] = {
     Step.ACCEPT: accept,
     Step.APPEAL: appeal,
     Step.SENT: note_letter_sent,
+    Step.TAKE_BACK: take_back,
     Step.DROP_APPEAL: drop_appeal,
     Step.PROVE: prove,
     Step.KEPT: confirm_kept,
@@ -181,3 +183,7 @@ def _protect_complainant(move: StepInProgress) -> None:
     elif entry.side is Side.OFFICE and Side.MEMBER in READERS[entry.circle]:
         db.session.flush()  # a warning names a file by its key
         check_withheld(move, [as_passed_on(move.case, entry)])
+    elif entry.is_letter:
+        # Only the secretariat sees this warning. It may have taken the complainant's letter for the member's.
+        db.session.flush()
+        move.doubts.extend(list_name_warnings(move.case, [as_passed_on(move.case, entry)]))

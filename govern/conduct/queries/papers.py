@@ -64,12 +64,21 @@ def list_warnings(case: Case, papers: Sequence[Paper]) -> list[str]:
     """Return how these papers could tell the member who a complainant is whose name is withheld."""
     if not case.is_withheld:
         return []
-    warnings: list[str] = []
-    text = "\n".join(paper.text for paper in papers)
-    if parts := find_name_parts(case, text):
-        warnings.append(_("The text contains parts of the complainant's name or address: %(words)s.", words=parts))
-    if numbers := find_long_numbers(text):
+    warnings = list_name_warnings(case, papers)
+    if numbers := find_long_numbers("\n".join(paper.text for paper in papers)):
         warnings.append(_("These numbers could identify the complainant: %(numbers)s.", numbers=numbers))
+    if any(paper.files for paper in papers):
+        warnings.append(_("Open each file. Govern cannot see a name or a face in a picture or a PDF."))
+    return warnings
+
+
+def list_name_warnings(case: Case, papers: Sequence[Paper]) -> list[str]:
+    """Return a warning for each place in these papers that has a part of a withheld name or address."""
+    if not case.is_withheld:
+        return []
+    warnings: list[str] = []
+    if parts := find_name_parts(case, "\n".join(paper.text for paper in papers)):
+        warnings.append(_("The text contains parts of the complainant's name or address: %(words)s.", words=parts))
     files = {file.id: file for paper in papers for file in paper.files}
     if not files:
         return warnings
@@ -82,7 +91,6 @@ def list_warnings(case: Case, papers: Sequence[Paper]) -> list[str]:
             warnings.append(
                 _("%(file)s contains parts of the complainant's name or address: %(words)s.", file=name, words=parts)
             )
-    warnings.append(_("Open each file. Govern cannot see a name or a face in a picture or a PDF."))
     return warnings
 
 

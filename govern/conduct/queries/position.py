@@ -66,6 +66,8 @@ def position_of(case: Case) -> Position:
         untold=frozenset(notice.side for notice in untold),
         unreached=frozenset(notice.side for notice in untold if notice.reach is Reach.UNREACHED),
         by_post=frozenset(filter(case.can_post_to, PARTIES)),
+        days_wait=case.days_wait,
+        has_letters=bool(case.entered_letters),
         written=list_written(case),
     )
 

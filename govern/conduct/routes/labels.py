@@ -303,6 +303,12 @@ OFFERS = {
         forms.LetterForm,
         _("It counts as the writer's own step, and does not shorten their days."),
     ),
+    Step.TAKE_BACK: Offer(
+        _("Take back a letter"),
+        _("A letter that was entered by mistake has been taken back"),
+        forms.TakeBackForm,
+        _("Only the secretariat will then see it, and it will no longer count. Its party will be told."),
+    ),
     Step.SENT: Offer(_("I have sent the letter"), _("Letter sent"), forms.SentForm),
     Step.BACK: Offer(
         _("Send a broken undertaking back to the panel"),

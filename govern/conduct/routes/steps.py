@@ -285,7 +285,7 @@ def _cover(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
 
 def _remove(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
     case = reading.case
-    files = [file for entry in case.entries if entry.side in KNOWING or entry.is_letter for file in entry.files]
+    files = [file for entry in case.entries if entry.side in KNOWING for file in entry.files]
     offer(form.file_ids, {file.id: name_file(case, file) for file in files})
     return []
 
@@ -358,15 +358,31 @@ def _letter(form: StepForm, reading: CaseReading, at: Position) -> Notes:
     offer(form.what, {f"{side}:{kind}": labels.LETTERS[side, kind] for side, kind in possible})
     notes = []
     if reading.case.hides_scans and Side.COMPLAINANT in at.writers:
+        form.text.description = ""
         notes.append(
             _(
                 "If the letter is the complainant's, type what it says without the name."
                 " The member will not get the scan."
             )
         )
-    if at.is_final and Step.APPEAL in possible.values():
-        notes.append(_("The ruling is final. After a late appeal it stays in effect until the appeal is decided."))
+    if at.is_final and at.appeal_by and Step.APPEAL in possible.values():
+        notes.append(
+            _(
+                "An appeal dated by %(day)s is in time, and gives a suspended vote back until it is decided. "
+                "Anything else that is in effect stays so.",
+                day=shown(at.appeal_by),
+            )
+        )
     return notes
+
+
+def _take_back(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
+    names = {}
+    for letter in reversed(reading.case.entered_letters):
+        writer = labels.SIDES[letter.side or Side.OFFICE]
+        names[letter.id] = f"{labels.DONE[letter.step]} · {writer} · {shown(letter.dated_on or letter.on)}"
+    offer(form.letter_id, names)
+    return []
 
 
 def _sent(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
@@ -400,6 +416,7 @@ _FILLERS: Mapping[Step, Callable[[StepForm, CaseReading, Position], Notes]] = {
     Step.WRITE: _write,
     Step.LETTER: _letter,
     Step.SENT: _sent,
+    Step.TAKE_BACK: _take_back,
     Step.BACK: _back,
     Step.KEEP_BACK: _keep_back,
     Step.RESTORE: _restore,

@@ -36,7 +36,7 @@ class Position:
     A complainant is ``forgotten`` once their data were erased. ``noticed``: the result is public without a report.
     ``report`` is the state of the newest one; ``reported_before``: an earlier one is public, or is due to be.
     The ``untold`` parties are owed a notice, and to the ``unreached`` among them no email is on its way. Those
-    ``by_post`` can be sent a letter. The last days move on while the member is untold, so it is never late. A party
+    ``by_post`` can be sent a letter. While the member's ``days_wait``, the last days move on with today. A party
     has ``written`` if its response was entered as a letter: it keeps its days, but is no longer asked.
     """
 
@@ -78,6 +78,8 @@ class Position:
     unreached: frozenset[Side] = frozenset()
     by_post: frozenset[Side] = PARTIES
     written: frozenset[Side] = frozenset()
+    days_wait: bool = False
+    has_letters: bool = False
 
     @property
     def parties(self) -> frozenset[Side]:
@@ -207,7 +209,8 @@ def _turn_at_bench(at: Position) -> frozenset[Side]:
 
 def _may_rule(at: Position, side: Side) -> bool:
     """Let a full bench rule once each party has answered, or has had its days, and all papers have reached it."""
-    waits = at.awaited or at.last_word or at.held
+    # The bench may have asked the member something that has yet to be posted.
+    waits = at.awaited or at.last_word or at.held or Side.MEMBER in at.unreached
     return side is at.bench and at.seated == BENCH and not waits
 
 
@@ -343,6 +346,7 @@ STEPS: Mapping[Step, tuple[frozenset[Side], Callable[[Position, Side], bool]]] =
     Step.RESUME: (_OFFICE, lambda at, _: at.paused),
     Step.WRITE: (frozenset(Side), lambda _at, _: True),
     Step.LETTER: (_OFFICE, lambda at, _: bool(at.writers)),
+    Step.TAKE_BACK: (_OFFICE, lambda at, _: at.has_letters),
     Step.CLOSE_SUBMISSIONS: (_SITTERS, lambda at, side: side is at.bench and not at.submissions_closed),
     Step.OPEN_SUBMISSIONS: (_SITTERS, lambda at, side: side is at.bench and at.submissions_closed),
     Step.CORRECT: (_OFFICE, _in(State.RECEIVED)),
@@ -373,7 +377,17 @@ STEPS: Mapping[Step, tuple[frozenset[Side], Callable[[Position, Side], bool]]] =
 }
 """Who takes a step, and when."""
 _WHILE_PAUSED = frozenset(
-    {Step.SENT, Step.LETTER, Step.RESUME, Step.WRITE, Step.WITHDRAW, Step.SETTLE, Step.STEP_DOWN, Step.END}
+    {
+        Step.SENT,
+        Step.LETTER,
+        Step.TAKE_BACK,
+        Step.RESUME,
+        Step.WRITE,
+        Step.WITHDRAW,
+        Step.SETTLE,
+        Step.STEP_DOWN,
+        Step.END,
+    }
 )
 ABOUT_DATA = frozenset({Step.REMOVE, Step.ADDRESS, Step.NEW_LINK, Step.ERASE})
 """The steps that change the complainant's data, or who can read them."""
@@ -411,8 +425,8 @@ def check_step(at: Position, step: Step, side: Side) -> None:
         raise RuleBrokenError(_("The appeal deadline was %(day)s. Write to the secretariat.", day=at.appeal_by))
     if step is Step.SENT:
         raise RuleBrokenError(_("This party has already been told."))
-    if step in {Step.GO_ON, Step.PUBLISH, Step.BACK} and Side.MEMBER in at.untold:
-        raise RuleBrokenError(_("The member has not been told yet. Its days do not run until then."))
+    if step in {Step.GO_ON, Step.PUBLISH, Step.BACK, Step.DRAFT, Step.CONFIRM} and Side.MEMBER in at.unreached:
+        raise RuleBrokenError(_("The secretariat has yet to write to the member. The case can go on after that."))
     if step in {Step.DRAFT, Step.CONFIRM} and at.held:
         raise RuleBrokenError(
             _("The secretariat has yet to pass on something from the complainant. The panel can rule after that.")

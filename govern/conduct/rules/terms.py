@@ -186,10 +186,11 @@ class Step(StrEnum):
     RESTORE = auto()
     DROP_BACK = auto()
     SENT = auto()
+    TAKE_BACK = auto()
 
 
 class Occasion(StrEnum):
-    """What a notice gives its party days for. That of a ``RESULT`` asks for nothing."""
+    """What a notice gives its party days for. That of a ``RESULT`` or of ``NEWS`` gives none."""
 
     TALKS = auto()
     ANSWER = auto()
@@ -197,6 +198,7 @@ class Occasion(StrEnum):
     APPEAL = auto()
     REPORT = auto()
     RESULT = auto()
+    NEWS = auto()
 
 
 class Reach(StrEnum):
@@ -216,6 +218,7 @@ class Reach(StrEnum):
 
 UNTOLD = (Reach.SENDING, Reach.UNREACHED)
 TO_RESPOND = frozenset({Occasion.TALKS, Occasion.ANSWER, Occasion.LAST_WORD})
+WITH_DAYS = TO_RESPOND | {Occasion.APPEAL, Occasion.REPORT}
 RESPONSES = frozenset({Step.ANSWER, Step.REPLY, Step.LAST_WORD})
 ABOUT_REPORTS = frozenset({Step.KEEP_BACK, Step.RESTORE})
 PARTIES = frozenset({Side.COMPLAINANT, Side.MEMBER})
