@@ -22,7 +22,7 @@ from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.notices import note_mails
 from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.models import Mail
+from govern.services.notifications.models import Mail, NoticeMail
 from govern.services.notifications.queries import list_queued
 from govern.services.notifications.rules.shape import Fact, Facts, Part
 from govern.tasks.mails.readers import Reader
@@ -187,4 +187,6 @@ def _note_carried(case: Case, side: Side, mail_key: str) -> None:
 
 
 def delete_mails(case: Case, ending: str = "") -> None:
-    db.session.execute(delete(Mail).where(Mail.key.like(f"case:{case.id}:%{ending}")))
+    pattern = f"case:{case.id}:%{ending}"
+    db.session.execute(delete(NoticeMail).where(NoticeMail.mail_key.like(pattern)))
+    db.session.execute(delete(Mail).where(Mail.key.like(pattern)))

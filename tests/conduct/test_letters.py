@@ -146,6 +146,7 @@ def test_an_appeal_that_was_in_the_post_gives_the_vote_back_and_the_days_served_
 def test_an_appeal_that_is_dated_too_late_leaves_the_suspension(cluster):
     case = cluster.complain().hear().rule(4, months=1)
     with on(2026, 12, 10):
+        assert case.refuses("office", "letter", what="member:appeal", dated_on="2026-11-19", text="Before the ruling.")
         case.enter("member:appeal", dated_on="2026-12-05")
         assert (case.row.state, suspensions()[0].lifted_on) == ("appeal", None)
 

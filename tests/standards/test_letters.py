@@ -118,7 +118,8 @@ def test_a_letter_never_replaces_what_the_member_answered_in_govern(world):
     # A refused request waits again, and is still the member's own answer.
     staff.post("/standards/requests/1", data={"verdict": "returned", "note": "You do."})
     assert enter_all(world, **letter()).status_code == 303
-    entered = add(staff, world, "lumen", "C-05", earlier_letter=1, complies="y")
+    letter_id = db.session.scalar(db.select(MemberLetter.id))
+    entered = add(staff, world, "lumen", "C-05", earlier_letter=letter_id, complies="y")
     assert "C-05" in str(flashed(staff.get(entered.location), "warn"))
     assert [state(world, "lumen", code) for code in ("C-01", "C-05")] == ["kept", "refused"]
     say(lumen, world, "lumen", "C-01", "dissent", reason="That is not what we wrote.")

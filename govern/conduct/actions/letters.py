@@ -42,7 +42,7 @@ def enter_letter(  # noqa: PLR0913 - the fields of its form
     if not text:
         _check_scan_is_enough(case, side, kind, files)
     if dated_on is not None:
-        check_date(dated_on, earliest=case.happened_on if case.is_complaint else case.received_on, today=today_here())
+        check_date(dated_on, earliest=_earliest_date(case, kind), today=today_here())
 
     writer = Author(side)
     entry = add_entry(case, writer, step, text, files)
@@ -61,6 +61,13 @@ def enter_letter(  # noqa: PLR0913 - the fields of its form
         case LetterKind.MESSAGE | LetterKind.PRIVATE:
             write(move, private=kind is LetterKind.PRIVATE)
     return move
+
+
+def _earliest_date(case: Case, kind: LetterKind) -> date:
+    """Return the first day that a letter can be dated. The date of an appeal decides whether it is in time."""
+    if kind is LetterKind.APPEAL and case.told_rulings:
+        return case.told_rulings[-1].told_on or case.received_on
+    return min(case.happened_on, case.received_on)
 
 
 def _check_scan_is_enough(case: Case, side: Side, kind: LetterKind, files: Sequence[CheckedUpload]) -> None:
