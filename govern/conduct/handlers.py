@@ -47,9 +47,10 @@ def follow_cases(_arguments: object = None) -> None:
         if case.state is State.RULED and appeal_by is not None and appeal_by < today:
             with changing(case):
                 make_final(case)
+        is_untold = any(notice.occasion is Occasion.RESULT for notice in case.list_untold(Side.MEMBER))
         # Otherwise one person could hold back a public reprimand by doing nothing.
         for reported in list_due_to_publish(case):
-            if reported.publish_by is not None and reported.publish_by < today:
+            if reported.publish_by is not None and reported.publish_by < today and not is_untold:
                 with changing(case):
                     publish_result(case, reported)
         waited = case.waits_for.split()

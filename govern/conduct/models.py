@@ -30,7 +30,7 @@ from govern.conduct.rules.terms import (
 )
 from govern.database import choice_type
 from govern.extensions import Model
-from govern.people.members.models import Member
+from govern.people.members.models import Member, Restriction
 from govern.services.audit.models import certified
 
 _OWNED = "all, delete-orphan"
@@ -388,6 +388,12 @@ class CaseEntry(Model):
         return self.entered_by is not None or self.step is Step.LETTER
 
     @property
+    def is_appeal_dated_in_time(self) -> bool:
+        if self.step is not Step.APPEAL or self.is_taken_back or self.dated_on is None or self.day is None:
+            return False
+        return self.dated_on <= self.day
+
+    @property
     def is_taken_back(self) -> bool:
         return self.is_letter and self.circle is Circle.OFFICE
 
@@ -486,6 +492,8 @@ class Ruling(Model):
     told_how: Mapped[str | None]
     days_served: Mapped[int | None]
     restriction_id: Mapped[int | None] = mapped_column(ForeignKey("restriction.id"))
+
+    restriction: Mapped[Restriction | None] = relationship(viewonly=True)
 
     @property
     def tellings(self) -> list[tuple[Side, Reach, date]]:

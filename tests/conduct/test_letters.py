@@ -11,7 +11,7 @@ from govern.extensions import db
 from govern.people.members.models import Restriction
 from tests.support.cases import APPEAL, on, stored, undertaking, upload
 from tests.support.documents import pdf
-from tests.support.pages import has
+from tests.support.pages import figures_in, has
 from tests.support.readback import pdf_text
 
 
@@ -135,12 +135,17 @@ def test_an_appeal_that_was_in_the_post_gives_the_vote_back_and_the_days_served_
     with on(2026, 12, 10):
         case.enter("member:appeal", dated_on="2026-12-04")
         assert suspensions()[0].lifted_on == date(2026, 12, 10)
+        assert has(case.page("clinic"), "vote-back")
     with on(2027, 3, 1):
         if ending == "lost":
             case.do("office", "go_on").seat(APPEAL).rule(4, APPEAL, months=1)
         else:
             case.do("clinic", "drop_appeal")
         assert suspensions()[1:] == [(date(2027, 3, 1), date(2027, 3, 26), None)]
+        ruling_id = case.row.told_rulings[-1].id
+        assert figures_in(case.page("clinic"), f"without-vote-{ruling_id}") == ["1", "2027", "26", "2027"]
+        if ending == "lost":
+            assert case.row.publish_by > case.row.due_on
 
 
 def test_an_appeal_that_is_dated_too_late_leaves_the_suspension(cluster):
@@ -167,6 +172,11 @@ def test_a_response_that_is_taken_back_is_hidden_and_its_party_is_asked_again(cl
         assert (case.row.answered, case.row.waits_for, case.row.due_on) == (False, "member", date(2026, 12, 21))
         assert "taken back" in cluster.mails("clinic")[-1].subject
         assert "take_back" not in case.offered("office")
+
+
+def test_a_patient_on_paper_is_told_that_a_letter_in_her_copy_was_taken_back(cluster):
+    case = cluster.complain_by_letter().admit().enter("member:response").post_letter("complainant")
+    assert has(take_back(case).page("office"), "write-to-complainant")
 
 
 def test_taking_back_an_appeal_costs_its_party_no_days(cluster):

@@ -4,10 +4,10 @@ from datetime import date, timedelta
 
 from govern.conduct.actions.changes import CLOCK, StepInProgress, add_entry, close_case, enter_state, set_stance
 from govern.conduct.actions.hearing import ask_to_answer, begin_answer, stop_waiting
-from govern.conduct.actions.notices import give_notice
+from govern.conduct.actions.notices import give_news, give_notice
 from govern.conduct.actions.results import follow_ruling
 from govern.conduct.actions.screening import hold
-from govern.conduct.models import Case, Ruling
+from govern.conduct.models import Case, CaseEntry, Ruling
 from govern.conduct.queries.position import is_moot, position_of
 from govern.conduct.rules.terms import Exclusion, Occasion, Outcome, Rung, Side, Source, Stance, State, Step
 from govern.kernel.actor import SYSTEM
@@ -75,7 +75,7 @@ def return_to_ruling(case: Case) -> None:
         make_final(case)
 
 
-def stop_suspension(case: Case) -> None:
+def stop_suspension(case: Case, letter: CaseEntry) -> None:
     """Give the vote back, because the appeal was in time and the ruling should not have become final."""
     ruling = case.appealed
     if ruling is None or ruling.restriction_id is None:
@@ -88,6 +88,7 @@ def stop_suspension(case: Case) -> None:
     ruling.days_served = (ruling.days_served or 0) + (today - restriction.valid_from).days
     _lift(restriction.id, restriction.reason)
     ruling.restriction_id = None
+    give_notice(case, letter, [Side.MEMBER], Occasion.NEWS)
 
 
 def make_final(case: Case) -> None:
@@ -106,7 +107,7 @@ def make_final(case: Case) -> None:
     await_remedy_or_close(case)
     # A ruling on an appeal is final at once, and has a notice of its own.
     if ruling.rung and ruling.side is Side.PANEL:
-        give_notice(case, entry, [Side.MEMBER], Occasion.NEWS)
+        give_news(case, entry)
 
 
 def await_remedy_or_close(case: Case) -> None:

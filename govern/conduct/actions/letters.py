@@ -95,9 +95,8 @@ def _appeal(move: StepInProgress) -> None:
     letter = move.entry
     letter.day = case.appeal_by
     appeal(move)
-    is_in_time = letter.dated_on is not None and letter.day is not None and letter.dated_on <= letter.day
-    if is_in_time and letter.side is Side.MEMBER:
-        stop_suspension(case)
+    if letter.is_appeal_dated_in_time and letter.side is Side.MEMBER:
+        stop_suspension(case, letter)
 
 
 def _respond(case: Case, side: Side, step: Step) -> None:

@@ -8,7 +8,7 @@ from govern.conduct.actions.requests import forget_request
 from govern.conduct.models import Case, LaterReport, Reported, Ruling
 from govern.conduct.queries.days import get_by_laws, last_day
 from govern.conduct.queries.reports import names_member, names_member_on
-from govern.conduct.rules.terms import ABOUT_REPORTS, Report, Rung
+from govern.conduct.rules.terms import ABOUT_REPORTS, Report, Rung, Step
 from govern.services.cluster.queries import today_here
 
 
@@ -17,9 +17,13 @@ def follow_ruling(case: Case, ruling: Ruling, rung: int) -> None:
     appealed = case.find_appealed(ruling)
     # Only a late appeal meets a ruling that has taken effect.
     replaced = appealed if appealed and appealed.final_on else None
-    if replaced and _result_of(replaced) == _result_of(ruling):
-        return
     newest = case.newest_report
+    if replaced and _result_of(replaced) == _result_of(ruling):
+        # The days for a report begin again if the appeal was only held up in the post. A late one gains no time.
+        last_appeal = [entry for entry in case.entries if entry.step in {Step.APPEAL, Step.LETTER}][-1]
+        if newest.publish_by and last_appeal.is_appeal_dated_in_time:
+            newest.publish_by = _last_day_to_publish(ruling.rung)
+        return
     if not ruling.round:
         _correct(case, case, ruling.rung)
     elif isinstance(newest, LaterReport) and newest.round == ruling.round:

@@ -3,7 +3,7 @@
 from govern.conduct.actions.appeals import return_to_ruling
 from govern.conduct.actions.changes import StepInProgress, set_stance
 from govern.conduct.actions.hearing import ask_to_answer
-from govern.conduct.actions.notices import give_notice
+from govern.conduct.actions.notices import give_news, give_notice
 from govern.conduct.models import Case, CaseEntry
 from govern.conduct.rules.terms import BENCHES, RESPONSES, Circle, Occasion, Side, State, Step
 from govern.kernel.errors import InputError
@@ -23,9 +23,8 @@ def take_back(move: StepInProgress, *, letter_id: int) -> None:
     since = case.entries[case.entries.index(letter) :]
     if not any(entry.step is Step.RULE for entry in since):
         _undo(move, letter, letter.side)
-    # Had the letter been the party's after all, it must learn that it no longer counts.
-    if case.told or letter.side is Side.COMPLAINANT:
-        give_notice(case, move.entry, [letter.side], Occasion.NEWS)
+    # The other party may hold a copy with it. Had the letter been right after all, its writer must hear too.
+    give_news(case, move.entry)
 
 
 def _undo(move: StepInProgress, letter: CaseEntry, side: Side) -> None:

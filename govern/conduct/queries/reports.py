@@ -9,7 +9,7 @@ from sqlalchemy.orm import joinedload
 
 from govern.conduct.models import Case, Charge, Reported
 from govern.conduct.rules.reports import is_named
-from govern.conduct.rules.terms import Occasion, Report, Rung, Side
+from govern.conduct.rules.terms import Report, Rung
 from govern.extensions import db
 from govern.people.members.models import Member
 from govern.people.members.queries.mergers import list_heirs
@@ -146,9 +146,6 @@ def is_under_appeal(case: Case) -> bool:
 
 def list_due_to_publish(case: Case) -> list[Reported]:
     """Return the reports whose result Govern will publish itself after their ``publish_by``."""
-    # Nothing is published of a ruling that the member has not been told of.
-    if any(notice.occasion is Occasion.RESULT for notice in case.list_untold(Side.MEMBER)):
-        return []
     due = [reported for reported in case.reports if reported.publish_by]
     # A name cannot be taken back, and no report can be written or withheld until the appeal is decided.
     if is_under_appeal(case) and case.newest_report in due:

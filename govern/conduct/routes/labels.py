@@ -307,7 +307,10 @@ OFFERS = {
         _("Take back a letter"),
         _("A letter that was entered by mistake has been taken back"),
         forms.TakeBackForm,
-        _("Only the secretariat will then see it, and it will no longer count. Its party will be told."),
+        _(
+            "It will be hidden and no longer count, and the parties will be told. "
+            "Whoever has opened it or been sent a copy will still have that."
+        ),
     ),
     Step.SENT: Offer(_("I have sent the letter"), _("Letter sent"), forms.SentForm),
     Step.BACK: Offer(
@@ -463,7 +466,7 @@ BY_LETTER = {
 """What a printed copy asks of its reader, by the step that the page would offer."""
 PROMISES = {
     Promise.KEPT: _("The member had said that it complied."),
-    Promise.OPEN: _("The clause was binding on the member, which had not said that it complied."),
+    Promise.OPEN: _("The clause was binding on the member. No statement that it complied was on record on that date."),
     Promise.NOT_IN_FORCE: _("The clause was not yet in force."),
     Promise.EXCEPTION: _("The member had been granted an exception."),
     Promise.DISSENT: _("The member had answered “We do not agree”."),
