@@ -3,8 +3,12 @@
 from collections.abc import Callable
 from datetime import date, datetime, time, timedelta
 
-from sqlalchemy import delete
+from sqlalchemy import delete, select
 
+from govern.conduct.actions.changes import changing
+from govern.conduct.actions.notices import note_told
+from govern.conduct.models import Case, CaseEntry, CaseNotice
+from govern.conduct.rules.terms import UNTOLD, Reach
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.clock import at_local, frozen_at, next_working_day
@@ -77,8 +81,17 @@ class Timeline:
         for done, (instant, event) in enumerate(events, 1):
             with frozen_at(min(instant, now)):
                 event()
-                # No mail server takes part in the story, so it keeps no record of who was told.
+                # No mail server takes part in the story, so only cases keep a record of who was told.
                 db.session.execute(delete(NoticeParty))
+                _tell_parties()
                 db.session.flush()
             report(done / len(events))
         db.session.commit()
+
+
+def _tell_parties() -> None:
+    """Count the emails about cases as delivered, or their days would never run."""
+    has_untold = Case.entries.any(CaseEntry.notices.any(CaseNotice.reach.in_(UNTOLD)))
+    for case in db.session.scalars(select(Case).where(has_untold)).all():
+        with changing(case):
+            note_told(case, case.list_untold(), Reach.EMAIL)
