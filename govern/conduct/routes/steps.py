@@ -368,7 +368,7 @@ def _letter(form: StepForm, reading: CaseReading, at: Position) -> Notes:
     if at.is_final and at.appeal_by and Step.APPEAL in possible.values():
         notes.append(
             _(
-                "An appeal dated by %(day)s is in time, and gives a suspended vote back until it is decided. "
+                "If the member's appeal is dated by %(day)s, a suspended vote returns until it is decided. "
                 "Anything else that is in effect stays so.",
                 day=shown(at.appeal_by),
             )
