@@ -41,6 +41,7 @@ from govern.kernel.messages import Message
 from govern.people.accounts.models import Appointment
 from govern.people.members.actions.register import report_units
 from govern.people.members.models import Category, Member
+from govern.services.cluster.queries import today_here
 from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support.dues import SENDER
@@ -319,7 +320,7 @@ def test_who_has_no_e_mail_address_is_written_a_letter_once(late, app):
     db.session.execute(db.update(Appointment).values(valid_to=date(2026, 1, 1)))
     db.session.commit()
     send()
-    (row,) = list_letters()
+    (row,) = list_letters(today_here())
     notice = row.id
     assert row.address == "Clinic 001\nQuay 7\n4000 Aurel\nPortugal"
     db.session.get_one(Member, key).address = "Elsewhere"

@@ -243,13 +243,15 @@ def _remind(world):
 
 def reminder_with_a_fee(world):
     _remind(world)
-    return world.among(notice.member_id for notice in list_letters())
+    with on_day(APRIL):
+        assert "/reminders/sent" in to_do(world.page("/"))
+    return world.among(notice.member_id for notice in list_letters(APRIL))
 
 
 def vote_lost_after_a_reminder_posted_that_day(world):
     _remind(world)
     with on_day(SUSPENDED_BY):
-        (letter,) = list_letters()
+        (letter,) = list_letters(SUSPENDED_BY)
         note_posted(world.staff, letter, on=SUSPENDED_BY)
         db.session.commit()
         return _untold_debtors(world)

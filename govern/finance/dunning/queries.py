@@ -60,7 +60,7 @@ SOME = 100
 """Notices shown at once."""
 REMINDER_TOPIC = "reminder:"
 _no_email_got_out = (DunningNotice.sent_to == "") | reached_nobody(REMINDER_TOPIC, DunningNotice.id)
-_IS_TO_POST = _no_email_got_out & DunningNotice.id.not_in(select(DunningLetter.notice_id))
+IS_TO_POST = _no_email_got_out & DunningNotice.id.not_in(select(DunningLetter.notice_id))
 
 
 @dataclass(frozen=True, slots=True)
@@ -263,10 +263,13 @@ def list_notices(member_id: int | None = None) -> Sequence[DunningNotice]:
     return db.session.scalars(statement.order_by(DunningNotice.id.desc()).limit(SOME)).all()
 
 
-def list_letters() -> Sequence[DunningNotice]:
-    """Return the reminders that reached nobody by email and were not posted yet, oldest first."""
-    statement = select(DunningNotice).where(_IS_TO_POST).options(joinedload(DunningNotice.member))
-    return db.session.scalars(statement.order_by(DunningNotice.id).limit(SOME)).all()
+def list_letters(on: date) -> Sequence[DunningNotice]:
+    """Return the reminders that reached nobody by email and are neither posted nor paid yet, oldest first."""
+    owed = select(OpenItem.instalment_id).where(open_on(on), OpenItem.to_pay_minor > 0)
+    unpaid = select(DunningItem.notice_id).where(DunningItem.instalment_id.in_(owed))
+    statement = select(DunningNotice).where(IS_TO_POST, DunningNotice.id.in_(unpaid))
+    statement = statement.options(joinedload(DunningNotice.member)).order_by(DunningNotice.id)
+    return db.session.scalars(statement.limit(SOME)).all()
 
 
 def list_untold_debtors(on: date) -> dict[int, str]:
@@ -288,7 +291,7 @@ def list_untold_debtors(on: date) -> dict[int, str]:
         .join_from(OpenItem, OpenItem.member)
         .where(on_the_roll(on), open_on(on), is_overdue(on), OpenItem.instalment_id.not_in(reminded))
         .where(OpenItem.invoice_id.in_(issued_here), OpenItem.invoice_id.not_in(emailed))
-        .where(OpenItem.invoice_id.not_in(fees.where(~_IS_TO_POST)))
+        .where(OpenItem.invoice_id.not_in(fees.where(~IS_TO_POST)))
         .order_by(Member.code)
     )
     untold = {}

@@ -69,7 +69,7 @@ def quiet() -> Response:
 @bp.get("/sent")
 @allow(may_read_reminders)
 def sent() -> Response:
-    letters = queries.list_letters()
+    letters = queries.list_letters(today_here())
     reminds = may_remind(actor())
     return page(
         "dunning/sent.html", rows=queries.list_notices(), runs=queries.list_runs(), letters=letters, reminds=reminds

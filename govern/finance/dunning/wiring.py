@@ -6,10 +6,10 @@ from govern.finance.banking.signals import needless_fees
 from govern.finance.dues.signals import held_back
 from govern.finance.dunning.actions.exclusions import propose_exclusions
 from govern.finance.dunning.actions.sending import SEND_JOB, rewrite_reminder, send_in_worker
-from govern.finance.dunning.pending import list_pending_items
+from govern.finance.dunning.pending import LETTERS_TO_POST, list_pending_items
 from govern.finance.dunning.queries import check_reminders, list_held_back, list_needless_fees
 from govern.finance.dunning.routes import bp
-from govern.pending import pending_items
+from govern.pending import pending_items, rare_items
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs, jobs
 from govern.services.notifications.signals import rewriters
@@ -23,4 +23,5 @@ def register(app: Flask) -> None:
     held_back.fill(app, list_held_back)
     needless_fees.connect(app, list_needless_fees)
     pending_items.connect(app, list_pending_items)
+    rare_items.fill(app, {"reminder_letters": LETTERS_TO_POST})
     checks.connect(app, check_reminders)
