@@ -17,7 +17,7 @@ from govern.services.notifications.models import Mail, NoticeMail, NoticeParty
 from govern.standards.actions.reminders import plan_reminders
 from govern.standards.models import Standard
 from tests.support import factories as make
-from tests.support.commitments import CARE, TODAY, add, adopt, client_of, file, say, staff_of
+from tests.support.commitments import CARE, TODAY, add, adopt, client_of, file, say, staff_of, state
 from tests.support.mailbox import Mailbox
 from tests.support.pages import has, to_do
 
@@ -70,7 +70,9 @@ def test_the_board_and_the_lists_tell_not_reached_from_not_answered(world):
         assert mail.text.index("Lumen") < mail.text.index("No email has reached") < mail.text.index("New Clinic")
         assert unreached(world) == {"sorriso", "new"}
         assert has(staff_of(world).get(f"/standards/commitments/{world['sorriso']}"), "unreached")
-        # Whoever answers has heard of it.
+        # A letter may be about other clauses, but whoever answers in Govern has seen them all.
+        say(staff_of(world), world, "sorriso", "C-05", dated_on="2026-11-18", scan=file())
+        assert (state(world, "sorriso", "C-05"), unreached(world)) == ("unproven", {"sorriso", "new"})
         say(client_of(world, "sorriso"), world, "sorriso", "C-01")
         assert unreached(world) == {"new"}
 

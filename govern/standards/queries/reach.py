@@ -47,8 +47,10 @@ def list_unreached(member_ids: Collection[int], *, is_final: bool = False) -> se
             asked_at[member_id] = last.owed_since
     if not asked_at:
         return set()
-    # A member that has answered a part since then has heard of it in another way.
-    last_answers = select(Answer.member_id, func.max(Answer.given_at)).where(Answer.member_id.in_(asked_at))
+    # A member that has answered a part in Govern since then has seen all that waits. One that wrote a letter has not.
+    last_answers = select(Answer.member_id, func.max(Answer.given_at)).where(
+        Answer.member_id.in_(asked_at), Answer.letter_id.is_(None)
+    )
     answers = db.session.execute(last_answers.group_by(Answer.member_id))
     return asked_at.keys() - {member_id for member_id, given_at in answers if given_at >= asked_at[member_id]}
 
