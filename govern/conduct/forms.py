@@ -203,7 +203,7 @@ class LetterForm(StepForm, EnteredLetterForm):
         return values | {"party": party, "kind": LetterKind(kind)}
 
 
-class TakeBackForm(ReasonForm):
+class UndoLetterForm(ReasonForm):
     order = ("letter_id", "text")
     letter_id = RadioField(_l("Which letter?"), [_CHOSEN], coerce=int)
 

@@ -209,7 +209,7 @@ class Case(ReportColumns, Model):
         """Return whether the secretariat can write to this party: to any member, and to a person who wrote to it."""
         if side is Side.MEMBER or self.source is Source.MEMBER:
             return True
-        letters = [entry for entry in self.entries if entry.is_letter and not entry.is_taken_back]
+        letters = [entry for entry in self.entries if entry.is_letter and not entry.is_undone]
         return any(letter.is_complainants for letter in letters)
 
     @property
@@ -224,9 +224,9 @@ class Case(ReportColumns, Model):
 
     @property
     def entered_letters(self) -> list["CaseEntry"]:
-        """Those that can be taken back. A complaint that was entered by mistake is refused instead."""
+        """Those whose entry can be undone. A complaint that was entered by mistake is refused instead."""
         letters = [entry for entry in self.entries[1:] if entry.entered_by is not None]
-        return [letter for letter in letters if not letter.is_taken_back]
+        return [letter for letter in letters if not letter.is_undone]
 
     def list_untold(self, side: Side | None = None) -> list["CaseNotice"]:
         """Return the notices that have yet to reach this party, or any."""
@@ -389,12 +389,12 @@ class CaseEntry(Model):
 
     @property
     def is_appeal_dated_in_time(self) -> bool:
-        if self.step is not Step.APPEAL or self.is_taken_back or self.dated_on is None or self.day is None:
+        if self.step is not Step.APPEAL or self.is_undone or self.dated_on is None or self.day is None:
             return False
         return self.dated_on <= self.day
 
     @property
-    def is_taken_back(self) -> bool:
+    def is_undone(self) -> bool:
         return self.is_letter and self.circle is Circle.OFFICE
 
     @property

@@ -37,6 +37,7 @@ def test_only_what_the_glossary_names_is_undone(labels):
         "Undo ending it",
         "Undo the amendment",
         "Undo the entry",
+        "Undo the entry of a letter",
         "Undo the entry of a letter on decision %(number)s: %(department)s",
     }
 

@@ -156,33 +156,33 @@ def test_an_appeal_that_is_dated_too_late_leaves_the_suspension(cluster):
         assert (case.row.state, suspensions()[0].lifted_on) == ("appeal", None)
 
 
-def take_back(case):
-    return case.do("office", "take_back", letter_id=case.row.entered_letters[-1].id, text="The wrong case.")
+def undo_letter(case):
+    return case.do("office", "undo_letter", letter_id=case.row.entered_letters[-1].id, text="The wrong case.")
 
 
-def test_a_response_that_is_taken_back_is_hidden_and_its_party_is_asked_again(cluster):
+def test_a_response_that_is_undone_is_hidden_and_its_party_is_asked_again(cluster):
     case = cluster.complain().admit().enter("member:response", text="Quokka").seat()
     with on(2026, 11, 30):
-        take_back(case)
+        undo_letter(case)
         assert ["Quokka" in case.page(who).text for who in ("office", "clinic", "patient", "judge")] == [
             True,
             *[False] * 3,
         ]
         assert cluster.client("judge").get("/cases/1/files/1").status_code == 404
         assert (case.row.answered, case.row.waits_for, case.row.due_on) == (False, "member", date(2026, 12, 21))
-        assert "taken back" in cluster.mails("clinic")[-1].subject
-        assert "take_back" not in case.offered("office")
+        assert "undone" in cluster.mails("clinic")[-1].subject
+        assert "undo_letter" not in case.offered("office")
 
 
-def test_a_patient_on_paper_is_told_that_a_letter_in_her_copy_was_taken_back(cluster):
+def test_a_patient_on_paper_is_told_that_a_letter_in_her_copy_was_undone(cluster):
     case = cluster.complain_by_letter().admit().enter("member:response").post_letter("complainant")
-    assert has(take_back(case).page("office"), "write-to-complainant")
+    assert has(undo_letter(case).page("office"), "write-to-complainant")
 
 
-def test_taking_back_an_appeal_costs_its_party_no_days(cluster):
+def test_undoing_an_appeal_costs_its_party_no_days(cluster):
     case = cluster.complain().hear().rule(4, months=1).enter("member:appeal")
     with on(2026, 12, 10):
-        take_back(case)
+        undo_letter(case)
         assert (case.row.state, case.row.member_says, case.row.due_on) == ("ruled", None, date(2026, 12, 24))
     assert (suspensions(), check_cases().faults) == ([], [])
 

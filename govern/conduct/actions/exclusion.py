@@ -50,7 +50,7 @@ def propose_exclusion(move: StepInProgress) -> None:
     fitting = (find_profile_for(purpose, today_here(), body_id=key) for purpose in purposes for key in assemblies)
     if (rule := next(filter(None, fitting), None)) is None:
         raise RuleBrokenError(_("No voting rule for this decision is in force. Adopt one first."))
-    statements = [entry.text for entry in case.entries if entry.step is Step.PLEAD and not entry.is_taken_back]
+    statements = [entry.text for entry in case.entries if entry.step is Step.PLEAD and not entry.is_undone]
     if statements and (words := find_name_parts(case, statements[-1])):
         move.doubts.append(
             _(

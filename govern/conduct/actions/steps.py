@@ -27,9 +27,9 @@ from govern.conduct.actions.reports import keep_back, note_seen, publish, restor
 from govern.conduct.actions.requests import answer_request, store_request
 from govern.conduct.actions.rulings import confirm, draft
 from govern.conduct.actions.screening import check_withheld, cover, hold, pass_on
-from govern.conduct.actions.taking_back import take_back
 from govern.conduct.actions.telling import follow_mails, note_letter_sent
 from govern.conduct.actions.undertakings import confirm_kept, drop_round, prove, return_proof, send_back
+from govern.conduct.actions.undoing import undo_letter
 from govern.conduct.models import Case, Sitter
 from govern.conduct.queries.papers import as_passed_on, list_name_warnings
 from govern.conduct.queries.position import position_of
@@ -77,7 +77,7 @@ EFFECTS: Mapping[Step, Callable[..., object]] = {
     Step.ACCEPT: accept,
     Step.APPEAL: appeal,
     Step.SENT: note_letter_sent,
-    Step.TAKE_BACK: take_back,
+    Step.UNDO_LETTER: undo_letter,
     Step.DROP_APPEAL: drop_appeal,
     Step.PROVE: prove,
     Step.KEPT: confirm_kept,

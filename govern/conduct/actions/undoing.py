@@ -1,4 +1,4 @@
-"""Taking back a letter that was entered by mistake. It stays in the case, but only the secretariat reads it."""
+"""Undoing the mistaken entry of a letter. It stays in the case, but only the secretariat reads it."""
 
 from govern.conduct.actions.appeals import return_to_ruling
 from govern.conduct.actions.changes import StepInProgress, set_stance
@@ -12,7 +12,7 @@ from govern.kernel.messages import gettext as _
 _ASKING_ANEW = frozenset({Step.ADMIT, Step.CLAUSES, Step.BACK, Step.REOPEN, Step.TAKE_OVER, Step.SUCCEED})
 
 
-def take_back(move: StepInProgress, *, letter_id: int) -> None:
+def undo_letter(move: StepInProgress, *, letter_id: int) -> None:
     """Hide a letter and undo what it did, unless a ruling has come since. Its party loses no days by this."""
     case = move.case
     letter = next((entry for entry in case.entered_letters if entry.id == letter_id), None)
@@ -48,6 +48,6 @@ def _has_other_answer(case: Case) -> bool:
     for entry in reversed(case.entries):
         if entry.step in _ASKING_ANEW:
             return False
-        if entry.step in {Step.ANSWER, Step.LAST_WORD} and not entry.is_taken_back:
+        if entry.step in {Step.ANSWER, Step.LAST_WORD} and not entry.is_undone:
             return True
     return False

@@ -27,7 +27,7 @@ def last_submission_id(case: Case) -> int:
 def last_word_of(case: Case) -> LastWord:
     if case.state not in BENCHES:
         return LastWord()
-    return read_last_word(_as_taken(entry) for entry in case.entries if not entry.is_taken_back)
+    return read_last_word(_as_taken(entry) for entry in case.entries if not entry.is_undone)
 
 
 def list_unanswered(case: Case) -> list[CaseEntry]:
@@ -53,7 +53,7 @@ def list_written(case: Case) -> frozenset[Side]:
     """Return the parties whose letter with a response was entered since they were last asked for one."""
     written: set[Side] = set()
     for entry in case.entries:
-        if entry.is_letter and not entry.is_taken_back and entry.step in RESPONSES and entry.side:
+        if entry.is_letter and not entry.is_undone and entry.step in RESPONSES and entry.side:
             written.add(entry.side)
         written -= {notice.side for notice in entry.notices if notice.occasion in TO_RESPOND}
     return frozenset(written)

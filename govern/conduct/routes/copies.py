@@ -82,7 +82,7 @@ def _context(reading: CaseReading) -> dict[str, Any]:
         described = describe_case(reading)
     return described | {
         "language": cluster.locale,
-        "sender": replace(sender_on(today), iban=""),  # it asks for no payment
+        "sender": replace(sender_on(today), iban="", account=""),  # it asks for no payment
         "today": today,
         "at": at,
         "can_send": can_send,

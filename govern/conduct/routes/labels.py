@@ -303,10 +303,10 @@ OFFERS = {
         forms.LetterForm,
         _("It counts as the writer's own step, and does not shorten their days."),
     ),
-    Step.TAKE_BACK: Offer(
-        _("Take back a letter"),
-        _("A letter that was entered by mistake has been taken back"),
-        forms.TakeBackForm,
+    Step.UNDO_LETTER: Offer(
+        _("Undo the entry of a letter"),
+        _("Entry of a letter undone"),
+        forms.UndoLetterForm,
         _(
             "It will be hidden and no longer count, and the parties will be told. "
             "Whoever has opened it or been sent a copy will still have that."

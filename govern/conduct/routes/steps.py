@@ -376,7 +376,7 @@ def _letter(form: StepForm, reading: CaseReading, at: Position) -> Notes:
     return notes
 
 
-def _take_back(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
+def _undo_letter(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
     names = {}
     for letter in reversed(reading.case.entered_letters):
         writer = labels.SIDES[letter.side or Side.OFFICE]
@@ -416,7 +416,7 @@ _FILLERS: Mapping[Step, Callable[[StepForm, CaseReading, Position], Notes]] = {
     Step.WRITE: _write,
     Step.LETTER: _letter,
     Step.SENT: _sent,
-    Step.TAKE_BACK: _take_back,
+    Step.UNDO_LETTER: _undo_letter,
     Step.BACK: _back,
     Step.KEEP_BACK: _keep_back,
     Step.RESTORE: _restore,

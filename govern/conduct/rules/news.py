@@ -7,7 +7,7 @@ from govern.kernel.messages import gettext as _
 
 _HEADLINES = (
     ({Step.LETTER}, _("The secretariat has entered your letter")),
-    ({Step.TAKE_BACK}, _("A letter that was entered by mistake has been taken back")),
+    ({Step.UNDO_LETTER}, _("Entry of a letter undone")),
     ({Step.SANCTION}, _("A decision has been taken against your organisation")),
     ({Step.FINAL}, _("The ruling is final")),
     ({Step.RULE}, _("The panel has ruled")),

@@ -346,7 +346,7 @@ STEPS: Mapping[Step, tuple[frozenset[Side], Callable[[Position, Side], bool]]] =
     Step.RESUME: (_OFFICE, lambda at, _: at.paused),
     Step.WRITE: (frozenset(Side), lambda _at, _: True),
     Step.LETTER: (_OFFICE, lambda at, _: bool(at.writers)),
-    Step.TAKE_BACK: (_OFFICE, lambda at, _: at.has_letters),
+    Step.UNDO_LETTER: (_OFFICE, lambda at, _: at.has_letters),
     Step.CLOSE_SUBMISSIONS: (_SITTERS, lambda at, side: side is at.bench and not at.submissions_closed),
     Step.OPEN_SUBMISSIONS: (_SITTERS, lambda at, side: side is at.bench and at.submissions_closed),
     Step.CORRECT: (_OFFICE, _in(State.RECEIVED)),
@@ -380,7 +380,7 @@ _WHILE_PAUSED = frozenset(
     {
         Step.SENT,
         Step.LETTER,
-        Step.TAKE_BACK,
+        Step.UNDO_LETTER,
         Step.RESUME,
         Step.WRITE,
         Step.WITHDRAW,

@@ -186,7 +186,7 @@ class Step(StrEnum):
     RESTORE = auto()
     DROP_BACK = auto()
     SENT = auto()
-    TAKE_BACK = auto()
+    UNDO_LETTER = auto()
 
 
 class Occasion(StrEnum):
