@@ -15,7 +15,7 @@ from govern.conduct.actions.notices import give_notice
 from govern.conduct.actions.register import follow_register
 from govern.conduct.actions.reports import end_preview, publish_result
 from govern.conduct.actions.requests import forget_request
-from govern.conduct.actions.telling import follow_mails, write_to_unreached
+from govern.conduct.actions.telling import follow_mails, take_notice_back, write_to_unreached
 from govern.conduct.models import Case, Sitter
 from govern.conduct.queries.cases import has_number, list_running
 from govern.conduct.queries.days import days_of
@@ -24,6 +24,7 @@ from govern.conduct.rules.deadlines import KEPT_MONTHS, REMINDED
 from govern.conduct.rules.terms import BENCHES, Exclusion, Occasion, Report, Side, Source, State, Step
 from govern.extensions import db
 from govern.kernel.actor import Actor
+from govern.people.accounts.models import User
 from govern.people.interests.rules import Counterparty, InterestKind
 from govern.people.members.models import Restriction, StatusChange
 from govern.services.cluster.queries import find_cluster, today_here
@@ -79,6 +80,11 @@ def _remind(case: Case, waited: Sequence[str], today: date) -> None:
 
 def follow_merger(_actor: Actor, _member_id: int, _successor_id: int, _on: date) -> None:
     _follow(Case.told.is_(True))
+
+
+def follow_address(_actor: Actor, _user: User, wrong_address: str) -> None:
+    for key in list_running():
+        take_notice_back(db.session.get_one(Case, key), wrong_address)
 
 
 def follow_interest() -> None:

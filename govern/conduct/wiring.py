@@ -3,6 +3,7 @@
 from flask import Flask
 
 from govern.conduct.handlers import (
+    follow_address,
     follow_annulment,
     follow_cases,
     follow_decision,
@@ -23,7 +24,7 @@ from govern.conduct.routes.blueprint import bp
 from govern.conduct.routes.search import find_cases
 from govern.overview.signals import confidential_holdings, searches
 from govern.pending import rare_items
-from govern.people.accounts.signals import roles_changed
+from govern.people.accounts.signals import address_corrected, roles_changed
 from govern.people.interests.signals import interest_declared
 from govern.people.members.signals import merger_changed, sanctioned, standing_changed
 from govern.services.audit.signals import checks
@@ -43,6 +44,7 @@ def register(app: Flask) -> None:
     merger_changed.connect(app, follow_merger)
     standing_changed.connect(app, follow_member)
     roles_changed.connect(app, follow_person)
+    address_corrected.connect(app, follow_address)
     interest_declared.connect(app, follow_interest)
     confidential_holdings.connect(app, list_holdings)
     undeclared_ties.connect(app, tie_accused)

@@ -12,7 +12,9 @@ from govern.conduct.queries.reports import list_reports
 from govern.conduct.queries.verification import check_cases
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM
+from govern.kernel.actor import SYSTEM, Capacity, Role
+from govern.people.accounts.actions.corrections import correct_address
+from govern.people.accounts.queries.people import get_user
 from govern.people.members.actions.status import move_member
 from govern.people.members.models import Member, Restriction
 from govern.people.members.rules.status import MemberStatus
@@ -89,6 +91,30 @@ def test_a_delegate_who_is_appointed_later_gets_the_notice(cluster):
     with on(2026, 11, 23):
         cluster.deliver()
     assert (reaches(case), case.row.due_on) == (["email"], date(2026, 12, 14))
+
+
+@pytest.mark.parametrize("has_gone_on", [False, True])
+def test_an_email_to_a_mistyped_address_stops_counting_when_that_is_corrected(cluster, has_gone_on):
+    cluster.never_accepts("clinic")
+    case = cluster.complain().admit()
+    with on(2026, 12, 14):
+        if has_gone_on:
+            case.do("office", "go_on")
+        office = make.actor_of(get_user(cluster.people["office"]), Capacity.STAFF, Role.SECRETARIAT)
+        correct_address(office, get_user(cluster.people["clinic"]), "right@example.org")
+        cluster.deliver()
+        assert (case.row.due_on, case.row.notices[-1].told_on) == (date(2027, 1, 4), date(2026, 12, 14))
+        assert case.refuses("office", "go_on")
+    assert "right@example.org" in [mail.to for mail in cluster.mails("clinic") if mail.key.startswith("case:")]
+    assert check_cases().faults == []
+
+
+def test_correcting_an_address_does_not_undo_an_answer_by_letter(cluster):
+    cluster.never_accepts("clinic")
+    case = cluster.complain().admit().enter("member:response")
+    office = make.actor_of(get_user(cluster.people["office"]), Capacity.STAFF, Role.SECRETARIAT)
+    correct_address(office, get_user(cluster.people["clinic"]), "right@example.org")
+    assert (case.row.answered, reaches(case)) == (True, ["email"])
 
 
 def test_no_ruling_is_final_or_public_until_the_member_has_had_its_days(cluster):

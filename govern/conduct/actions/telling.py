@@ -2,17 +2,21 @@
 
 from govern.conduct import mails
 from govern.conduct.actions.changes import StepInProgress, changing, wake_case
+from govern.conduct.actions.hearing import ask_to_answer
 from govern.conduct.actions.notices import note_told
 from govern.conduct.models import Case
 from govern.conduct.queries.cases import get_case
-from govern.conduct.queries.notices import list_mail_news, list_with_mail_news
+from govern.conduct.queries.notices import list_mail_news, list_with_mail_news, topic_of
 from govern.conduct.queries.position import position_of
 from govern.conduct.rules.procedure import whose_turn
-from govern.conduct.rules.terms import Reach, Side, Step, own_circle
+from govern.conduct.rules.terms import BENCHES, WITH_DAYS, Reach, Side, Step, own_circle
+from govern.kernel.canonical import digest
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.cluster.queries import day_here
 from govern.services.jobs.actions.periodic import do_each
+from govern.services.notifications.actions.notices import forget_carriers
+from govern.services.notifications.queries import list_addresses_told
 from govern.services.notifications.rules.letters import check_how
 
 
@@ -62,6 +66,31 @@ def write_to_unreached(case: Case) -> None:
         if notice.reach is Reach.UNREACHED:
             key = f"{notice.entry_id}:{notice.occasion}"
             mails.send_news(case, key, [side], whose_turn(at), steps=[notice.entry.step])
+
+
+def take_notice_back(case: Case, wrong_address: str) -> None:
+    """Count the member as untold again if its last days were announced only to an address that has been corrected."""
+    follow_mails(case)
+    with_days = [notice for notice in case.notices if notice.side is Side.MEMBER and notice.occasion in WITH_DAYS]
+    if not with_days or with_days[-1].reach is not Reach.EMAIL:
+        return
+    notice = with_days[-1]
+    since = case.entries[case.entries.index(notice.entry) :]
+    # A member that has written since then knows of it all the same.
+    if any(entry.side is Side.MEMBER and not entry.is_undone for entry in since):
+        return
+    if list_addresses_told(topic_of(notice), Side.MEMBER) != {wrong_address}:
+        return
+    with changing(case):
+        forget_carriers(topic_of(notice), Side.MEMBER)
+        notice.told_on = None
+        if case.state in BENCHES:
+            notice.reach = Reach.DROPPED
+            ask_to_answer(case, frozenset({Side.MEMBER}))
+            return
+        notice.reach = Reach.SENDING
+    key = f"{notice.entry_id}:{digest(wrong_address)[:8]}"
+    mails.send_news(case, key, [Side.MEMBER], whose_turn(position_of(case)), steps=[notice.entry.step])
 
 
 def note_letter_sent(move: StepInProgress, *, party: str) -> None:

@@ -230,6 +230,11 @@ def first_taken_at(topic: Any, party: Any) -> ColumnElement[datetime | None]:
     return taken.correlate_except(Mail, NoticeMail).scalar_subquery()
 
 
+def list_addresses_told(topic: str, party: str) -> set[str]:
+    """Return the addresses for which the mail server took a mail with a notice."""
+    return set(db.session.scalars(select(Mail.to).where(_carries(topic, party), was_taken())))
+
+
 def is_on_its_way(topic: Any, party: Any) -> ColumnElement[bool]:
     """Condition: a mail with a notice waits, and not yet for so long that somebody should write by other means."""
     is_waiting = and_(

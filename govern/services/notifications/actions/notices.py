@@ -39,6 +39,11 @@ def note_told_by(topic: str, party: str, name: str, mail_keys: Iterable[str]) ->
     note_mails(topic, [(party, key) for key in mail_keys])
 
 
+def forget_carriers(topic: str, party: str) -> None:
+    """Let the mails so far no longer count as telling this party, because they went to somebody else."""
+    db.session.execute(delete(NoticeMail).where(NoticeMail.topic == topic, NoticeMail.party == party))
+
+
 def note_mail_with_link(topic: str, party: str, link: str) -> None:
     """Note that the waiting mail with this personal link carries a notice, whatever else it is about."""
     keys = select(Mail.key).where(Mail.sent_at.is_(None), Mail.text.contains(link, autoescape=True))
