@@ -1,12 +1,10 @@
 """All papers of a meeting as one PDF. The worker makes it once for all who may read the same papers."""
 
-from dataclasses import replace
-
 from flask import redirect, url_for
 from werkzeug.wrappers import Response
 
 from govern.config import address
-from govern.finance.invoices.queries.papers import sender_on
+from govern.finance.invoices.queries.papers import letterhead_on
 from govern.kernel.actor import SYSTEM
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import Meeting
@@ -69,7 +67,7 @@ def make_pack_pdf(step: ExportProgress) -> list[ExportFile]:
 
     meeting, chapters = read_pack(step.arguments)
     cluster = get_cluster()
-    sender = replace(sender_on(today_here()), iban="")  # an agenda asks for no payment
+    sender = letterhead_on(today_here())
     html = render_document(
         "overview/pack_paper.html",
         language=cluster.locale,

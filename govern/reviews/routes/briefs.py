@@ -1,7 +1,6 @@
 """The one PDF that a liaison hands on: the department's amounts, the text of the motion, and its documents."""
 
 from contextlib import closing
-from dataclasses import replace
 from typing import Any
 
 from flask import make_response
@@ -9,7 +8,7 @@ from flask_babel import gettext
 from werkzeug.wrappers import Response
 
 from govern.config import address
-from govern.finance.invoices.queries.papers import sender_on
+from govern.finance.invoices.queries.papers import letterhead_on
 from govern.kernel.errors import NotAllowedError
 from govern.kernel.texts import as_file_name
 from govern.kernel.writing import MEGABYTE
@@ -96,7 +95,7 @@ def _context(vote: VoteDetail, department: Department) -> dict[str, Any]:
     return {
         "language": cluster.locale,
         "currency": cluster.currency,
-        "sender": replace(sender_on(today_here()), iban=""),  # it asks for no payment
+        "sender": letterhead_on(today_here()),
         "address": address,
         "vote": vote,
         "comparisons": list_file_comparisons(vote.text, vote.motion.id),
