@@ -15,9 +15,9 @@ from govern.people.members.queries.register import get_member
 from govern.reviews.queries.reviews import Correspondence
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.formats import link
-from govern.services.notifications.actions.notices import begin_notice, note_mails
+from govern.services.notifications.actions.notices import note_told_by
 from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.queries import list_queued, list_tellings
+from govern.services.notifications.queries import list_queued
 from govern.services.notifications.rules.notices import party_of
 from govern.services.notifications.rules.shape import Parts, parts_of
 from govern.standards.queries.commitments import list_parties
@@ -93,12 +93,9 @@ def note_asked(member_id: int, topic: str, *keys: str) -> None:
 
     Mails to people who have left since count too. A copy that the secretariat is to pass on does not.
     """
-    party = party_of(member_id, None)
-    if not list_tellings([topic])[topic]:
-        begin_notice(topic, {party: get_member(member_id).name})
     user_ids = db.session.scalars(select(Appointment.user_id).where(Appointment.member_id == member_id)).all()
     queued = list_queued([f"{key}:{user_id}" for key in keys for user_id in user_ids])
-    note_mails(topic, [(party, key) for key in queued])
+    note_told_by(topic, party_of(member_id, None), get_member(member_id).name, queued)
 
 
 def write_agreement_news() -> MailText:

@@ -58,7 +58,7 @@ def list_unreached(member_ids: Collection[int], *, is_final: bool = False) -> se
 def list_due_days(*wanted: ColumnElement[bool]) -> dict[int, date]:
     """Return, by member id, when the first of its missing answers is due. ``wanted`` are conditions on ``Waiting``."""
     statement = select(Waiting.member_id, func.min(Waiting.due_on)).where(*wanted).group_by(Waiting.member_id)
-    return {member_id: due_on for member_id, due_on in db.session.execute(statement)}  # noqa: C416 - rows, not pairs
+    return dict(db.session.execute(statement).all())
 
 
 def is_partner_unreached(evidence_id: int) -> bool:
