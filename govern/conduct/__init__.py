@@ -9,7 +9,7 @@ A case has one *charge* for each clause. What a complainant sends whose name is 
 passes it on, perhaps with words *covered*. Some steps of the office are only a *request* until a second person
 approves.
 A party is owed a *notice* of whatever gives it days, and is *untold* until an email or the office's letter has gone
-out. The office *enters* a party's *letter*, and prints the *copy* that a party may read.
+out. The office *enters* a party's *letter*, can *undo* that, and prints the *copy* that a party may read.
 What the member's opponent puts before a bench is a *submission*, on which the member has the *last word*. The final
 ruling on the complaint has a *report*, and so has each broken undertaking.
 

@@ -27,6 +27,7 @@ from govern.conduct.rules.terms import (
     Stance,
     State,
     Step,
+    list_parties,
 )
 from govern.database import choice_type
 from govern.extensions import Model
@@ -201,9 +202,8 @@ class Case(ReportColumns, Model):
         return self.source is not Source.SANCTION
 
     @property
-    def has_complainant(self) -> bool:
-        """Whether somebody besides the member is a party."""
-        return self.source in {Source.PERSON, Source.MEMBER} and self.forgotten_on is None
+    def parties(self) -> frozenset[Side]:
+        return list_parties(self.source, is_forgotten=self.forgotten_on is not None)
 
     def can_post_to(self, side: Side) -> bool:
         """Return whether the secretariat can write to this party: to any member, and to a person who wrote to it."""

@@ -64,6 +64,14 @@ def test_a_defence_that_comes_during_the_talks_is_not_silence(cluster):
     assert (case.row.state, case.row.answered) == ("talks", True)
 
 
+def test_a_defence_that_comes_during_a_pause_counts_and_the_pause_goes_on(cluster):
+    case = cluster.complain().admit().do("office", "pause", text="A court has it.")
+    with on(2027, 1, 18):
+        case.enter("member:response")
+        assert (case.row.answered, case.row.paused_on) == (True, date(2026, 11, 20))
+        assert case.do("office", "resume").row.due_on == date(2027, 2, 8)
+
+
 def test_a_letter_does_not_answer_what_the_member_was_never_sent(cluster):
     case = cluster.complain().admit().do("patient", "write", text="And another thing.").pass_on()
     case.enter("member:response").seat()
@@ -241,3 +249,13 @@ def test_a_copy_gives_the_ruling_and_the_last_day_that_sending_it_today_would(cl
     assert "We read the advert." in text
     assert "You can appeal. Say what is wrong. Last day: Mon 15 Feb 2027" in text
     assert "28 Dec 2026" not in text
+
+
+@pytest.mark.slow
+def test_a_copy_promises_no_last_day_for_a_response_that_the_panel_does_not_wait_for(cluster):
+    case = cluster.complain().admit()
+    assert "Last day: Fri 11 Dec 2026" in pdf_text(case.copy("member").data)
+    with on(2026, 12, 14):
+        text = pdf_text(case.do("office", "go_on").copy("member").data)
+    assert "You can respond" in text
+    assert "Last day" not in text

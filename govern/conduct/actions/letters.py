@@ -109,7 +109,9 @@ def _respond(case: Case, side: Side, step: Step) -> None:
     is_awaited = case.state is State.ANSWER or side in at.awaited
     keeps_days = is_awaited and not at.is_late
     if case.state is State.ANSWER:
+        paused_on = case.paused_on
         enter_state(case, State.PANEL)
+        case.paused_on = paused_on
         if keeps_days:
             case.awaited = write_sides([side])
             case.due_on = at.due_on

@@ -12,16 +12,17 @@ from govern.services.cluster.queries import today_here
 
 def give_notice(case: Case, entry: CaseEntry, sides: Iterable[Side], occasion: Occasion) -> None:
     """Note that these parties must be told of an entry. The emails are written when the change is complete."""
-    for side in sorted(sides):
+    for side in sorted(case.parties.intersection(sides)):
         if occasion is Occasion.NEWS and any(notice.side is side for notice in entry.notices):
             continue
-        is_emailed = has_address(case, side)
-        # Somebody who gave no address and wrote no letter follows the case by the private link alone.
-        if side is Side.COMPLAINANT and not (case.has_complainant and (is_emailed or case.can_post_to(side))):
+        if has_address(case, side):
+            reach = Reach.SENDING
+        elif case.can_post_to(side):
+            reach = Reach.UNREACHED
+        else:
+            # Somebody who gave no address and wrote no letter follows the case by the private link alone.
             continue
-        entry.notices.append(
-            CaseNotice(side=side, occasion=occasion, reach=Reach.SENDING if is_emailed else Reach.UNREACHED)
-        )
+        entry.notices.append(CaseNotice(side=side, occasion=occasion, reach=reach))
 
 
 def give_news(case: Case, entry: CaseEntry) -> None:

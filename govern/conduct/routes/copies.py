@@ -2,6 +2,7 @@
 
 from contextlib import closing
 from dataclasses import replace
+from datetime import date
 from typing import Any
 
 from flask import make_response
@@ -17,9 +18,9 @@ from govern.conduct.queries.reports import list_due_to_publish
 from govern.conduct.routes import labels
 from govern.conduct.routes.blueprint import bp
 from govern.conduct.routes.cases import describe_case
-from govern.conduct.rules.procedure import may_take_step
-from govern.conduct.rules.terms import PARTIES, RESPONSES, Side
-from govern.finance.invoices.queries.papers import sender_on
+from govern.conduct.rules.procedure import Position, may_take_step
+from govern.conduct.rules.terms import PARTIES, RESPONSES, Side, Step
+from govern.finance.invoices.queries.papers import letterhead_on
 from govern.kernel.errors import NotFoundError
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.files.routes import send
@@ -68,6 +69,19 @@ def _prepare_files(reading: CaseReading) -> dict[int, Joined]:
     return prepared
 
 
+def _last_day_of(at: Position, step: Step, side: Side) -> date | None:
+    """Return until when this party is sure to be able to take a step."""
+    if step is Step.APPEAL:
+        return at.appeal_by
+    if step is Step.SEEN:
+        return at.preview_by
+    if step is Step.PLEAD:
+        return None
+    # A late response counts only until the panel rules, which it can do long before its own last day.
+    is_waited_for = at.bench is None or side in at.awaited or at.last_word
+    return at.due_on if is_waited_for else None
+
+
 def _context(reading: CaseReading) -> dict[str, Any]:
     case, side = reading
     cluster = get_cluster()
@@ -75,14 +89,16 @@ def _context(reading: CaseReading) -> dict[str, Any]:
     # Sending it can only make these days later.
     days = days_if_told(case, case.list_untold(side) + case.list_untold(Side.MEMBER), today)
     at = replace(position_of(case), **days._asdict())
-    can_send = {step: text for step, text in labels.BY_LETTER.items() if may_take_step(at, step, side)}
-    if side in at.written:
-        can_send = {step: text for step, text in can_send.items() if step not in RESPONSES}
+    can_send = {}
+    for step, text in labels.BY_LETTER.items():
+        has_responded = step in RESPONSES and side in at.written
+        if may_take_step(at, step, side) and not has_responded:
+            can_send[step] = (text, _last_day_of(at, step, side))
     with translated_for():
         described = describe_case(reading)
     return described | {
         "language": cluster.locale,
-        "sender": replace(sender_on(today), iban="", account=""),  # it asks for no payment
+        "sender": letterhead_on(today),
         "today": today,
         "at": at,
         "can_send": can_send,

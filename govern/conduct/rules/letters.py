@@ -4,6 +4,7 @@ A letter only adds to what its party has said. Nothing that gives something up c
 waiving, settling and withdrawing stay its own steps, and silence does the same for one that never signs in.
 """
 
+from dataclasses import replace
 from enum import StrEnum, auto
 
 from govern.conduct.rules.procedure import Position, may_take_step
@@ -50,8 +51,8 @@ def _find_step(at: Position, side: Side, kind: LetterKind) -> Step | None:
 
 def _find_response(at: Position, side: Side) -> Step | None:
     """Return the step of a response. The member's counts from the talks until the ruling, however late it is."""
-    if at.paused:
-        return None
+    # The post also comes during a pause, and a ruling must not call that silence.
+    at = replace(at, paused=False)
     for step in (Step.REPLY, Step.LAST_WORD, Step.ANSWER):
         if may_take_step(at, step, side):
             return step

@@ -18,6 +18,7 @@ from govern.conduct.rules.terms import (
     Stance,
     State,
     Step,
+    list_parties,
 )
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -83,8 +84,7 @@ class Position:
 
     @property
     def parties(self) -> frozenset[Side]:
-        has_complainant = self.source in {Source.PERSON, Source.MEMBER} and not self.forgotten
-        return PARTIES if has_complainant else frozenset({Side.MEMBER})
+        return list_parties(self.source, is_forgotten=self.forgotten)
 
     @property
     def writers(self) -> frozenset[Side]:

@@ -240,6 +240,12 @@ class Promise(StrEnum):
         return self not in {Promise.KEPT, Promise.OPEN}
 
 
+def list_parties(source: Source, *, is_forgotten: bool) -> frozenset[Side]:
+    """Return the member and, unless there is none or their data were erased, the complainant."""
+    has_complainant = source in {Source.PERSON, Source.MEMBER} and not is_forgotten
+    return PARTIES if has_complainant else frozenset({Side.MEMBER})
+
+
 def read_sides(stored: str | None) -> frozenset[Side]:
     """Return the sides that a column names, with spaces between them."""
     return frozenset(Side(name) for name in (stored or "").split())

@@ -114,7 +114,7 @@ def test_who_may_take_a_step(step, state, changes, sides):
         ("received", {"admitted": False}, "", ""),
         ("talks", {}, "answer", ""),
         ("answer", {}, "answer", ""),
-        ("answer", {"paused": True}, "", ""),
+        ("answer", {"paused": True}, "answer", ""),
         ("panel", {}, "answer", ""),
         ("panel", {"answered": True}, "last_word", ""),
         ("ruled", {}, "appeal", "appeal"),
