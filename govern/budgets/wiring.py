@@ -4,7 +4,7 @@ from flask import Flask, url_for
 from flask_babel import gettext as _
 from sqlalchemy import exists
 
-from govern.budgets.actions.costs import follow_entry
+from govern.budgets.actions.costs import assign_cost, follow_entry
 from govern.budgets.actions.drafts import enter_lines, keep_year
 from govern.budgets.actions.on_paper import BUDGET_DRAFT
 from govern.budgets.models import Budget, Limit
@@ -104,6 +104,9 @@ def register(app: Flask) -> None:
             list_warnings,
             spending.list_uses,
             spending.repeat_lines,
+            spending.find_bills,
+            spending.find_usual_account,
+            assign_cost,
         ),
     )
     checks.connect(app, check_spending)

@@ -25,7 +25,7 @@ WHY_UNGUARDED = {
     "it is one person's own": {
         *("accounts.password", "secret_ballots.open_ballots", "secret_ballots.passphrase"),
     },
-    "an entry is replaced only once": {"ledger.correct", "corrections.typed"},
+    "an entry is replaced only once": {"ledger.correct", "ledger.correct_cost", "corrections.typed"},
     "it checks the booking that it showed": {"corrections.line"},
     "it writes only the cells that differ from what it showed": {"dues.figures"},
     "the earlier version stays": {"attachments.edit"},

@@ -101,11 +101,11 @@ def test_one_press_books_known_payees_dues_and_a_chosen_account(staff):
         ({}, {"name": "Another Shop"}, ("6200", False)),
         ({}, {"amount": "-990.00"}, ("6200", True)),
         ({}, {"amount": "-990.01"}, ("6200", False)),
-        ({}, {"amount": "900.00"}, None),
+        ({}, {"amount": "900.00"}, ("6200", False)),
         ({"name": ""}, {"name": "", "text": "Heating"}, ("6200", True)),
     ],
 )
-def test_a_payee_is_known_by_name_or_account_and_in_one_direction(aurora, first, second, expected):
+def test_a_payee_is_known_by_name_or_account_and_its_refund_is_only_possible(aurora, first, second, expected):
     booked(**first)
     assert proposed(arrives(**second)) == expected
 

@@ -223,6 +223,12 @@ THINGS = {
         "/ledger/entries/{id}",
         Way("/bank/entries/{id}/correct", "/ledger/entries/{id}/reverse", reason=WHY),
     ),
+    "ledger.create_cost": Thing(
+        "entry",
+        Way("/ledger/costs/new", "/ledger/costs", supplier=TYPO, amount="5", account="6200", paid="unpaid"),
+        "/ledger/entries/{id}",
+        Way("/bank/entries/{id}/correct", "/ledger/entries/{id}/reverse", reason=WHY),
+    ),
     "banking.new_account": labelled(
         "bank_account", Way("/bank/accounts/new", name=TYPO, number="12345"), "/bank/", "/bank/accounts/{id}"
     ),

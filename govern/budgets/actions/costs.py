@@ -5,9 +5,9 @@ from collections.abc import Sequence
 from sqlalchemy import select, update
 
 from govern.budgets.mails import tell_overspent, tell_paid_on_hold
-from govern.budgets.models import Booking, Notice, Order
+from govern.budgets.models import Booking, Notice
 from govern.budgets.queries.notices import TREASURER
-from govern.budgets.queries.spending import ORDER, Place, get_place, list_usage
+from govern.budgets.queries.spending import find_use, list_usage, use_of
 from govern.budgets.queries.statements import is_in_statement
 from govern.extensions import db
 from govern.finance.ledger.models import Entry
@@ -16,9 +16,8 @@ from govern.finance.ledger.queries.costs import COSTS, select_legs_of
 from govern.finance.ledger.rules.entries import LegDraft, Use
 from govern.kernel.actor import Actor
 from govern.kernel.currency import Money
-from govern.kernel.errors import InputError, NotFoundError, RuleBrokenError
+from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.services.attachments.queries import LARGEST_KEY
 from govern.services.audit.actions import record
 
 
@@ -47,11 +46,14 @@ def assign_cost(actor: Actor, leg_id: int, use: Use) -> Booking:
     reversed_by = select(COSTS.c.id).where(COSTS.c.reverses_id == cost.entry_id)
     if cost.reverses_id is not None or db.session.scalar(reversed_by.limit(1)) is not None:
         raise RuleBrokenError(_("This cost has been reversed."))
+    booked = db.session.get(Booking, leg_id)
+    if booked is not None and use_of(booked).key == use.key:
+        return _name_bill(actor, booked, use)
     if is_in_statement(leg_id):
         raise RuleBrokenError(
             _("This cost is already in a statement to a department. Reverse the entry and book it again.")
         )
-    place, order = _find_use(use.key)
+    place, order = find_use(use.key)
     line = place.line
     fund = get_fund(cost.fund_code)
     if fund.department_id is not None and fund.department_id not in line.payers:
@@ -82,17 +84,13 @@ def assign_cost(actor: Actor, leg_id: int, use: Use) -> Booking:
     return booking
 
 
-def _find_use(key: str) -> tuple[Place, Order | None]:
-    """Return the line, and the order if any, that a choice such as "line:2027-L2" or "order:7" stands for."""
-    kind, _colon, name = key.partition(":")
-    order = None
-    if kind == ORDER and name.isdecimal() and int(name) <= LARGEST_KEY:
-        order = db.session.get(Order, int(name))
-    line_id = f"{order.year}-{order.line}" if order else name
-    try:
-        return get_place(line_id), order
-    except NotFoundError:
-        raise InputError(_("This budget line does not exist any more. Choose another one.")) from None
+def _name_bill(actor: Actor, booking: Booking, use: Use) -> Booking:
+    """Give a cost that stays on its line its supplier and invoice number. No amount changes."""
+    booking.invoice = use.invoice.strip()
+    if booking.order_id is None:
+        booking.supplier = use.supplier.strip()
+    _store_booking(actor, booking)
+    return booking
 
 
 def _booking_values(booking: Booking) -> dict[str, object]:

@@ -5,7 +5,7 @@ from flask_wtf import FlaskForm
 from wtforms import SelectField, StringField
 from wtforms.validators import Length
 
-from govern.finance.ledger.forms import LONG
+from govern.finance.ledger.forms.books import LONG
 from govern.web.forms import EditForm, Required
 
 PROOF_NAMES = {"invoice": _l("Invoice"), "payment": _l("Proof of payment"), "advert": _l("The advert itself")}

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from itertools import chain
 from typing import Any, NamedTuple
@@ -14,12 +15,18 @@ from govern.budgets.queries.plans import BudgetLine, list_lines, read_years
 from govern.budgets.rules.spending import Bill, Usage
 from govern.database import fetch
 from govern.extensions import db
+from govern.finance.ledger.models import Leg
+from govern.finance.ledger.queries.chart import list_accounts
 from govern.finance.ledger.queries.costs import COSTS, select_legs_of
+from govern.finance.ledger.rules.chart import OTHER_EXPENSES, PROJECTS, AccountKind
 from govern.finance.ledger.rules.entries import Use
 from govern.finance.ledger.signals import NamedUse
-from govern.kernel.errors import NotFoundError
+from govern.kernel.errors import InputError, NotFoundError
+from govern.kernel.messages import gettext as _
+from govern.kernel.texts import fold
 from govern.overview.rules.costs import SpentOnLine
 from govern.reviews.queries.wording import flag_reservation
+from govern.services.attachments.queries import LARGEST_KEY
 from govern.services.cluster.queries import today_here
 
 LINE = "line"
@@ -175,18 +182,20 @@ def get_order(order_id: int) -> Order:
     return fetch(Order, order_id)
 
 
-def offer_lines() -> list[tuple[str, str]]:
-    """Return (value, label) of what a cost can be for: the lines of three years, each followed by its open orders."""
+def offer_lines(only_years: Collection[int] | None = None) -> list[tuple[str, str]]:
+    """Return (value, label) of the lines of these years, or else of three, each followed by its open orders."""
     today = today_here()
-    years = {today.year - 1, today.year, today.year + 1}
+    years = set(only_years or (today.year - 1, today.year, today.year + 1))
     orders: dict[tuple[int, str], list[Order]] = {}
     for order in db.session.scalars(select(Order).where(Order.ended_on.is_(None)).order_by(Order.id)):
         # The bill for an open order may come years later.
         years.add(order.year)
         orders.setdefault((order.year, order.line), []).append(order)
     choices = []
-    by_year = read_years(sorted(years, reverse=True), today)
-    reservations = reservations_on(chain.from_iterable(by_year.values()))
+    # The bank's list, which names its years, has no room for what departments have said.
+    is_flagged = only_years is None
+    by_year = read_years(sorted(years, reverse=True), today, reviewed=is_flagged)
+    reservations = reservations_on(chain.from_iterable(by_year.values())) if is_flagged else []
     for year, lines in by_year.items():
         for line in lines:
             name = f"{year} {line.code}"
@@ -227,32 +236,84 @@ def list_uses(entry_id: int) -> list[Use | None]:
     """Return what each leg of an entry is for, under the keys of ``offer_lines``."""
     legs = select_legs_of(entry_id).subquery()
     statement = select(legs.c.id, Booking).outerjoin(Booking, Booking.leg_id == legs.c.id).order_by(legs.c.id)
-    return [_use_of(booking) if booking else None for _leg_id, booking in db.session.execute(statement)]
+    return [use_of(booking) if booking else None for _leg_id, booking in db.session.execute(statement)]
 
 
-def _use_of(booking: Booking) -> Use:
+def find_bills(entry_ids: Collection[int]) -> dict[int, Use]:
+    """Return by entry what its first cost with a line is for."""
+    statement = select(Leg.entry_id, Booking).join(Leg, Leg.id == Booking.leg_id).where(Leg.entry_id.in_(entry_ids))
+    return {entry_id: use_of(booking) for entry_id, booking in db.session.execute(statement.order_by(Leg.id.desc()))}
+
+
+def find_use(key: str) -> tuple[Place, Order | None]:
+    """Return the line, and the order if any, that a choice such as "line:2027-L2" or "order:7" stands for."""
+    kind, _colon, name = key.partition(":")
+    order = None
+    if kind == ORDER and name.isdecimal() and int(name) <= LARGEST_KEY:
+        order = db.session.get(Order, int(name))
+    line_id = f"{order.year}-{order.line}" if order else name
+    try:
+        return get_place(line_id), order
+    except NotFoundError:
+        raise InputError(_("This budget line does not exist any more. Choose another one.")) from None
+
+
+def find_usual_account(key: str) -> str:
+    """Return the account of the last cost on a line, in any year that gives its code the same title.
+
+    A line's first cost goes to the account of the same name, or else to projects if a department shares the line.
+    """
+    place, _order = find_use(key)
+    line = place.line
+    titles = list_titles([place.year - 1, place.year + 1])
+    years = [year for year in (place.year - 1, place.year + 1) if titles.get(f"{year}-{line.code}") == line.title]
+    accounts = [account for account in list_accounts(usable=True) if account.kind == AccountKind.EXPENSE]
+    last_cost = (
+        select(COSTS.c.account_code)
+        .join(Booking, Booking.leg_id == COSTS.c.id)
+        .where(Booking.line == line.code, Booking.year.in_([place.year, *years]), _stands())
+        .where(COSTS.c.account_code.in_([account.code for account in accounts]))
+        .order_by(COSTS.c.id.desc())
+    )
+    if code := db.session.scalar(last_cost.limit(1)):
+        return str(code)
+    for account in accounts:
+        if fold(account.name) in {fold(line.title), fold(line.cost)}:
+            return account.code
+    return PROJECTS if line.payers else OTHER_EXPENSES
+
+
+def use_of(booking: Booking) -> Use:
     key = f"{LINE}:{booking.year}-{booking.line}"
     if booking.order_id is not None:
         key = f"{ORDER}:{booking.order_id}"
     return Use(key, booking.supplier, booking.invoice)
 
 
-def repeat_lines(costs: Mapping[int, tuple[int, int]]) -> dict[int, NamedUse | None]:
-    """Return for each (earlier leg, year) the same line in the budget of that year, or None if it has none."""
+def repeat_lines(costs: Mapping[int, tuple[int, int | None]]) -> dict[int, NamedUse | None]:
+    """Return for each (earlier leg, year) the same line in the budget of that year, or None if it has none.
+
+    Without a year, return the line or order of that leg itself.
+    """
     earlier = select(Booking).where(Booking.leg_id.in_([leg_id for leg_id, _year in costs.values()]))
     bookings = {booking.leg_id: booking for booking in db.session.scalars(earlier)}
     if not bookings:
         return {}
-    years = {year for _leg_id, year in costs.values()} | {booking.year for booking in bookings.values()}
+    years = {year for _leg_id, year in costs.values() if year} | {booking.year for booking in bookings.values()}
     titles: dict[tuple[int, str], str] = {}
-    for year, lines in read_years(years, today_here(), reviewed=False).items():
-        titles |= {(year, line.code): line.title for line in lines}
+    for budget_year, lines in read_years(years, today_here(), reviewed=False).items():
+        titles |= {(budget_year, line.code): line.title for line in lines}
     repeated: dict[int, NamedUse | None] = {}
     for key, (leg_id, year) in costs.items():
         booking = bookings.get(leg_id)
         if booking is None:
             continue
         repeated[key] = None
+        if year is None:
+            if title := titles.get((booking.year, booking.line)):
+                use = replace(use_of(booking), invoice="")
+                repeated[key] = NamedUse(use, f"{booking.year} {booking.line} {title}")
+            continue
         # Another year may use the code for something else, and the next bill may be for another order.
         title = titles.get((year, booking.line))
         if title and title == titles.get((booking.year, booking.line)) and booking.order_id is None:

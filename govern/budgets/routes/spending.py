@@ -22,7 +22,7 @@ from govern.budgets.queries.statements import Proof, get_proof, is_in_statement
 from govern.budgets.routes.blueprint import bp
 from govern.budgets.rules.access import may_manage_budgets, may_read_held
 from govern.budgets.rules.spending import PROOFS, proof_key
-from govern.finance.ledger.forms import offer_use
+from govern.finance.ledger.forms.books import offer_use
 from govern.finance.ledger.rules.access import may_read_books
 from govern.finance.ledger.rules.entries import Use
 from govern.reviews.routes.reservations import show_reservations
@@ -97,11 +97,7 @@ def _cost_form(booking: Booking | None) -> CostForm:
     """Return the form for a cost, with its order chosen where it has one, or else its line."""
     if booking is None:
         return editing(CostForm)
-    if booking.order_id:
-        use = f"{spending.ORDER}:{booking.order_id}"
-    else:
-        use = f"{spending.LINE}:{booking.year}-{booking.line}"
-    return editing(CostForm, obj=booking, use=use)
+    return editing(CostForm, obj=booking, use=spending.use_of(booking).key)
 
 
 def _cost_page(cost: Row[Any], form: CostForm) -> Response:

@@ -8,11 +8,12 @@ from govern.finance.banking.pending import list_pending_items
 from govern.finance.banking.queries.accounts import list_ledger_accounts
 from govern.finance.banking.queries.agreement import closing_points
 from govern.finance.banking.queries.candidates import find_same_money
+from govern.finance.banking.queries.debts import find_bank_words
 from govern.finance.banking.queries.invariants import CHECKS
 from govern.finance.banking.queries.misread import check_misread
 from govern.finance.banking.routes import corrections
 from govern.finance.banking.routes.blueprint import bp
-from govern.finance.ledger.signals import bank_accounts, before_closing, entries_reversed, same_money
+from govern.finance.ledger.signals import bank_accounts, bank_words, before_closing, entries_reversed, same_money
 from govern.pending import pending_items
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import jobs
@@ -24,6 +25,7 @@ def register(app: Flask) -> None:
     bank_accounts.fill(app, list_ledger_accounts)
     jobs.fill(app, {JOB: book_in_worker})
     before_closing.connect(app, closing_points)
+    bank_words.fill(app, find_bank_words)
     same_money.fill(app, find_same_money)
     checks.connect(app, *CHECKS, check_misread)
     entries_reversed.connect(app, follow_reversals)

@@ -171,3 +171,16 @@ class EntryCorrection(Model):
     entry_id: Mapped[int] = mapped_column(ForeignKey("entry.id"), primary_key=True, autoincrement=False)
     reversal_id: Mapped[int] = mapped_column(ForeignKey("entry.id"), unique=True)
     replacement_id: Mapped[int | None] = mapped_column(ForeignKey("entry.id"), index=True)
+
+
+@certified()
+class Settlement(Model):
+    """The unpaid cost that a leg on payables belongs to: one that it settles, or the one that it books itself.
+
+    It counts while the leg's entry stands. Legs of earlier versions have no row.
+    """
+
+    __tablename__ = "settlement"
+
+    leg_id: Mapped[int] = mapped_column(ForeignKey("leg.id"), primary_key=True, autoincrement=False)
+    debt_id: Mapped[int] = mapped_column(ForeignKey("leg.id"), index=True)

@@ -1,6 +1,6 @@
 """What packages above this one hear of it, and answer for it."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any, NamedTuple
@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 from sqlalchemy import CompoundSelect, Row
 
 from govern.finance.ledger.models import Entry
+from govern.finance.ledger.rules.bills import Words
 from govern.finance.ledger.rules.entries import LegDraft, Use
 from govern.finance.ledger.rules.periods import ClosingPoint
 from govern.hooks import Signal, Slot
@@ -29,19 +30,27 @@ class Uses:
     the use of each leg of an entry, in their order.
     """
 
-    offer: Callable[[], Sequence[tuple[str, str]]]
+    offer: Callable[[Collection[int] | None], Sequence[tuple[str, str]]]
     follow: Callable[[Actor, Entry, Sequence[LegDraft]], None]
     links: Callable[[int], Sequence[tuple[str, str]]]
     warnings: Callable[[int], Sequence[tuple[str, str]]]
     of_legs: Callable[[int], Sequence[Use | None]]
-    repeat: Callable[[Mapping[int, tuple[int, int]]], dict[int, NamedUse | None]]
+    repeat: Callable[[Mapping[int, tuple[int, int | None]]], dict[int, NamedUse | None]]
     """See ``queries.costs.repeat_uses``."""
+    bills: Callable[[Collection[int]], dict[int, Use]]
+    """See ``queries.costs.find_bills``."""
+    account: Callable[[str], str]
+    """See ``queries.costs.account_for``."""
+    assign: Callable[[Actor, int, Use], object]
+    """Says what a leg that is booked already is for."""
 
 
 before_closing: Signal[[date], Sequence[ClosingPoint]] = Signal()
 """Asks for further points of the checklist before everything up to a day is closed."""
 same_money: Slot[Callable[[str, int, date, int | None], Row[Any] | None]] = Slot()
 """Finds (Entry, minor) that may be the money somebody types: on an account, so much, on a day, for a member."""
+bank_words: Slot[Callable[[Collection[int]], dict[int, Words]]] = Slot()
+"""Finds what the bank wrote about entries (by key) that its transactions have made or confirmed."""
 entries_reversed: Signal[[Actor, int], None] = Signal()
 """The entries after this key reverse others, and perhaps replace them. The bank's lines have to follow."""
 income_years: Slot[Callable[[], CompoundSelect[*tuple[Any, ...]]]] = Slot()

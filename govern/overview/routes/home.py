@@ -83,7 +83,7 @@ SHORTCUTS = (
     Shortcut(lambda: _("Bank"), "banking.index", "upload", may_manage_bank),
     Shortcut(lambda: _("New vote"), "votes.new", "vote", may_manage_votes),
     Shortcut(lambda: _("New meeting"), "meetings.new", "calendar", may_manage_meetings),
-    Shortcut(lambda: _("Record an expense"), "ledger.new_entry", "receipt-text", _keeps_books),
+    Shortcut(lambda: _("Record a cost"), "ledger.new_cost", "receipt-text", _keeps_books),
     Shortcut(lambda: _("Income and expense"), "ledger.income", "chart-column", _keeps_books),
     Shortcut(lambda: _("Audit log"), "audit.index", "scroll-text", lambda actor: actor.has(Role.AUDITOR)),
     Shortcut(lambda: _("Propose an item"), "meetings.proposals", "message-square", lambda actor: actor.has(Role.CHAIR)),

@@ -12,7 +12,9 @@ from govern.circulars.actions import send_circular
 from govern.extensions import db
 from govern.finance.banking.actions.past import record_past, upload_past
 from govern.finance.dues.models import TariffDraft
+from govern.finance.ledger.actions.costs import record_cost
 from govern.finance.ledger.actions.manual_entries import book_by_hand
+from govern.finance.ledger.rules.costs import TypedCost
 from govern.finance.ledger.rules.entries import LegDraft
 from govern.full_export.rules.access import KIND
 from govern.insights.models import Engagement
@@ -154,6 +156,7 @@ def make_objects():
         "own_member": db.session.get_one(Member, delegate.member_id),
         "waiting_erasure": request_erasure(staff, db.session.get_one(User, delegate.user_id), reason="A letter"),
         "waiting_rescue": _rescue(staff, delegate.user_id),
+        "typed_cost": record_cost(staff, TypedCost(day, "Locksmith", 500, "", account="6200")),
         "vouched_entry": _vouched_entry(staff, day),
         "waiting_table": upload_table(
             TASKS, file_name="tasks.csv", content=b"task,member,due\nOpen the door,M01,2026-01-31\n"

@@ -8,7 +8,9 @@ from sqlalchemy import func, select
 
 from govern.extensions import db
 from govern.finance.banking.actions.booking import book_line, set_aside
+from govern.finance.banking.actions.grants import grant_part
 from govern.finance.banking.models import BankLine
+from govern.finance.banking.queries.choices import OF_PAYERS, Choices, list_choices
 from govern.finance.banking.queries.lines import LineRow, is_open, list_open, open_among
 from govern.finance.banking.queries.payees import NOT_DUES, list_plain_accounts, may_choose_account
 from govern.finance.banking.queries.proposals import parts_of, propose_bookings
@@ -18,6 +20,8 @@ from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.actions.deductions import settle_difference
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.dues.rules.differences import Difference
+from govern.finance.ledger.queries.costs import account_for
+from govern.finance.ledger.rules.entries import Use
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
@@ -49,17 +53,17 @@ def book_chosen(
 ) -> int:
     """Book lines as a person saw them proposed, and return how many.
 
-    By line, ``shown`` has the key of the proposal, and ``accounts`` the account that was chosen in its place.
+    By line, ``shown`` has the key of the proposal, and ``accounts`` what was chosen in its place.
     ``differences`` says why a payment is short; without an answer its line stays open.
     """
-    offered = {NOT_DUES, *list_plain_accounts()} if accounts else set()
+    choices = list_choices(open_among(accounts)) if accounts else Choices({}, {}, {})
 
     def choose(row: LineRow, proposal: ProposedBooking | None) -> ProposedBooking | None:
         line = row.line
         if accounts and line.id in accounts:
-            if accounts[line.id] not in offered or not may_choose_account(row, proposal):
+            part = _read_choice(actor, row, accounts[line.id], choices, proposal)
+            if part is None:
                 return None
-            part = AccountPart(accounts[line.id], line.amount_minor)
             return ProposedBooking(line.id, parts=(), invoices=(), score=0, reasons=(), account=part)
         if proposal and proposal.short_minor:
             if not differences or line.id not in differences:
@@ -69,6 +73,26 @@ def book_chosen(
         return proposal if proposal and proposal.key == shown[line.id] else None
 
     return _book_proposals(actor, list(shown), choose, skip_refused=True)
+
+
+def _read_choice(
+    actor: Actor, row: LineRow, key: str, choices: Choices, proposal: ProposedBooking | None
+) -> AccountPart | None:
+    """Return the part that a choice in the list stands for, or None if the line cannot be booked so."""
+    minor = row.line.amount_minor
+    if not may_choose_account(row, proposal):
+        return None
+    if key in choices.lines:
+        return AccountPart(account_for(key), minor, use=Use(key, row.line.counterparty))
+    if key in choices.payers:
+        return grant_part(actor, key, minor)
+    if proposal and proposal.account and proposal.account.account == key:
+        # Choosing the proposed account does not drop its fund or budget line.
+        return proposal.account
+    needs_payer = key in OF_PAYERS and bool(choices.payers)
+    if key == NOT_DUES or (key in list_plain_accounts() and not needs_payer):
+        return AccountPart(key, minor)
+    return None
 
 
 def _book_proposals(

@@ -19,7 +19,7 @@ from govern.finance.banking.queries.bookings import (
 from govern.finance.banking.queries.lines import load_row
 from govern.finance.banking.queries.unconfirmed import list_unconfirmed
 from govern.finance.banking.rules.confirming import fit_replacements
-from govern.finance.banking.rules.parts import AccountPart, EntryPart
+from govern.finance.banking.rules.parts import AccountPart, EntryPart, SettlingPart
 from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries.corrections import select_cancellations
@@ -77,7 +77,7 @@ def _follow_reversal(actor: Actor, booking: LineBooking, after_id: int) -> None:
     if parts := fit_replacements(booking.amount_minor, replacements):
         add_parts(actor, row, parts)
         return
-    if not all(isinstance(booked.part, AccountPart | EntryPart) for booked in others):
+    if not all(isinstance(booked.part, AccountPart | EntryPart | SettlingPart) for booked in others):
         # Reopening the line would also take back money of members, which nobody has asked for.
         raise RuleBrokenError(
             _(

@@ -7,13 +7,16 @@ from typing import Any
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
+from flask_wtf.file import FileField
 from wtforms import FieldList, Form, FormField, HiddenField, SelectField, StringField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length
 
+from govern.finance.banking.actions.grants import grant_part
 from govern.finance.banking.forms.statements import LONG
 from govern.finance.banking.models import BankLine
 from govern.finance.banking.queries.bookings import TypedMoney
+from govern.finance.banking.queries.choices import PAYER
 from govern.finance.banking.queries.offers import Offer
 from govern.finance.banking.rules.parts import (
     AccountPart,
@@ -28,9 +31,9 @@ from govern.finance.banking.rules.parts import (
 )
 from govern.finance.dues.forms.fields import until_today
 from govern.finance.invoices.queries.payers import get_payer
-from govern.finance.ledger.forms import MoneyAccountField, offer_use, with_chosen_use
-from govern.finance.ledger.queries.chart import account_label, list_choices
-from govern.finance.ledger.queries.costs import offer_uses
+from govern.finance.ledger.forms.books import MoneyAccountField, offer_use, with_chosen_use
+from govern.finance.ledger.queries.chart import account_label, list_places
+from govern.finance.ledger.queries.costs import account_for, offer_uses
 from govern.finance.ledger.rules.chart import BANK_CHARGES, DUES_FUND, DUES_INCOME
 from govern.finance.ledger.rules.entries import Use
 from govern.kernel.currency import major_text
@@ -40,6 +43,7 @@ from govern.people.members.rules.lookup import index_by_code_and_name
 from govern.services.cluster.queries import get_cluster
 from govern.tables.headings import key_of
 from govern.web import formats
+from govern.web.access import actor
 from govern.web.amounts import minor_typed, read_amount
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, Required, text_value
@@ -65,17 +69,23 @@ class PartForm(Form):
         member = text_value(self.member)
         account = text_value(self.account)
         amount = text_value(self.amount)
-        if not (member or account or amount):
+        key = text_value(self.use)
+        if not (member or account or amount or key):
             return None
         minor = direction * _read_signed(amount)
+        if member and key and not account:
+            raise InputError(_("Enter a member or choose a budget line, not both."))
         if member and account in {"", DUES_INCOME}:
             return MemberPart(get_payer(member).id, minor, named=member)
         if member:
             raise InputError(_("Enter a member or choose an account, not both. To use the account, delete the name."))
+        if account.startswith(PAYER):
+            return grant_part(actor(), account, minor, text_value(self.text))
+        account = account or account_for(key)
         if not account:
             raise InputError(_("Enter a member or choose an account."))
         use = None
-        if key := text_value(self.use):
+        if key:
             use = Use(key, text_value(self.supplier) or payee, text_value(self.invoice))
         return AccountPart(account, minor, text_value(self.fund) or DUES_FUND, text_value(self.text), use)
 
@@ -100,6 +110,7 @@ class BookingForm(FlaskForm):
     rows = FieldList(FormField(PartForm), max_entries=MOST_PARTS)
     kept = StringField(_l("Bank charges deducted"), [Length(max=40)])
     withheld = StringField(_l("Tax withheld by the payer"), [Length(max=40)])
+    file = FileField(_l("Document file"))
     fees = CheckboxList(_l("Cancel these fees"), validate_choice=False)
     fees_asked = HiddenField()
     seen = HiddenField()
@@ -145,11 +156,13 @@ class BookingForm(FlaskForm):
         """Give the form at least one row, and each row its choices."""
         if not len(self.rows):
             self.add_row()
-        accounts, funds = list_choices()
+        accounts, funds, departments = list_places()
         account_choices = [SelectChoice("", "")]
-        account_choices += [
-            SelectChoice(account.code, account_label(account.code, account.name)) for account in accounts
-        ]
+        for department in departments:
+            name = _("Grant: %(name)s", name=department.name)
+            account_choices.append(SelectChoice(f"{PAYER}:{department.code}", name))
+        for account in accounts:
+            account_choices.append(SelectChoice(account.code, account_label(account.code, account.name)))
         use_choices = offer_use(offer_uses())
         for entry in self.rows:
             row: Any = entry.form

@@ -13,7 +13,7 @@ from wtforms.validators import InputRequired, Length
 
 from govern.bankfiles.model import Question
 from govern.finance.banking.models import BankAccount
-from govern.finance.ledger.forms import MoneyAccountField
+from govern.finance.ledger.forms.books import MoneyAccountField
 from govern.finance.ledger.queries.chart import account_label
 from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required

@@ -11,9 +11,10 @@ from govern.finance.banking.models import BankLine
 from govern.finance.banking.queries.accounts import list_account_rows
 from govern.finance.banking.queries.lines import LineRow, count_open
 from govern.finance.banking.queries.unconfirmed import list_unconfirmed, select_cleared, select_member_of, select_money
-from govern.finance.banking.rules.confirming import A_FEW_DAYS, LATE_AT_BANK, Matcher, Unconfirmed
+from govern.finance.banking.rules.confirming import LATE_AT_BANK, Matcher, Unconfirmed
 from govern.finance.dues.models import Payment
 from govern.finance.ledger.models import Entry
+from govern.finance.ledger.rules.bills import A_FEW_DAYS
 
 
 def list_unconfirmed_for(rows: Sequence[LineRow]) -> list[Unconfirmed]:

@@ -1,4 +1,4 @@
-"""What the form of a line offers to tick: money that is in the books, returned payments and direct debits."""
+"""What the form of a line offers to tick: money in the books, unpaid costs, returns and direct debits."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -8,16 +8,19 @@ from flask_babel import ngettext
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.finance.banking.queries.debts import fit_line
 from govern.finance.banking.queries.lines import LineRow
 from govern.finance.banking.queries.returns import list_returnable, parts_of_return
 from govern.finance.banking.queries.unconfirmed import select_member_of
 from govern.finance.banking.rules.confirming import Matcher, Unconfirmed, can_confirm
-from govern.finance.banking.rules.parts import DebitPart, EntryPart, MemberPart, Part, ReturnPart
+from govern.finance.banking.rules.parts import DebitPart, EntryPart, MemberPart, Part, ReturnPart, SettlingPart
 from govern.finance.dues.models import Payment
 from govern.finance.dues.queries.forecast import Forecast
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.ledger.models import Entry
+from govern.finance.ledger.queries.debts import find_debts
 from govern.finance.ledger.rules.booking_texts import read_text
+from govern.finance.ledger.rules.debts import Debt, describe_debt
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.services.cluster.queries import get_cluster, today_here
@@ -41,13 +44,14 @@ class Offer:
 
 
 def list_offers(
-    row: LineRow, parts: Sequence[Part], unconfirmed: Sequence[Unconfirmed], *, is_booked: bool
+    row: LineRow, parts: Sequence[Part], unconfirmed: Sequence[Unconfirmed], debts: Sequence[Debt], *, is_booked: bool
 ) -> list[Offer]:
     """Return the boxes for a line. Those for ``parts``, which it is booked or proposed as, are ticked."""
     day = row.movement.booked_on
     # A correction in a closed period can have dated an entry long after its line.
     unconfirmed = [entry for entry in unconfirmed if can_confirm(entry, row.ledger_account, max(day, entry.on))]
     offers = _offer_parts(parts, unconfirmed if is_booked else ())
+    offers += _offer_debts(row, parts, debts, is_booked=is_booked)
     if row.line.amount_minor < 0:
         offers += _offer_returns(row, unconfirmed, may_tick=not parts)
 
@@ -87,6 +91,26 @@ def _offer_parts(parts: Sequence[Part], unconfirmed: Sequence[Unconfirmed]) -> l
             label = ngettext("%(num)s direct debit", "%(num)s direct debits", len(part.debit_ids))
             offers.append(Offer("debits", label, (), (part,)))
     return [replace(offer, is_ticked=True) for offer in offers]
+
+
+def _offer_debts(row: LineRow, parts: Sequence[Part], debts: Sequence[Debt], *, is_booked: bool) -> list[Offer]:
+    """Return a box for each unpaid cost, oldest first. What the line settled is open again in its correction."""
+    settled = {part.debt_id: part.minor for part in parts if isinstance(part, SettlingPart)}
+    by_leg = {debt.leg_id: debt for debt in debts}
+    if is_booked:
+        for debt in find_debts(settled).values():
+            by_leg[debt.leg_id] = replace(debt, minor=debt.minor - settled[debt.leg_id])
+    likely = {debt.leg_id for debt in fit_line(row, debts).debts} | set(settled)
+    day = row.movement.booked_on
+    nearest = sorted(by_leg.values(), key=lambda debt: (debt.leg_id not in likely, abs(debt.on - day)))
+    offers = []
+    for debt in sorted(nearest[:MOST_ENTRIES], key=lambda debt: (debt.on, debt.leg_id)):
+        is_likely = debt.leg_id in likely
+        if debt.minor and (is_likely or debt.minor * row.line.amount_minor < 0):
+            note = describe_debt(debt, get_cluster().currency)
+            offer = Offer(f"debt-{debt.leg_id}", debt.name, (note,), (SettlingPart(debt.leg_id, -debt.minor),))
+            offers.append(replace(offer, is_likely=is_likely, is_ticked=debt.leg_id in settled))
+    return offers
 
 
 def _money(minor: int) -> Money:

@@ -3,7 +3,8 @@
 from collections.abc import Container, Mapping, Sequence
 from dataclasses import replace
 
-from sqlalchemy import ColumnElement, and_, select
+from sqlalchemy import ColumnElement, and_, case, select
+from sqlalchemy.orm import aliased
 
 from govern.extensions import db
 from govern.finance.banking.models import BankAccount, BankLine, LineBooking
@@ -15,15 +16,13 @@ from govern.finance.banking.rules.bookings import BookingKind
 from govern.finance.banking.rules.confirming import Unconfirmed, is_expected
 from govern.finance.banking.rules.matching import LIKELY, ProposedBooking, Received, with_unconfirmed
 from govern.finance.banking.rules.parts import AccountPart
-from govern.finance.banking.rules.payees import Payees, Precedent, Purpose
-from govern.finance.ledger.models import Account, Fund, Leg
+from govern.finance.banking.rules.payees import Payees, Precedent, Purpose, Recalled
+from govern.finance.ledger.models import Account, Fund, Leg, Settlement
 from govern.finance.ledger.queries.chart import account_label
 from govern.finance.ledger.queries.costs import repeat_uses
-from govern.finance.ledger.rules.chart import BANK_CHARGES, DUES_FUND, DUES_INCOME, KEPT_BY_DUES, AccountKind
+from govern.finance.ledger.rules.chart import DUES_FUND, DUES_INCOME, KEPT_BY_DUES, OPENING_BALANCES, AccountKind
 from govern.finance.ledger.signals import NamedUse
 from govern.kernel.messages import gettext as _
-from govern.services.cluster import queries as cluster_queries
-from govern.services.cluster.rules.settings import Extra
 
 NOT_DUES = "aside"
 """Chosen in the place of an account, it sets the line aside."""
@@ -50,15 +49,6 @@ def list_plain_accounts() -> dict[str, str]:
     return {account.code: account.name for account in accounts}
 
 
-def list_line_choices() -> dict[str, str]:
-    """Return what the list offers for a line. Who keeps no books here only has to get other money out of the way."""
-    accounts = list_plain_accounts()
-    if cluster_queries.uses(Extra.BOOKS):
-        return {code: account_label(code, name) for code, name in accounts.items()}
-    charges = {code: name for code, name in accounts.items() if code == BANK_CHARGES}
-    return {NOT_DUES: _("Not dues: set it aside"), **charges}
-
-
 def may_choose_account(row: LineRow, proposal: ProposedBooking | None) -> bool:
     """Return whether an account can be chosen for a line without opening it."""
     if row.movement.reversal or row.line.charge:
@@ -68,9 +58,9 @@ def may_choose_account(row: LineRow, proposal: ProposedBooking | None) -> bool:
     if proposal.may_be_entered:
         return False
     if part := proposal.account:
-        # Another account would lose the fund or the budget line unseen.
-        return part.fund == DUES_FUND and part.use is None
-    return not (proposal.known or proposal.debits or _is_for_invoice(proposal))
+        # Another choice would lose the fund unseen.
+        return part.fund == DUES_FUND
+    return not (proposal.known or proposal.debits or proposal.settles or _is_for_invoice(proposal))
 
 
 def _is_for_invoice(proposal: ProposedBooking) -> bool:
@@ -80,8 +70,7 @@ def _is_for_invoice(proposal: ProposedBooking) -> bool:
 def propose_accounts(
     rows: Sequence[LineRow], others: Mapping[int, ProposedBooking], unconfirmed: Sequence[Unconfirmed]
 ) -> dict[int, ProposedBooking]:
-    """Return a proposal for each line whose payee is known, unless one of the ``others`` explains it."""
-    rows = [row for row in rows if may_choose_account(row, others.get(row.line.id))]
+    """Return a proposal for each line whose payee is known. ``others``: the members that they may be of."""
     if not rows:
         return {}
     returns = find_possible_returns([row.line.id for row in rows if row.line.amount_minor < 0])
@@ -106,16 +95,18 @@ def _recall_accounts(
 ) -> dict[int, ProposedBooking]:
     payees = Payees(_list_precedents())
     found = []
-    costs = {}
+    costs: dict[int, tuple[int, int | None]] = {}
     for row in rows:
         line = row.line
-        recalled = payees.recall(
-            Received(line.id, line.amount_minor, line.reference, line.counterparty, line.counter_account)
-        )
+        received = Received(line.id, line.amount_minor, line.reference, line.counterparty, line.counter_account)
+        recalled = payees.recall(received)
+        if line.amount_minor > 0 and line.id not in maybe_dues:
+            recalled = payees.recall_refund(received, recalled)
         if recalled and recalled.precedent.purpose:
             found.append((row, recalled, recalled.precedent.purpose))
             if recalled.precedent.is_cost:
-                costs[line.id] = (recalled.precedent.leg_id, row.movement.booked_on.year)
+                year = None if recalled.is_refund else row.movement.booked_on.year
+                costs[line.id] = (recalled.precedent.leg_id, year)
     if not found:
         return {}
 
@@ -125,21 +116,22 @@ def _recall_accounts(
     for row, recalled, purpose in found:
         line_id = row.line.id
         reasons_to_doubt = (
-            (not recalled.is_steady, _("but it may be for something else this time")),
+            (not recalled.is_steady and not recalled.is_refund, _("but it may be for something else this time")),
             (line_id in maybe_dues, _("but it may be a member's dues")),
             (line_id in returns, _("but it may be a returned payment")),
             (line_id in uses and not uses[line_id], _("but open it to choose the budget line")),
         )
         doubts = [doubt for applies, doubt in reasons_to_doubt if applies]
-        proposals[line_id] = _propose(row, recalled.precedent, purpose, uses.get(line_id), doubts)
+        proposals[line_id] = _propose(row, recalled, purpose, uses.get(line_id), doubts)
         if entry := _find_entry(row, purpose, unconfirmed, booked_on):
             proposals[line_id] = with_unconfirmed(proposals[line_id], line_id, entry)
     return proposals
 
 
 def _propose(
-    row: LineRow, precedent: Precedent, purpose: Purpose, named_use: NamedUse | None, doubts: Sequence[str]
+    row: LineRow, recalled: Recalled, purpose: Purpose, named_use: NamedUse | None, doubts: Sequence[str]
 ) -> ProposedBooking:
+    precedent = recalled.precedent
     part = AccountPart(purpose.account, row.line.amount_minor, purpose.fund)
     names = [account_label(purpose.account, precedent.account_name)]
     if purpose.fund != DUES_FUND:
@@ -151,8 +143,8 @@ def _propose(
         line_id=row.line.id,
         parts=(),
         invoices=(),
-        score=LIKELY - 1 if doubts else LIKELY,
-        reasons=(_("as last time"), *doubts),
+        score=LIKELY if recalled.is_steady and not doubts else LIKELY - 1,
+        reasons=(_("a refund of this supplier's last cost") if recalled.is_refund else _("as last time"), *doubts),
         account=part,
         account_label=", ".join(names),
     )
@@ -184,16 +176,25 @@ def _list_accounts_of(unconfirmed: Sequence[Unconfirmed]) -> set[tuple[int, str]
 
 def _list_precedents() -> list[Precedent]:
     """Return the booked lines as they stand after corrections, the newest booking first."""
+    whole = aliased(Leg)
     takes_whole_line = and_(
-        Leg.entry_id == LineBooking.entry_id, Leg.minor == -BankLine.amount_minor, Leg.member_id.is_(None)
+        whole.entry_id == LineBooking.entry_id, whole.minor == -BankLine.amount_minor, whole.member_id.is_(None)
     )
+    # A payment that settled a bill was for whatever that bill was for.
+    debt = aliased(Leg)
+    cost = aliased(Leg)
+    is_its_cost = and_(cost.entry_id == debt.entry_id, cost.minor == -debt.minor, cost.account_code != OPENING_BALANCES)
     # Dues from a known account point to their member anyway, and would crowd out the payees of a large cluster.
     is_telling = (LineBooking.kind != BookingKind.PAYMENT) | (BankLine.counter_account == "")
     statement = (
         select(BankLine.id, BankLine.amount_minor, BankLine.reference, BankLine.counterparty, BankLine.counter_account)
         .add_columns(Leg.id.label("leg_id"), Account, Fund)
         .join_from(BankLine, LineBooking, LineBooking.line_id == BankLine.id)
-        .outerjoin(Leg, takes_whole_line)
+        .outerjoin(whole, takes_whole_line)
+        .outerjoin(Settlement, Settlement.leg_id == whole.id)
+        .outerjoin(debt, debt.id == Settlement.debt_id)
+        .outerjoin(cost, is_its_cost)
+        .outerjoin(Leg, Leg.id == case((debt.id.is_(None), whole.id), else_=cost.id))
         .outerjoin(Account, (Account.code == Leg.account_code) & _is_plain_account())
         .outerjoin(Fund, (Fund.code == Leg.fund_code) & Fund.closed_on.is_(None))
         .where(LineBooking.undone_at.is_(None), LineBooking.amount_minor != 0, ~BankLine.charge, is_telling)

@@ -10,8 +10,9 @@ from sqlalchemy import case, func, select
 from govern.extensions import db
 from govern.finance.banking.models import AccountMemory
 from govern.finance.banking.queries.candidates import list_unconfirmed_for
+from govern.finance.banking.queries.debts import propose_settlements
 from govern.finance.banking.queries.lines import LineRow, get_collector, received_of
-from govern.finance.banking.queries.payees import propose_accounts
+from govern.finance.banking.queries.payees import may_choose_account, propose_accounts
 from govern.finance.banking.rules.confirming import Matcher, Unconfirmed, is_sure
 from govern.finance.banking.rules.matching import (
     CERTAIN,
@@ -40,6 +41,8 @@ from govern.finance.dues.rules.naming import OpenPart
 from govern.finance.dues.rules.recoveries import Debtor, recovered_by
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.numbers import NOT_UNDONE, list_other_numbers
+from govern.finance.ledger.queries.debts import list_debts
+from govern.finance.ledger.rules.debts import Debt
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
@@ -48,15 +51,29 @@ from govern.services.cluster.queries import today_here
 
 
 def propose_bookings(
-    rows: Sequence[LineRow], unconfirmed: Sequence[Unconfirmed] | None = None
+    rows: Sequence[LineRow], unconfirmed: Sequence[Unconfirmed] | None = None, debts: Sequence[Debt] | None = None
 ) -> dict[int, ProposedBooking]:
-    """Return whose money these lines are, or what they were for, by line. Pass ``unconfirmed`` if it is at hand."""
+    """Return whose money these lines are, or what they were for, by line. Pass what is at hand already."""
     if not rows:
         return {}
     if unconfirmed is None:
         unconfirmed = list_unconfirmed_for(rows)
     proposals = _propose_members(rows, unconfirmed)
-    return proposals | propose_accounts(rows, proposals, unconfirmed)
+    unexplained = [row for row in rows if may_choose_account(row, proposals.get(row.line.id))]
+    # An unpaid cost that fits goes before typed money of the same payee, unless that has the line's amount.
+    typed = {entry.minor for entry in unconfirmed}
+    doubted = [row for row in rows if _may_be_entered(proposals, row) and row.line.amount_minor not in typed]
+    if not unexplained and not doubted:
+        return proposals
+    settling = propose_settlements([*unexplained, *doubted], list_debts() if debts is None else debts, proposals)
+    # No new cost is proposed while an unpaid one fits.
+    new = [row for row in unexplained if row.line.id not in settling]
+    return proposals | settling | propose_accounts(new, proposals, unconfirmed)
+
+
+def _may_be_entered(proposals: Mapping[int, ProposedBooking], row: LineRow) -> bool:
+    proposal = proposals.get(row.line.id)
+    return proposal is not None and proposal.may_be_entered and not row.movement.reversal
 
 
 def _propose_members(rows: Sequence[LineRow], unconfirmed: Sequence[Unconfirmed]) -> dict[int, ProposedBooking]:
@@ -228,6 +245,8 @@ def parts_of(proposal: ProposedBooking) -> list[Part]:
     """Return the parts that book a line as it is proposed."""
     if proposal.account:
         return [proposal.account]
+    if proposal.settles:
+        return list(proposal.settles)
     if proposal.known:
         return [EntryPart(proposal.known.entry_id, proposal.known.minor)]
     if proposal.debits:

@@ -33,8 +33,10 @@ from govern.finance.dues.queries.recoveries import list_recoveries_of
 from govern.finance.dues.rules.access import may_manage_dues
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries.corrections import last_entry_id
+from govern.finance.ledger.queries.debts import list_debts
 from govern.finance.ledger.queries.entries import find_voucher, get_entry
 from govern.finance.ledger.queries.periods import first_bookable_day
+from govern.finance.ledger.rules import costs
 from govern.finance.ledger.rules.access import may_manage_books
 from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
@@ -57,6 +59,8 @@ def correct(entry: Entry) -> Response:
     line_id = find_line_of(entry.id)
     if line_id and may_manage_bank(actor()):
         return redirect(url_for(".line", line_id=line_id))
+    if entry.source == costs.SOURCE and find_voucher(entry):
+        return redirect(url_for("ledger.correct_cost", entry_id=entry.id))
     if find_voucher(entry):
         return redirect(url_for("ledger.correct", entry_id=entry.id))
     # The charges that were typed with a returned debit are corrected with it.
@@ -132,7 +136,7 @@ def line(line: LineRow) -> Response:
     confirmed = [part.entry_id for part in parts if isinstance(part, EntryPart)]
     newest_id = max(booking.id for booked in booked_parts for booking in booked.bookings)
     form = BookingForm(seen=str(newest_id))
-    form.offer(list_offers(line, parts, list_unconfirmed_for([line]), is_booked=True))
+    form.offer(list_offers(line, parts, list_unconfirmed_for([line]), list_debts(), is_booked=True))
 
     def save(right: Sequence[Part], cancel_fees: Collection[int] | None) -> list[Posted]:
         form.check_seen(newest_id)

@@ -8,6 +8,7 @@ from flask_babel import gettext as _
 from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
+from govern.database import start_writing
 from govern.finance.banking.actions.booking import book_line, set_aside
 from govern.finance.banking.actions.kept_fees import check_kept_fee
 from govern.finance.banking.actions.posting import Posted
@@ -28,36 +29,54 @@ from govern.finance.banking.rules.matching import ProposedBooking
 from govern.finance.banking.rules.parts import MemberPart, Part
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.dues.routes.recoveries import flash_recovery
+from govern.finance.ledger.actions.scans import attach_scan
 from govern.finance.ledger.models import Entry
+from govern.finance.ledger.queries.debts import list_debts
 from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.queries.reports import legs_of_entries
+from govern.finance.ledger.queries.scans import find_scan_id
 from govern.kernel import messages
 from govern.services.cluster.queries import in_cluster_language
+from govern.services.files.actions.storage import put_file
+from govern.services.files.rules.uploads import CheckedUpload, check_upload
 from govern.web.access import actor, allow
-from govern.web.forms import flash_message, submitted, text_value
+from govern.web.forms import attempt, flash_message, submitted, text_value
 from govern.web.pages import page
 from govern.web.shell import wants_fragment
+from govern.web.transaction import reads_first
 
 
 @bp.route("/lines/<int:line_id>", methods=["GET", "POST"])
 @allow(may_manage_bank, line=load_row)
+@reads_first
 def line(line: LineRow) -> Response:
     if request.method != "POST":
         return line_page(line)
     form = BookingForm()
+    file = _read_scan(form)
+    start_writing()
     proposal = _offer(line, form)
     if "more" in request.form:
         form.add_row()
-    elif submitted(form, lambda: _book_form(line, form), _("Bank transaction booked")):
+    elif not form.form_errors and submitted(form, lambda: _book_form(line, form, file), _("Bank transaction booked")):
         return after_booking(line)
     return _show(load_row(line.line.id), form, proposal, list_bookings(line.line))
+
+
+def _read_scan(form: BookingForm) -> CheckedUpload | None:
+    """Check the file before the write lock is taken, so that nobody waits for it."""
+    upload = form.file.data
+    if not (upload and upload.filename):
+        return None
+    return attempt(form, lambda: check_upload(upload.filename, upload.read()))
 
 
 def _offer(row: LineRow, form: BookingForm) -> ProposedBooking | None:
     """Give the form its boxes, and return what is proposed for the line."""
     unconfirmed = list_unconfirmed_for([row])
-    proposal = propose_bookings([row], unconfirmed).get(row.line.id)
-    form.offer(list_offers(row, parts_of(proposal) if proposal else [], unconfirmed, is_booked=False))
+    debts = list_debts()
+    proposal = propose_bookings([row], unconfirmed, debts).get(row.line.id)
+    form.offer(list_offers(row, parts_of(proposal) if proposal else [], unconfirmed, debts, is_booked=False))
     return proposal
 
 
@@ -106,14 +125,20 @@ def _show(
     )
 
 
-def _book_form(row: LineRow, form: BookingForm) -> None:
+def _book_form(row: LineRow, form: BookingForm, file: CheckedUpload | None) -> None:
     parts = form.read_line(row.line)
     if form.limits_fee.data:
         check_kept_fee(actor(), parts)
-    book_parts(row, parts)
+    posted = book_parts(row, parts)
+    if file is not None:
+        file_id = put_file(actor(), file).id
+        for one in posted:
+            # What the line only confirms keeps a scan of its own.
+            if one.kind is BookingKind.OTHER or find_scan_id(one.entry_id) is None:
+                attach_scan(actor(), one.entry_id, file_id)
 
 
-def book_parts(row: LineRow, parts: Sequence[Part]) -> None:
+def book_parts(row: LineRow, parts: Sequence[Part]) -> list[Posted]:
     """Book a line as a person has said, and point out what else that did."""
     posted = book_line(actor(), row.line, parts, reason=in_cluster_language(messages.gettext("Chosen manually")))
     flash_recoveries(posted, parts, received_of(row).text)
@@ -124,6 +149,7 @@ def book_parts(row: LineRow, parts: Sequence[Part]) -> None:
             "charges to the member, issue a correction for the difference."
         )
         flash_message(warning, kind="warn")
+    return posted
 
 
 def flash_recoveries(posted: Sequence[Posted], parts: Sequence[Part], text: str) -> None:

@@ -10,8 +10,9 @@ from werkzeug.wrappers import Response
 
 from govern.finance.banking.actions.proposals import book_chosen, start_booking
 from govern.finance.banking.queries.booked import name_bookings
+from govern.finance.banking.queries.choices import list_choices
 from govern.finance.banking.queries.lines import PER_PAGE, list_open, load_row, next_open, open_among
-from govern.finance.banking.queries.payees import list_line_choices, may_choose_account
+from govern.finance.banking.queries.payees import may_choose_account
 from govern.finance.banking.queries.proposals import propose_bookings
 from govern.finance.banking.routes.blueprint import bp
 from govern.finance.banking.rules.access import may_manage_bank
@@ -48,7 +49,7 @@ def queue() -> Response:
         sure=any(proposal.certain for proposal in proposals.values()),
         likely=sum(1 for proposal in proposals.values() if proposal.likely),
         names=members_by_id(),
-        accounts=list_line_choices(),
+        choices=list_choices(rows),
         may_choose_account=may_choose_account,
         differences=DIFFERENCES,
         older=next_page,
@@ -130,7 +131,7 @@ def _show_row(line_id: int, *, is_booked: bool) -> Response:
         row=row,
         found={} if bookings else propose_bookings([row]),
         names=members_by_id(),
-        accounts=list_line_choices(),
+        choices=list_choices([row]),
         may_choose_account=may_choose_account,
         differences=DIFFERENCES,
         is_booked=bool(bookings),

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from govern.finance.banking.rules.parts import EntryPart, is_within
+from govern.finance.ledger.rules.bills import A_FEW_DAYS
 from govern.kernel.texts import fold
 
 
@@ -30,8 +31,6 @@ class Unconfirmed:
 
 LATE_AT_BANK = timedelta(days=90)
 """For how long cash, or money from before the first statement, is still offered. Awaited money always is."""
-A_FEW_DAYS = timedelta(days=7)
-"""How far a typed date may be off without anybody having been late."""
 
 
 def is_expected(entry: Unconfirmed, account: str, day: date) -> bool:

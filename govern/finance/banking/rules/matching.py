@@ -16,7 +16,7 @@ from itertools import accumulate, combinations
 
 from govern.finance.banking.rules.confirming import Unconfirmed
 from govern.finance.banking.rules.names import Names
-from govern.finance.banking.rules.parts import AccountPart
+from govern.finance.banking.rules.parts import AccountPart, SettlingPart
 from govern.finance.dues.rules.differences import Difference, ask_about_difference
 from govern.finance.dues.rules.naming import OpenPart, find_named
 from govern.finance.dues.rules.references import keys_in
@@ -117,6 +117,8 @@ class ProposedBooking:
     account: AccountPart | None = None
     """In the place of ``parts``, where the line is no member's money."""
     account_label: str = ""
+    settles: tuple[SettlingPart, ...] = ()
+    """In the place of ``parts``, where the line pays costs that are in the books."""
     short_minor: int = 0
     """What is missing of the amount that was asked for. A person says whether that is a fee, tax or still owed."""
     difference: Difference = Difference.OWED
@@ -136,6 +138,8 @@ class ProposedBooking:
         """Return a short text that differs between two proposals which would book the line differently."""
         if part := self.account:
             return ",".join([part.account, part.fund, part.use.key if part.use else ""])
+        if self.settles:
+            return ",".join(f"debt-{part.debt_id}={part.minor}" for part in self.settles)
         key = ",".join(f"{member_id}={minor}" for member_id, minor in self.parts)
         if self.known:
             key += f",entry={self.known.entry_id}"

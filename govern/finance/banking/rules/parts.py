@@ -58,6 +58,14 @@ class EntryPart:
 
 
 @dataclass(frozen=True, slots=True)
+class SettlingPart:
+    """So much of a cost that the books have as unpaid, or of a refund that is due. The line adds no cost."""
+
+    debt_id: int
+    minor: int
+
+
+@dataclass(frozen=True, slots=True)
 class DebitPart:
     """The money of direct debits of ours."""
 
@@ -74,7 +82,7 @@ class WithheldPart:
     minor: ClassVar[int] = 0
 
 
-Part = MemberPart | AccountPart | ReturnPart | EntryPart | DebitPart | WithheldPart
+Part = MemberPart | AccountPart | ReturnPart | EntryPart | SettlingPart | DebitPart | WithheldPart
 
 
 def sum_parts(parts: Iterable[Part]) -> int:
@@ -128,11 +136,12 @@ def find_kept_fee(parts: Sequence[Part]) -> KeptFee | None:
 
 
 def confirm_in_part(parts: Sequence[Part], total_minor: int) -> list[Part]:
-    """If less money moved than the parts say, confirm only a part of the last entry among them."""
+    """If less money moved than the parts say, take only a part of the last entry or unpaid cost among them."""
     fitted = list(parts)
     surplus_minor = sum_parts(parts) - total_minor
     for position, part in reversed(list(enumerate(parts))):
-        if isinstance(part, EntryPart):
+        is_set_off = isinstance(part, SettlingPart) and part.minor * total_minor < 0
+        if isinstance(part, EntryPart | SettlingPart) and not is_set_off:
             if is_within(part.minor - surplus_minor, part.minor):
                 fitted[position] = replace(part, minor=part.minor - surplus_minor)
             break

@@ -3,7 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -39,6 +39,7 @@ class Recalled(NamedTuple):
 
     precedent: Precedent
     is_steady: bool
+    is_refund: bool = False
 
 
 @lru_cache(maxsize=4096)
@@ -81,6 +82,15 @@ class Payees:
                 recalled = _choose(line, earlier)
                 return recalled._replace(is_steady=recalled.is_steady and rank == 0)
         return self._recall_by_stem(line)
+
+    def recall_refund(self, line: Received, recalled: Recalled | None) -> Recalled | None:
+        """Return the cost that money from a supplier may refund, unless it was ``recalled`` as other income."""
+        if recalled is not None and not recalled.precedent.is_cost:
+            return recalled
+        paid = self.recall(replace(line, amount_minor=-line.amount_minor))
+        if paid is None or not paid.precedent.is_cost:
+            return recalled
+        return Recalled(paid.precedent, is_steady=False, is_refund=True)
 
     def _recall_by_stem(self, line: Received) -> Recalled | None:
         """Recall a payee whose text ends in a changing code. That word may also be a shop, so the amounts must fit."""

@@ -13,7 +13,7 @@ from govern.finance.direct_debits.routes.blueprint import bp
 from govern.finance.direct_debits.rules.mandates import MANDATE, Scheme
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger
 from govern.finance.invoices.queries.payers import get_payer
-from govern.finance.ledger.forms import ReasonForm
+from govern.finance.ledger.forms.books import ReasonForm
 from govern.people.members.queries.register import get_card, list_names
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow

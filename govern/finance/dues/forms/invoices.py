@@ -10,7 +10,7 @@ from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from govern.finance.dues.forms.fields import LONG, until_today
 from govern.finance.invoices.forms import SenderForm
-from govern.finance.ledger.forms import OnceForm
+from govern.finance.ledger.forms.books import OnceForm
 from govern.kernel.errors import InputError
 from govern.people.members.forms.billing import BillingFields
 from govern.services.cluster.rules.settings import HIGHEST_NUMBER

@@ -10,7 +10,7 @@ from wtforms.validators import InputRequired, Length, Optional
 
 from govern.finance.dues.forms.fields import LONG, until_today
 from govern.finance.dues.rules.differences import DIFFERENCES, Difference, ask_about_difference
-from govern.finance.ledger.forms import MoneyAccountField, MoneyForm, OnceForm
+from govern.finance.ledger.forms.books import MoneyAccountField, MoneyForm, OnceForm
 from govern.kernel.errors import QuestionError
 from govern.web.dates import DateField
 from govern.web.forms import Required

@@ -10,7 +10,7 @@ from wtforms.validators import InputRequired, Length
 from govern.finance.dues.forms.fields import LONG
 from govern.finance.dues.rules.reductions import Cause
 from govern.finance.invoices.models import Invoice
-from govern.finance.ledger.forms import OnceForm
+from govern.finance.ledger.forms.books import OnceForm
 from govern.web.forms import Required
 
 CAUSES = {

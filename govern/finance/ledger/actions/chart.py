@@ -29,7 +29,7 @@ from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import get_cluster, in_cluster_language
+from govern.services.cluster.queries import get_cluster, get_department_by_id, in_cluster_language
 from govern.services.deletions.actions import delete_unused
 from govern.services.deletions.queries import Deletion
 
@@ -106,6 +106,17 @@ def add_fund(actor: Actor, *, code: str, name: str, kind: FundKind, department_i
     db.session.flush()
     record(actor, "fund.added", "fund", code, after={"name": name, "kind": kind.value, "department": department_id})
     return fund
+
+
+def open_grant_fund(actor: Actor, department_id: int) -> str:
+    """Return the code of a department's open fund, and add one if it has none."""
+    statement = select(Fund.code).where(Fund.department_id == department_id, Fund.closed_on.is_(None))
+    if code := db.session.scalar(statement.order_by(Fund.code).limit(1)):
+        return code
+    taken = set(db.session.scalars(select(Fund.code)))
+    code = next(f"g-{number}" for number in count(1) if f"g-{number}" not in taken)
+    name = fit_name(get_department_by_id(department_id).name)
+    return add_fund(actor, code=code, name=name, kind=FundKind.GRANT, department_id=department_id).code
 
 
 def rename_fund(actor: Actor, fund: Fund, *, name: str) -> None:

@@ -8,6 +8,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.finance.ledger import signals
 from govern.finance.ledger.actions.corrections import note_replacement
+from govern.finance.ledger.actions.debts import check_unpaid, hand_over_payments, note_debts
 from govern.finance.ledger.actions.posting import post_entry, reverse_entry
 from govern.finance.ledger.models import Account, Entry, Fund, Leg, Voucher
 from govern.finance.ledger.queries.chart import list_money_accounts
@@ -64,6 +65,7 @@ def book_by_hand(  # noqa: PLR0913 - the fields of a booking
 
     currency = get_cluster().currency
     entry = post_entry(actor, booked_on=booked_on, text=text, source=source, currency=currency, legs=legs)
+    note_debts(actor, entry, legs)
     file_id = None
     if file is not None:
         file_id = put_file(actor, file).id
@@ -148,6 +150,7 @@ def reverse_by_hand(actor: Actor, entry: Entry, *, booked_on: date, reason: str,
     earlier_id = find_made(key)
     if earlier_id is not None:
         return db.session.get_one(Entry, earlier_id)
+    check_unpaid(entry)
     after_id = last_entry_id()
     reversal = _reverse(actor, entry, booked_on, reason)
     note_made(key, reversal.id)
@@ -163,6 +166,7 @@ def correct_by_hand(actor: Actor, entry: Entry, book_anew: Callable[[], Entry]) 
     after_id = last_entry_id()
     _reverse(actor, entry, first_bookable_day(entry.booked_on), in_cluster_language(_("Correction")))
     replacement = book_anew()
+    hand_over_payments(actor, entry, replacement)
     note_replacement(actor, entry.id, replacement.id)
     signals.entries_reversed.send(actor, after_id)
     return replacement

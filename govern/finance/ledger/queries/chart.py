@@ -2,15 +2,16 @@
 
 from collections.abc import Sequence
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple
 
-from sqlalchemy import Row, case, literal, select, union_all
+from sqlalchemy import Row, String, case, cast, literal, select, union_all
 
 from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.finance.ledger import signals
 from govern.finance.ledger.models import Account, Fund, Leg
 from govern.finance.ledger.rules.chart import BANK, DUES_FUND, KEPT_BY_DUES
+from govern.services.cluster.models import Department
 from govern.services.cluster.queries import uses
 from govern.services.cluster.rules.settings import Extra
 
@@ -43,16 +44,29 @@ def list_funds(*, usable: bool = False) -> Sequence[Fund]:
     return db.session.scalars(statement.where(Fund.closed_on.is_(None)) if usable else statement).all()
 
 
-def list_choices() -> tuple[Sequence[Row[Any]], Sequence[Row[Any]]]:
-    """Return (code, name) of the accounts and of the funds that take entries by hand, in one statement."""
-    # ``place`` tells the rows apart and orders them: 0 for accounts, 1 for the fund of dues, 2 for other funds.
+class Places(NamedTuple):
+    """(code, name) of what takes entries by hand. The code of a department is its key, as text."""
+
+    accounts: Sequence[Row[Any]]
+    funds: Sequence[Row[Any]]
+    departments: Sequence[Row[Any]]
+
+
+def list_places() -> Places:
+    """Return the open accounts and funds, and the departments, in one statement."""
+    # ``place`` tells the rows apart and orders them: -1 departments, 0 accounts, 1 the fund of dues, 2 other funds.
     accounts = select(Account.code, Account.name, literal(0).label("place")).where(
         Account.closed_on.is_(None), Account.code.not_in(KEPT_BY_DUES)
     )
     funds = select(Fund.code, Fund.name, case((Fund.code == DUES_FUND, 1), else_=2)).where(Fund.closed_on.is_(None))
-    both = union_all(accounts, funds).subquery("both")
-    rows = db.session.execute(select(both).order_by(both.c.place, both.c.code)).all()
-    return [row for row in rows if not row.place], [row for row in rows if row.place]
+    departments = select(cast(Department.id, String), Department.name, literal(-1))
+    everything = union_all(accounts, funds, departments).subquery()
+    rows = db.session.execute(select(everything).order_by(everything.c.place, everything.c.code)).all()
+    return Places(
+        accounts=[row for row in rows if row.place == 0],
+        funds=[row for row in rows if row.place > 0],
+        departments=[row for row in rows if row.place < 0],
+    )
 
 
 def get_fund(code: str) -> Fund:

@@ -1,6 +1,6 @@
 """The costs in the books, and what a higher package can say they were for."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import Any
 
@@ -12,7 +12,7 @@ from govern.finance.ledger.queries.balances import posted
 from govern.finance.ledger.queries.entries import get_entry, legs_of
 from govern.finance.ledger.queries.scans import scan_id_of_entry
 from govern.finance.ledger.rules.chart import AccountKind
-from govern.finance.ledger.rules.entries import LegDraft
+from govern.finance.ledger.rules.entries import LegDraft, Use
 
 COSTS: FromClause = (
     select(
@@ -38,10 +38,22 @@ COSTS: FromClause = (
 """For joins of other areas: posted legs on accounts of expenses, with what their entry says."""
 
 
-def offer_uses() -> list[tuple[str, str]]:
-    """Return (key, name) of what a cost can be for; nothing where the cluster keeps no budgets."""
+def offer_uses(years: Collection[int] | None = None) -> list[tuple[str, str]]:
+    """Return (key, name) of what a cost can be for, in these years or the current ones; nothing without budgets."""
     uses = signals.cost_uses.find()
-    return list(uses.offer()) if uses else []
+    return list(uses.offer(years)) if uses else []
+
+
+def account_for(use_key: str) -> str:
+    """Return the account on which costs for a use are usually booked, or "" without one."""
+    uses = signals.cost_uses.find()
+    return uses.account(use_key) if uses and use_key else ""
+
+
+def find_bills(entry_ids: Collection[int]) -> dict[int, Use]:
+    """Return by entry the first use of its costs, which has the supplier and the invoice number."""
+    uses = signals.cost_uses.find()
+    return uses.bills(entry_ids) if uses and entry_ids else {}
 
 
 def select_legs_of(entry_id: Any) -> Any:
@@ -58,9 +70,10 @@ def legs_with_uses(entry_id: int) -> list[LegDraft]:
     return [replace(leg, use=use) for leg, use in zip(legs, uses.of_legs(entry_id), strict=True)]
 
 
-def repeat_uses(costs: Mapping[int, tuple[int, int]]) -> dict[int, signals.NamedUse | None]:
+def repeat_uses(costs: Mapping[int, tuple[int, int | None]]) -> dict[int, signals.NamedUse | None]:
     """Return what new costs are for if they repeat earlier ones. Each is given as (earlier leg, its own year).
 
+    A refund has no year of its own, and goes back to the line of its cost.
     A cost whose earlier leg had no use is left out. It gets None where a person has to choose again.
     """
     uses = signals.cost_uses.find()

@@ -2,6 +2,7 @@
 
 from govern.finance.ledger.routes import (
     accounts,
+    costs,
     department_promises,
     entries,
     exports,

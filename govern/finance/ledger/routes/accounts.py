@@ -6,7 +6,7 @@ from werkzeug.wrappers import Response
 
 from govern.finance.ledger.actions import chart as chart_actions
 from govern.finance.ledger.actions.chart import add_account, rename_account
-from govern.finance.ledger.forms import KINDS, AccountForm, NameForm
+from govern.finance.ledger.forms.books import KINDS, AccountForm, NameForm
 from govern.finance.ledger.models import Account
 from govern.finance.ledger.queries.chart import get_account, list_accounts, used_accounts
 from govern.finance.ledger.routes.blueprint import bp

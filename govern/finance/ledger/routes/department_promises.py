@@ -7,7 +7,7 @@ from werkzeug.wrappers import Response
 from govern.finance.ledger.actions import promises as actions
 from govern.finance.ledger.actions import promises as promises_actions
 from govern.finance.ledger.actions.promises import note_delivery, record_promise
-from govern.finance.ledger.forms import DeliveryForm, EditPromiseForm, PromiseForm
+from govern.finance.ledger.forms.books import DeliveryForm, EditPromiseForm, PromiseForm
 from govern.finance.ledger.models import Promise
 from govern.finance.ledger.queries.chart import list_funds
 from govern.finance.ledger.queries.promises import get_promise, list_promises

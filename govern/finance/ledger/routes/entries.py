@@ -11,18 +11,19 @@ from govern.finance.ledger import signals
 from govern.finance.ledger.actions import manual_entries
 from govern.finance.ledger.actions.manual_entries import book_by_hand, book_opening, correct_by_hand, reverse_by_hand
 from govern.finance.ledger.actions.scans import attach_scan
-from govern.finance.ledger.forms import EntryForm, ReasonForm, ScanForm
+from govern.finance.ledger.forms.books import EntryForm, ReasonForm, ScanForm
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries import reports
 from govern.finance.ledger.queries.chart import list_accounts, list_funds, list_money_accounts
 from govern.finance.ledger.queries.corrections import list_replacements, stands
 from govern.finance.ledger.queries.costs import legs_with_uses, offer_uses
+from govern.finance.ledger.queries.debts import list_debts, list_payments_in
 from govern.finance.ledger.queries.entries import find_moved, find_reversal, find_voucher, get_entry, legs_of
 from govern.finance.ledger.queries.periods import closed_through, first_bookable_day
 from govern.finance.ledger.queries.scans import find_scan_id
 from govern.finance.ledger.routes.blueprint import bp
 from govern.finance.ledger.rules.access import may_manage_books, may_read_books
-from govern.finance.ledger.rules.chart import KEPT_BY_DUES, OPENING_BALANCES, AccountKind
+from govern.finance.ledger.rules.chart import KEPT_BY_DUES, NO_PAYABLES, OPENING_BALANCES, AccountKind
 from govern.finance.ledger.rules.entries import LegDraft, Use, source_of
 from govern.kernel import messages
 from govern.kernel.currency import major_text
@@ -56,6 +57,7 @@ def show(entry: Entry) -> Response:
     # A cost can belong to budget lines. Only other entries can be dues whose income was moved to a later year.
     is_cost = any(leg.account_kind == AccountKind.EXPENSE for leg in legs)
     uses = signals.cost_uses.find() if is_cost else None
+    is_owed = any(leg.account_kind == AccountKind.LIABILITY and leg.account_code not in NO_PAYABLES for leg in legs)
     return page(
         "ledger/show.html",
         entry=entry,
@@ -67,6 +69,8 @@ def show(entry: Entry) -> Response:
         voucher=find_voucher(entry),
         has_scan=find_scan_id(entry.id) is not None,
         is_cost=is_cost,
+        payments=list_payments_in(entry.id) if is_owed else [],
+        debts=[debt for debt in list_debts() if debt.entry_id == entry.id] if is_owed else [],
         proof=signals.entry_proof.get()(entry.id) or _behind(entry),
         manages=may_manage_books(actor()),
         uses=uses.links(entry.id) if uses else [],

@@ -6,7 +6,7 @@ from werkzeug.wrappers import Response
 
 from govern.finance.ledger.actions import chart as chart_actions
 from govern.finance.ledger.actions.chart import add_fund
-from govern.finance.ledger.forms import FUND_KINDS, FundForm, NameForm
+from govern.finance.ledger.forms.books import FUND_KINDS, FundForm, NameForm
 from govern.finance.ledger.models import Fund
 from govern.finance.ledger.queries.chart import get_fund, list_funds
 from govern.finance.ledger.routes.blueprint import bp

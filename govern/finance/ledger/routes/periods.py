@@ -10,7 +10,7 @@ from werkzeug.wrappers import Response
 from wtforms import Form
 
 from govern.finance.ledger.actions.periods import ask_reopening, close_period, keep_closed, reopen_period
-from govern.finance.ledger.forms import AskForm, CloseForm, balances_form
+from govern.finance.ledger.forms.books import AskForm, CloseForm, balances_form
 from govern.finance.ledger.models import Closing
 from govern.finance.ledger.queries.periods import (
     begin_of_open,

@@ -5,11 +5,12 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from werkzeug.wrappers import Response
 
-from govern.finance.ledger.forms import KINDS
+from govern.finance.ledger.forms.books import KINDS
 from govern.finance.ledger.models import Account, Entry, Leg
 from govern.finance.ledger.queries import reports
 from govern.finance.ledger.queries.balances import run
 from govern.finance.ledger.queries.chart import get_account, list_funds
+from govern.finance.ledger.queries.debts import list_debts
 from govern.finance.ledger.queries.periods import closed_through, first_booked_on
 from govern.finance.ledger.queries.reports import balance_sheets, year_balance
 from govern.finance.ledger.routes.blueprint import bp
@@ -41,6 +42,7 @@ def index() -> Response:
     return page(
         "ledger/index.html",
         balances=balances,
+        debts=[debt for debt in list_debts() if debt.is_sure] if on == today_here() else [],
         currency=get_cluster().currency,
         year=on.year - 1 if ended else on.year,
         kinds=KINDS,

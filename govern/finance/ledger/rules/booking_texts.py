@@ -64,6 +64,7 @@ PHRASES = {
     "taken_back": Phrase("Taken back: {text}", _("Taken back: %(text)s")),
     # Where an entry comes from.
     "from_hand": Phrase("by hand", _("by hand")),
+    "from_cost": Phrase("cost typed by hand", _("by hand")),
     "from_opening": Phrase("opening balances", _("opening balances")),
     "from_account": Phrase("account", _("account of a member")),
     "from_settlement": Phrase("settlement", _("settlement")),

@@ -30,16 +30,20 @@ CASH_IN_HAND = "1010"
 RECEIVABLES = "1100"
 TAX_WITHHELD = "1101"
 BETWEEN_FUNDS = "1900"
+PAYABLES = "2000"
 PREPAYMENTS = "2100"
 LATER_DUES = "2101"
 TAX_ON_DUES = "2102"
+GRANTS_AHEAD = "2200"
 OPENING_BALANCES = "3000"
 DUES_INCOME = "4000"
 EARLY_DISCOUNTS = "4050"
 JOINING_FEES = "4100"
 GRANTS = "4200"
+PROJECTS = "6300"
 BANK_CHARGES = "6800"
 WRITTEN_OFF = "6801"
+OTHER_EXPENSES = "6900"
 CHARGES_PASSED_ON = "4800"
 CHART = (
     (BANK, _("Bank"), AccountKind.ASSET),
@@ -48,11 +52,11 @@ CHART = (
     (TAX_WITHHELD, _("Tax withheld by members"), AccountKind.ASSET),
     ("1200", _("Other receivables"), AccountKind.ASSET),
     (BETWEEN_FUNDS, _("Between funds"), AccountKind.ASSET),
-    ("2000", _("Payables"), AccountKind.LIABILITY),
+    (PAYABLES, _("Payables"), AccountKind.LIABILITY),
     (PREPAYMENTS, _("Prepayments by members"), AccountKind.LIABILITY),
     (LATER_DUES, _("Dues of later years"), AccountKind.LIABILITY),
     (TAX_ON_DUES, _("Tax on dues"), AccountKind.LIABILITY),
-    ("2200", _("Grants received in advance"), AccountKind.LIABILITY),
+    (GRANTS_AHEAD, _("Grants received in advance"), AccountKind.LIABILITY),
     (OPENING_BALANCES, _("Opening balances"), AccountKind.EQUITY),
     (DUES_INCOME, _("Dues"), AccountKind.INCOME),
     (EARLY_DISCOUNTS, _("Discounts for early payment"), AccountKind.INCOME),
@@ -64,10 +68,10 @@ CHART = (
     ("6000", _("Staff"), AccountKind.EXPENSE),
     ("6100", _("Meetings and travel"), AccountKind.EXPENSE),
     ("6200", _("Services bought"), AccountKind.EXPENSE),
-    ("6300", _("Projects and campaigns"), AccountKind.EXPENSE),
+    (PROJECTS, _("Projects and campaigns"), AccountKind.EXPENSE),
     (BANK_CHARGES, _("Bank charges"), AccountKind.EXPENSE),
     (WRITTEN_OFF, _("Debts written off"), AccountKind.EXPENSE),
-    ("6900", _("Other expenses"), AccountKind.EXPENSE),
+    (OTHER_EXPENSES, _("Other expenses"), AccountKind.EXPENSE),
 )
 """The accounts a new cluster has; (code, name, kind), named in its language.
 
@@ -76,6 +80,8 @@ Receivables and prepayments are kept per member.
 CASH = frozenset({BANK, CASH_IN_HAND})
 KEPT_BY_DUES = frozenset({RECEIVABLES, PREPAYMENTS, LATER_DUES})
 """Accounts whose balance is what invoices and payments say; nobody books on them by hand."""
+NO_PAYABLES = (PREPAYMENTS, LATER_DUES, TAX_ON_DUES, GRANTS_AHEAD)
+"""The liabilities that are no unpaid costs."""
 RESULT = (AccountKind.INCOME, AccountKind.EXPENSE)
 CODE = re.compile(r"[A-Z0-9][A-Z0-9-]{0,11}")
 LONGEST_NAME = 80

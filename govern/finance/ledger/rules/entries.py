@@ -39,6 +39,8 @@ class LegDraft:
     member_id: int | None = None
     fund: str = DUES_FUND
     use: Use | None = None
+    settles: int | None = None
+    """The leg of the unpaid cost that this one pays."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,10 +100,15 @@ def sums_by_fund(legs: Sequence[LegDraft]) -> dict[str, int]:
 
 def with_opening(legs: Sequence[LegDraft]) -> list[LegDraft]:
     """Return ``legs`` and, for each fund that does not balance, a leg on opening balances that makes it balance."""
+    return balance_on(OPENING_BALANCES, legs)
+
+
+def balance_on(account: str, legs: Sequence[LegDraft]) -> list[LegDraft]:
+    """Return ``legs`` and, for each fund that does not balance, a leg on ``account`` that makes it balance."""
     balanced = list(legs)
     for fund, total in sums_by_fund(legs).items():
         if total:
-            balanced.append(LegDraft(OPENING_BALANCES, -total, fund=fund))
+            balanced.append(LegDraft(account, -total, fund=fund))
     return balanced
 
 

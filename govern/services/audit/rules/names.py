@@ -129,6 +129,7 @@ ACTIONS = {
     "correction.answered": _("Request to correct the minutes answered"),
     "correction.asked": _("Correction to the minutes requested"),
     "cost.assigned": _("Cost assigned to a budget line"),
+    "cost.settled": _("Payment linked to an unpaid cost"),
     "criterion.added": _("Criterion added"),
     "criterion.retired": _("Criterion discontinued"),
     "debit.refused": _("Direct debit refused by the bank"),

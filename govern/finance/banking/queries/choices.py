@@ -1,0 +1,67 @@
+"""What a line can be booked as without opening it: a budget line, a ministry's grant, or an account."""
+
+from collections.abc import Sequence
+from datetime import timedelta
+from typing import NamedTuple
+
+from sqlalchemy import select
+
+from govern.database import Folded
+from govern.extensions import db
+from govern.finance.banking.queries.lines import LineRow
+from govern.finance.banking.queries.payees import NOT_DUES, list_plain_accounts
+from govern.finance.ledger.models import Fund
+from govern.finance.ledger.queries.chart import account_label
+from govern.finance.ledger.queries.costs import offer_uses
+from govern.finance.ledger.rules.chart import BANK_CHARGES, GRANTS, GRANTS_AHEAD
+from govern.kernel.messages import gettext as _
+from govern.services.cluster.models import Department
+from govern.services.cluster.queries import uses
+from govern.services.cluster.rules.settings import Extra
+
+PAYER = "payer"
+OF_PAYERS = (GRANTS, GRANTS_AHEAD)
+"""Booked on these without its payer, a ministry's money would count as nobody's."""
+LATE_BILLS = timedelta(days=120)
+"""For how long the lines of the year before are offered too."""
+
+
+class Choices(NamedTuple):
+    """Names by key. A payer's key is "payer:7", or "payer:7:g-fair" for one of its several funds."""
+
+    lines: dict[str, str]
+    payers: dict[str, str]
+    accounts: dict[str, str]
+
+
+def list_choices(rows: Sequence[LineRow]) -> Choices:
+    """Return what the list offers. Who keeps no books here only has to get other money out of the way."""
+    accounts = list_plain_accounts()
+    if not uses(Extra.BOOKS):
+        charges = {code: name for code, name in accounts.items() if code == BANK_CHARGES}
+        return Choices({}, {}, {NOT_DUES: _("Not dues: set it aside"), **charges})
+    days = [row.movement.booked_on for row in rows]
+    years = {day.year for day in days} | {(day - LATE_BILLS).year for day in days}
+    payers = list_payers()
+    # The grants of others are booked on the line's own page.
+    hidden = OF_PAYERS if payers else ()
+    labels = {code: account_label(code, name) for code, name in accounts.items() if code not in hidden}
+    return Choices(dict(offer_uses(years)), payers, labels)
+
+
+def list_payers() -> dict[str, str]:
+    """Return the ministries by key; one that has several open funds comes once for each."""
+    statement = (
+        select(Department.id, Department.name, Fund.code, Fund.name)
+        .outerjoin(Fund, (Fund.department_id == Department.id) & Fund.closed_on.is_(None))
+        .order_by(Folded(Department.name), Fund.code)
+    )
+    rows = db.session.execute(statement).all()
+    department_ids = [department_id for department_id, *_names in rows]
+    payers = {}
+    for department_id, name, fund, fund_name in rows:
+        if department_ids.count(department_id) > 1:
+            payers[f"{PAYER}:{department_id}:{fund}"] = f"{name}, {fund_name}"
+        else:
+            payers[f"{PAYER}:{department_id}"] = name
+    return payers

@@ -1,0 +1,172 @@
+"""Record a cost or a refund so that it counts once, whether its bill or its payment comes first."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
+
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.finance.ledger import signals
+from govern.finance.ledger.actions.debts import settling_leg, too_much
+from govern.finance.ledger.actions.manual_entries import book_by_hand, correct_by_hand
+from govern.finance.ledger.actions.scans import attach_scan
+from govern.finance.ledger.models import Account, Entry, Leg
+from govern.finance.ledger.queries.booked_costs import find_typed_cost
+from govern.finance.ledger.queries.chart import list_money_accounts
+from govern.finance.ledger.queries.costs import COSTS, account_for, legs_with_uses, select_legs_of
+from govern.finance.ledger.queries.debts import find_settled
+from govern.finance.ledger.queries.entries import find_voucher, get_entry
+from govern.finance.ledger.queries.periods import first_bookable_day
+from govern.finance.ledger.rules.chart import PAYABLES, AccountKind
+from govern.finance.ledger.rules.costs import SOURCE, Booked, TypedCost
+from govern.finance.ledger.rules.debts import Debt, share_out
+from govern.finance.ledger.rules.entries import LegDraft, balance_on
+from govern.kernel.actor import Actor
+from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.services.cluster.queries import today_here
+from govern.services.files.actions.storage import put_file
+from govern.services.files.rules.uploads import CheckedUpload
+
+
+def record_cost(actor: Actor, cost: TypedCost, file: CheckedUpload | None = None) -> Entry:
+    """Book a new cost, on the first open day if its own is closed."""
+    _check(cost)
+    account = cost.account or account_for(cost.line)
+    found = db.session.get(Account, account)
+    if found is None or found.kind != AccountKind.EXPENSE:
+        raise InputError(_("Choose a budget line or an account."))
+    return book_by_hand(
+        actor,
+        booked_on=first_bookable_day(cost.on),
+        text=cost.supplier,
+        document=cost.document,
+        legs=[LegDraft(account, cost.minor, use=cost.use), LegDraft(cost.paid_from or PAYABLES, -cost.minor)],
+        file=file,
+        source=SOURCE,
+    )
+
+
+def _check(cost: TypedCost) -> None:
+    if cost.on > today_here():
+        raise InputError(_("Choose today or an earlier date."))
+    if cost.paid_from and cost.paid_from not in {account.code for account in list_money_accounts()}:
+        raise InputError(_("There is no open account %(code)s.", code=cost.paid_from))
+
+
+def correct_cost(actor: Actor, entry: Entry, cost: TypedCost, file: CheckedUpload | None = None) -> Entry:
+    """Replace an entry that was typed as a cost. If only its scan is new, no amount is booked again."""
+    if find_typed_cost(entry) == cost:
+        if file is None:
+            raise InputError(_("You have not changed anything."))
+        return _add_bill(actor, entry, cost, file)
+    return correct_by_hand(actor, entry, partial(record_cost, actor, cost, file))
+
+
+def pay_debts(actor: Actor, payment: TypedCost, debts: Sequence[Debt], file: CheckedUpload | None = None) -> Entry:
+    """Book a payment of costs that the books have as unpaid. If it is too small, the newest stay open."""
+    _check(payment)
+    if not payment.paid_from:
+        raise InputError(_("Choose the account that it was paid from."))
+    shares = share_out(debts, payment.minor)
+    if sum(share.minor for share in shares) != payment.minor:
+        raise too_much(sum(debt.minor for debt in debts))
+    legs = [settling_leg(share.debt.leg_id, share.minor) for share in shares]
+    return _book_payment(actor, payment, legs, file)
+
+
+def _book_payment(actor: Actor, payment: TypedCost, legs: Sequence[LegDraft], file: CheckedUpload | None) -> Entry:
+    return book_by_hand(
+        actor,
+        booked_on=first_bookable_day(payment.on),
+        text=payment.supplier,
+        document=payment.document,
+        legs=balance_on(payment.paid_from, legs),
+        file=file,
+    )
+
+
+def join_booked(actor: Actor, cost: TypedCost, booked: Sequence[Booked], file: CheckedUpload | None = None) -> Entry:
+    """Record the bill of what is in the books already, and return the entry that has its cost."""
+    _check(cost)
+    first = booked[0]
+    is_whole = len(booked) == 1 and first.minor == cost.minor
+    is_of_earlier_year = first_bookable_day(cost.on).year < first.on.year
+    if is_whole and not (is_of_earlier_year and first.is_plain):
+        return _add_bill(actor, get_entry(first.entry_id), cost, file)
+    if not all(payment.is_plain for payment in booked):
+        raise RuleBrokenError(_("You have ticked more than this cost. Remove a tick."))
+
+    # The cost has its own day and amount, and what was booked as a cost becomes its payment.
+    earlier = _find_cost_leg(first.entry_id)
+    cost = replace(cost, account=cost.account or earlier.account)
+    if not cost.line and earlier.use is not None:
+        cost = replace(cost, line=earlier.use.key)
+    entry = record_cost(actor, replace(cost, paid_from=""), file)
+    debt_id = db.session.scalars(select_legs_of(entry.id).where(Leg.account_code == PAYABLES)).one()
+    left_minor = cost.minor
+    for payment in booked:
+        if not left_minor:
+            raise RuleBrokenError(_("You have ticked more than this cost. Remove a tick."))
+        minor = min(payment.minor, left_minor, key=abs)
+        _turn_into_payment(actor, get_entry(payment.entry_id), entry, settling_leg(debt_id, minor))
+        left_minor -= minor
+    if left_minor and cost.paid_from:
+        _book_payment(actor, cost, [settling_leg(debt_id, left_minor)], None)
+    return entry
+
+
+def _list_cost_ids(entry_id: int) -> Sequence[int]:
+    return db.session.scalars(select(COSTS.c.id).where(COSTS.c.entry_id == entry_id)).all()
+
+
+def _read_legs(entry_id: int) -> dict[int, LegDraft]:
+    """Return the legs of an entry by their keys, each with its use and with what it settles."""
+    settled = find_settled(entry_id)
+    leg_ids = db.session.scalars(select_legs_of(entry_id))
+    legs = zip(leg_ids, legs_with_uses(entry_id), strict=True)
+    return {leg_id: replace(leg, settles=settled.get(leg_id)) for leg_id, leg in legs}
+
+
+def _find_cost_leg(entry_id: int) -> LegDraft:
+    [cost_id] = _list_cost_ids(entry_id)
+    return _read_legs(entry_id)[cost_id]
+
+
+def _turn_into_payment(actor: Actor, booked: Entry, cost: Entry, settling: LegDraft) -> None:
+    """Book an entry again with ``settling`` in the place of so much of its cost. A rest is for another bill."""
+    [cost_id] = _list_cost_ids(booked.id)
+    legs = _read_legs(booked.id)
+    if legs[cost_id].fund != settling.fund:
+        raise RuleBrokenError(
+            _("That payment is booked in another fund. Correct entry %(number)s.", number=str(booked.id))
+        )
+    legs[cost_id] = replace(legs[cost_id], minor=legs[cost_id].minor - settling.minor)
+    new_legs = [settling, *(leg for leg in legs.values() if leg.minor)]
+    voucher = find_voucher(booked)
+    document = voucher.document if voucher else booked.text
+
+    def book_anew() -> Entry:
+        day = first_bookable_day(booked.booked_on)
+        book_by_hand(actor, booked_on=day, text=booked.text, document=document, legs=new_legs)
+        # It is the cost that takes over the proofs.
+        return cost
+
+    correct_by_hand(actor, booked, book_anew)
+
+
+def _add_bill(actor: Actor, entry: Entry, cost: TypedCost, file: CheckedUpload | None) -> Entry:
+    """Give an entry the line, supplier, number and scan of its bill. One that is split keeps its lines."""
+    cost_ids = _list_cost_ids(entry.id)
+    uses = signals.cost_uses.find()
+    if uses and len(cost_ids) == 1:
+        booked_use = _find_cost_leg(entry.id).use
+        use = cost.use
+        if use is None and booked_use is not None:
+            use = replace(booked_use, supplier=cost.supplier, invoice=cost.invoice)
+        if use is not None:
+            uses.assign(actor, cost_ids[0], use)
+    if file is not None:
+        attach_scan(actor, entry.id, put_file(actor, file).id)
+    return entry

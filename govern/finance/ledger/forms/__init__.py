@@ -1,0 +1,1 @@
+"""What is typed on the pages of the books."""

@@ -1,0 +1,123 @@
+"""The short form for a cost or a refund."""
+
+from collections.abc import Sequence
+
+from flask_babel import gettext as _
+from flask_babel import lazy_gettext as _l
+from flask_wtf.file import FileField
+from wtforms import HiddenField, SelectField, StringField
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+from wtforms.validators import Length
+
+from govern.finance.ledger.forms.books import LONG, MoneyForm, offer_use, with_chosen_use
+from govern.finance.ledger.queries.chart import account_label, list_accounts
+from govern.finance.ledger.queries.costs import offer_uses
+from govern.finance.ledger.rules.chart import WRITTEN_OFF, AccountKind
+from govern.finance.ledger.rules.costs import Booked, Same, TypedCost
+from govern.finance.ledger.rules.debts import Debt, Fit, describe_debt
+from govern.kernel import messages
+from govern.kernel.currency import Money
+from govern.kernel.errors import InputError, QuestionError
+from govern.services.cluster.queries import get_cluster
+from govern.web.amounts import minor_typed
+from govern.web.dates import DateField
+from govern.web.forms import CheckboxList, Required, date_value, text_value
+
+UNPAID = "unpaid"
+
+
+class CostForm(MoneyForm):
+    """``debt``: the unpaid cost from which the form was opened. ``offered``: the boxes that the page has shown."""
+
+    refund = HiddenField()
+    debt = HiddenField()
+    on = DateField(_l("Day"), [Required()])
+    supplier = StringField(_l("Supplier"), [Required(), Length(max=LONG)])
+    amount = StringField(_l("Amount"), [Required(), Length(max=40)])
+    invoice = StringField(_l("Invoice number"), [Length(max=LONG)])
+    line = SelectField(_l("Budget line"), validate_choice=False)
+    account = SelectField(_l("Account"), validate_choice=False)
+    paid = SelectField(_l("Paid from"), [Required()], validate_choice=False)
+    file = FileField(_l("Document file"))
+    known = CheckboxList(_l("Is it one of these?"), validate_choice=False)
+    offered = HiddenField()
+
+    def __init__(self, **values: object) -> None:
+        super().__init__(**values)
+        self.debts: dict[str, Debt] = {}
+        self.booked: dict[str, Booked] = {}
+        self.likely: list[str] = []
+        self.meanings: dict[str, str] = {}
+
+    def prepare(self) -> None:
+        """Fill in the budget lines and the accounts to choose from."""
+        self.line.choices = with_chosen_use(offer_use(offer_uses()), self.line.data)
+        self.account.choices = [
+            SelectChoice("", _("As usual for the budget line") if self.line.choices else _("Choose"))
+        ]
+        self.paid.choices = [SelectChoice("", _("Choose"))]
+        for account in list_accounts(usable=True):
+            choice = SelectChoice(account.code, account_label(account.code, account.name))
+            if account.cash:
+                self.paid.choices.append(choice)
+            elif account.kind == AccountKind.EXPENSE and account.code != WRITTEN_OFF:
+                self.account.choices.append(choice)
+        self.paid.choices.append(SelectChoice(UNPAID, _("Not received yet") if self.refund.data else _("Not paid yet")))
+
+    def read(self) -> TypedCost:
+        minor = minor_typed(text_value(self.amount), get_cluster().currency)
+        if minor <= 0:
+            raise InputError(_("Each amount must be more than 0."))
+        if self.on.data is None:
+            raise InputError(_("Choose today or an earlier date."))
+        paid = text_value(self.paid)
+        return TypedCost(
+            on=date_value(self.on),
+            supplier=text_value(self.supplier),
+            minor=-minor if self.refund.data else minor,
+            paid_from="" if paid == UNPAID else paid,
+            invoice=text_value(self.invoice),
+            line=text_value(self.line),
+            account=text_value(self.account),
+        )
+
+    def offer(self, fit: Fit, same: Sequence[Same]) -> None:
+        """Give the form its boxes: unpaid costs that it may pay, and entries that it may repeat."""
+        currency = get_cluster().currency
+        labels = {}
+        for debt in fit.debts:
+            key = f"debt-{debt.leg_id}"
+            self.debts[key] = debt
+            labels[key] = debt.name
+            self.meanings[key] = str(describe_debt(debt, currency))
+        for booked, _is_likely in same:
+            key = f"entry-{booked.entry_id}"
+            self.booked[key] = booked
+            labels[key] = booked.name
+            amount = Money(abs(booked.minor), currency)
+            note = messages.gettext("%(amount)s, already in the books on %(day)s.", amount=amount, day=booked.on)
+            self.meanings[key] = str(note)
+        self.known.offer(labels)
+        self.likely = [f"debt-{share.debt.leg_id}" for share in fit.shares]
+        if not self.likely:
+            self.likely = [f"entry-{booked.entry_id}" for booked, is_likely in same if is_likely]
+
+    def tick_likely(self) -> None:
+        self.known.data = self.likely
+        self.offered.data = " ".join([*self.debts, *self.booked])
+
+    def read_known(self) -> tuple[list[Debt], list[Booked]]:
+        """Return what is ticked. Ask first if the page has not shown a box, or has shown one that is gone."""
+        keys = {*self.debts, *self.booked}
+        ticked = set(self.known.data or ())
+        if not keys <= set(text_value(self.offered).split()):
+            self.tick_likely()
+            raise QuestionError(_("Nothing has been saved yet. Tick what this is, or leave it unticked if it is new."))
+        if not ticked <= keys:
+            self.tick_likely()
+            raise QuestionError(_("What you ticked no longer fits. Check the form and send it again."))
+        debts = [debt for key, debt in self.debts.items() if key in ticked]
+        booked = [each for key, each in self.booked.items() if key in ticked]
+        if debts and booked:
+            raise InputError(_("You have ticked more than this cost. Remove a tick."))
+        return sorted(debts, key=lambda debt: (debt.on, debt.leg_id)), booked

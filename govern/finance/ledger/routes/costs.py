@@ -1,0 +1,174 @@
+"""The short form for a cost or a refund, paid or not."""
+
+from collections.abc import Callable
+from contextlib import suppress
+from datetime import date
+
+from flask import redirect, request, url_for
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response
+
+from govern.database import start_writing
+from govern.finance.ledger.actions import costs as actions
+from govern.finance.ledger.forms.costs import UNPAID, CostForm
+from govern.finance.ledger.models import Entry
+from govern.finance.ledger.queries.booked_costs import find_typed_cost, list_booked_around
+from govern.finance.ledger.queries.chart import usual_money_account
+from govern.finance.ledger.queries.debts import list_debts, list_payments_in
+from govern.finance.ledger.queries.entries import get_entry
+from govern.finance.ledger.queries.periods import first_bookable_day
+from govern.finance.ledger.routes.blueprint import bp
+from govern.finance.ledger.rules.access import may_manage_books
+from govern.finance.ledger.rules.bills import Words
+from govern.finance.ledger.rules.costs import TypedCost, find_same
+from govern.finance.ledger.rules.debts import Fit, fit_payment, share_out
+from govern.kernel.currency import major_text
+from govern.kernel.errors import InputError, NotFoundError
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.files.rules.uploads import CheckedUpload, check_upload
+from govern.services.jobs.actions.submissions import find_made, note_made
+from govern.web import formats
+from govern.web.access import actor, allow
+from govern.web.forms import attempt, flash_message
+from govern.web.pages import page
+from govern.web.transaction import reads_first
+
+
+@bp.get("/costs/new")
+@allow(may_manage_books)
+def new_cost() -> Response:
+    """Open the form. The address may name a budget line, or an unpaid cost whose payment is to be recorded."""
+    today = today_here()
+    debt_id = request.args.get("debt", type=int)
+    debt = next((debt for debt in list_debts() if debt.leg_id == debt_id), None) if debt_id else None
+    if debt is None:
+        form = CostForm(formdata=None, on=today, line=request.args.get("line"), refund=request.args.get("refund"))
+        return _show(form)
+    payment = TypedCost(today, debt.supplier or str(debt.text), debt.minor, usual_money_account(today), debt.invoice)
+    form = _filled(payment)
+    form.debt.data = str(debt.leg_id)
+    _offer_known(form, payment)
+    form.tick_likely()
+    return _show(form)
+
+
+@bp.get("/costs/known")
+@allow(may_manage_books)
+def known_costs() -> Response:
+    """Offer what the books may have of a cost while it is typed. A question after sending would lose the scan."""
+    form = CostForm(formdata=request.args)
+    with suppress(InputError):  # too little is typed yet
+        _offer_known(form, form.read())
+    form.tick_likely()
+    return _show(form, fragment="known")
+
+
+@bp.post("/costs")
+@allow(may_manage_books)
+@reads_first
+def create_cost() -> Response:
+    form = CostForm()
+
+    def record(cost: TypedCost, file: CheckedUpload | None) -> Entry:
+        _offer_known(form, cost)
+        debts, booked = form.read_known()
+        if debts:
+            entry = actions.pay_debts(actor(), cost, debts, file)
+            flash_message(_("The payment has been recorded."))
+        elif booked:
+            entry = actions.join_booked(actor(), cost, booked, file)
+            flash_message(_("The bill has been joined to what was in the books. It counts once."))
+        else:
+            if cost.paid_from and not form.known.choices:
+                form.ask_if_known("", cost.paid_from, -cost.minor, cost.on)
+            entry = actions.record_cost(actor(), cost, file)
+            flash_message(_("Entry %(number)s has been posted.", number=entry.id))
+            _point_out_closed(cost.on)
+        return entry
+
+    return _receive(form, record)
+
+
+@bp.route("/entries/<int:entry_id>/cost", methods=["GET", "POST"])
+@allow(may_manage_books, entry=get_entry)
+@reads_first
+def correct_cost(entry: Entry) -> Response:
+    """Open the form of a typed cost again, filled in."""
+    typed = find_typed_cost(entry)
+    if typed is None:
+        raise NotFoundError
+    if request.method != "POST":
+        return _show(_filled(typed), entry)
+
+    def correct(cost: TypedCost, file: CheckedUpload | None) -> Entry:
+        corrected = actions.correct_cost(actor(), entry, cost, file)
+        flash_message(_("The correction has been saved."))
+        if corrected.id != entry.id:
+            _point_out_closed(cost.on)
+        return corrected
+
+    return _receive(CostForm(), correct, entry)
+
+
+def _receive(
+    form: CostForm, save: Callable[[TypedCost, CheckedUpload | None], Entry], wrong: Entry | None = None
+) -> Response:
+    def save_once() -> int:
+        # The file is checked before the write lock is taken, so that nobody waits for it.
+        file = None
+        if form.file.data and form.file.data.filename:
+            file = check_upload(form.file.data.filename, form.file.data.read())
+        start_writing()
+        key = form.key("cost", actor().user_id or 0)
+        entry_id = find_made(key)
+        if entry_id is None:
+            entry_id = save(form.read(), file).id
+            note_made(key, entry_id)
+        return entry_id
+
+    if form.validate_on_submit() and (entry_id := attempt(form, save_once)):
+        return redirect(url_for("ledger.show", entry_id=entry_id), code=303)
+    return _show(form, wrong)
+
+
+def _filled(cost: TypedCost) -> CostForm:
+    return CostForm(
+        formdata=None,
+        refund="1" if cost.minor < 0 else "",
+        on=cost.on,
+        supplier=cost.supplier,
+        amount=major_text(abs(cost.minor), get_cluster().currency),
+        invoice=cost.invoice,
+        line=cost.line,
+        account=cost.account,
+        paid=cost.paid_from or UNPAID,
+    )
+
+
+def _offer_known(form: CostForm, cost: TypedCost) -> None:
+    """Give the form a box for each unpaid cost that this may pay, and for each entry that it may repeat."""
+    fit = Fit([], [])
+    if cost.paid_from:
+        debts = list_debts()
+        fit = fit_payment(debts, cost.minor, cost.on, Words(cost.supplier, cost.invoice))
+        if chosen := [debt for debt in debts if str(debt.leg_id) == form.debt.data]:
+            others = [debt for debt in fit.debts if debt not in chosen]
+            fit = Fit(chosen + others, share_out(chosen, cost.minor))
+    unpaid_ids = {debt.entry_id for debt in fit.debts}
+    booked = [each for each in list_booked_around(cost) if each.entry_id not in unpaid_ids]
+    form.offer(fit, find_same(cost, booked))
+
+
+def _point_out_closed(day: date) -> None:
+    booking_day = first_bookable_day(day)
+    if booking_day != day:
+        written = formats.current().day(booking_day)
+        text = _("The period is closed, so this has gone into the books on %(day)s.", day=written)
+        flash_message(text, kind="info")
+
+
+def _show(form: CostForm, wrong: Entry | None = None, fragment: str | None = None) -> Response:
+    form.prepare()
+    is_paid = wrong is not None and bool(list_payments_in(wrong.id))
+    currency = get_cluster().currency
+    return page("ledger/cost.html", fragment=fragment, form=form, wrong=wrong, is_paid=is_paid, currency=currency)

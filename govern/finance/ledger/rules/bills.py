@@ -1,0 +1,70 @@
+"""Whether what a bank or a person wrote points to a supplier's bill. Pure."""
+
+import re
+from dataclasses import dataclass
+from datetime import timedelta
+
+from govern.kernel.texts import fold, plain_words
+
+A_FEW_DAYS = timedelta(days=7)
+"""How far a typed date may be off without anybody having been late."""
+TIME_TO_PAY = timedelta(days=90)
+"""How far apart a bill and its payment may be, where no number links them."""
+LEAST_LETTERS = 3
+"""Shorter words, such as "de" or "SA", tell no supplier from another."""
+MOST_PIECES = 5
+"""In so many words a bank may write one number, such as "FT 2027/A-12"."""
+
+
+@dataclass(frozen=True, slots=True)
+class Words:
+    """Who was paid, as far as that stands apart, and all else that was written about the payment."""
+
+    payee: str
+    text: str = ""
+
+    def names_supplier(self, supplier: str) -> bool:
+        """Return whether the supplier is named. Banks cut names short, and people leave out their endings."""
+        wanted = _telling_words(supplier)
+        if not wanted:
+            return False
+        if set(wanted) <= set(_telling_words(f"{self.payee} {self.text}")):
+            return True
+        payee = _telling_words(self.payee)
+        return bool(payee) and (set(payee) <= set(wanted) or "".join(wanted).startswith("".join(payee)))
+
+    def names_number(self, number: str) -> bool:
+        return bool(plain_number(number)) and plain_number(number) in self._list_numbers()
+
+    def names_other_number(self, number: str) -> bool:
+        """Return whether the text has a number of the same series instead, such as PA-113 for PA-112."""
+        if not plain_number(number) or self.names_number(number):
+            return False
+        return _series_of(plain_number(number)) in map(_series_of, self._list_numbers())
+
+    def _list_numbers(self) -> set[str]:
+        """Return each run of neighbouring words, joined."""
+        words = plain_words(self.text)
+        runs = set()
+        for start in range(len(words)):
+            for length in range(1, MOST_PIECES + 1):
+                runs.add("".join(words[start : start + length]))
+        return runs
+
+
+def name_bill(text: str, *details: str) -> str:
+    """Return the text of an entry, with the supplier and number that it does not have itself."""
+    return ", ".join([str(text), *(detail for detail in details if fold(detail) not in fold(text))])
+
+
+def plain_number(number: str) -> str:
+    return "".join(plain_words(number))
+
+
+def _series_of(number: str) -> str:
+    return re.sub(r"\d", "#", number)
+
+
+def _telling_words(name: str) -> list[str]:
+    words = plain_words(name)
+    return [word for word in words if len(word) >= LEAST_LETTERS] or words

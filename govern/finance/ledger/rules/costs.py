@@ -1,0 +1,119 @@
+"""A cost as somebody types it, and what the books may already have of it. Pure; amounts in minor units."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import NamedTuple
+
+from govern.finance.ledger.rules.bills import A_FEW_DAYS, TIME_TO_PAY, Words, name_bill, plain_number
+from govern.finance.ledger.rules.booking_texts import compose_text
+from govern.finance.ledger.rules.entries import Use
+
+SOURCE = compose_text("from_cost")
+"""The source of an entry that was typed as a cost. Its text is the supplier, and its document the invoice number."""
+MOST_OFFERED = 5
+
+
+@dataclass(frozen=True, slots=True)
+class TypedCost:
+    """A cost, or below 0 a refund. ``paid_from``: the account that the money left or reached, "" while it is owed."""
+
+    on: date
+    supplier: str
+    minor: int
+    paid_from: str
+    invoice: str = ""
+    line: str = ""
+    account: str = ""
+
+    @property
+    def use(self) -> Use | None:
+        return Use(self.line, self.supplier, self.invoice) if self.line else None
+
+    @property
+    def document(self) -> str:
+        return self.invoice or self.supplier
+
+
+@dataclass(frozen=True, slots=True)
+class Booked:
+    """The costs of an entry, or with ``is_settlement`` what it paid of earlier ones.
+
+    ``lacks_bill``: only the bank has told of it. ``is_plain``: one cost, and paid at once.
+    """
+
+    entry_id: int
+    on: date
+    text: str
+    minor: int
+    words: Words
+    invoice: str
+    is_settlement: bool
+    is_plain: bool
+    lacks_bill: bool
+
+    @property
+    def name(self) -> str:
+        return name_bill(self.text, self.words.payee, self.invoice)
+
+
+class Same(NamedTuple):
+    booked: Booked
+    is_likely: bool
+
+
+def find_same(cost: TypedCost, entries: Sequence[Booked]) -> list[Same]:
+    """Return the entries that may be a cost or its payments: the likely ones first, then the nearest."""
+    fitting = [booked for booked in entries if _may_be(cost, booked)]
+    fitting.sort(key=lambda booked: (booked.minor != cost.minor, abs(booked.on - cost.on)))
+    likely = _choose(cost, fitting)
+    found = [Same(booked, is_likely=True) for booked in likely]
+    others = [Same(booked, is_likely=False) for booked in fitting if booked not in likely]
+    return found + others[:MOST_OFFERED]
+
+
+def _is_named(cost: TypedCost, booked: Booked) -> bool:
+    """Return whether an entry has the bill's number. That alone may be another supplier's."""
+    if not booked.words.names_number(cost.invoice):
+        return False
+    return booked.minor == cost.minor or booked.words.names_supplier(cost.supplier)
+
+
+def _may_be(cost: TypedCost, booked: Booked) -> bool:
+    is_equal = booked.minor == cost.minor
+    is_near = abs(booked.on - cost.on) <= A_FEW_DAYS
+    if booked.minor * cost.minor <= 0:
+        return False
+    if cost.invoice and booked.invoice and plain_number(cost.invoice) != plain_number(booked.invoice):
+        return False
+    if booked.is_settlement:
+        return bool(cost.paid_from) and is_equal and is_near
+    if not (booked.lacks_bill and booked.is_plain):
+        return is_equal and (is_near or _is_named(cost, booked))
+    is_in_time = abs(booked.on - cost.on) <= TIME_TO_PAY
+    # A deposit is paid before its bill has a number.
+    may_be_deposit = not cost.paid_from and abs(booked.minor) < abs(cost.minor)
+    is_of_supplier = is_in_time and booked.words.names_supplier(cost.supplier) and (is_equal or may_be_deposit)
+    return _is_named(cost, booked) or is_of_supplier or (is_equal and _follows(cost, booked))
+
+
+def _follows(cost: TypedCost, booked: Booked) -> bool:
+    """Return whether a payment was made when that of a bill is to be expected."""
+    return -A_FEW_DAYS <= booked.on - cost.on <= TIME_TO_PAY
+
+
+def _choose(cost: TypedCost, fitting: Sequence[Booked]) -> list[Booked]:
+    """Return the entries with the bill's number, or else the nearest one with its supplier and amount."""
+    named: list[Booked] = []
+    for booked in fitting:
+        is_covered = sum(abs(each.minor) for each in named) >= abs(cost.minor)
+        if _is_named(cost, booked) and not is_covered:
+            named.append(booked)
+    if named:
+        return named
+    for booked in fitting:
+        is_on_its_day = _follows(cost, booked) if booked.lacks_bill else booked.on == cost.on
+        is_alike = booked.minor == cost.minor and booked.words.names_supplier(cost.supplier)
+        if is_on_its_day and is_alike and not booked.words.names_other_number(cost.invoice):
+            return [booked]
+    return []

@@ -1,0 +1,262 @@
+"""A cost counts once, whether its bill or its payment comes first, and the bank's list gives it its line."""
+
+import io
+from datetime import date
+
+import pytest
+from sqlalchemy import delete, select
+
+from govern.budgets.queries.spending import list_uses, sum_spent
+from govern.budgets.queries.statements import get_account
+from govern.extensions import db
+from govern.finance.banking.actions.accounts import add_account
+from govern.finance.banking.queries.lines import list_open
+from govern.finance.banking.queries.unconfirmed import list_unconfirmed
+from govern.finance.ledger.actions import chart
+from govern.finance.ledger.actions.manual_entries import book_by_hand, book_opening
+from govern.finance.ledger.actions.periods import close_period
+from govern.finance.ledger.models import Fund, Settlement
+from govern.finance.ledger.queries.balances import balance_of
+from govern.finance.ledger.queries.corrections import last_entry_id
+from govern.finance.ledger.queries.debts import list_debts
+from govern.finance.ledger.queries.scans import find_scan_id
+from govern.finance.ledger.rules.chart import AccountKind
+from govern.finance.ledger.rules.entries import LegDraft, Use
+from govern.kernel.actor import SYSTEM
+from tests.support import spending
+from tests.support.banking import IBAN
+from tests.support.bookings import save, shown_values
+from tests.support.costs import at_bank, book_in_list, boxes, is_left_to_a_person, is_ticked, scan, send_cost, type_cost
+from tests.support.pages import figures_in, has, leads_to, refusal
+from tests.support.reviews import on_day
+
+L1, L2 = "line:2026-L1", "line:2026-L2"
+NOVEMBER, DECEMBER, JANUARY = date(2026, 11, 16), date(2026, 12, 15), date(2027, 1, 20)
+YEAR_END = date(2026, 12, 31)
+PRINTER = "Farol Printers"
+
+
+@pytest.fixture
+def people(app):
+    found = spending.found()
+    with on_day(150):
+        add_account(SYSTEM, name="Main", number=IBAN, currency="EUR")
+        yield found
+
+
+@pytest.fixture
+def staff(app, people):
+    return app.test_client().as_user(*people["staff"])
+
+
+def spent():
+    return {code: minor for (_year, code), minor in sum_spent([2026]).items() if minor}
+
+
+def owed():
+    return [debt.minor for debt in list_debts()]
+
+
+def by_hand(on, debit, credit, minor, text=PRINTER):
+    legs = [LegDraft(debit, minor), LegDraft(credit, -minor)]
+    return book_by_hand(SYSTEM, booked_on=on, text=text, document="Paper", legs=legs).id
+
+
+def correction_of(client, entry_id):
+    return client.get(f"/bank/entries/{entry_id}/correct", follow_redirects=True)
+
+
+def test_the_short_form_books_a_cost_and_a_refund_the_right_way_round(staff):
+    assert leads_to(staff.get("/budgets/lines/2026-L2"), f"/ledger/costs/new?line={L2}")
+    cost = type_cost(staff, NOVEMBER, PRINTER, "350", paid="1000", line=L2, invoice="7", file=scan())
+    type_cost(staff, DECEMBER, PRINTER, "-50", paid="1010", line=L2)
+    assert spent() == {"L2": 300_00}
+    assert [balance_of(code) for code in ("1000", "1010", "6300")] == [-350_00, 50_00, 300_00]
+    assert list_uses(cost) == [Use(L2, PRINTER, "7"), None]
+    assert find_scan_id(cost) is not None
+
+
+def test_a_line_keeps_the_account_of_its_last_cost(staff):
+    type_cost(staff, NOVEMBER, "Hall", "10", line=L1)
+    type_cost(staff, NOVEMBER, "Caterer", "20", line=L1, account="6100")
+    type_cost(staff, NOVEMBER, "Taxi", "40", line=L1)
+    assert (balance_of("6900"), balance_of("6100")) == (10_00, 60_00)
+
+
+@pytest.mark.parametrize(
+    "wrong", [{"line": ""}, {"account": "1000"}, {"paid": "4200"}, {"line": "line:2026-L9"}, {"paid": ""}]
+)
+def test_a_cost_that_cannot_be_booked_is_refused_and_stays_in_the_form(staff, wrong):
+    answer = send_cost(staff, NOVEMBER, PRINTER, "350", **{"line": L2} | wrong)
+    assert refusal(answer)
+    assert shown_values(answer)["supplier"] == PRINTER
+    assert last_entry_id() == 0
+
+
+def test_a_form_that_is_sent_twice_records_one_cost(staff):
+    page = staff.get("/ledger/costs/new")
+    answers = [save(staff, page, supplier=PRINTER, amount="5", paid="1000", line=L1) for _press in range(2)]
+    assert [answer.status_code for answer in answers] == [303, 303]
+    assert spent() == {"L1": 5_00}
+
+
+def test_decembers_invoice_is_settled_in_january_and_not_booked_as_last_time(staff):
+    for day in (date(2026, 11, 2), NOVEMBER):
+        book_in_list(staff, at_bank(day, PRINTER, "-2400.00"), L2)
+    bill = type_cost(staff, DECEMBER, PRINTER, "2400", line=L2, invoice="PA-112", known=[], offered="entry-1 entry-2")
+    assert figures_in(staff.get("/ledger/"), "unpaid")[-1] == "2,400.00"
+    line = at_bank(JANUARY, PRINTER.upper(), "-2400.00", "Invoice PA 112")
+    assert is_ticked(staff, line)
+    assert list(boxes(staff.get(f"/bank/lines/{line}")).values()) == [True]
+    book_in_list(staff, line)
+    assert (spent(), balance_of("2000"), balance_of("6300")) == ({"L2": 7200_00}, 0, 7200_00)
+    assert leads_to(staff.get(f"/ledger/entries/{bill}"), f"/ledger/entries/{last_entry_id()}")
+    assert not has(staff.get("/ledger/"), "unpaid")
+
+
+@pytest.mark.parametrize(
+    ("name", "amount", "text"),
+    [(PRINTER, "-1000.00", ""), ("Factoring Ltd", "-2400.00", ""), (PRINTER, "-2400.00", "PA-113")],
+)
+def test_no_new_cost_is_ticked_while_an_unpaid_one_fits(staff, name, amount, text):
+    book_in_list(staff, at_bank(date(2026, 5, 2), name, amount), L1)
+    type_cost(staff, DECEMBER, PRINTER, "2400", line=L2, invoice="PA-112")
+    line = at_bank(JANUARY, name, amount, text)
+    assert is_left_to_a_person(staff, line)
+    staff.post("/bank/queue", data={"line": f"{line}:", f"account-{line}": L2})
+    assert len(list_open()) == 1
+    assert list(boxes(staff.get(f"/bank/lines/{line}")).values()) == [False]
+
+
+def test_a_bill_is_paid_in_parts_and_each_can_be_corrected(staff):
+    type_cost(staff, NOVEMBER, PRINTER, "2400", line=L2, invoice="PA-112")
+    first = at_bank(DECEMBER, PRINTER, "-1000.00", "PA-112 part")
+    book_in_list(staff, first)
+    assert owed() == [1400_00]
+    second = at_bank(JANUARY, PRINTER, "-1410.00")
+    page = staff.get(f"/bank/lines/{second}")
+    assert save(staff, page, {"account": "6800"}, known=list(boxes(page))).status_code == 303
+    assert (owed(), balance_of("6800")) == ([], 10_00)
+
+    page = staff.get(f"/bank/lines/{first}/correct")
+    assert list(boxes(page).values()) == [True]
+    assert save(staff, page, {"use": L1}, known=[]).status_code == 303
+    assert (owed(), spent()) == ([1000_00], {"L1": 1000_00, "L2": 2400_00})
+
+
+def test_a_payment_is_recorded_from_the_page_of_its_cost(staff):
+    bill = type_cost(staff, NOVEMBER, "Ana Reis, travel", "80", line=L1)
+    address = f"/ledger/costs/new?debt={list_debts()[0].leg_id}"
+    assert leads_to(staff.get(f"/ledger/entries/{bill}"), address)
+    assert "80.00" in refusal(save(staff, staff.get(address), amount="90"))
+    assert save(staff, staff.get(address), amount="30", paid="1010").status_code == 303
+    stale = staff.get(address)
+    assert save(staff, staff.get(address)).status_code == 303
+    assert refusal(save(staff, stale))
+    assert (owed(), spent(), balance_of("1010"), balance_of("1000")) == ([], {"L1": 80_00}, -30_00, -50_00)
+
+
+def test_the_form_offers_a_booked_payment_while_it_is_typed_and_gives_it_the_bill(staff):
+    book_in_list(staff, at_bank(DECEMBER, PRINTER, "-700.00"), "6200")
+    typed = {"on": NOVEMBER, "supplier": "Farol", "amount": "700", "paid": "unpaid"}
+    offer = staff.get("/ledger/costs/known", query_string=typed, headers={"HX-Request": "true"})
+    assert boxes(offer) == {"entry-1": True}
+    answer = send_cost(staff, NOVEMBER, "Farol", "700", line=L2, file=scan(), known="entry-1", offered="entry-1")
+    assert answer.location == "/ledger/entries/1"
+    assert (last_entry_id(), spent(), owed()) == (1, {"L2": 700_00}, [])
+    assert find_scan_id(1) is not None
+
+
+def test_a_bill_that_comes_after_its_payment_counts_in_its_own_year(staff):
+    book_in_list(staff, at_bank(JANUARY, PRINTER, "-700.00"), L2)
+    type_cost(staff, DECEMBER, PRINTER, "700", invoice="PA-9")
+    assert (balance_of("6300", until=YEAR_END), balance_of("2000", until=YEAR_END)) == (700_00, -700_00)
+    assert (spent(), balance_of("2000"), list_open(), list_unconfirmed()) == ({"L2": 700_00}, 0, [], [])
+
+
+def test_a_bill_of_a_closed_year_goes_into_the_next(staff):
+    close_period(SYSTEM, name="2026", last_on=YEAR_END, today=JANUARY)
+    type_cost(staff, DECEMBER, PRINTER, "700", line=L2)
+    assert [debt.on for debt in list_debts()] == [date(2027, 1, 1)]
+
+
+def test_a_deposit_becomes_a_payment_of_its_bill(staff):
+    book_in_list(staff, at_bank(NOVEMBER, PRINTER, "-1000.00", "Deposit"), L2)
+    question = send_cost(staff, DECEMBER, PRINTER, "2400", line=L2)
+    assert (boxes(question), last_entry_id()) == ({"entry-1": False}, 1)
+    assert save(staff, question, known="entry-1").status_code == 303
+    assert (spent(), owed(), list_open()) == ({"L2": 2400_00}, [1400_00], [])
+
+
+def test_a_paid_cost_keeps_its_payment_when_either_is_corrected_and_cannot_be_reversed(staff):
+    bill = type_cost(staff, NOVEMBER, PRINTER, "2400", line=L2, file=scan())
+    payment = type_cost(staff, DECEMBER, PRINTER, "2400", paid="1010")
+    assert refusal(save(staff, staff.get(f"/ledger/entries/{bill}/reverse"), reason="Twice"))
+    assert refusal(save(staff, correction_of(staff, bill), paid="1000"))
+    assert save(staff, correction_of(staff, bill), amount="2500", line=L1).status_code == 303
+    assert (owed(), spent()) == ([100_00], {"L1": 2500_00})
+    assert find_scan_id(last_entry_id()) is not None
+    amounts = {"lines-0-debit": "2000", "lines-1-credit": "2000"}
+    assert save(staff, correction_of(staff, payment), **amounts).status_code == 303
+    assert [(debt.minor, debt.is_sure) for debt in list_debts()] == [(500_00, True)]
+    assert save(staff, staff.get(f"/ledger/entries/{last_entry_id()}/reverse"), reason="Not paid").status_code == 303
+    assert owed() == [2500_00]
+
+
+def test_an_expense_claim_in_debits_and_credits_is_settled_on_its_own_account(staff):
+    chart.add_account(SYSTEM, code="2010", name="Expense claims", kind=AccountKind.LIABILITY)
+    by_hand(DECEMBER, "6100", "2010", 85_00, "Train tickets of Ana Reis")
+    book_in_list(staff, at_bank(JANUARY, "ANA REIS", "-85.00"))
+    assert (balance_of("2010"), balance_of("6100")) == (0, 85_00)
+
+
+def test_older_payables_are_offered_unticked_and_only_while_their_account_has_a_balance(staff):
+    by_hand(date(2026, 3, 1), "6200", "2000", 500_00)
+    by_hand(date(2026, 4, 1), "2000", "1010", 500_00)
+    by_hand(DECEMBER, "6200", "2000", 2400_00)
+    db.session.execute(delete(Settlement))
+    line = at_bank(JANUARY, PRINTER, "-2400.00")
+    assert is_left_to_a_person(staff, line)
+    assert list(boxes(staff.get(f"/bank/lines/{line}")).values()) == [False]
+    by_hand(JANUARY, "2000", "1010", 2000_00)
+    assert owed() == [400_00]
+    by_hand(JANUARY, "2000", "1010", 400_00)
+    assert owed() == []
+
+
+def test_an_opening_balance_of_payables_is_settled_in_parts(staff):
+    book_opening(SYSTEM, booked_on=date(2026, 1, 1), document="Old books", legs=[LegDraft("2000", -3000_00)])
+    page = staff.get(f"/bank/lines/{at_bank(NOVEMBER, PRINTER, '-1200.00')}")
+    question = save(staff, page, others=f"debt-{list_debts()[0].leg_id}")
+    assert save(staff, question).status_code == 303
+    assert owed() == [1800_00]
+
+
+@pytest.mark.parametrize("choice", ["", "6300"])
+def test_a_suppliers_refund_goes_back_to_the_line_of_its_cost(staff, choice):
+    type_cost(staff, NOVEMBER, PRINTER, "3200", line=L2)
+    book_in_list(staff, at_bank(DECEMBER, PRINTER, "-3200.00"))
+    refund = at_bank(JANUARY, PRINTER, "400.00")
+    assert not is_ticked(staff, refund)
+    book_in_list(staff, refund, choice)
+    assert spent() == {"L2": 2800_00}
+
+
+def test_a_ministry_in_the_list_gets_its_fund_and_grants_without_a_payer_are_not_booked(staff, people):
+    tourism = people["departments"]["tourism"]
+    lines = [at_bank(NOVEMBER, name, "8500.00") for name in ("Treasury", "State Bank", "Cashier")]
+    staff.post("/bank/queue", data={"line": f"{lines[0]}:", f"account-{lines[0]}": "4200"})
+    assert balance_of("4200") == 0
+    choices = {f"account-{line}": f"payer:{tourism}" for line in lines[:2]}
+    staff.post("/bank/queue", data={"line": [f"{line}:" for line in lines[:2]], **choices})
+    assert save(staff, staff.get(f"/bank/lines/{lines[2]}"), {"account": f"payer:{tourism}"}).status_code == 303
+    assert get_account(tourism).paid == 25_500_00
+    assert db.session.scalars(select(Fund.department_id).order_by(Fund.code)).all() == [None, tourism]
+
+
+def test_the_page_of_a_transaction_needs_only_the_line_and_takes_the_scan(staff):
+    page = staff.get(f"/bank/lines/{at_bank(NOVEMBER, PRINTER, '-350.00')}")
+    assert refusal(save(staff, page, {"use": L2}, file=(io.BytesIO(b""), "bill.pdf")))
+    assert save(staff, page, {"use": L2, "invoice": "7"}, file=scan()).status_code == 303
+    assert list_uses(1) == [Use(L2, PRINTER, "7"), None]
+    assert find_scan_id(1) is not None
