@@ -13,14 +13,14 @@ from govern.finance.banking.queries.payees import NOT_DUES, list_plain_accounts
 from govern.finance.ledger.models import Fund
 from govern.finance.ledger.queries.chart import account_label
 from govern.finance.ledger.queries.costs import offer_uses
-from govern.finance.ledger.rules.chart import BANK_CHARGES, GRANTS, GRANTS_AHEAD
+from govern.finance.ledger.rules.chart import BANK_CHARGES, GRANTS, GRANTS_IN_ADVANCE
 from govern.kernel.messages import gettext as _
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import uses
 from govern.services.cluster.rules.settings import Extra
 
 PAYER = "payer"
-OF_PAYERS = (GRANTS, GRANTS_AHEAD)
+OF_PAYERS = (GRANTS, GRANTS_IN_ADVANCE)
 """Booked on these without its payer, a ministry's money would count as nobody's."""
 LATE_BILLS = timedelta(days=120)
 """For how long the lines of the year before are offered too."""

@@ -29,12 +29,13 @@ BANK = "1000"
 CASH_IN_HAND = "1010"
 RECEIVABLES = "1100"
 TAX_WITHHELD = "1101"
+OTHER_RECEIVABLES = "1200"
 BETWEEN_FUNDS = "1900"
 PAYABLES = "2000"
 PREPAYMENTS = "2100"
 LATER_DUES = "2101"
 TAX_ON_DUES = "2102"
-GRANTS_AHEAD = "2200"
+GRANTS_IN_ADVANCE = "2200"
 OPENING_BALANCES = "3000"
 DUES_INCOME = "4000"
 EARLY_DISCOUNTS = "4050"
@@ -50,13 +51,13 @@ CHART = (
     (CASH_IN_HAND, _("Cash in hand"), AccountKind.ASSET),
     (RECEIVABLES, _("Receivables from members"), AccountKind.ASSET),
     (TAX_WITHHELD, _("Tax withheld by members"), AccountKind.ASSET),
-    ("1200", _("Other receivables"), AccountKind.ASSET),
+    (OTHER_RECEIVABLES, _("Other receivables"), AccountKind.ASSET),
     (BETWEEN_FUNDS, _("Between funds"), AccountKind.ASSET),
     (PAYABLES, _("Payables"), AccountKind.LIABILITY),
     (PREPAYMENTS, _("Prepayments by members"), AccountKind.LIABILITY),
     (LATER_DUES, _("Dues of later years"), AccountKind.LIABILITY),
     (TAX_ON_DUES, _("Tax on dues"), AccountKind.LIABILITY),
-    (GRANTS_AHEAD, _("Grants received in advance"), AccountKind.LIABILITY),
+    (GRANTS_IN_ADVANCE, _("Grants received in advance"), AccountKind.LIABILITY),
     (OPENING_BALANCES, _("Opening balances"), AccountKind.EQUITY),
     (DUES_INCOME, _("Dues"), AccountKind.INCOME),
     (EARLY_DISCOUNTS, _("Discounts for early payment"), AccountKind.INCOME),
@@ -80,7 +81,7 @@ Receivables and prepayments are kept per member.
 CASH = frozenset({BANK, CASH_IN_HAND})
 KEPT_BY_DUES = frozenset({RECEIVABLES, PREPAYMENTS, LATER_DUES})
 """Accounts whose balance is what invoices and payments say; nobody books on them by hand."""
-NO_PAYABLES = (PREPAYMENTS, LATER_DUES, TAX_ON_DUES, GRANTS_AHEAD)
+NO_PAYABLES = (PREPAYMENTS, LATER_DUES, TAX_ON_DUES, GRANTS_IN_ADVANCE)
 """The liabilities that are no unpaid costs."""
 RESULT = (AccountKind.INCOME, AccountKind.EXPENSE)
 CODE = re.compile(r"[A-Z0-9][A-Z0-9-]{0,11}")

@@ -1,0 +1,130 @@
+"""What each payer has paid, was repaid and has used. Every page and paper reads these figures from here."""
+
+from collections import Counter, defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from sqlalchemy import func, select
+
+from govern.budgets.models import Booking, StatementBooking
+from govern.budgets.queries.plans import BudgetLine, list_years, read_versions
+from govern.extensions import db
+from govern.finance.ledger.queries.costs import COSTS
+from govern.finance.ledger.queries.grants import list_payments
+from govern.finance.ledger.rules.grants import Payment
+from govern.overview.rules.grants import GrantFigures
+from govern.services.cluster.models import Department
+from govern.services.cluster.queries import get_cluster, list_payers, today_here
+
+Place = tuple[int, str]
+"""The year and code of a budget line."""
+
+
+@dataclass(frozen=True, slots=True)
+class Grant:
+    """A payer's money in the books, in minor units, from which its figures on any day follow.
+
+    ``costs``: by line and day, those that it shares. ``first_year``: of the first budget in which it had a share.
+    """
+
+    department: Department
+    payments: Sequence[Payment]
+    lines: Mapping[Place, BudgetLine]
+    costs: Mapping[Place, Mapping[date, int]]
+    first_year: int | None
+
+    def is_for_shares(self, year: int) -> bool:
+        """Return whether its money of a year is for shares in budget lines. That may be paid the year before."""
+        return self.first_year is not None and year >= self.first_year - 1
+
+    def share_by_line(self, day: date) -> dict[Place, int]:
+        """Return what it bears of the costs booked up to a day."""
+        shares = {}
+        for place, by_day in self.costs.items():
+            spent = sum(minor for on, minor in by_day.items() if on <= day)
+            shares[place] = self.lines[place].part_of(spent, self.department.id)
+        return shares
+
+    def figures_on(self, day: date) -> GrantFigures:
+        payments = [payment for payment in self.payments if payment.entry.on <= day]
+        # No cost measures a grant for running the cluster, so it is used as far as the books take it as income.
+        for_running = sum(each.entry.income for each in payments if not self.is_for_shares(each.entry.on.year))
+        return GrantFigures(
+            self.department.id,
+            self.department.name,
+            paid=sum(payment.paid for payment in payments),
+            repaid=sum(payment.repaid for payment in payments),
+            used=for_running + sum(self.share_by_line(day).values()),
+        )
+
+
+def list_grant_figures(day: date) -> list[GrantFigures]:
+    """Return the figures of each payer that has paid or used anything up to a day."""
+    figures = [grant.figures_on(day) for grant in read_grants(list_payers(ended=True))]
+    return [each for each in figures if each.paid or each.repaid or each.used]
+
+
+def read_grants(departments: Sequence[Department]) -> list[Grant]:
+    """Return the grant of each of these payers, with the budget lines as they are today."""
+    lines: dict[Place, BudgetLine] = {}
+    shared_years: dict[int, set[int]] = defaultdict(set)
+    for year, versions in read_versions(list_years(), today_here()).items():
+        for version in versions:
+            lines[year, version.line.code] = version.line
+            for payer in version.line.shares:
+                shared_years[payer].add(year)
+    booked, claimed = _sum_costs()
+    payments = list_payments()
+    grants = []
+    for department in departments:
+        own = claimed[department.id]
+        costs = {}
+        for place, line in lines.items():
+            if department.id in line.payers and place in booked:
+                costs[place] = _without_contested(line, booked[place], own.get(place, Counter()))
+        # What was claimed once was for a share, even if the decision on it has fallen since.
+        years = shared_years[department.id] | {year for year, _code in own}
+        paid = [payment for payment in payments if payment.entry.department_id == department.id]
+        grants.append(Grant(department, paid, lines, costs, min(years, default=None)))
+    return grants
+
+
+def _sum_costs() -> tuple[dict[Place, Counter[date]], dict[int, dict[Place, Counter[date]]]]:
+    """Return the costs by line and day: all of them, and by payer those that are in its statements."""
+    keys = Booking.year, Booking.line, COSTS.c.booked_on
+    statement = select(*keys, func.sum(COSTS.c.minor)).join(COSTS, COSTS.c.id == Booking.leg_id).group_by(*keys)
+    booked: dict[Place, Counter[date]] = defaultdict(Counter)
+    for year, code, on, minor in db.session.execute(statement):
+        booked[year, code][on] = int(minor)
+    payer = StatementBooking.department_id
+    statement = statement.join(StatementBooking, StatementBooking.leg_id == Booking.leg_id)
+    claimed: dict[int, dict[Place, Counter[date]]] = defaultdict(lambda: defaultdict(Counter))
+    for year, code, on, minor, payer_id in db.session.execute(statement.add_columns(payer).group_by(payer)):
+        claimed[payer_id][year, code][on] = int(minor)
+    return booked, claimed
+
+
+def _without_contested(line: BudgetLine, booked: Counter[date], claimed: Counter[date]) -> dict[date, int]:
+    """Return a line's costs by day without those that an objection keeps out of statements: nobody owes those."""
+    costs = {}
+    kept_out = 0
+    for on, minor in sorted(booked.items()):
+        costs[on] = minor
+        if is_contested_on(line, on):
+            # A refund or a reversal first lowers what is kept out.
+            change = max(minor - claimed[on], -kept_out)
+            kept_out += change
+            costs[on] -= change
+    return costs
+
+
+def is_contested_on(line: BudgetLine, day: date) -> bool:
+    """Return whether an objection keeps a line's costs of a day out of statements."""
+    if not line.is_disputed:
+        return False
+    if line.effect.is_suspended:
+        # What was booked before a suspension stands.
+        return line.effect.is_suspended_on(day, get_cluster().zone)
+    # Either the line never took effect, or the members have given up the share that was objected to.
+    return True
