@@ -4,14 +4,14 @@ from flask import Flask, url_for
 from flask_babel import gettext as _
 from sqlalchemy import exists
 
-from govern.budgets.actions.costs import assign_cost, follow_entry
+from govern.budgets.actions.costs import assign_cost, follow_entry, hand_over_proofs
 from govern.budgets.actions.drafts import enter_lines, keep_year
 from govern.budgets.actions.on_paper import BUDGET_DRAFT
 from govern.budgets.models import Budget, Limit
 from govern.budgets.pending import INCOME_TO_CHECK, list_pending_items
 from govern.budgets.queries import spending
 from govern.budgets.queries.departments import list_budget_years, list_decided_years
-from govern.budgets.queries.grants import list_grant_figures
+from govern.budgets.queries.grants import list_grant_figures, list_shared_grants
 from govern.budgets.queries.income import find_income_faults
 from govern.budgets.queries.invariants import check_spending
 from govern.budgets.queries.limits import check_opening, check_subjects
@@ -22,7 +22,7 @@ from govern.budgets.routes.blueprint import bp
 from govern.budgets.routes.spending import PROOF_HOLDER, list_warnings
 from govern.budgets.routes.wording import NOTATION, describe_limits, find_objection_editor
 from govern.budgets.rules.access import may_manage_budgets, may_read_budgets
-from govern.finance.ledger.signals import Uses, cost_uses
+from govern.finance.ledger.signals import Uses, cost_uses, entry_replaced, shared_grants
 from govern.kernel.actor import Capacity
 from govern.overview.signals import budget_lines, budget_spending, grant_figures
 from govern.paper_decisions.signals import draft_kinds
@@ -95,6 +95,8 @@ def register(app: Flask) -> None:
     budget_lines.fill(app, list_planned)
     budget_spending.fill(app, spending.list_spent)
     grant_figures.fill(app, list_grant_figures)
+    shared_grants.fill(app, list_shared_grants)
+    entry_replaced.connect(app, hand_over_proofs)
     line_titles.fill(app, spending.list_titles)
     holders.fill(app, {"proof": PROOF_HOLDER})
     cost_uses.fill(

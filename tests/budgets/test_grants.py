@@ -1,19 +1,29 @@
 """What a payer has paid, was repaid and has used: the same figures wherever they are read."""
 
+import re
 from datetime import date
 
 import pytest
 
 from govern.extensions import db
-from govern.finance.ledger.actions.chart import add_fund
-from govern.finance.ledger.actions.manual_entries import book_by_hand, reverse_by_hand
+from govern.finance.ledger.actions.chart import add_fund, close_fund
+from govern.finance.ledger.actions.manual_entries import book_by_hand, correct_by_hand, reverse_by_hand
+from govern.finance.ledger.actions.periods import close_period
+from govern.finance.ledger.actions.promises import record_promise
+from govern.finance.ledger.queries.balances import balance_of, trial_balance
+from govern.finance.ledger.queries.chart import get_fund
+from govern.finance.ledger.queries.periods import closed_through, newest_closing
+from govern.finance.ledger.queries.promises import list_promises
 from govern.finance.ledger.rules.chart import FundKind
 from govern.finance.ledger.rules.entries import LegDraft, Use
 from govern.kernel.actor import SYSTEM
+from govern.kernel.errors import RuleBrokenError
 from govern.overview.signals import grant_figures
 from tests.support import factories as make
 from tests.support import spending as story
+from tests.support.pages import figures_in, has
 from tests.support.reviews import on_day
+from tests.support.sheets import read_sheet
 
 NOVEMBER, END = date(2026, 11, 5), date(2026, 12, 31)
 
@@ -21,7 +31,7 @@ NOVEMBER, END = date(2026, 11, 5), date(2026, 12, 31)
 @pytest.fixture
 def house(app):
     found = story.found()
-    with on_day(500):
+    with on_day(600):
         add_fund(SYSTEM, code="grant", name="Grant", kind=FundKind.GRANT, department_id=found["departments"]["tourism"])
         db.session.commit()
         yield found
@@ -81,3 +91,125 @@ def test_a_grant_for_no_share_is_used_as_far_as_it_is_income(house):
     move("1000", "4200", 900, fund="running")
     move("4200", "2200", 200, fund="running")
     assert read() == [(900, 0, 700, 200, 0)]
+
+
+@pytest.fixture
+def treasurer(app, house):
+    return app.test_client().as_user(*house["treasurer"])
+
+
+def close(client, last_on, *, accept=True):
+    """Close as the page proposes, pressing twice if it asks. Return the amounts that it offered to move."""
+    keys = re.findall(r'name="grant" value="([^"]+)" checked', client.get(f"/ledger/closings?last_on={last_on}").text)
+    data = {"last_on": str(last_on), "grant": keys if accept else []}
+    answer = client.post("/ledger/closings", data=data)
+    if answer.status_code != 303:
+        data["seen"] = re.search(r'name="seen"[^>]*value="(\w+)"', answer.text)[1]
+        assert client.post("/ledger/closings", data=data).status_code == 303
+    assert client.post("/ledger/closings", data=data).status_code == 422
+    return [int(key.rpartition("_")[2]) for key in keys]
+
+
+def cover():
+    return [(each.came_on, each.paid) for each in list_promises(SYSTEM, date(2028, 1, 1))]
+
+
+@pytest.mark.parametrize(("repaid_from", "released"), [("4200", [-4_312_25]), ("2200", [])])
+def test_closing_takes_what_is_unspent_out_of_the_result(house, treasurer, repaid_from, released):
+    parts = [(NOVEMBER, 17_000_00)]
+    tourism = house["departments"]["tourism"]
+    record_promise(SYSTEM, department_id=tourism, fund="grant", what="Grant", document="Letter", parts=parts)
+    move("1000", "4200", 17_000_00)
+    spend(25_375_50)
+    offer = figures_in(treasurer.get(f"/ledger/closings?last_on={END}"), f"grant-{tourism}-2026")
+    assert offer == ["4,312.25", "31", "2026", "4,312.25"]
+    assert close(treasurer, END) == [4_312_25]
+    assert (balance_of("2200", until=END), balance_of("4200", until=END)) == (-4_312_25, -12_687_75)
+    assert "4,312.25" not in newest_closing().remarks
+    move(repaid_from, "1000", 4_312_25, date(2027, 2, 1))
+    assert close(treasurer, date(2027, 12, 31)) == released
+    assert (balance_of("2200"), balance_of("4200")) == (0, -12_687_75)
+    assert read(date(2027, 12, 31)) == [(17_000_00, 4_312_25, 12_687_75, 0, 0)]
+    assert cover() == [(NOVEMBER, 17_000_00)]
+
+
+def test_a_year_closed_without_the_entry_says_so_and_the_next_one_catches_up(treasurer):
+    move("1000", "4200", 900_00)
+    close(treasurer, END, accept=False)
+    assert balance_of("2200") == 0
+    assert "900.00" in newest_closing().remarks
+    assert close(treasurer, date(2027, 6, 30)) == []
+    assert close(treasurer, date(2027, 12, 31)) == [900_00]
+
+
+def test_an_amount_that_has_changed_since_the_page_was_read_is_not_booked(house, treasurer):
+    move("1000", "3000", 1, fund="dues")
+    move("1000", "4200", 900_00)
+    data = {"last_on": str(END), "grant": f"{house['departments']['tourism']}_2026_90000"}
+    spend(200_00)
+    answer = treasurer.post("/ledger/closings", data=data)
+    assert "800.00" in figures_in(answer, "points")
+    assert (closed_through(), balance_of("2200")) == (None, 0)
+
+
+def test_each_year_of_a_longer_period_gets_its_entry_in_the_funds_that_hold_the_money(house, treasurer):
+    add_fund(SYSTEM, code="later", name="Later", kind=FundKind.GRANT, department_id=house["departments"]["tourism"])
+    move("1000", "4200", 1_000_00)
+    spend(1_200_00)
+    move("1000", "4200", 500_00, date(2027, 3, 1), "later")
+    spend(1_400_00, date(2027, 4, 1))
+    close_fund(SYSTEM, get_fund("grant"), on=date(2027, 5, 1))
+    db.session.commit()
+    assert close(treasurer, date(2028, 3, 31)) == [400_00, -200_00]
+    held = [row.balance for fund in ("grant", "later") for row in trial_balance(fund=fund) if row.code == "2200"]
+    assert held == [0, -200_00]
+
+
+def test_closing_leaves_a_grant_for_no_share_alone_and_asks_about_one_without_a_payer(treasurer):
+    economy = make.department("economy", "Department of the Economy")
+    add_fund(SYSTEM, code="running", name="Running costs", kind=FundKind.GRANT, department_id=economy.id)
+    move("1000", "4200", 900_00, fund="running")
+    move("1000", "4200", 50_00, fund="dues")
+    assert close(treasurer, END) == []
+    assert "without a payer" in newest_closing().remarks
+    close(treasurer, date(2027, 12, 31))
+    assert newest_closing().remarks == ""
+
+
+def test_an_instalment_is_covered_by_what_was_really_paid(house):
+    tourism = house["departments"]["tourism"]
+    record_promise(SYSTEM, department_id=tourism, fund="grant", what="Grant", document="Letter", parts=[(END, 100)])
+    mistake = move("1000", "4200", 100)
+    paid = move("1000", "2200", 100, date(2026, 12, 1))
+    reverse_by_hand(SYSTEM, mistake, booked_on=END, reason="Wrong")
+    close_period(SYSTEM, name="2026", last_on=END, today=date(2027, 1, 5))
+    correct_by_hand(SYSTEM, paid, lambda: move("1000", "4200", 100, date(2027, 1, 1)))
+    assert cover() == [(date(2026, 12, 1), 100)]
+
+
+def test_a_grant_moved_to_another_payer_was_neither_paid_nor_repaid(house):
+    health = house["departments"]["health"]
+    add_fund(SYSTEM, code="health", name="Health", kind=FundKind.GRANT, department_id=health)
+    move("1000", "4200", 100)
+    sides = [("4200", 100, "grant"), ("1000", -100, "grant"), ("1000", 100, "health"), ("4200", -100, "health")]
+    legs = [LegDraft(account, minor, fund=fund) for account, minor, fund in sides]
+    book_by_hand(SYSTEM, booked_on=END, text="Wrong payer", document="Letter", legs=legs)
+    assert [(each.department_id, each.paid, each.repaid) for each in grant_figures.get()(END)] == [(health, 100, 0)]
+
+
+def test_a_fund_holds_only_what_is_unspent_and_closes_once_its_share_is_used(treasurer):
+    def money():
+        return {row["fund"]: row["amount"] for row in read_sheet(treasurer, "/ledger/exports/cash")}
+
+    move("1000", "4200", 17_000_00)
+    spend(25_375_50)
+    assert money() == {"Dues": "-12687.75", "Grant": "4312.25"}
+    assert has(treasurer.get("/ledger/cash"), "money")
+    with pytest.raises(RuleBrokenError, match=r"4,312\.25"):
+        close_fund(SYSTEM, get_fund("grant"), on=END)
+    # What is paid from the fund itself is not taken from it again.
+    move("6300", "1000", 1_000_00)
+    assert money()["Grant"] == "3812.25"
+    spend(9_000_00)
+    assert money() == {"Dues": "-18375.50", "Grant": "0.00"}
+    close_fund(SYSTEM, get_fund("grant"), on=END)

@@ -219,10 +219,10 @@ def test_a_line_cut_below_what_is_spent_is_told_and_its_payer_owes_no_more_than_
     client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
     booked(client, "6400", "line:2026-L2")
     client.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"})
-    assert get_account(tourism).used == 3_200_00
+    assert get_account(tourism).claimed == 3_200_00
     story.change(line("L2", 2_000, {tourism: 2_000}))
     assert told_of_overspending() == sorted(house[who][0] for who in ("treasurer", "tourism"))
-    assert (figures("L2"), get_account(tourism).used) == ((4_000, 0, 6_400, -2_400), 2_000_00)
+    assert (figures("L2"), get_account(tourism).claimed) == ((4_000, 0, 6_400, -2_400), 2_000_00)
     booked(client, "300", "line:2026-L6", invoice="2")
     client.post(f"/budgets/departments/{tourism}/next", data={"cost": "3"})
     assert re.search(r"Total used\D*([\d,.]+)", client.get("/budgets/statements/2").text)[1] == "2,100.00"

@@ -3,30 +3,44 @@
 import io
 import json
 import re
+from datetime import date
 
 import pytest
 from pypdf import PdfReader
 from sqlalchemy import select
 
 from govern.budgets.actions.limits import add_limit
+from govern.budgets.models import Statement
 from govern.budgets.queries.invariants import check_spending
-from govern.budgets.queries.statements import get_account
+from govern.budgets.queries.statements import get_account, list_claims
 from govern.extensions import db
+from govern.finance.banking.actions.accounts import add_account
+from govern.finance.banking.actions.booking import book_line
+from govern.finance.banking.actions.corrections import correct_line
+from govern.finance.banking.queries.bank_days import find_bank_days
+from govern.finance.banking.queries.lines import list_open
+from govern.finance.banking.rules.parts import AccountPart, EntryPart
 from govern.finance.ledger.actions.chart import add_fund
+from govern.finance.ledger.actions.manual_entries import book_by_hand, correct_by_hand
 from govern.finance.ledger.actions.promises import record_promise
+from govern.finance.ledger.queries.entries import get_entry
 from govern.finance.ledger.rules.chart import FundKind
+from govern.finance.ledger.rules.entries import LegDraft, Use
 from govern.kernel.actor import SYSTEM
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.rules.appointments import Awaits
 from govern.services.notifications.models import Mail
 from tests.support import spending as story
+from tests.support.banking import IBAN, bring_in, camt, transaction
 from tests.support.budgets import line
-from tests.support.pages import figures, figures_in, flashed, leads_to, notices, text_in
+from tests.support.pages import figures, figures_in, flashed, has, leads_to, notices, text_in
 from tests.support.reviews import on_day
 from tests.support.sheets import read_sheet
 from tests.support.spending import FREE, booked
 
 PDF = b"%PDF-1.7\n%%EOF\n"
+L2 = Use("line:2026-L2")
+DAY = date(2026, 11, 8)
 
 
 @pytest.fixture
@@ -134,9 +148,9 @@ def test_a_grant_shows_paid_used_and_unspent_for_each_year(app, house):
     assert booked(client, "80.00", booked_on="2025-12-31", **income).status_code == 303
     client.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"})
     page = client.get(f"/budgets/departments/{tourism}")
-    assert text_in(page, "grant-2025") == "2025 80.00 0.00 80.00 \N{EN DASH}"
-    assert text_in(page, "grant-2026") == "2026 0.00 300.00 \N{EN DASH} 300.00"
-    assert "2026 0.00 300.00 0.00 300.00" in text_in(
+    assert text_in(page, "grant-2025") == "2025 80.00 0.00 0.00 80.00 0.00"
+    assert text_in(page, "grant-2026") == "2026 0.00 0.00 300.00 0.00 220.00"
+    assert "2026 0.00 0.00 300.00 0.00 220.00" in text_in(
         client.get("/budgets/statements/1").text.replace("<td", " <td"), "grant-years"
     )
 
@@ -162,7 +176,7 @@ def test_a_reversal_of_what_was_told_lowers_the_next_statement(app, house):
     booked(client, "20.00", "line:2026-L2", invoice="2")
     client.post("/ledger/entries/3/reverse", data={"on": "2026-11-08", "reason": "Wrong"})
     page = client.get(f"/budgets/departments/{tourism}/next")
-    assert ticked(page) == (["3"], [])  # both sides of the second were never told
+    assert ticked(page) == ([], [])  # nobody chooses a reversal, and both sides of the second were never told
     assert "-50.00" in page.text.replace("\N{MINUS SIGN}", "-")
 
 
@@ -177,10 +191,9 @@ def test_a_reversal_gives_back_what_was_told_of_a_part_of_its_entry(app, house):
     )
     client.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"})
     client.post("/ledger/entries/1/reverse", data={"on": "2026-11-08", "reason": "Wrong"})
-    kept, left = ticked(client.get(f"/budgets/departments/{tourism}/next"))
-    client.post(f"/budgets/departments/{tourism}/next", data={"cost": [*kept, *left]})
-    text = browse(app, house, "tourism").get(f"/budgets/departments/{tourism}").text
-    assert re.search(r"Used\W.*?(\d+\.\d\d)", text, re.S)[1] == "0.00"
+    assert ticked(client.get(f"/budgets/departments/{tourism}/next")) == ([], [])
+    client.post(f"/budgets/departments/{tourism}/next")
+    assert [minor for _statement, minor in get_account(tourism).statements] == [50_00, -50_00]
 
 
 def test_papers_are_those_of_the_agreement_that_holds_for_the_year_and_the_kind_of_cost(app, house):
@@ -268,7 +281,7 @@ def test_a_changed_line_is_corrected_in_a_row_of_its_own_and_once(app, house, al
     client.post(f"{page}/next", data={"cost": "3"})
     account = get_account(tourism)
     assert [minor for _statement, minor in account.statements] == [2_500_00, -500_00, *[0] * alone]
-    assert (account.charged, account.used, account.corrections) == (2_000_00, 2_000_00, [])
+    assert (account.charged, account.claimed, account.corrections) == (2_000_00, 2_000_00, [])
     assert [cost["share"] for cost in json.loads(account.statements[-1][0].content)["costs"]] == [0]
     text = client.get("/budgets/statements/2").text
     assert 'id="corrections"' in text
@@ -291,7 +304,7 @@ def test_the_year_shows_what_was_spent_of_a_departments_shares_to_its_own_liaiso
     stands, spent = figures_in(own.get(address), "total-2026")
     assert (spent, figures_in(other.get(address), "total-2026")) == ("50.00", [stands])
     account = own.get(f"/budgets/departments/{house['departments']['tourism']}")
-    assert figures_in(account, "spent") == ["50.00", "50.00"]
+    assert figures_in(account, "grant-2026") == ["2026", "0.00", "0.00", "50.00", "0.00", "50.00"]
     assert leads_to(account, address)
     assert "50.00" in {row["Spent"] for row in read_sheet(own, f"{address}/export")}
     assert {row["Spent"] for row in read_sheet(other, f"{address}/export")} == {""}
@@ -305,7 +318,7 @@ def test_a_rise_changes_nothing_that_a_department_owes_until_it_is_agreed(app, h
     shares = {tourism: share} if share else {house["departments"]["health"]: 9_000}
     story.change(line("L2", 45_000 - sum(shares.values()), shares))
     account = get_account(tourism)
-    assert (account.used, account.corrections, account.agreed) == (5_000_00, [], {2026: 26_000_00})
+    assert (account.claimed, account.corrections, account.agreed) == (5_000_00, [], {2026: 26_000_00})
     rows = read_sheet(client, f"/reviews/years/2026/departments/{tourism}/export")
     assert [(row["Decision"], row["Stands today"], row["Spent"]) for row in rows if row["Code"] == "L2"] == [
         ("2026-001", "18000.00", "5000.00"),
@@ -313,3 +326,118 @@ def test_a_rise_changes_nothing_that_a_department_owes_until_it_is_agreed(app, h
     ]
     with on_day(2 * FREE + 1):
         assert [each.minor for each in get_account(tourism).corrections] == [correction]
+
+
+def enter(legs):
+    return book_by_hand(SYSTEM, booked_on=date(2026, 11, 5), text="Leaflets", document="Paper", legs=legs)
+
+
+def cost_legs(minor, account="6200", use=L2):
+    return [LegDraft(account, minor, use=use), LegDraft("1000", -minor)]
+
+
+def from_bank(*amounts):
+    add_account(SYSTEM, name="Main", number=IBAN, currency="EUR")
+    days = (f"2026-11-0{day}" for day in range(6, 9))
+    bring_in(camt(*(transaction(amount, "Farol", day=day) for amount, day in zip(amounts, days, strict=False))))
+    return sorted((row.line for row in list_open()), key=lambda line: line.id)
+
+
+def sent(key):
+    return json.loads(db.session.get_one(Statement, key).content)
+
+
+@pytest.mark.parametrize("is_claimed_before", [True, False])
+def test_a_refund_goes_with_the_costs_of_its_line_and_needs_no_invoice(app, house, is_claimed_before):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    page = f"/budgets/departments/{tourism}/next"
+    booked(client, "3200.00", "line:2026-L2")
+    if is_claimed_before:
+        client.post(page, data={"cost": "1"})
+    enter(cost_legs(-400_00, use=None))
+    enter(cost_legs(-60_00, use=Use("line:2026-L6")))  # nothing of that line is claimed
+    db.session.commit()
+    assert figures_in(client.get(page), "stray-refunds") == ["400.00"]
+    client.post("/budgets/costs/3", data={"use": L2.key})
+    assert not has(client.get(page), "stray-refunds")
+    assert client.post(page, data={"cost": "1"}).status_code == 303
+    refund = sent(1 + is_claimed_before)["costs"][-1]
+    assert (refund["minor"], refund["share"], refund["missing"]) == (-400_00, -200_00, [])
+    assert get_account(tourism).claimed == 1_400_00
+
+
+def test_a_statement_has_the_figures_of_its_day_and_keeps_them(app, house):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    add_fund(SYSTEM, code="grant", name="Grant", kind=FundKind.GRANT, department_id=tourism)
+    enter(cost_legs(600_00))
+    enter(cost_legs(200_00))
+    for minor in (1_000_00, -50_00):
+        enter([LegDraft("1000", minor, fund="grant"), LegDraft("2200", -minor, fund="grant")])
+    db.session.commit()
+    client.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"})
+    booked(client, "10.00", "line:2026-L2")
+    page = client.get("/budgets/statements/1").text.replace("<t", " <t")
+    assert figures_in(page, "claimed") == ["0.00", "300.00", "300.00"]
+    assert figures_in(page, "account") == ["26,000.00", "1,000.00", "50.00", "400.00", "550.00"]
+    assert has(page, "unclaimed")
+
+
+def test_a_statement_of_an_earlier_version_prints_as_it_was_sent(app, house):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    booked(client, "600.00", "line:2026-L2")
+    client.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"})
+    content = {key: sent(1)[key] for key in ("department", "from", "to", "promised", "before", "costs")}
+    del content["costs"][0]["bank_day"]
+    years = [{"year": 2025, "paid": 500_00, "used": 0}, {"year": 2026, "paid": 0, "used": 300_00}]
+    db.session.get_one(Statement, 1).content = json.dumps(content | {"paid": 500_00, "years": years})
+    db.session.commit()
+    page = client.get("/budgets/statements/1").text.replace("<t", " <t")
+    assert re.search(r"Paid in advance\D*([\d.]+)", page)[1] == "200.00"
+    assert figures_in(page, "grant-years")[-4:] == ["0.00", "300.00", "0.00", "300.00"]
+
+
+@pytest.mark.parametrize("way", ["by hand", "at the bank", "split at the bank"])
+def test_a_corrected_cost_keeps_its_proofs_and_goes_with_its_reversal(app, house, way):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    page = f"/budgets/departments/{tourism}/next"
+    [paid] = from_bank("-1500.00")
+    book_line(SYSTEM, paid, [AccountPart("6200", -1_500_00, use=L2)])
+    db.session.commit()
+    prove(client, "10")
+    client.post(page, data={"cost": "1"})
+    first = client.get("/budgets/statements/1").text
+    if way == "by hand":
+        second = correct_by_hand(SYSTEM, get_entry(1), lambda: enter(cost_legs(1_500_00, "6900")))
+        correct_by_hand(SYSTEM, second, lambda: enter(cost_legs(1_500_00, "6300")))
+    else:
+        amounts = [-1_500_00] if way == "at the bank" else [-1_000_00, -500_00]
+        correct_line(SYSTEM, db.session.merge(paid), [AccountPart("6300", minor, use=L2) for minor in amounts])
+    db.session.commit()
+    _kept, further = ticked(client.get(page))
+    assert len(further) == (way == "split at the bank")
+    client.post(page, data={"cost": further})
+    *new, reversal = sent(2)["costs"]
+    assert (sum(cost["share"] for cost in new), reversal["share"]) == (750_00, -750_00)
+    for cost in new:
+        assert (cost["missing"], cost["bank_day"]) == (["advert"], "2026-11-06")
+        assert cost["files"] != sent(1)["costs"][0]["files"]
+    assert client.get("/budgets/statements/1").text == first
+
+
+def test_a_cost_that_the_bank_has_confirmed_in_full_needs_no_other_proof_of_payment(app, house):
+    health = house["departments"]["health"]
+    use = Use("line:2026-L6")
+    whole = enter(cost_legs(100_00, use=use))
+    partly_owed = enter([LegDraft("6200", 90_00, use=use), LegDraft("1000", -30_00), LegDraft("2000", -60_00)])
+    first, second, third = from_bank("-60.00", "-40.00", "-30.00")
+    book_line(SYSTEM, first, [EntryPart(whole.id, -60_00)])
+    book_line(SYSTEM, third, [EntryPart(partly_owed.id, -30_00)])
+    assert find_bank_days([whole.id, partly_owed.id]) == {}
+    book_line(SYSTEM, second, [EntryPart(whole.id, -40_00)])
+    db.session.commit()
+    assert [claim.missing for claim in list_claims(health, DAY)] == [["invoice"], ["invoice", "payment"]]
+    client = browse(app, house, "treasurer")
+    client.post(f"/budgets/departments/{health}/next", data={"cost": "1"})
+    assert "7 Nov 2026" in client.get("/budgets/statements/1").text.replace("\xa0", " ")
+    correct_line(SYSTEM, db.session.merge(second), [])
+    assert find_bank_days([1]) == {}

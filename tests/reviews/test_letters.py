@@ -338,13 +338,13 @@ def test_a_suspended_change_takes_nothing_back_from_a_statement(office):
         office.write("staff", "objects", dated=35, to=4, text="Too much")
         assert get_line(4).state == "objected"
         account = get_account(tourism)
-        assert (account.used, account.corrections) == (75_00, [])
+        assert (account.claimed, account.corrections) == (75_00, [])
         for day in (today_here() - timedelta(1), today_here()):
             cost = {"booked_on": day.isoformat(), "invoice": f"F{day.day}"}
             spending.booked(treasurer, f"{day.day}.00", "line:2026-L2", **cost)
         assert [claim.is_contested for claim in list_claims(tourism, today_here())] == [False, True]
         account_page = f"/budgets/departments/{tourism}"
-        assert "75.00 is for 2026 L2" in text_in(treasurer.get(account_page), "disputed-1")
+        assert "75.75 is for 2026 L2" in text_in(treasurer.get(account_page), "disputed-1")
         before, during = (claim.cost.id for claim in list_claims(tourism, today_here()))
         refused = treasurer.post(f"{account_page}/next", data={"cost": [before, during]})
         assert "objected to 2026 L2" in refusal(refused)
@@ -375,7 +375,8 @@ def test_a_replacement_under_review_is_measured_against_the_suspended_line(offic
         spending.change(budgets.line(code, 10_000, {tourism: share}))
         for state in ("running", "objected"):
             assert get_line(5).state == state
-            assert get_account(tourism).used == used
+            assert get_account(tourism).claimed == used
+            assert get_account(tourism).grant.figures_on(today_here()).used == used
             assert [claim.is_contested for claim in list_claims(tourism, today_here())] == [True, True]
             assert "Too much" in text_in(treasurer.get(f"/budgets/departments/{tourism}/next"), "reservations")
             office.write("tourism", "objects", to=5, text="Not that either")

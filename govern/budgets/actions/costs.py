@@ -1,6 +1,7 @@
 """Which budget line a cost is for: said when it is booked or later, and followed when it is reversed."""
 
 from collections.abc import Sequence
+from itertools import product
 
 from sqlalchemy import select, update
 
@@ -9,6 +10,7 @@ from govern.budgets.models import Booking, Notice
 from govern.budgets.queries.notices import TREASURER
 from govern.budgets.queries.spending import find_use, list_usage, use_of
 from govern.budgets.queries.statements import is_in_statement
+from govern.budgets.rules.spending import PROOFS, proof_key
 from govern.extensions import db
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries.chart import get_fund
@@ -18,6 +20,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.currency import Money
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.services.attachments.actions import carry_papers
 from govern.services.audit.actions import record
 
 
@@ -36,6 +39,17 @@ def follow_entry(actor: Actor, entry: Entry, legs: Sequence[LegDraft]) -> None:
         # Nobody needs to take note of a payment that is reversed.
         waiting = update(Notice).where(Notice.leg_id == booking.leg_id, Notice.noted_by == "")
         db.session.execute(waiting.values(noted_by=actor.signature))
+
+
+def hand_over_proofs(actor: Actor, entry_id: int, replacement_id: int) -> None:
+    """Copy the papers of an entry's costs to those of its replacement. A sent statement keeps the originals."""
+    costs = select(COSTS.c.id).order_by(COSTS.c.id)
+    old = db.session.scalars(costs.where(COSTS.c.entry_id == entry_id)).all()
+    new = db.session.scalars(costs.where(COSTS.c.entry_id == replacement_id)).all()
+    # Where costs were split or joined, each new one gets all the papers.
+    pairs = zip(old, new, strict=True) if len(old) == len(new) else product(old, new)
+    for (old_id, new_id), proof in product(pairs, PROOFS):
+        carry_papers(actor, "proof", proof_key(old_id, proof), proof_key(new_id, proof))
 
 
 def assign_cost(actor: Actor, leg_id: int, use: Use) -> Booking:

@@ -1,6 +1,5 @@
 """Sending a department the statement of what became of its money. A statement never changes."""
 
-from collections import Counter
 from collections.abc import Collection, Sequence
 from datetime import date
 from functools import partial
@@ -10,7 +9,7 @@ from sqlalchemy import select
 
 from govern.budgets.mails import write_statement_mail
 from govern.budgets.models import Budget, Statement, StatementBooking
-from govern.budgets.queries.statements import Account, Claim, get_account, list_claims
+from govern.budgets.queries.statements import Claim, get_account, list_claims
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -24,7 +23,7 @@ from govern.services.audit.actions import record
 def send_statement(actor: Actor, department_id: int, *, until: date, chosen: Collection[int]) -> Statement:
     """Send a department the ``chosen`` costs up to a day; the others come back in its next statement.
 
-    Every correction that is due goes with them, or alone.
+    Every refund and correction of what is claimed goes with them, or alone.
     """
     # The lock lets one statement be written at a time, because its shares depend on those of the one before.
     db.session.scalars(select(Budget).with_for_update()).all()
@@ -38,15 +37,20 @@ def send_statement(actor: Actor, department_id: int, *, until: date, chosen: Col
         since = previous.to_on
     else:
         since = min(claim.cost.booked_on for claim in claims)
+    figures = account.grant.figures_on(until)
     content = {
         "department": account.department.name,
         "from": since,
         "to": until,
         "agreed": sum(account.agreed.values()),
         "promised": account.promised,
-        "paid": account.paid,
-        "years": _list_years(account, claims),
-        "disputed": _list_disputed(account, claims),
+        "paid": figures.paid,
+        "repaid": figures.repaid,
+        "used": figures.used,
+        "unspent": figures.unspent,
+        "owed": figures.owed,
+        "year_ends": [year._asdict() for year in account.grant.list_years(until)],
+        "disputed": account.grant.find_disputed(until),
         "before": account.charged,
         "corrections": [correction._asdict() for correction in account.corrections],
         "costs": [_statement_values(claim) for claim in claims],
@@ -81,25 +85,6 @@ def _check_not_contested(claims: Sequence[Claim]) -> None:
             )
 
 
-def _list_disputed(account: Account, claims: Sequence[Claim]) -> dict[str, int]:
-    """Return what is used of each line that an objection holds, with the costs of the new statement."""
-    disputed = Counter(account.disputed)
-    for claim in claims:
-        if claim.line.is_disputed:
-            disputed[claim.line_name] += claim.minor
-    return {name: minor for name, minor in disputed.items() if minor}
-
-
-def _list_years(account: Account, claims: Sequence[Claim]) -> list[dict[str, int]]:
-    """Return what was paid and used in each year, with the costs of the new statement."""
-    years = {each.year: each._asdict() for each in account.years}
-    for claim in claims:
-        year = claim.cost.Booking.year
-        of_year = years.setdefault(year, {"year": year, "paid": 0, "used": 0})
-        of_year["used"] += claim.minor
-    return [years[year] for year in sorted(years)]
-
-
 def _statement_values(claim: Claim) -> dict[str, Any]:
     """Return a cost as the statement stores it, with the digests of its papers."""
     cost = claim.cost
@@ -114,6 +99,7 @@ def _statement_values(claim: Claim) -> dict[str, Any]:
         "minor": cost.minor,
         "share": claim.minor,
         "missing": claim.missing,
+        "bank_day": claim.bank_day,
         "held": booking.held,
         "papers": [{"name": paper.name, "sha256": paper.sha256} for paper in claim.papers],
         "files": [file_id for file_id in file_ids if file_id],

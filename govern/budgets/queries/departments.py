@@ -6,8 +6,8 @@ from datetime import date
 from sqlalchemy import select
 
 from govern.budgets.models import Budget
+from govern.budgets.queries.grants import get_grant
 from govern.budgets.queries.plans import Version, list_years, read_versions
-from govern.budgets.queries.spending import sum_spent
 from govern.budgets.rules.access import may_read_account
 from govern.extensions import db
 from govern.kernel.actor import Actor
@@ -37,7 +37,7 @@ def list_decided_years(day: date) -> list[tuple[int, int]]:
 def list_budget_years(actor: Actor, department_id: int, year: int) -> list[BudgetYear]:
     """Return a department's part in the budget for ``year``, and in each budget that was decided on in that year."""
     years = list_years()
-    spent = sum_spent(years)
+    borne = get_grant(department_id).share_by_line(today_here())
     budgets = []
     for budget_year, versions in sorted(read_versions(years, today_here()).items()):
         latest = {version.line.code: version.line for version in versions}
@@ -49,8 +49,7 @@ def list_budget_years(actor: Actor, department_id: int, year: int) -> list[Budge
             line = latest[code]
             stands = line.agreed_share(department_id)
             if version.line is min(line.binding, key=lambda binding: binding.shares.get(department_id, 0)):
-                borne = line.part_of(spent.get((budget_year, code), 0), department_id)
-                share = replace(share, stands=stands, spent=borne)
+                share = replace(share, stands=stands, spent=borne.get((budget_year, code), 0))
             if version.line is line and not line.is_free:
                 share = replace(share, is_held=True, held=max(0, share.minor - stands))
             if share.minor or share.replaced:

@@ -4,6 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
+from typing import NamedTuple
 
 from sqlalchemy import func, select
 
@@ -12,13 +13,24 @@ from govern.budgets.queries.plans import BudgetLine, list_years, read_versions
 from govern.extensions import db
 from govern.finance.ledger.queries.costs import COSTS
 from govern.finance.ledger.queries.grants import list_payments
-from govern.finance.ledger.rules.grants import Payment
+from govern.finance.ledger.rules.grants import Payment, SharedGrant
 from govern.overview.rules.grants import GrantFigures
 from govern.services.cluster.models import Department
-from govern.services.cluster.queries import get_cluster, list_payers, today_here
+from govern.services.cluster.queries import get_cluster, get_department_by_id, list_payers, today_here
 
 Place = tuple[int, str]
 """The year and code of a budget line."""
+
+
+class GrantYear(NamedTuple):
+    """What was paid, repaid and used in a year, and what was unspent or owed at its end."""
+
+    year: int
+    paid: int
+    repaid: int
+    used: int
+    unspent: int
+    owed: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,8 +58,11 @@ class Grant:
             shares[place] = self.lines[place].part_of(spent, self.department.id)
         return shares
 
+    def payments_until(self, day: date) -> list[Payment]:
+        return [payment for payment in self.payments if payment.entry.on <= day]
+
     def figures_on(self, day: date) -> GrantFigures:
-        payments = [payment for payment in self.payments if payment.entry.on <= day]
+        payments = self.payments_until(day)
         # No cost measures a grant for running the cluster, so it is used as far as the books take it as income.
         for_running = sum(each.entry.income for each in payments if not self.is_for_shares(each.entry.on.year))
         return GrantFigures(
@@ -57,6 +72,50 @@ class Grant:
             repaid=sum(payment.repaid for payment in payments),
             used=for_running + sum(self.share_by_line(day).values()),
         )
+
+    def list_years(self, day: date) -> list[GrantYear]:
+        """Return the years up to a day in which anything was booked for it."""
+        days = {payment.entry.on for payment in self.payments}.union(*self.costs.values())
+        years = []
+        before = self.figures_on(date.min)
+        for year in sorted({on.year for on in days if on <= day}):
+            end = self.figures_on(min(day, date(year, 12, 31)))
+            in_year = end.paid - before.paid, end.repaid - before.repaid, end.used - before.used
+            years.append(GrantYear(year, *in_year, end.unspent, end.owed))
+            before = end
+        return years
+
+    def find_disputed(self, day: date) -> dict[str, int]:
+        """Return what it has used of each line that an objection holds, by the name of the line."""
+        disputed = {}
+        for (year, code), minor in sorted(self.share_by_line(day).items()):
+            line = self.lines[year, code]
+            if minor and line.is_disputed:
+                disputed[name_line(year, line)] = minor
+        return disputed
+
+
+def name_line(year: int, line: BudgetLine) -> str:
+    return f"{year} {line.code} {line.title}"
+
+
+def get_grant(department_id: int) -> Grant:
+    """Return the grant of a payer, or raise NotFoundError."""
+    [grant] = read_grants([get_department_by_id(department_id)])
+    return grant
+
+
+def list_shared_grants(days: Sequence[date]) -> list[SharedGrant]:
+    """Return, for one day after the other, what is unspent of each grant that is for shares in budget lines."""
+    grants = read_grants(list_payers(ended=True))
+    shared = []
+    for day in days:
+        for grant in grants:
+            if grant.is_for_shares(day.year):
+                figures = grant.figures_on(day)
+                payments = grant.payments_until(day)
+                shared.append(SharedGrant(figures.department_id, figures.name, day, figures.unspent, payments))
+    return shared
 
 
 def list_grant_figures(day: date) -> list[GrantFigures]:

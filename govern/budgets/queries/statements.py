@@ -1,6 +1,6 @@
 """What a department's money was used for: what its statements have said, and what the next one will."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
@@ -10,21 +10,23 @@ from typing import Any, NamedTuple
 from sqlalchemy import Row, func, select
 
 from govern.budgets.models import Booking, Limit, Statement, StatementBooking
+from govern.budgets.queries.grants import Grant, get_grant, is_contested_on, name_line
 from govern.budgets.queries.plans import BudgetLine, list_years, read_years
-from govern.budgets.queries.spending import find_twice, get_cost, select_costs, sum_spent
+from govern.budgets.queries.spending import find_twice, get_cost, select_costs
 from govern.budgets.rules.limits import kind_of, same_cost
 from govern.budgets.rules.spending import PLACES, PROOFS, USUAL, proof_key
 from govern.database import fetch
 from govern.extensions import db
-from govern.finance.ledger.models import Fund, Promise
+from govern.finance.banking.queries.bank_days import find_bank_days
+from govern.finance.ledger.models import Entry, EntryCorrection, Fund, Leg, Promise
+from govern.finance.ledger.queries.corrections import is_standing
 from govern.finance.ledger.queries.costs import COSTS
-from govern.finance.ledger.queries.promises import Payment, list_payments, paid_by
 from govern.kernel.errors import NotFoundError
 from govern.overview.rules.costs import cost_key
 from govern.services.attachments.models import Attachment
 from govern.services.attachments.queries import papers_of
 from govern.services.cluster.models import Department
-from govern.services.cluster.queries import get_cluster, get_department_by_id, today_here
+from govern.services.cluster.queries import today_here
 
 
 class Correction(NamedTuple):
@@ -36,35 +38,21 @@ class Correction(NamedTuple):
     minor: int
 
 
-class GrantYear(NamedTuple):
-    """What a department paid in a year, and what statements have charged it for that year's budget."""
-
-    year: int
-    paid: int
-    used: int
-
-
 @dataclass(frozen=True, slots=True)
 class Account:
-    """What a department agreed, promised and paid, in minor units; its statements by day, with what each charged.
+    """What a department agreed and promised, in minor units; its grant; its statements, with what each charged.
 
-    ``agreed``: its shares of the budget by year. ``paid``: as the books say; ``marked``: what was ticked as received
-    beyond that. ``corrections``: for its next statement. ``stray``: costs paid from its funds for no line it shares.
-    ``spent``: its share of all booked costs by year, whether they are in a statement or not.
-    ``disputed``: the part of what is used that is for lines which an objection holds, by the name of each line.
+    ``agreed``: its shares of the budget by year. ``marked``: what was ticked as received beyond what the books show.
+    ``corrections``: for its next statement. ``stray``: costs paid from its funds for no line it shares.
     """
 
-    department: Department
+    grant: Grant
     agreed: Mapping[int, int]
-    spent: Mapping[int, int]
     promised: int
-    paid: int
     marked: int
     stray: int
     corrections: Sequence[Correction]
     statements: Sequence[tuple[Statement, int]]
-    years: Sequence[GrantYear]
-    disputed: Mapping[str, int]
 
     @property
     def charged(self) -> int:
@@ -72,13 +60,22 @@ class Account:
         return sum(minor for _statement, minor in self.statements)
 
     @property
-    def used(self) -> int:
+    def claimed(self) -> int:
         """Return what it has been charged once the corrections are made."""
         return self.charged + sum(correction.minor for correction in self.corrections)
 
     @property
+    def department(self) -> Department:
+        return self.grant.department
+
+    @property
     def department_id(self) -> int:
         return self.department.id
+
+    @property
+    def shared_years(self) -> list[int]:
+        """Return the years of the budgets in which it has a share."""
+        return sorted({year for (year, _code), line in self.grant.lines.items() if self.department_id in line.payers})
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,6 +83,7 @@ class Claim:
     """A cost that the department was not told of yet. ``minor``: its share; ``missing``: proofs its agreement asks for.
 
     ``twice``: the same invoice of the same supplier is booked more than once.
+    ``bank_day``: when the bank paid it. ``replaces_claimed``: it corrects a cost that is in a statement.
     """
 
     cost: Row[*tuple[Any, ...]]
@@ -94,33 +92,38 @@ class Claim:
     papers: Sequence[Attachment]
     missing: Sequence[str]
     twice: bool
+    bank_day: date | None
+    replaces_claimed: bool
 
     @property
     def line_name(self) -> str:
-        return _name_line(self.cost.Booking.year, self.line)
+        return name_line(self.cost.Booking.year, self.line)
+
+    @property
+    def is_refund(self) -> bool:
+        """Return whether it gives money back or reverses an entry."""
+        return self.cost.minor < 0 or self.cost.reverses_id is not None
+
+    @property
+    def is_automatic(self) -> bool:
+        """Return whether nobody chooses it, because it mends a cost that is claimed."""
+        return self.is_refund or (self.replaces_claimed and not self.twice and not self.is_contested)
 
     @property
     def doubtful(self) -> bool:
         """Return whether the cost is better left for a later statement."""
-        return bool(self.missing) or self.twice or self.is_contested
+        return not self.is_automatic and (bool(self.missing) or self.twice or self.is_contested)
 
     @property
     def is_contested(self) -> bool:
-        """Return whether an objection keeps it out of statements. What was booked before a suspension stands."""
-        if self.cost.minor < 0 or not self.line.is_disputed:
-            return False
-        if self.line.effect.is_suspended:
-            return self.line.effect.is_suspended_on(self.cost.booked_on, get_cluster().zone)
-        # Either the line never took effect, or the members have given up the share that was objected to.
-        return True
+        """Return whether an objection keeps it out of statements."""
+        return not self.is_refund and is_contested_on(self.line, self.cost.booked_on)
 
 
 def get_account(department_id: int) -> Account:
     """Return what a department has agreed to, promised, paid and used. Raise NotFoundError for an unknown one."""
-    department = get_department_by_id(department_id)
+    grant = get_grant(department_id)
     promises = db.session.scalars(select(Promise).where(Promise.department_id == department_id)).all()
-    payments = list_payments()
-    paid = paid_by(department_id, payments)
     statements = _list_statements(department_id)
     drawn_from_funds = db.session.execute(
         select(Booking.year, Booking.line, func.sum(COSTS.c.minor))
@@ -130,61 +133,20 @@ def get_account(department_id: int) -> Account:
         .where(Fund.department_id == department_id)
         .group_by(Booking.year, Booking.line)
     ).all()
-    lines = _read_lines(list_years(), today_here())
-    shared = {place: line for place, line in lines.items() if department_id in line.payers}
+    shared = {place: line for place, line in grant.lines.items() if department_id in line.payers}
     agreed = Counter[int]()
-    spent = Counter[int]()
-    booked = sum_spent({year for year, _code in shared})
-    for (year, code), line in shared.items():
-        spent[year] += line.part_of(booked.get((year, code), 0), department_id)
+    for (year, _code), line in shared.items():
         agreed[year] += line.agreed_share(department_id)
-    used = _sum_used(department_id, lines)
     ticked_as_received = sum(promise.amount_minor for promise in promises if promise.delivered_on)
     return Account(
-        department,
+        grant,
         agreed={year: minor for year, minor in sorted(agreed.items()) if minor > 0},
-        spent=dict(sorted(spent.items())),
         promised=sum(promise.amount_minor for promise in promises),
-        paid=paid,
-        marked=max(0, ticked_as_received - paid),
+        marked=max(0, ticked_as_received - grant.figures_on(today_here()).paid),
         stray=sum(int(minor) for year, code, minor in drawn_from_funds if (year, code) not in shared),
-        corrections=_find_corrections(department_id, lines, [statement for statement, _minor in statements]),
+        corrections=_find_corrections(department_id, grant.lines, [statement for statement, _minor in statements]),
         statements=statements,
-        years=_list_grant_years(department_id, used, payments),
-        disputed=_list_disputed(used, lines),
     )
-
-
-def _sum_used(department: int, lines: Mapping[tuple[int, str], BudgetLine]) -> dict[tuple[int, str], int]:
-    """Return by (year, code) what a department's statements come to once the corrections that are due are made."""
-    costs, _charged = _sum_reported(department)
-    return {place: lines[place].part_of(spent, department) for place, spent in costs.items() if place in lines}
-
-
-def _list_disputed(used: Mapping[tuple[int, str], int], lines: Mapping[tuple[int, str], BudgetLine]) -> dict[str, int]:
-    disputed = {}
-    for (year, code), minor in sorted(used.items()):
-        line = lines[year, code]
-        if minor and line.is_disputed:
-            disputed[_name_line(year, line)] = minor
-    return disputed
-
-
-def _name_line(year: int, line: BudgetLine) -> str:
-    return f"{year} {line.code} {line.title}"
-
-
-def _list_grant_years(
-    department: int, used_by_line: Mapping[tuple[int, str], int], payments: Sequence[Payment]
-) -> list[GrantYear]:
-    paid = Counter[int]()
-    for payment in payments:
-        if payment.department_id == department:
-            paid[payment.on.year] += payment.minor
-    used = Counter[int]()
-    for (year, _code), minor in used_by_line.items():
-        used[year] += minor
-    return [GrantYear(year, paid[year], used[year]) for year in sorted({*paid, *used})]
 
 
 def _list_statements(department: int) -> list[tuple[Statement, int]]:
@@ -249,38 +211,30 @@ def get_statement(statement_id: int) -> Statement:
 
 
 def list_claims(department: int, until: date, chosen: Collection[int] | None = None) -> list[Claim]:
-    """Return the costs for a department's next statement with its share of each: all up to a day, or the ``chosen``."""
+    """Return the costs for a department's next statement with its share of each, up to a day.
+
+    With ``chosen``, return only those, and the refunds and corrections that go with them or with earlier statements.
+    """
     reported = select(StatementBooking.leg_id).where(StatementBooking.department_id == department)
     costs = db.session.execute(select_costs().where(Booking.leg_id.not_in(reported), COSTS.c.booked_on <= until)).all()
     adopted = _read_lines({cost.Booking.year for cost in costs}, until)
     shared = {place: line for place, line in adopted.items() if department in line.payers}
     costs = [cost for cost in _without_cancelled(costs) if _place_of(cost) in shared]
-    if chosen is not None:
-        costs = [cost for cost in costs if cost.id in chosen]
     spent, _charged = _sum_reported(department)
-    keys = [proof_key(cost.id, proof) for cost in costs for proof in PROOFS]
-    papers = {paper.on_id: paper for paper in papers_of("proof", *keys)}
-    limits = db.session.scalars(
-        select(Limit).where(Limit.department_id == department).order_by(Limit.from_year, Limit.id)
-    ).all()
-    twice = find_twice()
-    claims = []
-    for cost in costs:
-        line = shared[_place_of(cost)]
-        attached = [proof for proof in PROOFS if proof_key(cost.id, proof) in papers]
-        claim = Claim(
-            cost=cost,
-            line=line,
-            minor=0,
-            papers=[papers[proof_key(cost.id, proof)] for proof in attached],
-            missing=_missing_proofs(cost, line, attached, limits),
-            twice=cost.id in twice,
-        )
-        claims.append(claim)
+    claims = _read_claims(department, costs, shared)
+    if chosen is not None:
+        claims = [claim for claim in claims if claim.is_automatic or claim.cost.id in chosen]
     # Doubtful costs are likely to be left out, so they take their share last and do not change the others'.
-    claims.sort(key=lambda claim: claim.doubtful)
+    going = [claim for claim in claims if not claim.is_refund and (chosen is not None or not claim.doubtful)]
+    claimed_places = {*spent, *(_place_of(claim.cost) for claim in going)}
+    going.sort(key=lambda claim: claim.doubtful)
+    # A refund waits only while nothing of its line is claimed.
+    going += [claim for claim in claims if claim.is_refund and _place_of(claim.cost) in claimed_places]
+    going_ids = {claim.cost.id for claim in going}
+    waiting = [claim for claim in claims if chosen is None and claim.cost.id not in going_ids]
+    waiting.sort(key=lambda claim: claim.is_refund)
     with_shares = []
-    for claim in claims:
+    for claim in going + waiting:
         # Each share is the growth of the share in all costs so far, so that rounding never adds up to a difference.
         place = _place_of(claim.cost)
         before = claim.line.part_of(spent[place], department)
@@ -289,24 +243,85 @@ def list_claims(department: int, until: date, chosen: Collection[int] | None = N
     return with_shares
 
 
+def _read_claims(
+    department: int, costs: Sequence[Row[*tuple[Any, ...]]], lines: Mapping[tuple[int, str], BudgetLine]
+) -> list[Claim]:
+    """Return the costs with what proves them, and as yet without their shares."""
+    keys = [proof_key(cost.id, proof) for cost in costs for proof in PROOFS]
+    papers: dict[int, list[Attachment]] = defaultdict(list)
+    for paper in papers_of("proof", *keys):
+        papers[paper.on_id].append(paper)
+    limits = db.session.scalars(
+        select(Limit).where(Limit.department_id == department).order_by(Limit.from_year, Limit.id)
+    ).all()
+    twice = find_twice()
+    bank_days = find_bank_days({cost.entry_id for cost in costs})
+    replacements = _find_replacements_of_claimed(department)
+    claims = []
+    for cost in costs:
+        line = lines[_place_of(cost)]
+        present = {proof for proof in PROOFS if papers[proof_key(cost.id, proof)]}
+        if cost.entry_id in bank_days:
+            present.add("payment")
+        claim = Claim(
+            cost=cost,
+            line=line,
+            minor=0,
+            papers=[paper for proof in PROOFS for paper in papers[proof_key(cost.id, proof)]],
+            missing=_missing_proofs(cost, line, present, limits),
+            twice=cost.id in twice,
+            bank_day=bank_days.get(cost.entry_id),
+            replaces_claimed=cost.entry_id in replacements,
+        )
+        claims.append(claim)
+    return claims
+
+
+def _find_replacements_of_claimed(department: int) -> set[int]:
+    """Return the entries that replace one in a department's statements, also after several corrections."""
+    claimed = select(Leg.entry_id).join(StatementBooking, StatementBooking.leg_id == Leg.id)
+    claimed = claimed.where(StatementBooking.department_id == department)
+    step = select(EntryCorrection.replacement_id)
+    found = step.where(EntryCorrection.entry_id.in_(claimed)).cte(recursive=True)
+    found = found.union(step.join(found, found.c.replacement_id == EntryCorrection.entry_id))
+    return set(db.session.scalars(select(found.c.replacement_id)))
+
+
+def list_refunds_without_line(since: date) -> Sequence[Row[*tuple[Any, ...]]]:
+    """Return the refunds that no statement can include, on accounts whose other costs have budget lines."""
+    accounts = select(Leg.account_code).join(Booking, Booking.leg_id == Leg.id)
+    statement = (
+        select(COSTS)
+        .join(Entry, Entry.id == COSTS.c.entry_id)
+        .where(COSTS.c.minor < 0, COSTS.c.booked_on >= since, is_standing())
+        .where(COSTS.c.id.not_in(select(Booking.leg_id)), COSTS.c.account_code.in_(accounts))
+        .order_by(COSTS.c.booked_on, COSTS.c.id)
+    )
+    return db.session.execute(statement).all()
+
+
 def _place_of(cost: Row[*tuple[Any, ...]]) -> tuple[int, str]:
     return cost.Booking.year, cost.Booking.line
 
 
 def _without_cancelled(costs: Sequence[Row[*tuple[Any, ...]]]) -> list[Row[*tuple[Any, ...]]]:
     """Leave out each cost whose reversal is among these too: the department need not hear of either."""
-    keys = [(cost.reverses_id or cost.entry_id, _place_of(cost)) for cost in costs]
-    balances = Counter[tuple[int, tuple[int, str]]]()
-    for key, cost in zip(keys, costs, strict=True):
-        balances[key] += cost.minor
-    return [cost for key, cost in zip(keys, costs, strict=True) if balances[key]]
+    alike = defaultdict(list)
+    for cost in costs:
+        alike[cost.entry_id, _place_of(cost), cost.minor].append(cost.id)
+    cancelled: set[int] = set()
+    for cost in costs:
+        originals = alike[cost.reverses_id, _place_of(cost), -cost.minor]
+        if originals and originals[-1] not in cancelled:
+            cancelled |= {cost.id, originals.pop()}
+    return [cost for cost in costs if cost.id not in cancelled]
 
 
 def _missing_proofs(
     cost: Row[*tuple[Any, ...]], line: BudgetLine, attached: Collection[str], limits: Sequence[Limit]
 ) -> list[str]:
-    """Return the papers that the department's agreement asks for, and that a cost lacks. A reversal needs none."""
-    if cost.reverses_id:
+    """Return the papers that the department's agreement asks for, and that a cost lacks. A refund needs none."""
+    if cost.reverses_id or cost.minor < 0:
         return []
     latest = {}
     for limit in limits:

@@ -12,11 +12,18 @@ from govern.budgets.actions.statements import send_statement
 from govern.budgets.forms.spending import PROOF_NAMES
 from govern.budgets.models import Statement
 from govern.budgets.queries.objections import reservations_on
-from govern.budgets.queries.statements import Account, get_account, get_statement, list_claims, list_corrections
+from govern.budgets.queries.statements import (
+    Account,
+    get_account,
+    get_statement,
+    list_claims,
+    list_corrections,
+    list_refunds_without_line,
+)
 from govern.budgets.routes.blueprint import bp
 from govern.budgets.rules.access import may_manage_budgets, may_read_account
 from govern.finance.invoices.queries.papers import sender_on
-from govern.finance.ledger.queries.promises import has_grants_without_payer
+from govern.finance.ledger.queries.grants import has_grants_without_payer
 from govern.reviews.queries.liaisons import name_reachable
 from govern.reviews.routes.reservations import show_reservations
 from govern.services.cluster.models import Department
@@ -36,10 +43,14 @@ TEMPLATE = "budgets/statement.html"
 def account(department: Account) -> Response:
     """Show what a department has agreed to, paid, used and owes, with every statement."""
     manages = may_manage_budgets(actor())
+    today = today_here()
     return page(
         "budgets/account.html",
         grants_without_payer=has_grants_without_payer(),
         account=department,
+        figures=department.grant.figures_on(today),
+        years=department.grant.list_years(today),
+        disputed=department.grant.find_disputed(today),
         manages=manages,
         currency=get_cluster().currency,
     )
@@ -61,6 +72,7 @@ def _next_statement_page(department_id: int, form: PlainForm) -> Response:
         form=form,
         grants_without_payer=has_grants_without_payer(),
         claims=claims,
+        stray_refunds=list_refunds_without_line(date(today_here().year - 1, 1, 1)),
         corrections=list_corrections(department_id),
         department_id=department_id,
         names=PROOF_NAMES,

@@ -10,6 +10,7 @@ from sqlalchemy import CompoundSelect, Row
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.rules.bills import Words
 from govern.finance.ledger.rules.entries import LegDraft, Use
+from govern.finance.ledger.rules.grants import SharedGrant
 from govern.finance.ledger.rules.periods import ClosingPoint
 from govern.hooks import Signal, Slot
 from govern.kernel.actor import Actor
@@ -53,6 +54,10 @@ bank_words: Slot[Callable[[Collection[int]], dict[int, Words]]] = Slot()
 """Finds what the bank wrote about entries (by key) that its transactions have made or confirmed."""
 entries_reversed: Signal[[Actor, int], None] = Signal()
 """The entries after this key reverse others, and perhaps replace them. The bank's lines have to follow."""
+entry_replaced: Signal[[Actor, int, int], None] = Signal()
+"""The second entry (by key) takes the place of the first. What proves its costs has to follow."""
+shared_grants: Slot[Callable[[Sequence[date]], Sequence[SharedGrant]]] = Slot()
+"""Lists, for one of these days after the other, each payer whose money is for shares in budget lines."""
 income_years: Slot[Callable[[], CompoundSelect[*tuple[Any, ...]]]] = Slot()
 """Selects (entry_id, year) of what is income of a certain year, such as dues."""
 cost_uses: Slot[Uses] = Slot()

@@ -25,7 +25,7 @@ from govern.finance.dues.models import Payment
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.dues.queries.naming import list_nameable, list_named
 from govern.finance.invoices.models import Invoice
-from govern.finance.ledger.actions.corrections import note_replacement
+from govern.finance.ledger.actions.corrections import hand_over_papers, note_replacement
 from govern.finance.ledger.queries.corrections import last_entry_id
 from govern.finance.ledger.queries.periods import closed_through
 from govern.finance.ledger.rules.periods import check_open
@@ -161,6 +161,10 @@ def _note_replacements(actor: Actor, mistakes: Sequence[int], posted: Sequence[P
     for position, entry_id in enumerate(mistakes):
         replacement = posted[min(position, len(posted) - 1)]
         note_replacement(actor, entry_id, replacement.entry_id)
+    # A cost that is split keeps its papers in every part.
+    for further in posted[len(mistakes) :]:
+        if mistakes and further.kind is BookingKind.OTHER:
+            hand_over_papers(actor, mistakes[-1], further.entry_id)
 
 
 def _follow_payments(actor: Actor, mistakes: Sequence[int], posted: Sequence[Posted]) -> None:

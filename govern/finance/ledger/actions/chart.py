@@ -9,9 +9,9 @@ from govern.extensions import db
 from govern.finance.ledger import signals
 from govern.finance.ledger.models import Account, Entry, Fund, Leg
 from govern.finance.ledger.queries.balances import balance_of
+from govern.finance.ledger.queries.cash import cash_by_fund
 from govern.finance.ledger.queries.periods import closed_through
 from govern.finance.ledger.queries.promises import list_promises
-from govern.finance.ledger.queries.reports import cash_by_fund
 from govern.finance.ledger.rules.chart import (
     BANK,
     CASH,
@@ -150,7 +150,7 @@ def close_fund(actor: Actor, fund: Fund, *, on: date) -> None:
         raise RuleBrokenError(_("Dues are booked to this fund. It cannot be closed."))
     if fund.closed_on is not None:
         raise RuleBrokenError(_("This fund has already been closed."))
-    _check_empty(sum(int(row.minor) for row in cash_by_fund(date.max) if row.fund_code == fund.code))
+    _check_empty(sum(row.minor for row in cash_by_fund(date.max) if row.fund_code == fund.code))
     for promised in list_promises(actor, on):
         if promised.promise.fund_code == fund.code and not promised.came_on:
             raise RuleBrokenError(

@@ -1,13 +1,28 @@
-"""What the books show that payers have paid and were repaid."""
+"""What the books show that payers have paid and were repaid, and what a closing must do about it."""
+
+from collections.abc import Container, Sequence
+from datetime import date
 
 from sqlalchemy import ColumnElement, case, func, select
 
 from govern.extensions import db
+from govern.finance.ledger import signals
 from govern.finance.ledger.models import Account, Entry, Fund, Leg
-from govern.finance.ledger.queries.balances import posted
+from govern.finance.ledger.queries.balances import posted, select_balance
 from govern.finance.ledger.queries.corrections import select_cancellations, select_origins
-from govern.finance.ledger.rules.chart import GRANTS_IN_ADVANCE, OTHER_RECEIVABLES, WRITTEN_OFF, AccountKind
-from govern.finance.ledger.rules.grants import GrantEntry, Payment, read_payments
+from govern.finance.ledger.rules.chart import GRANTS, GRANTS_IN_ADVANCE, OTHER_RECEIVABLES, WRITTEN_OFF, AccountKind
+from govern.finance.ledger.rules.grants import (
+    Deferral,
+    GrantEntry,
+    Payment,
+    SharedGrant,
+    propose_deferrals,
+    read_payments,
+)
+from govern.finance.ledger.rules.periods import ClosingPoint
+from govern.kernel.currency import Money
+from govern.kernel.messages import gettext as _
+from govern.services.cluster.queries import get_cluster
 
 
 def list_payments() -> list[Payment]:
@@ -41,3 +56,44 @@ def list_payments() -> list[Payment]:
 
 def _sum(condition: ColumnElement[bool]) -> ColumnElement[int]:
     return func.sum(case((condition, Leg.minor), else_=0))
+
+
+def has_grants_without_payer(since: date = date.min, until: date | None = None) -> bool:
+    """Return whether grants stand in a fund that belongs to no payer, where they count as nobody's payment."""
+    without_payer = select(Fund.code).where(Fund.department_id.is_(None))
+    balance = select_balance([GRANTS, GRANTS_IN_ADVANCE], until).where(Leg.fund_code.in_(without_payer))
+    is_counted = (Entry.booked_on >= since) | (Leg.account_code == GRANTS_IN_ADVANCE)
+    return db.session.scalars(balance.where(is_counted)).one() < 0
+
+
+def list_shared_grants(days: Sequence[date]) -> Sequence[SharedGrant]:
+    """Return for each of these days the payers that have shares; nothing where the cluster keeps no budgets."""
+    list_grants = signals.shared_grants.find()
+    return list_grants(days) if list_grants and days else []
+
+
+def check_grants(
+    year_ends: Sequence[date], accepted: Container[str] | None
+) -> tuple[list[Deferral], list[ClosingPoint]]:
+    """Return the entries that closing these years offers, and a failed point for what would stay in their results.
+
+    ``accepted``: the keys of the entries that will be booked; None for all.
+    """
+    grants = list_shared_grants(year_ends)
+    deferrals = propose_deferrals(grants, accepted)
+    points = []
+    for deferral in deferrals:
+        if accepted is not None and deferral.key not in accepted:
+            grant = deferral.grant
+            text = _(
+                "%(name)s: %(amount)s is unspent at the end of %(year)s, but the books show %(books)s.",
+                name=grant.name,
+                amount=Money(grant.unspent, get_cluster().currency),
+                year=str(grant.day.year),
+                books=Money(grant.unspent - deferral.minor, get_cluster().currency),
+            )
+            points.append(ClosingPoint(text, holds=False))
+    if grants and has_grants_without_payer(date(year_ends[0].year, 1, 1), year_ends[-1]):
+        text = _("Some grants are booked to a fund without a payer, so Govern cannot tell what is unspent of them.")
+        points.append(ClosingPoint(text, holds=False))
+    return deferrals, points

@@ -4,13 +4,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from sqlalchemy import ColumnElement, func, select, true
+from sqlalchemy import ColumnElement, select, true
 
 from govern.database import Folded, fetch
 from govern.extensions import db
-from govern.finance.ledger.models import Account, Entry, Fund, Leg, Promise
-from govern.finance.ledger.queries.balances import posted, select_balance
-from govern.finance.ledger.rules.chart import GRANTS, AccountKind
+from govern.finance.ledger.models import Fund, Promise
+from govern.finance.ledger.queries.grants import list_payments
+from govern.finance.ledger.rules.grants import Payment, list_instalments_paid
 from govern.finance.ledger.rules.promises import days_covered, days_uncovered
 from govern.kernel.actor import Actor, Role
 from govern.services.cluster.models import Department
@@ -30,42 +30,6 @@ class Promised:
     uncovered: int
     by_hand: bool
     paid: int
-
-
-@dataclass(frozen=True, slots=True)
-class Payment:
-    """What came into a payer's fund on a day, in minor units; below 0 where it was paid back."""
-
-    department_id: int
-    fund: str
-    on: date
-    minor: int
-
-
-def list_payments() -> list[Payment]:
-    """Return the income of all funds that belong to a payer, by day."""
-    keys = Fund.department_id, Fund.code, Entry.booked_on
-    statement = (
-        select(*keys, func.sum(Leg.minor))
-        .select_from(Leg)
-        .join(Entry, posted())
-        .join(Account, (Account.code == Leg.account_code) & (Account.kind == AccountKind.INCOME))
-        .join(Fund, (Fund.code == Leg.fund_code) & Fund.department_id.is_not(None))
-    )
-    found = db.session.execute(statement.group_by(*keys).order_by(Entry.booked_on))
-    # Income is a credit, and so below 0 in the books. The join leaves no fund without a payer, so the 0 is never used.
-    return [Payment(payer or 0, fund, on, -int(minor)) for payer, fund, on, minor in found]
-
-
-def has_grants_without_payer() -> bool:
-    """Return whether grants stand in a fund that belongs to no payer, where they count as nobody's payment."""
-    without_payer = select(Fund.code).where(Fund.department_id.is_(None))
-    balance = select_balance([GRANTS], None).where(Leg.fund_code.in_(without_payer))
-    return db.session.scalars(balance).one() < 0
-
-
-def paid_by(department_id: int, payments: Sequence[Payment]) -> int:
-    return sum(each.minor for each in payments if each.department_id == department_id)
 
 
 def get_promise(promise_id: int) -> Promise:
@@ -102,6 +66,7 @@ def list_promises(actor: Actor, on: date) -> Sequence[Promised]:
     promised = []
     for promise, department, fund in rows:
         came_on = paid_on.get(promise.id, promise.delivered_on)
+        of_payer = [each for each in payments if each.entry.department_id == promise.department_id]
         instalment = Promised(
             promise=promise,
             department=department,
@@ -109,19 +74,19 @@ def list_promises(actor: Actor, on: date) -> Sequence[Promised]:
             came_on=came_on,
             uncovered=days_uncovered(promise.promised_on, came_on, on),
             by_hand=promise.id not in paid_on,
-            paid=paid_by(promise.department_id, payments),
+            paid=sum(each.paid for each in of_payer if each.entry.on <= on),
         )
         promised.append(instalment)
     return promised
 
 
 def _days_paid(promises: Sequence[Promise], payments: Sequence[Payment]) -> dict[int, date | None]:
-    """Return by key of the promise the day since which the income of its fund covers it, or None."""
+    """Return by key of the promise the day since which the payments into its fund cover it, or None."""
     paid_on = {}
     for fund in {promise.fund_code for promise in promises}:
         of_fund = [promise for promise in promises if promise.fund_code == fund]
         parts = [(promise.promised_on, promise.amount_minor) for promise in of_fund]
-        income = [(payment.on, payment.minor) for payment in payments if payment.fund == fund]
-        for promise, day in zip(of_fund, days_covered(parts, income), strict=True):
+        paid = list_instalments_paid(payments, fund)
+        for promise, day in zip(of_fund, days_covered(parts, paid), strict=True):
             paid_on[promise.id] = day
     return paid_on

@@ -166,8 +166,8 @@ def income_of_other_years(span: Span) -> Sequence[Any]:
     return db.session.execute(_of_fund(statement, span.fund)).all()
 
 
-def cash_by_fund(on: date) -> Sequence[Any]:
-    """Money in bank and cash on a day (``minor``), by fund and account."""
+def list_booked_cash(on: date) -> Sequence[Any]:
+    """Return what is booked on bank and cash up to a day (``minor``), by fund and account."""
     statement = _by_fund(func.sum(Leg.minor).label("minor"))
     return db.session.execute(statement.where(Account.cash.is_(True), Entry.booked_on <= on)).all()
 

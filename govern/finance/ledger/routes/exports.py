@@ -7,6 +7,7 @@ from flask import request
 from werkzeug.wrappers import Response
 
 from govern.finance.ledger.queries import reports
+from govern.finance.ledger.queries.cash import cash_by_fund
 from govern.finance.ledger.queries.chart import get_account
 from govern.finance.ledger.queries.reports import balance_sheets, year_balance
 from govern.finance.ledger.routes.blueprint import bp
@@ -116,8 +117,8 @@ def _cash() -> Table:
     """Return file name, headings and rows for the export of the money in each fund, on the day in the address."""
     on = day_of("on", today_here())
     rows: list[list[Cell]] = [
-        [row.fund_name, row.code, row.name, amount_cell(int(row.minor), row.currency), row.currency]
-        for row in reports.cash_by_fund(on)
+        [row.fund_name, row.code, row.name, amount_cell(row.minor, row.currency), row.currency]
+        for row in cash_by_fund(on)
     ]
     return f"money-by-fund-{on}", ("fund", "account", "name", "amount", "currency"), rows
 

@@ -9,9 +9,11 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 from wtforms import Form
 
+from govern.finance.ledger.actions.grants import book_deferrals
 from govern.finance.ledger.actions.periods import ask_reopening, close_period, keep_closed, reopen_period
 from govern.finance.ledger.forms.books import AskForm, CloseForm, balances_form
 from govern.finance.ledger.models import Closing
+from govern.finance.ledger.queries.grants import check_grants
 from govern.finance.ledger.queries.periods import (
     begin_of_open,
     closed_through,
@@ -24,7 +26,8 @@ from govern.finance.ledger.queries.periods import (
 from govern.finance.ledger.routes.blueprint import bp
 from govern.finance.ledger.routes.spans import day_of, name_of_period
 from govern.finance.ledger.rules.access import may_manage_books, may_read_books
-from govern.finance.ledger.rules.periods import ClosingPoint, check_closing, last_end
+from govern.finance.ledger.rules.grants import Deferral
+from govern.finance.ledger.rules.periods import ClosingPoint, check_closing, last_end, list_year_ends
 from govern.finance.ledger.second_person import describe_reopening
 from govern.kernel.errors import InputError
 from govern.second_person import describe_ending
@@ -36,14 +39,19 @@ from govern.web.pages import page
 
 
 class Checklist(NamedTuple):
-    """The points before a closing, and the fields for the real balances that no statement gives."""
+    """The points before a closing, the fields for real balances that no statement gives, and the entries on offer."""
 
     points: Sequence[ClosingPoint]
     balances: Form
+    deferrals: Sequence[Deferral] = ()
+    ticked: Sequence[Deferral] = ()
 
 
-def _build_checklist(last_on: date | None) -> Checklist:
-    """Return the checklist up to a day, with a point for each real balance that was typed."""
+def _build_checklist(begin: date, last_on: date | None, ticks: Sequence[str] | None) -> Checklist:
+    """Return the checklist from the first open day, with a point for each real balance that was typed.
+
+    ``ticks``: the keys of the entries for unspent grants that are ticked; None for all.
+    """
     if last_on is None:
         return Checklist([], Form())
     points = closing_points(last_on)
@@ -59,7 +67,10 @@ def _build_checklist(last_on: date | None) -> Checklist:
                 field.errors = list(wrong.faults)
     given = {account.code for account in real}
     points = [point for point in points if point.lacking_account not in given]
-    return Checklist([*points, *compare_balances(real, last_on, currency)], balances)
+    points += compare_balances(real, last_on, currency)
+    deferrals, points_of_grants = check_grants(list_year_ends(begin, min(last_on, today_here())), ticks)
+    ticked = [deferral for deferral in deferrals if ticks is None or deferral.key in ticks]
+    return Checklist([*points, *points_of_grants], balances, deferrals, ticked)
 
 
 def _closings_page(form: CloseForm, checklist: Checklist) -> Response:
@@ -74,6 +85,8 @@ def _closings_page(form: CloseForm, checklist: Checklist) -> Response:
         name=name_of_period(last_on, through) if last_on else "",
         points=checklist.points,
         balances=checklist.balances,
+        deferrals=checklist.deferrals,
+        ticked=checklist.ticked,
         currency=get_cluster().currency,
         closings=closings,
         through=through,
@@ -87,8 +100,11 @@ def _closings_page(form: CloseForm, checklist: Checklist) -> Response:
 def closings() -> Response:
     """Closed periods, and what stands before closing the next: up to the day the address names, or the last end."""
     today = today_here()
-    last_on = day_of("last_on", last_end(today, begin_of_open() or today))
-    return _closings_page(CloseForm(formdata=None, last_on=last_on), _build_checklist(last_on))
+    begin = begin_of_open() or today
+    last_on = day_of("last_on", last_end(today, begin))
+    # Those who only read have no boxes to tick, so the checklist tells them what is unspent.
+    ticks = None if may_manage_books(actor()) else ()
+    return _closings_page(CloseForm(formdata=None, last_on=last_on), _build_checklist(begin, last_on, ticks))
 
 
 @bp.post("/closings")
@@ -96,7 +112,7 @@ def closings() -> Response:
 def close() -> Response:
     """Close the period up to the day typed; where something does not agree there, show it and ask once more."""
     form = CloseForm()
-    checklist = _build_checklist(form.last_on.data)
+    checklist = _build_checklist(begin_of_open() or today_here(), form.last_on.data, request.form.getlist("grant"))
     if form.validate_on_submit() and (closing := attempt(form, lambda: _close(form, checklist))):
         # When a whole year is closed, the message links to its accounts as a PDF.
         ended = closing.last_on if closing.last_on == date(closing.last_on.year, 12, 31) else None
@@ -118,6 +134,7 @@ def _close(form: CloseForm, checklist: Checklist) -> Closing:
     # What forbids the closing is refused first. Lesser failures of the checklist only ask for a second press.
     check_closing(points, last_on, today, through)
     form.ask_once(points)
+    book_deferrals(actor(), checklist.ticked)
     # The name is stored, so it is in the cluster's language.
     with translated_for():
         name = name_of_period(last_on, through)

@@ -9,6 +9,7 @@ from govern.finance.ledger.forms.books import KINDS
 from govern.finance.ledger.models import Account, Entry, Leg
 from govern.finance.ledger.queries import reports
 from govern.finance.ledger.queries.balances import run
+from govern.finance.ledger.queries.cash import cash_by_fund
 from govern.finance.ledger.queries.chart import get_account, list_funds
 from govern.finance.ledger.queries.debts import list_debts
 from govern.finance.ledger.queries.periods import closed_through, first_booked_on
@@ -129,4 +130,4 @@ def income() -> Response:
 @allow(may_read_books)
 def cash() -> Response:
     on = day_of("on", today_here())
-    return page("ledger/cash.html", rows=reports.cash_by_fund(on), on=on)
+    return page("ledger/cash.html", rows=cash_by_fund(on), on=on)

@@ -60,12 +60,16 @@ PHRASES = {
     "bank_charges_for": Phrase("Bank charges: {text}", _("Bank charges: %(text)s")),
     "opening_balances": Phrase("Opening balances", _("Opening balances")),
     "split": Phrase("Balance of {text} moved to its own account", _("Balance of %(text)s moved to its own account")),
+    "unspent_grant": Phrase(
+        "{payer}: unspent grant at the end of {year}", _("%(payer)s: unspent grant at the end of %(year)s")
+    ),
     "reversal": Phrase("Reversal of entry {number}: {why}", _("Reversal of entry %(number)s: %(why)s")),
     "taken_back": Phrase("Taken back: {text}", _("Taken back: %(text)s")),
     # Where an entry comes from.
     "from_hand": Phrase("by hand", _("by hand")),
     "from_cost": Phrase("cost typed by hand", _("by hand")),
     "from_opening": Phrase("opening balances", _("opening balances")),
+    "from_closing": Phrase("closing of the year", _("closing of the year")),
     "from_account": Phrase("account", _("account of a member")),
     "from_settlement": Phrase("settlement", _("settlement")),
     "from_new_payment": Phrase("payment", _("payment")),

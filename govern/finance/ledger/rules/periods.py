@@ -72,6 +72,12 @@ def last_end(today: date, begin: date) -> date | None:
     return None
 
 
+def list_year_ends(begin: date, last_on: date) -> list[date]:
+    """Return the last days of the years that end from ``begin`` to ``last_on``."""
+    ends = (date(year, 12, 31) for year in range(begin.year, last_on.year + 1))
+    return [end for end in ends if end <= last_on]
+
+
 def check_closing(points: Sequence[ClosingPoint], last_on: date, today: date, closed_through: date | None) -> None:
     """Refuse to close a period that is not over, is closed already, or fails a blocking point of the checklist."""
     if last_on >= today:

@@ -29,7 +29,7 @@ def _covered_since(needed_minor: int, payments: Sequence[tuple[date, int]]) -> d
     for day, minor in payments:
         paid_minor += minor
         if paid_minor < needed_minor:
-            # Money that was paid back uncovers the instalment again.
+            # Money that was rebooked to another fund uncovers the instalment again.
             since = None
         elif since is None:
             since = day
