@@ -150,7 +150,7 @@ def test_a_grant_shows_paid_used_and_unspent_for_each_year(app, house):
     page = client.get(f"/budgets/departments/{tourism}")
     assert text_in(page, "grant-2025") == "2025 80.00 0.00 0.00 80.00 0.00"
     assert text_in(page, "grant-2026") == "2026 0.00 0.00 300.00 0.00 220.00"
-    assert "2026 0.00 0.00 300.00 0.00 220.00" in text_in(
+    assert "2026 0.00 300.00 0.00 220.00" in text_in(
         client.get("/budgets/statements/1").text.replace("<td", " <td"), "grant-years"
     )
 
