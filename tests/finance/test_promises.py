@@ -54,8 +54,8 @@ def test_the_books_say_what_came_and_for_how_many_days_nothing_covered_it(house)
     assert [one.uncovered for one in list_promises(SYSTEM, TODAY)] == [80, 0]
     pay(date(2026, 9, 21), 800_00)
     assert [(one.uncovered, one.paid) for one in list_promises(SYSTEM, TODAY)] == [(20, 36_800_00), (0, 36_800_00)]
-    pay(date(2026, 9, 22), -1)
-    assert [one.came_on for one in list_promises(SYSTEM, TODAY)] == [None, None]
+    pay(date(2026, 9, 22), -1)  # a repayment uncovers nothing
+    assert [one.came_on for one in list_promises(SYSTEM, TODAY)] == [date(2026, 9, 21), None]
     with pytest.raises(RuleBrokenError, match="Book this money"):
         note_delivery(SYSTEM, first, on=TODAY, proof="", today=TODAY)
     with pytest.raises(InputError, match="fund that belongs to this payer"):
