@@ -98,6 +98,7 @@ def test_the_treasurers_year_holds_money_and_nothing_closed(planted, personas):
     files = export(personas["treasurer"], YEAR)
     assert {"Greytransfer", "Blackledger"} <= found_in(files) <= open_to("treasurer")
     assert {path.split("/")[1] for path in files if path.startswith("attachments/")} - {"entry"} == {"proof"}
+    assert {"books/2026/accounts-2026", "books/2026/annex-2026"} <= {path.rpartition(".")[0] for path in files}
     year_before = export(personas["treasurer"], "/ledger/years/2025/export")
     assert found_in(year_before) == set()
     assert [path for path in year_before if path.startswith(("attachments/", "invoices/"))] == []

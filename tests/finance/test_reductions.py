@@ -37,7 +37,7 @@ from tests.support.office import correction_of
 from tests.support.pages import flashed, has, leads_to, notices, refusal, text_in
 
 REDUCE = "/dues/statements/1/reduce?invoice=1"
-ACCOUNTS = "/ledger/years/2026"
+ANNEX = "/ledger/years/2026/annex"
 BOOKED = {"bank_fee": (35_00, 0, 0), "credit": (0, 35_00, 0), "write_off": (0, 0, 35_00)}
 
 
@@ -86,7 +86,8 @@ def test_a_lone_secretary_acts_at_once_and_the_annual_accounts_say_so(office, ca
     press_twice(office, cause=cause)
     assert (booked(), office.owed()[0], reliefs(), office.told()) == (BOOKED[cause], 0, [], [1])
     entry_id = db.session.scalars(select(ForgivenAlone.entry_id)).one()
-    accounts = office.get(ACCOUNTS)
+    accounts = office.get(ANNEX)
+    assert not has(office.get("/ledger/years/2026"), "forgiven-alone")
     assert all(fact in text_in(accounts, "forgiven-alone") for fact in ("Petra Lund", "As agreed", "35.00"))
     assert all(
         fact in text_in(office.get("/dues/totals"), f"alone-{today_here().year}") for fact in ("Petra Lund", "35.00")
@@ -95,7 +96,7 @@ def test_a_lone_secretary_acts_at_once_and_the_annual_accounts_say_so(office, ca
 
     undo = "/dues/invoices/5/cancel" if cause == "credit" else "/dues/movements/1/reverse"
     office.save(undo, reason="A slip")
-    assert has(office.get(ACCOUNTS), f"reversed-{entry_id}")
+    assert has(office.get(ANNEX), f"reversed-{entry_id}")
     press_twice(office, cause=cause, amount="1")
     assert [one.restored_vote for one in db.session.scalars(select(ForgivenAlone))] == [True, False]
     assert office.faults() == []
@@ -112,7 +113,7 @@ def test_more_than_the_small_amount_waits_for_the_treasurer(app, office, cause):
     assert booked() == (0, 0, 0)
     treasurer.post("/dues/reliefs/1/approve")
     assert (booked(), office.owed()[0], office.told()) == (BOOKED[cause], 0, [1])
-    assert not has(office.get(ACCOUNTS), "forgiven-alone")
+    assert not has(office.get(ANNEX), "forgiven-alone")
     assert office.faults() == []
 
 
@@ -169,7 +170,7 @@ def test_charges_on_a_line_s_own_page_follow_the_rule(app, office):
     forgiven = db.session.execute(select(ForgivenAlone.__table__)).one()
     assert (forgiven.member_id, forgiven.amount_minor, forgiven.restored_vote) == (1, 35_00, True)
     office.save(f"{address}/correct", {"member": "M001"}, kept="")
-    assert has(office.get(ACCOUNTS), f"reversed-{forgiven.entry_id}")
+    assert has(office.get(ANNEX), f"reversed-{forgiven.entry_id}")
 
 
 def test_the_released_post_cancels_at_once_and_is_listed(app, office):
@@ -178,7 +179,7 @@ def test_the_released_post_cancels_at_once_and_is_listed(app, office):
     office.client.post("/dues/invoices/1/cancel", data={"on": "2026-11-01", "reason": "Ours"})
     forgiven = db.session.execute(select(ForgivenAlone.__table__)).one()
     assert (office.owed()[0], get_invoice(5).issued_on, forgiven.amount_minor) == (0, date(2026, 11, 1), 1560_00)
-    assert has(office.get(ACCOUNTS), f"own-{forgiven.entry_id}")
+    assert has(office.get(ANNEX), f"own-{forgiven.entry_id}")
 
 
 def test_a_waiting_request_shows_on_home_among_the_reminders_and_in_the_board_s_task(app, office):

@@ -17,11 +17,13 @@ from govern.finance.ledger.rules.entries import LegDraft
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.clock import frozen_at
 from govern.overview.queries.accounts import read_annual_accounts
+from govern.overview.queries.annex import read_annex
 from govern.services.jobs.actions.queue import run_chains
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.pages import leads_to
 
 
 def book(on, debit, credit, euros):
@@ -117,25 +119,30 @@ def test_the_year_on_paper_holds_what_assembly_and_auditors_ask_for(app, books):
         "Income less expenditure 262.00 300.00",
         "1000 Bank 1,300.00 300.00 0.00 1,600.00",
         "Result for 2026 0.00 262.00",
-        "Clinic Aurora 12.00",
-        "50.00 1 Oct · 5 · Entry",
         "Treasurer Name, date, signature",
     ):
         assert part in said, part
-    assert "1 Mar 2025" not in said
+    assert "Aurora" not in said
+    assert "Returned debit" not in said
+    assert leads_to(client.get("/ledger/?on=2026-10-31"), "/ledger/years/2026/annex/pdf")
+    annex = words(client.get("/ledger/years/2026/annex").text)
+    assert "Clinic Aurora 12.00" in annex
+    assert "50.00 1 Oct · 5 · Entry" in annex
+    assert "1 Mar 2025" not in annex
     paper = PdfReader(io.BytesIO(client.get("/ledger/years/2026/pdf").data))
     assert paper.metadata.title == "Annual accounts 2026"
-    assert "1/3" in paper.pages[0].extract_text()
+    assert "1/2" in paper.pages[0].extract_text()
     assert client.get("/ledger/years/2027").status_code == 404
     assert client.get("/ledger/years/2027/pdf").status_code == 404
 
 
 @pytest.mark.slow
-def test_a_long_year_is_printed_in_the_background(app, books, monkeypatch):
+def test_only_the_annex_of_a_long_year_is_printed_in_the_background(app, books, monkeypatch):
     monkeypatch.setattr("govern.overview.routes.accounts.AT_ONCE", 1)
     client = app.test_client().as_user(factories.officer(Role.AUDITOR), "office")
-    assert "a few minutes" in client.get("/ledger/years/2026/pdf").text
-    progress = client.post("/ledger/years/2026/pdf").location
+    assert client.post("/ledger/years/2026/pdf", follow_redirects=True).data.startswith(b"%PDF")
+    assert "a few minutes" in client.get("/ledger/years/2026/annex/pdf").text
+    progress = client.post("/ledger/years/2026/annex/pdf").location
     run_chains()
     assert "Done." in client.get(progress).text
     assert client.get(f"{progress}/file").data.startswith(b"%PDF")
@@ -170,7 +177,7 @@ def test_opening_balances_are_not_shown_as_money_that_came_in(app, at_d, day, br
     book_opening(SYSTEM, booked_on=date(2026, 1, day), document="Accounts", legs=[LegDraft(BANK, 25_000_00)])
     book("2026-01-01", BANK, "4200", 600)
     found = read_annual_accounts(2026, date(2026, 11, 20), "Result")
-    bank = found.booked[0]
+    bank = read_annex(2026, date(2026, 11, 20)).booked[0]
     assert (bank.account.brought, bank.account.debit, found.opened_later) == (brought, 600_00 + later, later)
     assert bank.account.brought + sum(line.minor for line in bank.lines) == 25_600_00
     assert sum(row.brought for row in found.balances) == 0

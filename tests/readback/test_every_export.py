@@ -29,7 +29,7 @@ WHY_NO_EXPORT = {
         "meetings.document_page",
         "meetings.download_document",
     ),
-    "a PDF": ("meetings.earlier_signed", "overview.make_accounts", "overview.make_pack", "overview.pack_pdf"),
+    "a PDF": ("meetings.earlier_signed", "overview.make_annex", "overview.make_pack", "overview.pack_pdf"),
     "hands out what the worker made for another view": ("files.download",),
     "has the worker issue or send invoices, and makes no file": ("dues.bill", "dues.issue", "dues.send_year"),
     "says nothing of the record": (

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from govern.finance.dues.rules.access import may_read_ledger
 from govern.finance.ledger.queries.reports import count_lines
 from govern.full_export.queries import documents, finances, meetings
 from govern.full_export.queries.lists import list_importable, list_page_lists
@@ -33,7 +34,7 @@ def list_documents(actor: Actor, scope: Scope) -> Iterator[Part]:
         if logo := find_logo():
             yield KeptFile("attachments", _("Logo"), "logo.png", lambda: logo)
     for year in finances.list_years(scope):
-        yield _annual_accounts(year)
+        yield from _list_accounts(actor, year)
         yield from finances.list_use_statements(year)
         yield from finances.list_vouchers(year)
     yield from finances.list_invoices(scope)
@@ -42,13 +43,20 @@ def list_documents(actor: Actor, scope: Scope) -> Iterator[Part]:
         yield from documents.list_case_files()
 
 
-def _annual_accounts(year: int) -> Download:
-    endpoint = "overview.accounts_pdf"
+def _list_accounts(actor: Actor, year: int) -> Iterator[Download]:
+    """Yield the annual accounts and their annex. A year that has not begun has neither."""
+    folder = f"books/{year}"
+    values = {"year_id": year}
+    title = _("Annual accounts %(year)s", year=str(year))
+    yield Download(folder, title, "overview.accounts_pdf", values, f"accounts-{year}", is_optional=True)
+    if not may_read_ledger(actor):
+        return
+    endpoint = "overview.annex_pdf"
     if count_lines(year) > AT_ONCE:
         # A PDF is laid out in memory as a whole, so a long year comes as a page to print.
-        endpoint = "overview.accounts"
-    title = _("Annual accounts %(year)s", year=str(year))
-    return Download(f"books/{year}", title, endpoint, {"year_id": year}, f"accounts-{year}", is_optional=True)
+        endpoint = "overview.annex"
+    title = _("Annex to the annual accounts %(year)s", year=str(year))
+    yield Download(folder, title, endpoint, values, f"annex-{year}", is_optional=True)
 
 
 def list_left_out(scope: Scope) -> Iterator[str]:

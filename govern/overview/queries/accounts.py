@@ -1,20 +1,18 @@
-"""The annual accounts as the assembly and its auditors read them, from ledger, register and billing."""
+"""The annual accounts as the assembly reads them. Competitors sit there, so nothing in them names a member."""
 
-from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
-from sqlalchemy import CompoundSelect, select, union
+from sqlalchemy import CompoundSelect, case, func, select, union
 
 from govern.extensions import db
 from govern.finance.dues.models import AccountMovement, Payment, Tariff
-from govern.finance.dues.queries.reductions import list_forgiven_alone
 from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.rules.sender import Sender
-from govern.finance.ledger.models import Entry
-from govern.finance.ledger.queries.balances import Balance
+from govern.finance.ledger.models import Entry, Leg
+from govern.finance.ledger.queries.balances import Balance, posted
 from govern.finance.ledger.queries.periods import closed_through
 from govern.finance.ledger.queries.reports import (
     Position,
@@ -22,7 +20,6 @@ from govern.finance.ledger.queries.reports import (
     balance_sheets,
     income_of_other_years,
     list_brought_entries,
-    list_lines,
     owed_by_member,
     select_opening_entries,
     year_balance,
@@ -33,23 +30,21 @@ from govern.services.cluster.queries import get_cluster
 
 
 @dataclass(frozen=True, slots=True)
-class AccountLines:
-    """An account with what was booked on it in the year. ``sign`` is -1 where credits make it grow."""
-
-    account: Balance
-    sign: int
-    lines: Sequence[Any]
-
-
-@dataclass(frozen=True, slots=True)
-class AnnualAccounts:
-    """The books of a year up to the day ``last``, in minor units of ``currency``."""
+class Heading:
+    """What stands above the accounts and their annex. They reach up to the day ``last``."""
 
     year: int
     last: date
     currency: str
     closed: bool
     sender: Sender
+
+
+@dataclass(frozen=True, slots=True)
+class AnnualAccounts:
+    """The sums of a year, in minor units."""
+
+    heading: Heading
     balances: Sequence[Balance]
     cash: Sequence[Balance]
     """Bank and cash, with what really came in and went out."""
@@ -58,13 +53,10 @@ class AnnualAccounts:
     spent_by_line: dict[str, int]
     elsewhere: Sequence[Any]
     """Income that was booked in this year and belongs to another."""
-    owed: Sequence[Any]
-    """Each member with what it owes; below 0 is its credit."""
-    booked: Sequence[AccountLines]
+    members_owe: int
+    members_ahead: int
     opened_later: int
     """The opening balances of bank and cash that stand among the movements of the year."""
-    forgiven_alone: Sequence[Any]
-    """What one person took off members' debts without a second."""
 
 
 def list_budget_lines(year: int, day: date) -> Sequence[Any]:
@@ -82,68 +74,65 @@ def _sum_spent_by_line(year: int, day: date) -> dict[str, int]:
     return {line.code: line.minor for line in list_spent([year], day)}
 
 
-def read_annual_accounts(year: int, today: date, result_label: str) -> AnnualAccounts:
-    """Read the year up to its end or today. ``result_label`` is what the balance sheet calls the year's result."""
+def read_heading(year: int, today: date) -> Heading:
     end_of_year = date(year, 12, 31)
     last = min(end_of_year, today)
-    span = Span(date(year, 1, 1), last)
-    currency = get_cluster().currency
-    balances = [balance for balance in year_balance(last) if balance.currency == currency]
-    lines_by_account: dict[str, list[Any]] = defaultdict(list)
-    brought_entries = set(list_brought_entries(year))
-    opening_entries = set(db.session.scalars(select_opening_entries()))
-    cash_accounts = {balance.code for balance in balances if balance.cash}
-    opened_later = 0
-    for line in list_lines(span):
-        if line.currency != currency or line.entry_id in brought_entries:
-            continue
-        lines_by_account[line.account_code].append(line)
-        if line.entry_id in opening_entries and line.account_code in cash_accounts:
-            opened_later += line.minor
-
-    booked = []
-    for balance in balances:
-        # A row without a code is worked out, such as the result of earlier years. Nothing is booked on it.
-        if balance.code:
-            grows_by_debits = balance.kind in {AccountKind.ASSET, AccountKind.EXPENSE}
-            booked.append(AccountLines(balance, 1 if grows_by_debits else -1, lines_by_account[balance.code]))
-
     last_closed_day = closed_through()
+    is_closed = last_closed_day is not None and last_closed_day >= end_of_year
+    return Heading(year, last, get_cluster().currency, is_closed, sender_on(last))
+
+
+def read_annual_accounts(year: int, today: date, result_label: str) -> AnnualAccounts:
+    """Read the year up to its end or today. ``result_label`` is what the balance sheet calls the year's result."""
+    heading = read_heading(year, today)
+    last = heading.last
+    span = Span(date(year, 1, 1), last)
+    balances = [balance for balance in year_balance(last) if balance.currency == heading.currency]
+    cash, opened_later = _read_cash(balances, span)
+    owed = [int(minor) for _name, minor in owed_by_member(last)]
     return AnnualAccounts(
-        year=year,
-        last=last,
-        currency=currency,
-        closed=last_closed_day is not None and last_closed_day >= end_of_year,
-        sender=sender_on(last),
+        heading=heading,
         balances=balances,
-        cash=_list_cash(booked),
-        balance_sheet=balance_sheets(balances, result_label).get(currency, {}),
+        cash=cash,
+        balance_sheet=balance_sheets(balances, result_label).get(heading.currency, {}),
         budget=list_budget_lines(year, last),
         spent_by_line=_sum_spent_by_line(year, last),
         elsewhere=income_of_other_years(span),
-        owed=owed_by_member(last),
-        booked=booked,
+        members_owe=sum(minor for minor in owed if minor > 0),
+        members_ahead=-sum(minor for minor in owed if minor < 0),
         opened_later=opened_later,
-        forgiven_alone=list_forgiven_alone(year),
     )
 
 
-def _list_cash(booked: Sequence[AccountLines]) -> list[Balance]:
-    """Return bank and cash net of corrections. To reverse a mistaken receipt is less money in, not money out."""
-    statement: CompoundSelect[int | None] = union(
-        select(Entry.id).where(Entry.reverses_id.is_not(None)),
+def _read_cash(balances: Sequence[Balance], span: Span) -> tuple[list[Balance], int]:
+    """Return bank and cash net of corrections, and the opening balances among their movements.
+
+    To reverse a mistaken receipt is less money in, not money out.
+    """
+    corrections: CompoundSelect[int | None] = union(
+        select(Entry.id).where(Entry.reverses_id.is_not(None)).correlate(None),
         select(AccountMovement.entry_id).where(AccountMovement.reverses_id.is_not(None)),
         # A payment that the bank returned later did come in and go out.
         select(Payment.reversal_entry_id).where(Payment.reversed_on == Payment.received_on),
     )
-    corrections = set(db.session.scalars(statement))
-    cash = []
-    for one in booked:
-        account = one.account
-        if account.cash:
-            minor = sum(abs(line.minor) for line in one.lines if line.entry_id in corrections)
-            cash.append(replace(account, debit=account.debit - minor, credit=account.credit - minor))
-    return cash
+    cash = {balance.code: balance for balance in balances if balance.cash}
+    statement = (
+        select(
+            Leg.account_code,
+            func.sum(case((Entry.id.in_(corrections), func.abs(Leg.minor)), else_=0)),
+            func.sum(case((Entry.id.in_(select_opening_entries()), Leg.minor), else_=0)),
+        )
+        .join(Entry, posted(span.last))
+        .where(Entry.booked_on >= span.first, Entry.id.not_in(list_brought_entries(span.first.year)))
+        .where(Leg.account_code.in_(cash), Leg.currency == get_cluster().currency)
+        .group_by(Leg.account_code)
+    )
+    opened_later = 0
+    for code, corrected, opened in db.session.execute(statement):
+        account = cash[code]
+        cash[code] = replace(account, debit=account.debit - int(corrected), credit=account.credit - int(corrected))
+        opened_later += int(opened)
+    return list(cash.values()), opened_later
 
 
 def holds_amounts() -> bool:

@@ -1,4 +1,4 @@
-"""The annual accounts on paper and as PDF."""
+"""The annual accounts and their annex, on paper and as PDF."""
 
 from typing import Any
 
@@ -7,12 +7,14 @@ from flask_babel import force_locale
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
+from govern.finance.dues.rules.access import may_read_ledger
 from govern.finance.dues.rules.reductions import CAUSE_NAMES
 from govern.finance.ledger.queries.reports import count_lines
 from govern.finance.ledger.rules.access import may_read_books
 from govern.kernel import messages
 from govern.kernel.errors import NotFoundError
-from govern.overview.queries.accounts import read_annual_accounts
+from govern.overview.queries.accounts import AnnualAccounts, read_annual_accounts
+from govern.overview.queries.annex import Annex, read_annex
 from govern.overview.routes.blueprint import bp
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.actions.exports import start_export
@@ -26,6 +28,7 @@ from govern.web.pdf import Document, render, render_document, render_print
 from govern.web.years import FIRST_YEAR
 
 ACCOUNTS_TEMPLATE = "overview/accounts.html"
+ANNEX_TEMPLATE = "overview/annex.html"
 AT_ONCE = 2000
 """The most lines of entries that are printed while somebody waits. More would take longer than a browser waits."""
 MOST_SECONDS = 500
@@ -39,55 +42,82 @@ def get_year(year_id: int) -> int:
     return year_id
 
 
-def _context(year: int) -> dict[str, Any]:
+def _accounts_context(year: int) -> dict[str, Any]:
     # The accounts are a document of the cluster, so they are in its language whoever prints them.
-    language = get_cluster().locale
-    with force_locale(language):
+    with force_locale(get_cluster().locale):
         result_label = str(_("Result for %(year)s", year=year))
-        annual_accounts = read_annual_accounts(year, today_here(), result_label)
-    return {"language": language, "found": annual_accounts, "sender": annual_accounts.sender, "causes": CAUSE_NAMES}
+        return _paper_context(read_annual_accounts(year, today_here(), result_label))
+
+
+def _annex_context(year: int) -> dict[str, Any]:
+    return _paper_context(read_annex(year, today_here())) | {"causes": CAUSE_NAMES}
+
+
+def _paper_context(found: AnnualAccounts | Annex) -> dict[str, Any]:
+    heading = found.heading
+    return {"language": get_cluster().locale, "found": found, "heading": heading, "sender": heading.sender}
 
 
 @bp.get("/ledger/years/<int:year_id>")
 @allow(may_read_books, year=get_year)
 def accounts(year: int) -> Response:
-    return make_response(render_print(ACCOUNTS_TEMPLATE, notice=why_no_pdf(), **_context(year)))
+    return make_response(render_print(ACCOUNTS_TEMPLATE, notice=why_no_pdf(), **_accounts_context(year)))
 
 
 @bp.get("/ledger/years/<int:year_id>/pdf")
 @allow(may_read_books, year=get_year)
 def accounts_pdf(year: int) -> Response:
-    """Send the accounts as PDF, or offer to make a long one in the background."""
-    lines = count_lines(year)
-    if lines > AT_ONCE:
-        return page("overview/long_accounts.html", year=year, lines=lines, form=PlainForm(formdata=None))
-    document = Document(render_document(ACCOUNTS_TEMPLATE, **_context(year)))
+    document = Document(render_document(ACCOUNTS_TEMPLATE, **_accounts_context(year)))
     return send_pdf(document, f"accounts-{year}", url_for("overview.accounts", year_id=year))
 
 
 @bp.post("/ledger/years/<int:year_id>/pdf")
 @allow(may_read_books, year=get_year)
 def make_accounts(year: int) -> Response:
+    """Answer the form of earlier releases. Without their annex, the accounts are never too long to wait for."""
+    return redirect(url_for("overview.accounts_pdf", year_id=year), code=303)
+
+
+@bp.get("/ledger/years/<int:year_id>/annex")
+@allow(may_read_ledger, year=get_year)
+def annex(year: int) -> Response:
+    return make_response(render_print(ANNEX_TEMPLATE, notice=why_no_pdf(), **_annex_context(year)))
+
+
+@bp.get("/ledger/years/<int:year_id>/annex/pdf")
+@allow(may_read_ledger, year=get_year)
+def annex_pdf(year: int) -> Response:
+    """Send the annex as PDF, or offer to make a long one in the background."""
+    lines = count_lines(year)
+    if lines > AT_ONCE:
+        return page("overview/long_annex.html", year=year, lines=lines, form=PlainForm(formdata=None))
+    document = Document(render_document(ANNEX_TEMPLATE, **_annex_context(year)))
+    return send_pdf(document, f"annex-{year}", url_for("overview.annex", year_id=year))
+
+
+@bp.post("/ledger/years/<int:year_id>/annex/pdf")
+@allow(may_read_ledger, year=get_year)
+def make_annex(year: int) -> Response:
     """Have the worker make the PDF, and lead to the page that shows its progress."""
     form = PlainForm()
     if form.validate_on_submit():
         export = attempt(form, lambda: _start(year))
         if export is not None:
             return redirect(url_for("files.show", export_id=export.id), code=303)
-    return page("overview/long_accounts.html", year=year, lines=count_lines(year), form=form)
+    return page("overview/long_annex.html", year=year, lines=count_lines(year), form=form)
 
 
 def _start(year: int) -> ExportJob:
-    title = messages.gettext("Annual accounts %(year)s", year=str(year))
+    title = messages.gettext("Annex to the annual accounts %(year)s", year=str(year))
     back = url_for("ledger.index")
     return start_export(actor(), MAKING, title, arguments={"year": year}, total=1, back=back)
 
 
-def make_accounts_pdf(step: ExportProgress) -> list[ExportFile]:
-    """Make the PDF of a long year. The worker calls this."""
+def make_annex_pdf(step: ExportProgress) -> list[ExportFile]:
+    """Make the annex of a long year. The worker calls this."""
     year = step.arguments["year"]
-    document = Document(render_document(ACCOUNTS_TEMPLATE, **_context(year)), seconds=MOST_SECONDS)
-    return [ExportFile(f"accounts-{year}.pdf", render(document))]
+    document = Document(render_document(ANNEX_TEMPLATE, **_annex_context(year)), seconds=MOST_SECONDS)
+    return [ExportFile(f"annex-{year}.pdf", render(document))]
 
 
-ACCOUNTS_MAKERS = {MAKING: Maker(make=make_accounts_pdf, alone=True)}
+ACCOUNTS_MAKERS = {MAKING: Maker(make=make_annex_pdf, alone=True)}

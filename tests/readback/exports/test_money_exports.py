@@ -163,6 +163,17 @@ def test_the_annual_accounts(staff):
         "Income less expenditure 5,220.00 0.00",
         "Total bank and cash 0.00 1,600.00 0.00 1,600.00",
         "Members owe EUR 3,870.00 and have paid EUR 0.00 in advance.",
+    ):
+        assert said in text
+    for of_a_member in ("Clinic", "M00", "2026-0002"):
+        assert of_a_member not in text
+
+
+@pytest.mark.reads_back("pdf:overview/annex.html")
+def test_the_annex_of_the_annual_accounts(staff):
+    text = pdf_text(staff.get("/ledger/years/2026/annex/pdf").data)
+    for said in (
+        "2026 Fri 20 Nov 2026 EUR",
         "Clinic Aurora 810.00 Clinic Cascadia 3,060.00 Sum 3,870.00",
         "Recovery: 2026-0002",
     ):
