@@ -24,7 +24,7 @@ from govern.budgets.routes.wording import NOTATION, describe_limits, find_object
 from govern.budgets.rules.access import may_manage_budgets, may_read_budgets
 from govern.finance.ledger.signals import Uses, cost_uses, entry_replaced, shared_grants
 from govern.kernel.actor import Capacity
-from govern.overview.signals import budget_lines, budget_spending, grant_figures
+from govern.overview.signals import budget_costs, budget_lines, budget_spending, grant_figures
 from govern.paper_decisions.signals import draft_kinds
 from govern.pending import pending_items, rare_items
 from govern.reviews.signals import budget_years, replacements, share_limits, years_with_shares
@@ -92,6 +92,7 @@ def register(app: Flask) -> None:
     replacements.connect(app, list_replacements)
     budget_years.fill(app, list_budget_years)
     years_with_shares.fill(app, list_decided_years)
+    budget_costs.fill(app, spending.sum_costs_until)
     budget_lines.fill(app, list_planned)
     budget_spending.fill(app, spending.list_spent)
     grant_figures.fill(app, list_grant_figures)

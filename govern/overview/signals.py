@@ -14,6 +14,8 @@ from govern.voting.votes.models import Decision
 
 budget_lines: Slot[Callable[[int, date], Sequence[Any]]] = Slot()
 """Returns the budget of a year as it was on a day: its lines, each with code, title, minor and number."""
+budget_costs: Slot[Callable[[date], tuple[Mapping[str, int], Mapping[str, int]]]] = Slot()
+"""Returns, by line of the budget of a day's year, the costs booked in that year up to the day, and those before it."""
 budget_spending: Slot[Callable[[Collection[int], date], Sequence[SpentOnLine]]] = Slot()
 """Returns what the books hold for each line of the budgets of these years, as adopted by a day."""
 grant_figures: Slot[Callable[[date], Sequence[GrantFigures]]] = Slot()

@@ -4,8 +4,10 @@ from flask import Flask
 
 from govern.finance.dues.handlers.decisions import adopt_tariffs, withdraw_tariffs
 from govern.finance.dunning.signals import exclusions_proposed
+from govern.finance.ledger.signals import period_closed
 from govern.overview.handlers.admissions import propose_admission
 from govern.overview.handlers.annulments import end_tasks
+from govern.overview.handlers.closings import keep_accounts
 from govern.overview.handlers.composition import answer_shortfall
 from govern.overview.handlers.exclusions import propose_exclusions
 from govern.overview.handlers.setup import end_inviting_step
@@ -65,5 +67,6 @@ def register(app: Flask) -> None:
     miscounted.connect(app, hold_back_result)
     result_readers.fill(app, list_result_readers)
     annulled.connect(app, withdraw_tariffs, end_tasks)
+    period_closed.connect(app, keep_accounts)
     has_amounts.fill(app, holds_amounts)
     checks.connect(app, check_register, check_search_texts)

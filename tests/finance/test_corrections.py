@@ -29,7 +29,7 @@ from govern.finance.ledger.rules.chart import BANK, CHARGES_PASSED_ON, PREPAYMEN
 from govern.finance.ledger.rules.entries import LegDraft
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import RuleBrokenError
-from govern.overview.queries.accounts import read_annual_accounts
+from govern.overview.queries.accounts import work_out_figures
 from govern.people.members.actions.register import report_units
 from govern.people.members.actions.status import move_member
 from govern.people.members.rules.status import MemberStatus
@@ -201,7 +201,7 @@ def test_the_annual_accounts_count_only_money_that_came_in_or_went_out(clinic):
     reverse_movement(SYSTEM, made, on=MIDYEAR, reason="Never sent")
     pay_rent()
     reverse_by_hand(SYSTEM, pay_rent(), booked_on=PAID_ON, reason="Twice")
-    (bank,) = read_annual_accounts(2026, today_here(), "Result").cash
+    (bank,) = work_out_figures(today_here(), typed={}).cash
     assert (bank.debit, bank.credit, bank.balance) == (2007_00, 127_00, 1880_00)
 
 

@@ -16,7 +16,7 @@ from govern.finance.ledger.rules.chart import BANK, AccountKind
 from govern.finance.ledger.rules.entries import LegDraft
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.clock import frozen_at
-from govern.overview.queries.accounts import read_annual_accounts
+from govern.overview.queries.accounts import read_figures, read_heading
 from govern.overview.queries.annex import read_annex
 from govern.services.jobs.actions.queue import run_chains
 from govern.voting.votes.actions.declaring import declare
@@ -176,8 +176,9 @@ def test_opening_balances_are_not_shown_as_money_that_came_in(app, at_d, day, br
     factories.cluster()
     book_opening(SYSTEM, booked_on=date(2026, 1, day), document="Accounts", legs=[LegDraft(BANK, 25_000_00)])
     book("2026-01-01", BANK, "4200", 600)
-    found = read_annual_accounts(2026, date(2026, 11, 20), "Result")
-    bank = read_annex(2026, date(2026, 11, 20)).booked[0]
+    heading = read_heading(2026, date(2026, 11, 20))
+    found = read_figures(heading)
+    bank = read_annex(heading).booked[0]
     assert (bank.account.brought, bank.account.debit, found.opened_later) == (brought, 600_00 + later, later)
     assert bank.account.brought + sum(line.minor for line in bank.lines) == 25_600_00
     assert sum(row.brought for row in found.balances) == 0

@@ -123,6 +123,22 @@ def sum_spent(years: Collection[int]) -> dict[tuple[int, str], int]:
     return {(year, code): int(minor) for year, code, minor in db.session.execute(statement)}
 
 
+def sum_costs_until(last: date) -> tuple[Counter[str], Counter[str]]:
+    """Return, by line of the budget of a day's year, the costs booked in that year up to the day, and those before."""
+    statement = (
+        select(Booking.line, COSTS.c.booked_on, func.sum(COSTS.c.minor))
+        .join(COSTS, COSTS.c.id == Booking.leg_id)
+        .where(Booking.year == last.year, COSTS.c.booked_on <= last)
+        .group_by(Booking.line, COSTS.c.booked_on)
+    )
+    within: Counter[str] = Counter()
+    before: Counter[str] = Counter()
+    for code, booked_on, minor in db.session.execute(statement):
+        sums = within if booked_on.year == last.year else before
+        sums[code] += int(minor)
+    return within, before
+
+
 def select_costs() -> Select[*tuple[Any, ...]]:
     """Select the costs that have a budget line, with what the books say of them, by day."""
     costs = select(Booking, *COSTS.c).join(COSTS, COSTS.c.id == Booking.leg_id)

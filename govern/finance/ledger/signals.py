@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from sqlalchemy import CompoundSelect, Row
 
-from govern.finance.ledger.models import Entry
+from govern.finance.ledger.models import Closing, Entry
 from govern.finance.ledger.rules.bills import Words
 from govern.finance.ledger.rules.entries import LegDraft, Use
 from govern.finance.ledger.rules.grants import SharedGrant
@@ -58,6 +58,8 @@ entry_replaced: Signal[[Actor, int, int], None] = Signal()
 """The second entry (by key) takes the place of the first. What proves its costs has to follow."""
 shared_grants: Slot[Callable[[Sequence[date]], Sequence[SharedGrant]]] = Slot()
 """Lists, for one of these days after the other, each payer whose money is for shares in budget lines."""
+period_closed: Signal[[Closing, Sequence[ClosingPoint]], None] = Signal()
+"""A period has just been closed, with this checklist."""
 income_years: Slot[Callable[[], CompoundSelect[*tuple[Any, ...]]]] = Slot()
 """Selects (entry_id, year) of what is income of a certain year, such as dues."""
 cost_uses: Slot[Uses] = Slot()

@@ -1,6 +1,7 @@
 """The annual accounts as the assembly reads them. Competitors sit there, so nothing in them names a member."""
 
-from collections.abc import Sequence
+import json
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
@@ -11,21 +12,24 @@ from govern.extensions import db
 from govern.finance.dues.models import AccountMovement, Payment, Tariff
 from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.rules.sender import Sender
-from govern.finance.ledger.models import Entry, Leg
+from govern.finance.ledger.models import Closing, Entry, Leg
 from govern.finance.ledger.queries.balances import Balance, posted
 from govern.finance.ledger.queries.periods import closed_through
 from govern.finance.ledger.queries.reports import (
-    Position,
+    EARLIER_RESULTS,
     Span,
-    balance_sheets,
     income_of_other_years,
-    list_brought_entries,
     owed_by_member,
+    select_brought_entries,
     select_opening_entries,
     year_balance,
 )
-from govern.finance.ledger.rules.chart import AccountKind
+from govern.finance.ledger.rules.chart import GRANTS_IN_ADVANCE, AccountKind
 from govern.overview import signals
+from govern.overview.models import ClosedYear
+from govern.overview.queries.bank_differences import list_bank_differences
+from govern.overview.rules.accounts import BankDifference, IncomeElsewhere, PlannedLine
+from govern.overview.rules.grants import GrantFigures
 from govern.services.cluster.queries import get_cluster
 
 
@@ -41,22 +45,28 @@ class Heading:
 
 
 @dataclass(frozen=True, slots=True)
-class AnnualAccounts:
-    """The sums of a year, in minor units."""
+class Figures:
+    """The sums of a year, in minor units. A closing stores them as JSON, and ``_read_stored`` has to read that."""
 
-    heading: Heading
     balances: Sequence[Balance]
     cash: Sequence[Balance]
     """Bank and cash, with what really came in and went out."""
-    balance_sheet: dict[AccountKind, list[Position]]
-    budget: Sequence[Any]
-    spent_by_line: dict[str, int]
-    elsewhere: Sequence[Any]
-    """Income that was booked in this year and belongs to another."""
-    members_owe: int
-    members_ahead: int
     opened_later: int
     """The opening balances of bank and cash that stand among the movements of the year."""
+    bank: Sequence[BankDifference]
+    budget: Sequence[PlannedLine]
+    spent_before: int
+    """What earlier years booked to this year's budget lines."""
+    grants: Sequence[GrantFigures]
+    elsewhere: Sequence[IncomeElsewhere]
+    members_owe: int
+    members_ahead: int
+
+    @property
+    def unspent_in_equity(self) -> int:
+        """The unspent money of grants that the balance sheet does not show as owed; below 0 if it shows more."""
+        in_advance = -sum(balance.balance for balance in self.balances if balance.code == GRANTS_IN_ADVANCE)
+        return sum(grant.unspent for grant in self.grants) - in_advance
 
 
 def list_budget_lines(year: int, day: date) -> Sequence[Any]:
@@ -67,13 +77,6 @@ def list_budget_lines(year: int, day: date) -> Sequence[Any]:
     return list_planned(year, day)
 
 
-def _sum_spent_by_line(year: int, day: date) -> dict[str, int]:
-    list_spent = signals.budget_spending.find()
-    if list_spent is None:
-        return {}
-    return {line.code: line.minor for line in list_spent([year], day)}
-
-
 def read_heading(year: int, today: date) -> Heading:
     end_of_year = date(year, 12, 31)
     last = min(end_of_year, today)
@@ -82,26 +85,74 @@ def read_heading(year: int, today: date) -> Heading:
     return Heading(year, last, get_cluster().currency, is_closed, sender_on(last))
 
 
-def read_annual_accounts(year: int, today: date, result_label: str) -> AnnualAccounts:
-    """Read the year up to its end or today. ``result_label`` is what the balance sheet calls the year's result."""
-    heading = read_heading(year, today)
-    last = heading.last
-    span = Span(date(year, 1, 1), last)
-    balances = [balance for balance in year_balance(last) if balance.currency == heading.currency]
+def read_figures(heading: Heading) -> Figures:
+    """Return the figures as their closing stored them. Those of earlier versions stored none."""
+    statement = select(ClosedYear.figures).join(Closing)
+    statement = statement.where(ClosedYear.year == heading.year, Closing.reopened_at.is_(None))
+    if heading.closed and (stored := db.session.scalar(statement)):
+        return _read_stored(json.loads(stored))
+    return work_out_figures(heading.last, typed={})
+
+
+def _read_stored(stored: Mapping[str, Any]) -> Figures:
+    return Figures(
+        balances=[_read_balance(row) for row in stored["balances"]],
+        cash=[_read_balance(row) for row in stored["cash"]],
+        opened_later=stored["opened_later"],
+        bank=[_read_difference(row) for row in stored["bank"]],
+        budget=[PlannedLine(**row) for row in stored["budget"]],
+        spent_before=stored["spent_before"],
+        grants=[GrantFigures(**row) for row in stored["grants"]],
+        elsewhere=[IncomeElsewhere(**row) for row in stored["elsewhere"]],
+        members_owe=stored["members_owe"],
+        members_ahead=stored["members_ahead"],
+    )
+
+
+def _read_balance(row: dict[str, Any]) -> Balance:
+    # The name of the row without a code is Govern's, and is printed in the cluster's language.
+    name = row["name"] if row["code"] else EARLIER_RESULTS
+    return replace(Balance(**row), name=name, kind=AccountKind(row["kind"]))
+
+
+def _read_difference(row: dict[str, Any]) -> BankDifference:
+    on = date.fromisoformat(row["on"]) if row["on"] else None
+    return replace(BankDifference(**row), on=on)
+
+
+def work_out_figures(last: date, typed: Mapping[str, int]) -> Figures:
+    """Sum up a year from the entries up to ``last``. ``typed``: by account, real balances that no statement gives."""
+    span = Span(date(last.year, 1, 1), last)
+    balances = [balance for balance in year_balance(last) if balance.currency == get_cluster().currency]
     cash, opened_later = _read_cash(balances, span)
+    budget, spent_before = _read_budget(last)
+    list_grants = signals.grant_figures.find()
     owed = [int(minor) for _name, minor in owed_by_member(last)]
-    return AnnualAccounts(
-        heading=heading,
+    elsewhere = []
+    for row in income_of_other_years(span):
+        elsewhere.append(IncomeElsewhere(int(row.year), int(row.booked), int(row.result), row.currency))
+    return Figures(
         balances=balances,
         cash=cash,
-        balance_sheet=balance_sheets(balances, result_label).get(heading.currency, {}),
-        budget=list_budget_lines(year, last),
-        spent_by_line=_sum_spent_by_line(year, last),
-        elsewhere=income_of_other_years(span),
+        opened_later=opened_later,
+        bank=list_bank_differences(last, cash, typed),
+        budget=budget,
+        spent_before=spent_before,
+        grants=list_grants(last) if list_grants else [],
+        elsewhere=elsewhere,
         members_owe=sum(minor for minor in owed if minor > 0),
         members_ahead=-sum(minor for minor in owed if minor < 0),
-        opened_later=opened_later,
     )
+
+
+def _read_budget(last: date) -> tuple[list[PlannedLine], int]:
+    """Return the lines with their part of the year's own expenditure, and what earlier years booked to them."""
+    lines = list_budget_lines(last.year, last)
+    if not lines:
+        return [], 0
+    within, before = signals.budget_costs.get()(last)
+    planned = [PlannedLine(line.code, line.title, line.number, line.minor, within.get(line.code, 0)) for line in lines]
+    return planned, sum(before.get(line.code, 0) for line in lines)
 
 
 def _read_cash(balances: Sequence[Balance], span: Span) -> tuple[list[Balance], int]:
@@ -123,7 +174,7 @@ def _read_cash(balances: Sequence[Balance], span: Span) -> tuple[list[Balance], 
             func.sum(case((Entry.id.in_(select_opening_entries()), Leg.minor), else_=0)),
         )
         .join(Entry, posted(span.last))
-        .where(Entry.booked_on >= span.first, Entry.id.not_in(list_brought_entries(span.first.year)))
+        .where(Entry.booked_on >= span.first, Entry.id.not_in(select_brought_entries(span.first.year)))
         .where(Leg.account_code.in_(cash), Leg.currency == get_cluster().currency)
         .group_by(Leg.account_code)
     )

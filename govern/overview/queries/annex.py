@@ -6,11 +6,12 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
+from govern.extensions import db
 from govern.finance.dues.queries.reductions import list_forgiven_alone
 from govern.finance.ledger.queries.balances import Balance
-from govern.finance.ledger.queries.reports import Span, list_brought_entries, list_lines, owed_by_member, year_balance
+from govern.finance.ledger.queries.reports import Span, list_lines, owed_by_member, select_brought_entries, year_balance
 from govern.finance.ledger.rules.chart import AccountKind
-from govern.overview.queries.accounts import Heading, read_heading
+from govern.overview.queries.accounts import Heading
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,7 +25,6 @@ class AccountLines:
 
 @dataclass(frozen=True, slots=True)
 class Annex:
-    heading: Heading
     owed: Sequence[Any]
     """Each member with what it owes; below 0 is its credit."""
     forgiven_alone: Sequence[Any]
@@ -32,10 +32,9 @@ class Annex:
     booked: Sequence[AccountLines]
 
 
-def read_annex(year: int, today: date) -> Annex:
-    """Read the year up to its end or today."""
-    heading = read_heading(year, today)
-    brought_entries = set(list_brought_entries(year))
+def read_annex(heading: Heading) -> Annex:
+    year = heading.year
+    brought_entries = set(db.session.scalars(select_brought_entries(year)))
     lines_by_account: dict[str, list[Any]] = defaultdict(list)
     for line in list_lines(Span(date(year, 1, 1), heading.last)):
         if line.currency == heading.currency and line.entry_id not in brought_entries:
@@ -47,4 +46,4 @@ def read_annex(year: int, today: date) -> Annex:
         if balance.code and balance.currency == heading.currency:
             grows_by_debits = balance.kind in {AccountKind.ASSET, AccountKind.EXPENSE}
             booked.append(AccountLines(balance, 1 if grows_by_debits else -1, lines_by_account[balance.code]))
-    return Annex(heading, owed_by_member(heading.last), list_forgiven_alone(year), booked)
+    return Annex(owed_by_member(heading.last), list_forgiven_alone(year), booked)

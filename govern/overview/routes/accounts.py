@@ -9,12 +9,12 @@ from werkzeug.wrappers import Response
 
 from govern.finance.dues.rules.access import may_read_ledger
 from govern.finance.dues.rules.reductions import CAUSE_NAMES
-from govern.finance.ledger.queries.reports import count_lines
+from govern.finance.ledger.queries.reports import balance_sheets, count_lines
 from govern.finance.ledger.rules.access import may_read_books
 from govern.kernel import messages
 from govern.kernel.errors import NotFoundError
-from govern.overview.queries.accounts import AnnualAccounts, read_annual_accounts
-from govern.overview.queries.annex import Annex, read_annex
+from govern.overview.queries.accounts import Heading, read_figures, read_heading
+from govern.overview.queries.annex import read_annex
 from govern.overview.routes.blueprint import bp
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.actions.exports import start_export
@@ -43,19 +43,22 @@ def get_year(year_id: int) -> int:
 
 
 def _accounts_context(year: int) -> dict[str, Any]:
+    heading = read_heading(year, today_here())
+    figures = read_figures(heading)
     # The accounts are a document of the cluster, so they are in its language whoever prints them.
     with force_locale(get_cluster().locale):
         result_label = str(_("Result for %(year)s", year=year))
-        return _paper_context(read_annual_accounts(year, today_here(), result_label))
+    balance_sheet = balance_sheets(figures.balances, result_label).get(heading.currency, {})
+    return _paper_context(heading) | {"found": figures, "balance_sheet": balance_sheet}
 
 
 def _annex_context(year: int) -> dict[str, Any]:
-    return _paper_context(read_annex(year, today_here())) | {"causes": CAUSE_NAMES}
+    heading = read_heading(year, today_here())
+    return _paper_context(heading) | {"found": read_annex(heading), "causes": CAUSE_NAMES}
 
 
-def _paper_context(found: AnnualAccounts | Annex) -> dict[str, Any]:
-    heading = found.heading
-    return {"language": get_cluster().locale, "found": found, "heading": heading, "sender": heading.sender}
+def _paper_context(heading: Heading) -> dict[str, Any]:
+    return {"language": get_cluster().locale, "heading": heading, "sender": heading.sender}
 
 
 @bp.get("/ledger/years/<int:year_id>")

@@ -6,6 +6,7 @@ from datetime import date
 from sqlalchemy import text
 
 from govern.extensions import db
+from govern.finance.ledger import signals
 from govern.finance.ledger.models import Closing
 from govern.finance.ledger.queries.periods import begin_of_open, closed_through, digest_of, newest_closing
 from govern.finance.ledger.rules.chart import check_name
@@ -72,6 +73,7 @@ def close_period(  # noqa: PLR0913 - a period, its checklist and what is remarke
     db.session.flush()
     after = {"name": named, "from": first_on, "to": last_on, "entries": count, "digest": digest}
     record(actor, "period.closed", "closing", closing.id, after=after | {"remarks": closing.remarks})
+    signals.period_closed.send(closing, points)
     return closing
 
 

@@ -124,5 +124,6 @@ def compare_balances(real: Mapping[Account, int], last_on: date, currency: str) 
             books=Money(books_minor, currency),
             amount=Money(abs(books_minor - real_minor), currency),
         )
-        points.append(ClosingPoint(text, holds=real_minor == books_minor, compared_account=account.code))
+        holds = real_minor == books_minor
+        points.append(ClosingPoint(text, holds, compared_account=account.code, real_minor=real_minor))
     return points

@@ -182,15 +182,15 @@ def select_opening_entries() -> Select[int]:
     return select(Leg.entry_id).where(Leg.account_code == OPENING_BALANCES).correlate(None)
 
 
-def list_brought_entries(year: int) -> Sequence[int]:
-    """Return the ids of the opening balances dated 1 January. The year began with them, so they are no movement."""
+def select_brought_entries(year: int) -> Select[int]:
+    """Select the ids of the opening balances dated 1 January. The year began with them, so they are no movement."""
     # Income and expense belong to the year, and only a whole entry keeps the two sides equal.
     with_result = select(Leg.id).join(Account, Account.code == Leg.account_code)
-    with_result = with_result.where(Leg.entry_id == Entry.id, Account.kind.in_(RESULT))
+    with_result = with_result.where(Leg.entry_id == Entry.id, Account.kind.in_(RESULT)).correlate(Entry)
     statement = select(Entry.id).where(
         Entry.booked_on == date(year, 1, 1), Entry.id.in_(select_opening_entries()), ~with_result.exists()
     )
-    return db.session.scalars(statement).all()
+    return statement.correlate(None)
 
 
 def year_balance(on: date, fund: str = "") -> list[Balance]:
@@ -199,7 +199,7 @@ def year_balance(on: date, fund: str = "") -> list[Balance]:
     No closing entries are booked at the end of a year. So what income and expense came to in earlier years is summed
     up as equity here, in a row without a code.
     """
-    this_year = (Entry.booked_on >= date(on.year, 1, 1)) & Entry.id.not_in(list_brought_entries(on.year))
+    this_year = (Entry.booked_on >= date(on.year, 1, 1)) & Entry.id.not_in(select_brought_entries(on.year))
     last_year = ~this_year & (Entry.booked_on >= date(on.year - 1, 1, 1))
     account_columns = [Account.code, Account.name, Account.kind, Account.cash, Leg.currency]
     statement: Any = (

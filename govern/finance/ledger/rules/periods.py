@@ -21,6 +21,7 @@ class ClosingPoint:
     """A line of the checklist before a period is closed; a ``blocking`` one that does not hold stops it.
 
     ``compared_account``: the account whose balance on the last day it compares with the real one.
+    ``real_minor``: that real balance, where a person has typed it.
     ``lacking_account``: the account whose real balance is all that it lacks.
     ``is_about_opening``: it says whether opening balances were booked.
     """
@@ -29,6 +30,7 @@ class ClosingPoint:
     holds: bool
     blocking: bool = False
     compared_account: str = ""
+    real_minor: int | None = None
     lacking_account: str = ""
     workings: Workings | None = None
     is_about_opening: bool = False
