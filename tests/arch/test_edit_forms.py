@@ -9,7 +9,7 @@ WHY_UNGUARDED = {
     "only asks a second person, and one request waits at a time": {"dues.small_amount"},
     "it adds something new; what is filled in is a proposal": {
         *(
-            "banking.line",
+            "banking.book_form",
             "bodies.new_seat",
             "budgets.add_limit",
             "bylaws.new",

@@ -7,6 +7,8 @@ import pytest
 from sqlalchemy import delete, select, update
 
 from govern.budgets.actions.costs import assign_cost
+from govern.budgets.actions.statements import send_statement
+from govern.budgets.models import Booking
 from govern.budgets.queries.spending import list_costs_without_line
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account
@@ -15,6 +17,7 @@ from govern.finance.ledger.actions.manual_entries import book_by_hand
 from govern.finance.ledger.actions.periods import close_period
 from govern.finance.ledger.rules.chart import FundKind
 from govern.finance.ledger.rules.entries import LegDraft, Use
+from govern.full_export.queries.finances import list_use_statements
 from govern.kernel.actor import SYSTEM
 from govern.overview.models import ClosedYear
 from govern.services.cluster.queries import today_here
@@ -135,6 +138,17 @@ def test_the_accounts_say_what_a_ministry_paid_and_what_is_unspent(house, treasu
     page = treasurer.get(ACCOUNTS)
     assert amounts_in(page, "grants")[-5:] == ["17,000.00", "1,000.00", "12,000.00", "4,000.00", "0.00"]
     assert has(page, "unspent-in-equity") is not is_set_apart
+
+
+def test_the_year_s_export_holds_the_statement_that_ends_after_it(house):
+    tourism = house["departments"]["tourism"]
+    sent = []
+    for on, until in ((NOVEMBER, date(2027, 2, 28)), (date(2027, 3, 1), date(2027, 3, 31))):
+        spend(100, on=on)
+        chosen = db.session.scalars(select(Booking.leg_id)).all()[-1:]
+        sent.append(send_statement(SYSTEM, tourism, until=until, chosen=chosen).id)
+    held = {year: [file.values["statement_id"] for file in list_use_statements(year)] for year in (2025, 2026, 2027)}
+    assert held == {2025: [], 2026: sent[:1], 2027: sent}
 
 
 STORED = """{

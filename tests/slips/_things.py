@@ -413,7 +413,7 @@ THINGS = {
 OFFERED = {
     "attachments.add": ("/papers/on/agenda_item-{item}", "/papers/{paper}/edit"),
     "banking.upload": ("/bank/imports/1", "/bank/imports/1/undo"),
-    "banking.line banking.book banking.book_certain banking.other banking.match banking.charge": (
+    "banking.book_form banking.book banking.book_certain banking.other banking.match banking.charge": (
         "/bank/lines/2",
         "/bank/lines/2/correct",
     ),

@@ -9,5 +9,5 @@ A *proposal* says whose money a line is, with a score and the reasons; *certain*
 invoices a payment settles is never decided here: dues derives it, oldest due first, whatever the order of imports.
 An *account memory* remembers which member paid from an account, so that third parties are known next time.
 
-The secretariat imports and books; treasurer and auditors read.
+The secretariat does everything. The treasurer imports, and books within ``queries.limits``. Auditors read.
 """

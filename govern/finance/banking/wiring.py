@@ -11,9 +11,17 @@ from govern.finance.banking.queries.candidates import find_same_money
 from govern.finance.banking.queries.debts import find_bank_words
 from govern.finance.banking.queries.invariants import CHECKS
 from govern.finance.banking.queries.misread import check_misread
+from govern.finance.banking.queries.sources import list_transactions_of
 from govern.finance.banking.routes import corrections
 from govern.finance.banking.routes.blueprint import bp
-from govern.finance.ledger.signals import bank_accounts, bank_words, before_closing, entries_reversed, same_money
+from govern.finance.ledger.signals import (
+    bank_accounts,
+    bank_words,
+    before_closing,
+    entries_reversed,
+    entry_transactions,
+    same_money,
+)
 from govern.pending import pending_items
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import jobs
@@ -27,6 +35,7 @@ def register(app: Flask) -> None:
     before_closing.connect(app, closing_points)
     bank_words.fill(app, find_bank_words)
     same_money.fill(app, find_same_money)
+    entry_transactions.fill(app, list_transactions_of)
     checks.connect(app, *CHECKS, check_misread)
     entries_reversed.connect(app, follow_reversals)
     pending_items.connect(app, list_pending_items)

@@ -16,6 +16,13 @@ from govern.hooks import Signal, Slot
 from govern.kernel.actor import Actor
 
 
+class Transaction(NamedTuple):
+    """A line of a bank statement that confirms an entry. ``is_source``: the entry was made from it."""
+
+    number: int
+    is_source: bool
+
+
 class NamedUse(NamedTuple):
     use: Use
     name: str
@@ -68,3 +75,7 @@ entry_proof: Slot[Callable[[int], str | None]] = Slot()
 """Finds the address of what an entry (by key) was posted for."""
 bank_accounts: Slot[Callable[[date], Sequence[str]]] = Slot()
 """Lists the codes of the accounts that open bank accounts book on, first the one that invoices of a day name."""
+entry_transactions: Slot[Callable[[int], Sequence[Transaction]]] = Slot()
+"""Lists the bank's lines behind an entry (by key)."""
+cost_suppliers: Slot[Callable[[Collection[int]], Mapping[int, Collection[str]]]] = Slot()
+"""Returns by entry the suppliers that are named with its costs. It is empty where no budgets are kept."""

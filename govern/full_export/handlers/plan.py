@@ -62,7 +62,7 @@ def _list_accounts(actor: Actor, year: int) -> Iterator[Download]:
 def list_left_out(scope: Scope) -> Iterator[str]:
     if scope.year is not None:
         yield _("Other years, and anything that is not about money.")
-        yield _("Bank statements, mandates and reminders.")
+        yield _("Mandates and reminders.")
         return
     if not scope.with_cases:
         yield _("Complaints, which are confidential. Whoever runs the server can export them.")

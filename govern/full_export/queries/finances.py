@@ -7,11 +7,13 @@ from sqlalchemy import extract, func, or_, select
 from sqlalchemy.orm import aliased
 
 from govern.extensions import db
+from govern.finance.banking.queries.sources import select_transactions
+from govern.finance.banking.rules.access import may_read_bank
 from govern.finance.dues.rules.access import may_read_ledger
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.numbers import NOT_UNDONE
 from govern.finance.invoices.rules.claims import OPENING
-from govern.finance.ledger.models import Entry
+from govern.finance.ledger.models import Entry, Leg
 from govern.finance.ledger.queries.scans import scan_id_of_entry
 from govern.full_export.queries.lists import in_both_formats
 from govern.full_export.queries.stored_tables import sheet_of
@@ -62,6 +64,8 @@ def list_year_tables(actor: Actor, year: int) -> Iterator[Part]:
         yield Download(folder, _("Bills for this year, and what is paid"), endpoint, {"year": year}, f"dues-{year}")
     if may_read_ledger(actor):
         yield _issued_in(year)
+    if may_read_bank(actor):
+        yield sheet_of(select_transactions(year), folder=folder, title=_("Bank transactions"), stem=f"bank-{year}")
     if year in _budget_years():
         yield from in_both_formats(folder, _("Budget"), "budgets.export", year=year)
 
@@ -121,11 +125,19 @@ def list_vouchers(year: int) -> Iterator[Download]:
 
 
 def list_use_statements(year: int) -> Iterator[Download]:
-    """Yield the statements that told a department what became of its money."""
+    """Yield the statements that told a department what became of its money in a year, even if they end after it."""
     table = db.metadata.tables.get("use_statement")
     if table is None:
         return
-    statement = select(table.c.id, table.c.to_on).where(extract("year", table.c.to_on) == year).order_by(table.c.id)
-    for row in db.session.execute(statement):
-        title = _("Statement for a department, up to %(day)s", day=row.to_on)
-        yield Download(f"books/{year}", title, "budgets.statement_pdf", {"statement_id": row.id})
+    told = db.metadata.tables["use_statement_booking"]
+    with_costs = select(told.c.statement_id).join(Leg, Leg.id == told.c.leg_id).join(Entry)
+    with_costs = with_costs.where(extract("year", Entry.booked_on) == year)
+    statement = select(table.c.id, table.c.department_id, table.c.to_on, table.c.id.in_(with_costs).label("has_costs"))
+    reached: dict[int, date] = {}
+    for row in db.session.execute(statement.order_by(table.c.id)):
+        before = reached.get(row.department_id, date.min)
+        reached[row.department_id] = row.to_on
+        has_rest_of_year = date(year, 1, 1) <= before < date(year, 12, 31)
+        if row.to_on.year == year or row.has_costs or has_rest_of_year:
+            title = _("Statement for a department, up to %(day)s", day=row.to_on)
+            yield Download(f"books/{year}", title, "budgets.statement_pdf", {"statement_id": row.id})

@@ -3,24 +3,13 @@
 READERS = {"secretariat", "treasurer", "auditor"}
 STAFF = {"secretariat"}
 KEPT = (
-    "upload",
-    "columns",
-    "confirm",
-    "directions",
-    "discard",
     "move",
     "undo",
     "new_account",
     "close_account",
     "edit_account",
     "delete_account",
-    "queue",
-    "booked",
-    "book_certain",
-    "next_line",
-    "line",
     "book",
-    "aside",
     "charge",
     "other",
     "match",
@@ -28,6 +17,8 @@ KEPT = (
     "take_back",
     "past_imports",
 )
+MATCHED = ("upload", "columns", "confirm", "directions", "discard", "book_certain", "aside", "book_form")
+READ = ("queue", "booked", "next_line", "line")
 WAITING, RECORDED = {"run_id": "@waiting_past"}, {"run_id": "@recorded_past"}
 PAST = {
     "show_past": WAITING,
@@ -41,6 +32,8 @@ TABLE = {
     "banking.split_account": ("may_manage_books", {"secretariat", "treasurer"}),
     "banking.comparison": ("may_read_bank", READERS),
     "banking.show_import": ("may_read_bank", READERS),
+    **{f"banking.{name}": ("may_read_bank", READERS) for name in READ},
+    **{f"banking.{name}": ("may_match_bank", {"secretariat", "treasurer"}) for name in MATCHED},
     **{f"banking.{name}": ("may_manage_bank", STAFF) for name in KEPT},
     **{f"banking.{name}": ("may_manage_bank", STAFF, keys) for name, keys in PAST.items()},
 }

@@ -9,6 +9,7 @@ from govern.finance.banking.actions.kept_fees import note_kept_fee
 from govern.finance.banking.actions.posting import LONGEST_TEXT, Origin, Posted, post_for_line, post_parts
 from govern.finance.banking.models import AccountMemory, BankLine, Clearing, LineBooking
 from govern.finance.banking.queries.candidates import list_candidates
+from govern.finance.banking.queries.limits import check_limits
 from govern.finance.banking.queries.lines import LineRow, get_collector, is_open, open_among
 from govern.finance.banking.rules.bookings import BookingKind
 from govern.finance.banking.rules.parts import AccountPart, Part, check_parts
@@ -27,6 +28,7 @@ def book_line(actor: Actor, line: BankLine, parts: Sequence[Part], *, reason: st
     """Book an open line as parts that add up to it. ``reason`` says why its members were chosen."""
     row = _lock_open_line(line)
     check_parts(parts, line.amount_minor, row.movement.currency)
+    check_limits(actor, row, parts)
     posted = add_parts(actor, row, parts, reason=reason)
     note_kept_fee(actor, line, parts)
     if not line.charge:
@@ -71,7 +73,7 @@ def link_entry(actor: Actor, row: LineRow, posted: Posted, *, reason: str = "") 
 
 def set_aside(actor: Actor, line: BankLine, *, reason: str = "") -> None:
     """Mark a line as not ours. Nothing is entered in the books."""
-    _lock_open_line(line)
+    check_limits(actor, _lock_open_line(line), parts=[])
     booking = LineBooking(kind=BookingKind.NOT_OURS.value, amount_minor=line.amount_minor, reason=reason)
     _store_booking(actor, line, booking, {})
 

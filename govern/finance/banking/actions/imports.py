@@ -26,6 +26,7 @@ from govern.finance.banking.models import (
 from govern.finance.banking.queries.directions import answers_in
 from govern.finance.banking.queries.imports import MAPS, find_saved_map, read_parts
 from govern.finance.banking.queries.previews import PreviewStatement, preview_for
+from govern.finance.banking.rules.access import has_treasurers_limits
 from govern.finance.banking.rules.identity import Found, Keys
 from govern.finance.dues.actions.accounts import lock_accounts
 from govern.kernel import clock
@@ -42,15 +43,16 @@ from govern.tables.headings import check_map
 def upload_statement(actor: Actor, *, file_name: str, content: bytes, given: Mapping[str, Any]) -> BankImport:
     """Keep a bank file to be previewed and then imported; InputError when it cannot be trusted as a whole.
 
-    A table that is not understood is kept too: somebody can say what its columns hold. The first file brings the
-    account that invoices name.
+    A table that is not understood is kept too: somebody can say what its columns hold. The secretariat's first file
+    brings the account that invoices name.
     """
     given = find_saved_map(content) | dict(given)
     try:
         parts = read_parts(content, given)
     except UnclearTableError:
         parts = []
-    add_billed_account(actor)
+    if not has_treasurers_limits(actor):
+        add_billed_account(actor)
     if parts:
         # This refuses a file of somebody else's account, or in another currency, before it is stored.
         preview_for(parts, given)

@@ -23,7 +23,7 @@ from govern.finance.dues.rules.differences import Difference
 from govern.finance.ledger.queries.costs import account_for
 from govern.finance.ledger.rules.entries import Use
 from govern.kernel import clock
-from govern.kernel.actor import Actor
+from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.services.cluster.queries import in_cluster_language
 from govern.services.jobs.actions.queue import enqueue
@@ -130,7 +130,9 @@ def start_booking(actor: Actor) -> None:
     last_line_id = db.session.scalar(select(func.max(BankLine.id)).where(is_open())) or 0
     progress = {"run": clock.now().isoformat(), "after": 0, "upto": last_line_id}
     asked_by = {"user": actor.user_id, "name": actor.name, "label": actor.label}
-    _queue_step(progress | asked_by)
+    # What the person may not book is refused in the worker too.
+    rights = {"roles": sorted(actor.roles), "members": sorted(actor.members)}
+    _queue_step(progress | asked_by | rights)
 
 
 def _queue_step(arguments: dict[str, Any]) -> None:
@@ -140,6 +142,8 @@ def _queue_step(arguments: dict[str, Any]) -> None:
 def book_in_worker(arguments: dict[str, Any]) -> None:
     """Book the certain ones of the next open lines as the person who asked for it, then queue the next step."""
     actor = Actor(user_id=arguments["user"], name=arguments["name"], label=arguments["label"])
+    roles = frozenset(map(Role, arguments.get("roles", ())))
+    actor = replace(actor, roles=roles, members=frozenset(arguments.get("members", ())))
     rows = list_open(after=arguments["after"], limit=STEP)
     # Lines that were imported after the person asked are not part of the request.
     line_ids = [row.line.id for row in rows if row.line.id <= arguments["upto"]]

@@ -28,7 +28,7 @@ from govern.finance.banking.queries.imports import list_imports
 from govern.finance.banking.queries.lines import count_open
 from govern.finance.banking.routes.blueprint import bp
 from govern.finance.banking.routes.imports import redirect_to_import
-from govern.finance.banking.rules.access import may_manage_bank, may_read_bank
+from govern.finance.banking.rules.access import may_manage_bank, may_match_bank, may_read_bank
 from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.rules.check_digits import check_account_digits
 from govern.finance.ledger.routes.spans import day_of
@@ -56,7 +56,7 @@ def _index_page(form: StatementForm) -> Response:
     rows = list_account_rows()
     form.offer([row.account for row in rows])
     billed_iban = ""
-    if not rows:
+    if not rows and may_manage_bank(actor()):
         # The first file adds the account that invoices name, so it can be uploaded before there is any.
         billed_iban = sender_on(today_here()).iban
     return page(
@@ -70,6 +70,7 @@ def _index_page(form: StatementForm) -> Response:
         runs=list_imports(),
         waiting=count_open(),
         manages=may_manage_bank(actor()),
+        matches=may_match_bank(actor()),
     )
 
 
@@ -87,7 +88,7 @@ def comparison() -> Response:
 
 
 @bp.post("/imports")
-@allow(may_manage_bank)
+@allow(may_match_bank)
 @reads_first
 def upload() -> Response:
     form = StatementForm().offer(list_accounts())

@@ -6,10 +6,10 @@ from werkzeug.wrappers import Response
 from govern.finance.banking.queries.booked import matches_search, name_bookings
 from govern.finance.banking.queries.lines import PER_PAGE, list_booked
 from govern.finance.banking.routes.blueprint import bp
-from govern.finance.banking.rules.access import may_manage_bank
+from govern.finance.banking.rules.access import may_manage_bank, may_read_bank
 from govern.kernel.texts import printable
 from govern.services.cluster.queries import get_cluster
-from govern.web.access import allow
+from govern.web.access import actor, allow
 from govern.web.amounts import read_amounts
 from govern.web.pages import page
 
@@ -17,7 +17,7 @@ LONGEST_SEARCH = 100
 
 
 @bp.get("/booked")
-@allow(may_manage_bank)
+@allow(may_read_bank)
 def booked() -> Response:
     text = printable(request.args.get("q", "")).strip()[:LONGEST_SEARCH]
     conditions = []
@@ -30,4 +30,6 @@ def booked() -> Response:
         rows = rows[:PER_PAGE]
         older = url_for("banking.booked", before=rows[-1].line.id, q=text or None)
     booked_as = name_bookings([row.line.id for row in rows])
-    return page("banking/booked.html", rows=rows, older=older, q=text, booked_as=booked_as)
+    return page(
+        "banking/booked.html", rows=rows, older=older, q=text, booked_as=booked_as, manages=may_manage_bank(actor())
+    )

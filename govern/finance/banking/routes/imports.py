@@ -29,7 +29,7 @@ from govern.finance.banking.queries.accounts import list_accounts
 from govern.finance.banking.queries.imports import get_import, list_accounts_of, list_move_targets, table_of
 from govern.finance.banking.queries.previews import Preview, preview_of
 from govern.finance.banking.routes.blueprint import bp
-from govern.finance.banking.rules.access import may_manage_bank, may_read_bank
+from govern.finance.banking.rules.access import may_manage_bank, may_match_bank, may_read_bank
 from govern.kernel.errors import InputError
 from govern.kernel.messages import unpacked
 from govern.tables.sheet import Sheet
@@ -56,6 +56,7 @@ def show_import(run: BankImport) -> Response:
 def _import_page(run: BankImport, form: ImportForm, answered: FlaskForm | None = None) -> Response:
     """Show a file's page. ``answered`` is the form of its questions, where that was sent and has errors."""
     manages = may_manage_bank(actor())
+    imports = may_match_bank(actor())
     warnings = unpacked(json.loads(run.warnings))
     preview: Preview | None = None
     if run.content is not None:
@@ -64,7 +65,7 @@ def _import_page(run: BankImport, form: ImportForm, answered: FlaskForm | None =
             warnings = preview.warnings
         except InputError as unclear:
             # A table may become readable once somebody says what its columns hold.
-            if manages and is_table(run.content):
+            if imports and is_table(run.content):
                 return _columns_page(run, unclear.faults)
             warnings = unclear.faults
     questions = preview.questions if preview else ()
@@ -77,6 +78,7 @@ def _import_page(run: BankImport, form: ImportForm, answered: FlaskForm | None =
         preview=preview,
         warnings=warnings,
         manages=manages,
+        imports=imports,
         accounts=list_accounts_of(run) if run.imported_at else (),
         may_move=manages and run.imported_at and bool(list_move_targets(run)),
         most=ENTRIES_SHOWN,
@@ -84,7 +86,7 @@ def _import_page(run: BankImport, form: ImportForm, answered: FlaskForm | None =
 
 
 @bp.route("/imports/<int:run_id>/columns", methods=["GET", "POST"])
-@allow(may_manage_bank, run=get_import)
+@allow(may_match_bank, run=get_import)
 @reads_first
 def columns(run: BankImport) -> Response:
     """Let a person say what the columns of a bank's table hold, and of which account it is."""
@@ -140,7 +142,7 @@ def _columns_page(run: BankImport, unclear: Sequence[str], form: PlainForm | Non
 
 
 @bp.post("/imports/<int:run_id>/confirm")
-@allow(may_manage_bank, run=get_import)
+@allow(may_match_bank, run=get_import)
 @reads_first
 def confirm(run: BankImport) -> Response:
     """Import a previewed file, and go on to its lines if it added any."""
@@ -157,7 +159,7 @@ def confirm(run: BankImport) -> Response:
 
 
 @bp.post("/imports/<int:run_id>/directions")
-@allow(may_manage_bank, run=get_import)
+@allow(may_match_bank, run=get_import)
 @reads_first
 def directions(run: BankImport) -> Response:
     """Take a person's word on which rows of a table are money in and which are money out."""
@@ -182,7 +184,7 @@ def directions(run: BankImport) -> Response:
 
 
 @bp.post("/imports/<int:run_id>/discard")
-@allow(may_manage_bank, run=get_import)
+@allow(may_match_bank, run=get_import)
 def discard(run: BankImport) -> Response:
     form = ImportForm()
     if submitted(form, lambda: discard_import(actor(), run), _("The import has been cancelled. Nothing was changed.")):

@@ -17,15 +17,15 @@ from govern.finance.banking.forms.statements import AsideForm
 from govern.finance.banking.models import LineBooking
 from govern.finance.banking.queries.bookings import entry_of
 from govern.finance.banking.queries.candidates import list_unconfirmed_for
+from govern.finance.banking.queries.limits import Allowed, keep_allowed, may_set_aside
 from govern.finance.banking.queries.lines import LineRow, get_collector, list_bookings, load_row, received_of
 from govern.finance.banking.queries.offers import list_offers
 from govern.finance.banking.queries.proposals import parts_of, propose_bookings
 from govern.finance.banking.queries.unconfirmed import list_unconfirmed
 from govern.finance.banking.routes.blueprint import bp
 from govern.finance.banking.routes.open_lines import members_by_id
-from govern.finance.banking.rules.access import may_manage_bank
+from govern.finance.banking.rules.access import may_manage_bank, may_match_bank, may_read_bank
 from govern.finance.banking.rules.bookings import BookingKind
-from govern.finance.banking.rules.matching import ProposedBooking
 from govern.finance.banking.rules.parts import MemberPart, Part
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.dues.routes.recoveries import flash_recovery
@@ -46,21 +46,25 @@ from govern.web.shell import wants_fragment
 from govern.web.transaction import reads_first
 
 
-@bp.route("/lines/<int:line_id>", methods=["GET", "POST"])
-@allow(may_manage_bank, line=load_row)
-@reads_first
+@bp.get("/lines/<int:line_id>")
+@allow(may_read_bank, line=load_row)
 def line(line: LineRow) -> Response:
-    if request.method != "POST":
-        return line_page(line)
+    return line_page(line)
+
+
+@bp.post("/lines/<int:line_id>")
+@allow(may_match_bank, line=load_row)
+@reads_first
+def book_form(line: LineRow) -> Response:
     form = BookingForm()
     file = _read_scan(form)
     start_writing()
-    proposal = _offer(line, form)
+    allowed = _offer(line, form)
     if "more" in request.form:
         form.add_row()
     elif not form.form_errors and submitted(form, lambda: _book_form(line, form, file), _("Bank transaction booked")):
         return after_booking(line)
-    return _show(load_row(line.line.id), form, proposal, list_bookings(line.line))
+    return _show(load_row(line.line.id), form, allowed, list_bookings(line.line))
 
 
 def _read_scan(form: BookingForm) -> CheckedUpload | None:
@@ -71,32 +75,34 @@ def _read_scan(form: BookingForm) -> CheckedUpload | None:
     return attempt(form, lambda: check_upload(upload.filename, upload.read()))
 
 
-def _offer(row: LineRow, form: BookingForm) -> ProposedBooking | None:
-    """Give the form its boxes, and return what is proposed for the line."""
+def _offer(row: LineRow, form: BookingForm) -> Allowed:
+    """Give the form its boxes, and return what is proposed to this person for the line."""
     unconfirmed = list_unconfirmed_for([row])
     debts = list_debts()
-    proposal = propose_bookings([row], unconfirmed, debts).get(row.line.id)
-    form.offer(list_offers(row, parts_of(proposal) if proposal else [], unconfirmed, debts, is_booked=False))
-    return proposal
+    proposals = propose_bookings([row], unconfirmed, debts)
+    proposal = proposals.get(row.line.id)
+    offers = list_offers(row, parts_of(proposal) if proposal else [], unconfirmed, debts, is_booked=False)
+    allowed = keep_allowed(actor(), [row], proposals, offers)
+    form.offer(allowed.offers)
+    return allowed
 
 
 def line_page(row: LineRow, errors: Sequence[str] = ()) -> Response:
     """Show a line, with its form filled in as proposed while it is open."""
     form = BookingForm(formdata=None)
     form.form_errors = list(errors)
-    proposal = None
+    allowed = Allowed(proposals={}, barred={}, offers=[])
     bookings = list_bookings(row.line)
     if not bookings:
-        proposal = _offer(row, form)
+        allowed = _offer(row, form)
+        proposal = allowed.proposals.get(row.line.id)
         # Where the money may be in the books already, one press must not book it again.
         is_new = proposal is not None and not proposal.may_be_entered
         form.fill(parts_of(proposal) if proposal and is_new else [], row.line.amount_minor)
-    return _show(row, form, proposal, bookings)
+    return _show(row, form, allowed, bookings)
 
 
-def _show(
-    row: LineRow, form: BookingForm, proposal: ProposedBooking | None, bookings: Sequence[LineBooking]
-) -> Response:
+def _show(row: LineRow, form: BookingForm, allowed: Allowed, bookings: Sequence[LineBooking]) -> Response:
     if bookings:
         entry_ids = {booking.id: entry_of(booking) for booking in bookings}
         unconfirmed = list_unconfirmed(Entry.id.in_(entry_ids.values()))
@@ -106,10 +112,15 @@ def _show(
             form=form,
             row=row,
             bookings=bookings,
+            manages=may_manage_bank(actor()),
             entry_ids=entry_ids,
             legs=legs_of_entries([entry_id for entry_id in entry_ids.values() if entry_id]),
             left={entry.entry_id: entry.minor for entry in unconfirmed if not entry.is_transfer},
         )
+    if row.line.id in allowed.barred:
+        reason = allowed.barred[row.line.id] or _("This transaction has not been booked.")
+        return page("banking/line.html", fragment="booking", form=form, row=row, bookings=[], barred=reason)
+    manages = may_manage_bank(actor())
     form.prepare()
     return page(
         "banking/line.html",
@@ -117,11 +128,12 @@ def _show(
         form=form,
         row=row,
         bookings=[],
-        aside=AsideForm(),
-        proposal=proposal,
-        names=members_by_id(),
+        manages=manages,
+        aside=AsideForm() if may_set_aside(actor(), row) else None,
+        proposal=allowed.proposals.get(row.line.id),
+        names=members_by_id() if manages else {},
         booking_day=first_bookable_day(row.movement.booked_on),
-        batch=get_collector().waiting(received_of(row).text),
+        batch=get_collector().waiting(received_of(row).text) if manages else None,
     )
 
 
@@ -173,7 +185,7 @@ def refused_page(row: LineRow, form: FlaskForm) -> Response:
 
 
 @bp.post("/lines/<int:line_id>/aside")
-@allow(may_manage_bank, line=load_row)
+@allow(may_match_bank, line=load_row)
 def aside(line: LineRow) -> Response:
     form = AsideForm()
     act = partial(set_aside, actor(), line.line, reason=text_value(form.reason))

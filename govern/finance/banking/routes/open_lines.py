@@ -11,11 +11,12 @@ from werkzeug.wrappers import Response
 from govern.finance.banking.actions.proposals import book_chosen, start_booking
 from govern.finance.banking.queries.booked import name_bookings
 from govern.finance.banking.queries.choices import list_choices
+from govern.finance.banking.queries.limits import keep_allowed
 from govern.finance.banking.queries.lines import PER_PAGE, list_open, load_row, next_open, open_among
 from govern.finance.banking.queries.payees import may_choose_account
 from govern.finance.banking.queries.proposals import propose_bookings
 from govern.finance.banking.routes.blueprint import bp
-from govern.finance.banking.rules.access import may_manage_bank
+from govern.finance.banking.rules.access import may_match_bank, may_read_bank
 from govern.finance.dues.actions.forgiving import judge_reduction
 from govern.finance.dues.routes.marking import pointing_out_fees
 from govern.finance.dues.rules.differences import DIFFERENCES, Difference
@@ -32,7 +33,7 @@ def members_by_id() -> dict[int, Any]:
 
 
 @bp.get("/queue")
-@allow(may_manage_bank)
+@allow(may_read_bank)
 def queue() -> Response:
     """Show a page of open lines, each with the member or account that is proposed for it."""
     after = request.args.get("after", 0, type=int)
@@ -41,11 +42,12 @@ def queue() -> Response:
     if len(rows) > PER_PAGE:
         rows = rows[:PER_PAGE]
         next_page = url_for("banking.queue", after=rows[-1].line.id)
-    proposals = propose_bookings(rows)
+    proposals, barred, _offers = keep_allowed(actor(), rows, propose_bookings(rows))
     return page(
         "banking/queue.html",
         rows=rows,
         found=proposals,
+        barred=barred,
         sure=any(proposal.certain for proposal in proposals.values()),
         likely=sum(1 for proposal in proposals.values() if proposal.likely),
         names=members_by_id(),
@@ -58,7 +60,7 @@ def queue() -> Response:
 
 
 @bp.post("/queue")
-@allow(may_manage_bank)
+@allow(may_match_bank)
 def book_certain() -> Response:
     """Book the lines that were ticked on the page, or have the worker book all that are certain."""
     if not PlainForm().validate_on_submit():
@@ -125,11 +127,14 @@ def _show_row(line_id: int, *, is_booked: bool) -> Response:
         said = refusals[0]
     else:
         said = _("It was not booked. Open it to see why.")
+    still_open = [] if bookings else [row]
+    allowed = keep_allowed(actor(), still_open, propose_bookings(still_open))
     return page(
         "banking/queue.html",
         fragment="line",
         row=row,
-        found={} if bookings else propose_bookings([row]),
+        found=allowed.proposals,
+        barred=allowed.barred,
         names=members_by_id(),
         choices=list_choices([row]),
         may_choose_account=may_choose_account,
@@ -142,7 +147,7 @@ def _show_row(line_id: int, *, is_booked: bool) -> Response:
 
 
 @bp.get("/lines/next")
-@allow(may_manage_bank)
+@allow(may_read_bank)
 def next_line() -> Response:
     """Go to the next open line, or back to the list when none is left."""
     following = next_open(request.args.get("after", 0, type=int))

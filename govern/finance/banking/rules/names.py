@@ -1,8 +1,9 @@
-"""Finding the names of members in what banks write."""
+"""Finding the names of members and people in what banks write."""
 
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 from difflib import SequenceMatcher
+from itertools import pairwise
 
 from govern.kernel.texts import plain_words
 
@@ -19,6 +20,17 @@ COMMON = frozenset(["the", "and", "und", "of", "de", "la", "le", "des", "du", "d
 def plain_name(name: str) -> str:
     """Return a name in small letters, without accents and without words such as "the" or "Ltd"."""
     return " ".join(word for word in plain_words(name) if word not in COMMON)
+
+
+def names_person(text: str, person: str) -> bool:
+    """Return whether a text has two of a person's names, or one of them beside the initial of another."""
+    names = {word for word in plain_name(person).split() if len(word) > 1}
+    words = plain_name(text).split()
+    found = names.intersection(words)
+    if len(found) > 1 or (found and found == names):
+        return True
+    initials = {name[0] for name in names - found}
+    return any(found & set(pair) and initials & set(pair) for pair in pairwise(words))
 
 
 @dataclass(slots=True)

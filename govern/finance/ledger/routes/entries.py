@@ -72,6 +72,7 @@ def show(entry: Entry) -> Response:
         payments=list_payments_in(entry.id) if is_owed else [],
         debts=[debt for debt in list_debts() if debt.entry_id == entry.id] if is_owed else [],
         proof=signals.entry_proof.get()(entry.id) or _behind(entry),
+        transactions=signals.entry_transactions.get()(entry.id),
         manages=may_manage_books(actor()),
         uses=uses.links(entry.id) if uses else [],
         warnings=uses.warnings(entry.id) if uses else [],
