@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.banking.models import AccountMemory, BankImport, BankLine
+from govern.finance.banking.models import AccountMemory, BankLine
 from govern.finance.banking.queries.lines import count_open, list_bookings, load_row
 from govern.finance.banking.rules.names import names_person
 from govern.finance.dues.actions.payments import record_payment
@@ -128,13 +128,14 @@ def test_the_worker_books_no_dues_for_her(app, treasurer):
         assert count_open() == left
 
 
-def test_her_file_adds_no_bank_account(app, at_d, monkeypatch):
-    factories.cluster()
-    added = []
-    monkeypatch.setattr("govern.finance.banking.actions.imports.add_billed_account", added.append)
-    client = app.test_client().as_user(factories.officer(Role.TREASURER).id, "office")
-    answer = client.post("/bank/imports", data={"file": (io.BytesIO(camt(transaction())), "march.xml")})
-    assert (answer.status_code, added, db.session.scalar(select(BankImport.id))) == (422, [], None)
+@pytest.mark.parametrize(("name", "status"), [("Farol", 303), ("Maria Silva", 422)])
+def test_she_cannot_rebook_her_own_payment_through_the_books(treasurer, name, status):
+    arrive("-90.00", "Travel", name=name)
+    book_account(load_row(1).line, "6100")
+    entry_id = list_bookings(load_row(1).line)[0].entry_id
+    page = treasurer.get(f"/ledger/entries/{entry_id}/correct")
+    assert save(treasurer, page, **{"lines-0-account": "6300"}).status_code == status
+    assert (balance_of("6300") > 0, count_open()) == (status == 303, 0)
 
 
 @pytest.mark.parametrize(

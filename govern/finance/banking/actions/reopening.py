@@ -16,6 +16,7 @@ from govern.finance.banking.queries.bookings import (
     only_confirms,
     select_bookings_of,
 )
+from govern.finance.banking.queries.limits import check_not_own
 from govern.finance.banking.queries.lines import load_row
 from govern.finance.banking.queries.unconfirmed import list_unconfirmed
 from govern.finance.banking.rules.confirming import fit_replacements
@@ -63,6 +64,7 @@ def follow_reversals(actor: Actor, after_id: int) -> None:
 
 def _follow_reversal(actor: Actor, booking: LineBooking, after_id: int) -> None:
     row = load_row(booking.line_id)
+    check_not_own(actor, row.line)
     others = list_booked_parts(row.line)
     stale = next(booked for booked in others if booking in booked.bookings)
     others.remove(stale)

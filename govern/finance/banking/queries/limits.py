@@ -11,7 +11,7 @@ from typing import NamedTuple, Protocol, runtime_checkable
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.banking.models import AccountMemory
+from govern.finance.banking.models import AccountMemory, BankLine
 from govern.finance.banking.queries.lines import LineRow, get_collector
 from govern.finance.banking.queries.offers import Offer
 from govern.finance.banking.queries.proposals import parts_of, propose_bookings
@@ -55,10 +55,8 @@ class Limits:
         refused: dict[int, str] = {}
         for row in rows:
             line = row.line
-            # Banks with one column of text have the name there.
-            name = line.counterparty or line.reference
             proposal = proposals.get(line.id)
-            if line.amount_minor < 0 and self._is_own(name, line.counter_account):
+            if self.is_own_payment(line):
                 refused[line.id] = OWN_PAYMENT
             elif proposal and (proposal.named_members or proposal.debits):
                 refused[line.id] = MEMBERS_MONEY
@@ -66,10 +64,13 @@ class Limits:
                 # A member can also be a supplier, so its name alone says nothing here.
                 if row.movement.reversal or returns.get(line.id):
                     refused[line.id] = MEMBERS_MONEY
-            elif not uses(Extra.BOOKS) or self._find_members(name, line.counter_account):
+            elif not uses(Extra.BOOKS) or self._find_members(_name_in(line), line.counter_account):
                 # Without the books there are no grants, and money that comes in is dues or is set aside.
                 refused[line.id] = MEMBERS_MONEY
         return refused
+
+    def is_own_payment(self, line: BankLine) -> bool:
+        return line.amount_minor < 0 and self._is_own(_name_in(line), line.counter_account)
 
     def judge_parts(self, parts: Collection[Part]) -> dict[Part, str]:
         """Return the parts that are refused on any line, each with the reason."""
@@ -141,6 +142,11 @@ class Limits:
         return with_relatives(self.treasurer.members, list_mergers())
 
 
+def _name_in(line: BankLine) -> str:
+    # Banks with one column of text have the name there.
+    return line.counterparty or line.reference
+
+
 def may_set_aside(actor: Actor, row: LineRow) -> bool:
     """Return whether a line that somebody may book may be set aside too. Members also pay under other names."""
     return not has_treasurers_limits(actor) or row.line.amount_minor < 0
@@ -156,6 +162,12 @@ def check_limits(actor: Actor, row: LineRow, parts: Sequence[Part]) -> None:
         reasons.append(MEMBERS_MONEY)
     if reasons:
         raise RuleBrokenError(reasons[0])
+
+
+def check_not_own(actor: Actor, line: BankLine) -> None:
+    """Refuse a correction in the books by which the treasurer would match or reopen their own payment."""
+    if has_treasurers_limits(actor) and Limits(actor).is_own_payment(line):
+        raise RuleBrokenError(OWN_PAYMENT)
 
 
 class Allowed(NamedTuple):
