@@ -22,7 +22,7 @@ from govern.budgets.routes.blueprint import bp
 from govern.budgets.routes.spending import PROOF_HOLDER, list_warnings
 from govern.budgets.routes.wording import NOTATION, describe_limits, find_objection_editor
 from govern.budgets.rules.access import may_manage_budgets, may_read_budgets
-from govern.finance.ledger.signals import Uses, cost_suppliers, cost_uses, entry_replaced, shared_grants
+from govern.finance.ledger.signals import Uses, cost_uses, entry_replaced, shared_grants
 from govern.kernel.actor import Capacity
 from govern.overview.signals import budget_costs, budget_lines, budget_spending, grant_figures
 from govern.paper_decisions.signals import draft_kinds
@@ -114,7 +114,6 @@ def register(app: Flask) -> None:
             assign_cost,
         ),
     )
-    cost_suppliers.fill(app, spending.list_suppliers)
     checks.connect(app, check_spending)
     extra_data.fill(app, {Extra.BUDGETS: exists(Budget.year) | exists(Limit.id)})
     rare_items.fill(app, {"income": INCOME_TO_CHECK})

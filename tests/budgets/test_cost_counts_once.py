@@ -6,10 +6,11 @@ from datetime import date
 import pytest
 from sqlalchemy import delete, select
 
+from govern.budgets.queries.grants import get_grant
 from govern.budgets.queries.spending import list_uses, sum_spent
-from govern.budgets.queries.statements import get_account
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account
+from govern.finance.banking.queries.bank_days import find_bank_days
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.queries.unconfirmed import list_unconfirmed
 from govern.finance.ledger.actions import chart
@@ -132,11 +133,11 @@ def test_a_bill_is_paid_in_parts_and_each_can_be_corrected(staff):
     type_cost(staff, NOVEMBER, PRINTER, "2400", line=L2, invoice="PA-112")
     first = at_bank(DECEMBER, PRINTER, "-1000.00", "PA-112 part")
     book_in_list(staff, first)
-    assert owed() == [1400_00]
+    assert (owed(), find_bank_days([1])) == ([1400_00], {})
     second = at_bank(JANUARY, PRINTER, "-1410.00")
     page = staff.get(f"/bank/lines/{second}")
     assert save(staff, page, {"account": "6800"}, known=list(boxes(page))).status_code == 303
-    assert (owed(), balance_of("6800")) == ([], 10_00)
+    assert (owed(), balance_of("6800"), find_bank_days([1])) == ([], 10_00, {1: JANUARY})
 
     page = staff.get(f"/bank/lines/{first}/correct")
     assert list(boxes(page).values()) == [True]
@@ -153,6 +154,7 @@ def test_a_payment_is_recorded_from_the_page_of_its_cost(staff):
     stale = staff.get(address)
     assert save(staff, staff.get(address)).status_code == 303
     assert refusal(save(staff, stale))
+    assert find_bank_days([bill]) == {}
     assert (owed(), spent(), balance_of("1010"), balance_of("1000")) == ([], {"L1": 80_00}, -30_00, -50_00)
 
 
@@ -250,7 +252,7 @@ def test_a_ministry_in_the_list_gets_its_fund_and_grants_without_a_payer_are_not
     choices = {f"account-{line}": f"payer:{tourism}" for line in lines[:2]}
     staff.post("/bank/queue", data={"line": [f"{line}:" for line in lines[:2]], **choices})
     assert save(staff, staff.get(f"/bank/lines/{lines[2]}"), {"account": f"payer:{tourism}"}).status_code == 303
-    assert get_account(tourism).paid == 25_500_00
+    assert get_grant(tourism).figures_on(JANUARY).paid == 25_500_00
     assert db.session.scalars(select(Fund.department_id).order_by(Fund.code)).all() == [None, tourism]
 
 

@@ -194,21 +194,6 @@ def list_costs_in(entry_id: int) -> Sequence[Row[*tuple[Any, ...]]]:
     return db.session.execute(select_costs().where(COSTS.c.entry_id == entry_id)).all()
 
 
-def list_suppliers(entry_ids: Collection[int]) -> dict[int, set[str]]:
-    """Return by entry the suppliers that its costs, or their orders, name."""
-    statement = (
-        select(COSTS.c.entry_id, Booking.supplier, Order.supplier)
-        .select_from(Booking)
-        .join(COSTS, COSTS.c.id == Booking.leg_id)
-        .outerjoin(Order, Order.id == Booking.order_id)
-        .where(COSTS.c.entry_id.in_(entry_ids))
-    )
-    suppliers: dict[int, set[str]] = {}
-    for entry_id, *names in db.session.execute(statement):
-        suppliers.setdefault(entry_id, set()).update(filter(None, names))
-    return suppliers
-
-
 def get_order(order_id: int) -> Order:
     return fetch(Order, order_id)
 

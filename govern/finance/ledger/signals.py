@@ -77,5 +77,3 @@ bank_accounts: Slot[Callable[[date], Sequence[str]]] = Slot()
 """Lists the codes of the accounts that open bank accounts book on, first the one that invoices of a day name."""
 entry_transactions: Slot[Callable[[int], Sequence[Transaction]]] = Slot()
 """Lists the bank's lines behind an entry (by key)."""
-cost_suppliers: Slot[Callable[[Collection[int]], Mapping[int, Collection[str]]]] = Slot()
-"""Returns by entry the suppliers that are named with its costs. It is empty where no budgets are kept."""

@@ -1,6 +1,6 @@
 """Book money for the ministry that somebody chose, so that it counts as what that ministry has paid."""
 
-from govern.finance.banking.queries.choices import list_payers
+from govern.finance.banking.queries.choices import offer_payers
 from govern.finance.banking.rules.parts import AccountPart
 from govern.finance.ledger.actions.chart import open_grant_fund
 from govern.finance.ledger.rules.chart import GRANTS
@@ -11,7 +11,7 @@ from govern.kernel.messages import gettext as _
 
 def grant_part(actor: Actor, key: str, minor: int, text: str = "") -> AccountPart:
     """Return a ministry's payment, or below 0 a repayment. Its first one opens its fund."""
-    if key not in list_payers():
+    if key not in offer_payers():
         raise InputError(_("This department has several funds. Choose the account for grants, and then the fund."))
     _kind, department_id, *funds = key.split(":")
     fund = funds[0] if funds else open_grant_fund(actor, int(department_id))

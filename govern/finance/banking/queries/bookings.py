@@ -26,7 +26,7 @@ from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries.costs import legs_with_uses
-from govern.finance.ledger.queries.debts import find_settled
+from govern.finance.ledger.queries.debts import list_payments_in
 
 
 @dataclass(slots=True)
@@ -133,9 +133,8 @@ def _read_part(booking: LineBooking) -> Part | None:
         return MemberPart(booking.payment.member_id, minor)
     if booking.kind in (BookingKind.REFUND, BookingKind.WITHHELD):
         return _read_movement(db.session.scalars(select(AccountMovement).filter_by(entry_id=entry_id)).one())
-    if settled := find_settled(entry_id):
-        [debt_id] = settled.values()
-        return SettlingPart(debt_id, minor)
+    if payments := list_payments_in(entry_id):
+        return SettlingPart(payments[0].debt_id, payments[0].cost_id, minor)
     leg = next(leg for leg in legs_with_uses(entry_id) if leg.minor == -minor)
     return AccountPart(leg.account, minor, leg.fund, booking.reason, leg.use)
 

@@ -42,18 +42,19 @@ def list_choices(rows: Sequence[LineRow]) -> Choices:
         return Choices({}, {}, {NOT_DUES: _("Not dues: set it aside"), **charges})
     days = [row.movement.booked_on for row in rows]
     years = {day.year for day in days} | {(day - LATE_BILLS).year for day in days}
-    payers = list_payers()
+    payers = offer_payers()
     # The grants of others are booked on the line's own page.
     hidden = OF_PAYERS if payers else ()
     labels = {code: account_label(code, name) for code, name in accounts.items() if code not in hidden}
     return Choices(dict(offer_uses(years)), payers, labels)
 
 
-def list_payers() -> dict[str, str]:
+def offer_payers() -> dict[str, str]:
     """Return the ministries by key; one that has several open funds comes once for each."""
     statement = (
         select(Department.id, Department.name, Fund.code, Fund.name)
         .outerjoin(Fund, (Fund.department_id == Department.id) & Fund.closed_on.is_(None))
+        .where(Department.ended_on.is_(None) | Fund.code.is_not(None))
         .order_by(Folded(Department.name), Fund.code)
     )
     rows = db.session.execute(statement).all()

@@ -64,7 +64,7 @@ def _propose_shares(row: LineRow, shares: Sequence[Share]) -> ProposedBooking:
         score=LIKELY - 1 if has_rest else LIKELY,
         reasons=tuple(reasons),
         may_be_entered=has_rest,
-        settles=tuple(SettlingPart(debt.leg_id, -minor) for debt, minor in shares),
+        settles=tuple(SettlingPart(debt.leg_id, debt.entry_id, -minor) for debt, minor in shares),
     )
 
 

@@ -6,7 +6,7 @@ The pages ask the same questions as the action that refuses, so that they offer 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from functools import cached_property
-from typing import NamedTuple, Protocol, runtime_checkable
+from typing import NamedTuple
 
 from sqlalchemy import select
 
@@ -20,10 +20,19 @@ from govern.finance.banking.queries.unconfirmed import select_member_of
 from govern.finance.banking.rules.access import has_treasurers_limits, may_match_bank
 from govern.finance.banking.rules.matching import ProposedBooking
 from govern.finance.banking.rules.names import Names, names_person
-from govern.finance.banking.rules.parts import AccountPart, DebitPart, MemberPart, Part, ReturnPart, WithheldPart
+from govern.finance.banking.rules.parts import (
+    AccountPart,
+    DebitPart,
+    EntryPart,
+    MemberPart,
+    Part,
+    ReturnPart,
+    SettlingPart,
+    WithheldPart,
+)
 from govern.finance.dues.queries.accounts import list_mergers, with_relatives
-from govern.finance.ledger import signals as ledger_signals
 from govern.finance.ledger.models import Entry, Voucher
+from govern.finance.ledger.queries.costs import find_bills
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -35,12 +44,7 @@ MEMBERS_MONEY = _("This may be a member's money, so the secretariat must match i
 OWN_PAYMENT = _("This may be a payment to you or your member, so the secretariat must match it.")
 
 
-@runtime_checkable
-class OfEntry(Protocol):
-    """Any part that confirms or settles an entry."""
-
-    @property
-    def entry_id(self) -> int: ...
+OfEntry = EntryPart | SettlingPart
 
 
 class Limits:
@@ -89,14 +93,14 @@ class Limits:
         """Return those entries that are a member's money, and those that name the treasurer or their member."""
         if not entry_ids:
             return set(), set()
-        list_suppliers = ledger_signals.cost_suppliers.find()
-        suppliers = list_suppliers(entry_ids) if list_suppliers else {}
+        bills = find_bills(entry_ids)
         statement = select(Entry.id, select_member_of(Entry.id), Entry.text, Voucher.document).outerjoin(Voucher)
         of_members = set()
         own = set()
         for entry_id, member_id, text, document in db.session.execute(statement.where(Entry.id.in_(entry_ids))):
             # Only a cost with a budget line has a supplier. Any other says in its words who is paid.
-            payees = suppliers.get(entry_id) or [text, document or ""]
+            bill = bills.get(entry_id)
+            payees = [bill.supplier] if bill and bill.supplier else [text, document or ""]
             if member_id is not None:
                 of_members.add(entry_id)
             elif any(self._is_own(payee) for payee in payees):

@@ -108,7 +108,8 @@ def _offer_debts(row: LineRow, parts: Sequence[Part], debts: Sequence[Debt], *, 
         is_likely = debt.leg_id in likely
         if debt.minor and (is_likely or debt.minor * row.line.amount_minor < 0):
             note = describe_debt(debt, get_cluster().currency)
-            offer = Offer(f"debt-{debt.leg_id}", debt.name, (note,), (SettlingPart(debt.leg_id, -debt.minor),))
+            part = SettlingPart(debt.leg_id, debt.entry_id, -debt.minor)
+            offer = Offer(f"debt-{debt.leg_id}", debt.name, (note,), (part,))
             offers.append(replace(offer, is_likely=is_likely, is_ticked=debt.leg_id in settled))
     return offers
 

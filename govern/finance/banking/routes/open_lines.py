@@ -16,7 +16,7 @@ from govern.finance.banking.queries.lines import PER_PAGE, list_open, load_row, 
 from govern.finance.banking.queries.payees import may_choose_account
 from govern.finance.banking.queries.proposals import propose_bookings
 from govern.finance.banking.routes.blueprint import bp
-from govern.finance.banking.rules.access import may_match_bank, may_read_bank
+from govern.finance.banking.rules.access import may_manage_bank, may_match_bank, may_read_bank
 from govern.finance.dues.actions.forgiving import judge_reduction
 from govern.finance.dues.routes.marking import pointing_out_fees
 from govern.finance.dues.rules.differences import DIFFERENCES, Difference
@@ -29,6 +29,9 @@ from govern.web.shell import wants_fragment
 
 
 def members_by_id() -> dict[int, Any]:
+    """Return the members that a form or a proposal may name. Only the secretariat books their money."""
+    if not may_manage_bank(actor()):
+        return {}
     return {member.id: member for member in list_names(with_mistaken=True)}
 
 

@@ -59,9 +59,10 @@ class EntryPart:
 
 @dataclass(frozen=True, slots=True)
 class SettlingPart:
-    """So much of a cost that the books have as unpaid, or of a refund that is due. The line adds no cost."""
+    """So much of a cost that the books have as unpaid, or of a refund that is due. ``debt_id``: its leg."""
 
     debt_id: int
+    entry_id: int
     minor: int
 
 

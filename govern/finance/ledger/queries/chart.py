@@ -60,6 +60,7 @@ def list_places() -> Places:
     )
     funds = select(Fund.code, Fund.name, case((Fund.code == DUES_FUND, 1), else_=2)).where(Fund.closed_on.is_(None))
     departments = select(cast(Department.id, String), Department.name, literal(-1))
+    departments = departments.where(Department.ended_on.is_(None))
     everything = union_all(accounts, funds, departments).subquery()
     rows = db.session.execute(select(everything).order_by(everything.c.place, everything.c.code)).all()
     return Places(
