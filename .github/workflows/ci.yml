@@ -32,14 +32,14 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - if: github.event_name != 'schedule'
         run: .ci/run
-      # Once a week, every test runs. The programs of others that some of them talk to need micromamba.
+      # Once a week, every test runs. The programs of others that some of them talk to need micromamba and hledger.
       - if: github.event_name == 'schedule'
         uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
       - if: github.event_name == 'schedule'
-        run: tests/peers/install && .ci/run --all
+        run: apt-get update -q && apt-get install -q -y hledger && tests/peers/install && .ci/run --all
 
   # What the README promises: the newest Python and git, without root, Pango, a compiler, PostgreSQL or a browser.
   plain:

@@ -109,7 +109,7 @@ def register(app: Flask) -> None:
             list_warnings,
             spending.list_uses,
             spending.repeat_lines,
-            spending.find_bills,
+            spending.select_bills,
             spending.find_usual_account,
             assign_cost,
         ),

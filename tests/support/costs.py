@@ -26,7 +26,8 @@ def type_cost(client, *values, **more):
     """Record a cost with the ticks that the form proposes, and return the entry that is shown."""
     answer = send_cost(client, *values, **more)
     if answer.status_code == 422 and boxes(answer):
-        answer = save(client, answer)
+        # No browser keeps a file when its form comes back.
+        answer = save(client, answer, **{"file": scan()} if "file" in more else {})
     assert answer.status_code == 303, answer.text
     return int(answer.location.rpartition("/")[2])
 

@@ -255,10 +255,10 @@ def list_uses(entry_id: int) -> list[Use | None]:
     return [use_of(booking) if booking else None for _leg_id, booking in db.session.execute(statement)]
 
 
-def find_bills(entry_ids: Collection[int]) -> dict[int, Use]:
-    """Return by entry what its first cost with a line is for."""
-    statement = select(Leg.entry_id, Booking).join(Leg, Leg.id == Booking.leg_id).where(Leg.entry_id.in_(entry_ids))
-    return {entry_id: use_of(booking) for entry_id, booking in db.session.execute(statement.order_by(Leg.id.desc()))}
+def select_bills() -> Select[*tuple[Any, ...]]:
+    """Select (entry_id, supplier, invoice) of the entries that have a cost with a line."""
+    named = func.max(Booking.supplier).label("supplier"), func.max(Booking.invoice).label("invoice")
+    return select(Leg.entry_id, *named).join_from(Booking, Leg, Leg.id == Booking.leg_id).group_by(Leg.entry_id)
 
 
 def find_use(key: str) -> tuple[Place, Order | None]:

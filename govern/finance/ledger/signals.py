@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any, NamedTuple
 
-from sqlalchemy import CompoundSelect, Row
+from sqlalchemy import CompoundSelect, Row, Select
 
 from govern.finance.ledger.models import Closing, Entry
 from govern.finance.ledger.rules.bills import Words
@@ -45,8 +45,8 @@ class Uses:
     of_legs: Callable[[int], Sequence[Use | None]]
     repeat: Callable[[Mapping[int, tuple[int, int | None]]], dict[int, NamedUse | None]]
     """See ``queries.costs.repeat_uses``."""
-    bills: Callable[[Collection[int]], dict[int, Use]]
-    """See ``queries.costs.find_bills``."""
+    bills: Callable[[], Select[*tuple[Any, ...]]]
+    """See ``queries.costs.select_bills``."""
     account: Callable[[str], str]
     """See ``queries.costs.account_for``."""
     assign: Callable[[Actor, int, Use], object]

@@ -3,6 +3,7 @@
 from govern.finance.banking.queries.choices import offer_payers
 from govern.finance.banking.rules.parts import AccountPart
 from govern.finance.ledger.actions.chart import open_grant_fund
+from govern.finance.ledger.queries.chart import list_places
 from govern.finance.ledger.rules.chart import GRANTS
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError
@@ -11,8 +12,8 @@ from govern.kernel.messages import gettext as _
 
 def grant_part(actor: Actor, key: str, minor: int, text: str = "") -> AccountPart:
     """Return a ministry's payment, or below 0 a repayment. Its first one opens its fund."""
-    if key not in offer_payers():
-        raise InputError(_("This department has several funds. Choose the account for grants, and then the fund."))
+    if key not in offer_payers(list_places()):
+        raise InputError(_("Enter a member or choose an account."))
     _kind, department_id, *funds = key.split(":")
     fund = funds[0] if funds else open_grant_fund(actor, int(department_id))
     return AccountPart(GRANTS, minor, fund, text)

@@ -16,7 +16,7 @@ from govern.finance.banking.actions.grants import grant_part
 from govern.finance.banking.forms.statements import LONG
 from govern.finance.banking.models import BankLine
 from govern.finance.banking.queries.bookings import TypedMoney
-from govern.finance.banking.queries.choices import PAYER
+from govern.finance.banking.queries.choices import PAYER, offer_payers
 from govern.finance.banking.queries.offers import Offer
 from govern.finance.banking.rules.parts import (
     AccountPart,
@@ -156,12 +156,12 @@ class BookingForm(FlaskForm):
         """Give the form at least one row, and each row its choices."""
         if not len(self.rows):
             self.add_row()
-        accounts, funds, departments = list_places()
+        places = list_places()
+        funds = places.funds
         account_choices = [SelectChoice("", "")]
-        for department in departments:
-            name = _("Grant: %(name)s", name=department.name)
-            account_choices.append(SelectChoice(f"{PAYER}:{department.code}", name))
-        for account in accounts:
+        for key, name in offer_payers(places).items():
+            account_choices.append(SelectChoice(key, _("Grant: %(name)s", name=name)))
+        for account in places.accounts:
             account_choices.append(SelectChoice(account.code, account_label(account.code, account.name)))
         use_choices = offer_use(offer_uses())
         for entry in self.rows:

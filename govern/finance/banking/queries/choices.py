@@ -4,18 +4,12 @@ from collections.abc import Sequence
 from datetime import timedelta
 from typing import NamedTuple
 
-from sqlalchemy import select
-
-from govern.database import Folded
-from govern.extensions import db
 from govern.finance.banking.queries.lines import LineRow
-from govern.finance.banking.queries.payees import NOT_DUES, list_plain_accounts
-from govern.finance.ledger.models import Fund
-from govern.finance.ledger.queries.chart import account_label
+from govern.finance.banking.queries.payees import NOT_DUES, is_plain_account
+from govern.finance.ledger.queries.chart import Places, account_label, list_places
 from govern.finance.ledger.queries.costs import offer_uses
 from govern.finance.ledger.rules.chart import BANK_CHARGES, GRANTS, GRANTS_IN_ADVANCE
 from govern.kernel.messages import gettext as _
-from govern.services.cluster.models import Department
 from govern.services.cluster.queries import uses
 from govern.services.cluster.rules.settings import Extra
 
@@ -36,33 +30,28 @@ class Choices(NamedTuple):
 
 def list_choices(rows: Sequence[LineRow]) -> Choices:
     """Return what the list offers. Who keeps no books here only has to get other money out of the way."""
-    accounts = list_plain_accounts()
+    places = list_places(is_plain_account())
+    accounts = {account.code: account.name for account in places.accounts}
     if not uses(Extra.BOOKS):
         charges = {code: name for code, name in accounts.items() if code == BANK_CHARGES}
         return Choices({}, {}, {NOT_DUES: _("Not dues: set it aside"), **charges})
     days = [row.movement.booked_on for row in rows]
     years = {day.year for day in days} | {(day - LATE_BILLS).year for day in days}
-    payers = offer_payers()
+    payers = offer_payers(places)
     # The grants of others are booked on the line's own page.
     hidden = OF_PAYERS if payers else ()
     labels = {code: account_label(code, name) for code, name in accounts.items() if code not in hidden}
     return Choices(dict(offer_uses(years)), payers, labels)
 
 
-def offer_payers() -> dict[str, str]:
-    """Return the ministries by key; one that has several open funds comes once for each."""
-    statement = (
-        select(Department.id, Department.name, Fund.code, Fund.name)
-        .outerjoin(Fund, (Fund.department_id == Department.id) & Fund.closed_on.is_(None))
-        .where(Department.ended_on.is_(None) | Fund.code.is_not(None))
-        .order_by(Folded(Department.name), Fund.code)
-    )
-    rows = db.session.execute(statement).all()
-    department_ids = [department_id for department_id, *_names in rows]
-    payers = {}
-    for department_id, name, fund, fund_name in rows:
-        if department_ids.count(department_id) > 1:
-            payers[f"{PAYER}:{department_id}:{fund}"] = f"{name}, {fund_name}"
+def offer_payers(places: Places) -> dict[str, str]:
+    """Return the payers by key; one that has several open funds comes once for each."""
+    payers: dict[str, str] = {}
+    for payer in places.payers:
+        key = f"{PAYER}:{payer.department_id}"
+        funds = [fund for fund in places.funds if fund.department_id == payer.department_id]
+        if len(funds) > 1:
+            payers |= {f"{key}:{fund.code}": f"{payer.name}, {fund.name}" for fund in funds}
         else:
-            payers[f"{PAYER}:{department_id}"] = name
+            payers[key] = payer.name
     return payers

@@ -32,7 +32,7 @@ from govern.finance.banking.rules.parts import (
 )
 from govern.finance.dues.queries.accounts import list_mergers, with_relatives
 from govern.finance.ledger.models import Entry, Voucher
-from govern.finance.ledger.queries.costs import find_bills
+from govern.finance.ledger.queries.costs import select_bills
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -93,14 +93,15 @@ class Limits:
         """Return those entries that are a member's money, and those that name the treasurer or their member."""
         if not entry_ids:
             return set(), set()
-        bills = find_bills(entry_ids)
-        statement = select(Entry.id, select_member_of(Entry.id), Entry.text, Voucher.document).outerjoin(Voucher)
+        bills = select_bills()
+        statement = select(Entry.id, select_member_of(Entry.id), Entry.text, Voucher.document, bills.c.supplier)
+        statement = statement.outerjoin(Voucher).outerjoin(bills, bills.c.entry_id == Entry.id)
+        statement = statement.where(Entry.id.in_(entry_ids))
         of_members = set()
         own = set()
-        for entry_id, member_id, text, document in db.session.execute(statement.where(Entry.id.in_(entry_ids))):
+        for entry_id, member_id, text, document, supplier in db.session.execute(statement):
             # Only a cost with a budget line has a supplier. Any other says in its words who is paid.
-            bill = bills.get(entry_id)
-            payees = [bill.supplier] if bill and bill.supplier else [text, document or ""]
+            payees = [supplier] if supplier else [text, document or ""]
             if member_id is not None:
                 of_members.add(entry_id)
             elif any(self._is_own(payee) for payee in payees):

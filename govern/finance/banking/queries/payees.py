@@ -20,7 +20,14 @@ from govern.finance.banking.rules.payees import Payees, Precedent, Purpose, Reca
 from govern.finance.ledger.models import Account, Fund, Leg, Settlement
 from govern.finance.ledger.queries.chart import account_label
 from govern.finance.ledger.queries.costs import repeat_uses
-from govern.finance.ledger.rules.chart import DUES_FUND, DUES_INCOME, KEPT_BY_DUES, OPENING_BALANCES, AccountKind
+from govern.finance.ledger.rules.chart import (
+    DUES_FUND,
+    DUES_INCOME,
+    GRANTS,
+    KEPT_BY_DUES,
+    OPENING_BALANCES,
+    AccountKind,
+)
 from govern.finance.ledger.signals import NamedUse
 from govern.kernel.messages import gettext as _
 
@@ -30,7 +37,7 @@ REMEMBERED = 3000
 """So many of the newest bookings are looked at."""
 
 
-def _is_plain_account() -> ColumnElement[bool]:
+def is_plain_account() -> ColumnElement[bool]:
     """Return the condition that a line can be booked on an Account from the list.
 
     Dues need their members. Both halves of a transfer may be in the list, and only one of them must be posted.
@@ -45,7 +52,7 @@ def _is_plain_account() -> ColumnElement[bool]:
 
 def list_plain_accounts() -> dict[str, str]:
     """Return the names of the accounts that can be chosen in the list, by code."""
-    accounts = db.session.scalars(select(Account).where(_is_plain_account()).order_by(Account.code))
+    accounts = db.session.scalars(select(Account).where(is_plain_account()).order_by(Account.code))
     return {account.code: account.name for account in accounts}
 
 
@@ -58,8 +65,8 @@ def may_choose_account(row: LineRow, proposal: ProposedBooking | None) -> bool:
     if proposal.may_be_entered:
         return False
     if part := proposal.account:
-        # Another choice would lose the fund unseen.
-        return part.fund == DUES_FUND
+        # Another choice would lose the fund unseen. That of a grant comes with its payer.
+        return part.fund == DUES_FUND or part.account == GRANTS
     return not (proposal.known or proposal.debits or proposal.settles or _is_for_invoice(proposal))
 
 
@@ -195,7 +202,7 @@ def _list_precedents() -> list[Precedent]:
         .outerjoin(debt, debt.id == Settlement.debt_id)
         .outerjoin(cost, is_its_cost)
         .outerjoin(Leg, Leg.id == case((debt.id.is_(None), whole.id), else_=cost.id))
-        .outerjoin(Account, (Account.code == Leg.account_code) & _is_plain_account())
+        .outerjoin(Account, (Account.code == Leg.account_code) & is_plain_account())
         .outerjoin(Fund, (Fund.code == Leg.fund_code) & Fund.closed_on.is_(None))
         .where(LineBooking.undone_at.is_(None), LineBooking.amount_minor != 0, ~BankLine.charge, is_telling)
         .order_by(LineBooking.id.desc())

@@ -131,7 +131,7 @@ def _show(row: LineRow, form: BookingForm, allowed: Allowed, bookings: Sequence[
         manages=manages,
         aside=AsideForm() if may_set_aside(actor(), row) else None,
         proposal=allowed.proposals.get(row.line.id),
-        names=members_by_id() if manages else {},
+        names=members_by_id(),
         booking_day=first_bookable_day(row.movement.booked_on),
         batch=get_collector().waiting(received_of(row).text) if manages else None,
     )

@@ -10,7 +10,7 @@ from govern.extensions import db
 from govern.finance.ledger import signals
 from govern.finance.ledger.models import Account, Entry, Leg, Settlement, Voucher
 from govern.finance.ledger.queries.corrections import is_standing
-from govern.finance.ledger.queries.costs import find_bills, legs_with_uses
+from govern.finance.ledger.queries.costs import legs_with_uses, select_bills
 from govern.finance.ledger.queries.debts import is_payable
 from govern.finance.ledger.queries.entries import find_voucher
 from govern.finance.ledger.queries.periods import first_bookable_day
@@ -18,7 +18,7 @@ from govern.finance.ledger.queries.scans import scan_id_of_entry
 from govern.finance.ledger.rules.bills import TIME_TO_PAY, Words
 from govern.finance.ledger.rules.booking_texts import read_text
 from govern.finance.ledger.rules.chart import PAYABLES, WRITTEN_OFF, AccountKind
-from govern.finance.ledger.rules.costs import SOURCE, Booked, TypedCost
+from govern.finance.ledger.rules.costs import SOURCE, Booked, TypedCost, read_number
 from govern.finance.ledger.rules.entries import Use
 
 
@@ -30,34 +30,33 @@ def list_booked_around(cost: TypedCost) -> list[Booked]:
     is_cost = (Account.kind == AccountKind.EXPENSE) & (Account.code != WRITTEN_OFF)
     settles = exists().where(Settlement.leg_id == Leg.id, Settlement.debt_id != Leg.id)
     owing = select(Leg.entry_id).where(is_payable(), ~settles).correlate(None)
+    bills = select_bills()
     statement = (
         select(Entry, Voucher.document, Leg.minor, is_cost.label("is_cost"), scan_id_of_entry().label("scan_id"))
-        .add_columns(Entry.id.in_(owing).label("is_owed"))
+        .add_columns(Entry.id.in_(owing).label("is_owed"), bills.c.supplier, bills.c.invoice)
         .join_from(Leg, Entry, Entry.id == Leg.entry_id)
         .join(Account, Account.code == Leg.account_code)
         .outerjoin(Voucher, Voucher.entry_id == Entry.id)
+        .outerjoin(bills, bills.c.entry_id == Entry.id)
         .where(Entry.booked_on.between(first_on, last_on), is_standing(), is_cost | settles)
         .order_by(Leg.id)
     )
     by_entry = defaultdict(list)
     for row in db.session.execute(statement):
         by_entry[row.Entry.id].append(row)
-    bills = find_bills(list(by_entry))
     find_bank_words = signals.bank_words.find()
     at_bank = find_bank_words(list(by_entry)) if find_bank_words else {}
-    return [_read(legs, bills.get(entry_id), at_bank.get(entry_id)) for entry_id, legs in by_entry.items()]
+    return [_read(legs, at_bank.get(entry_id)) for entry_id, legs in by_entry.items()]
 
 
-def _read(legs: Sequence[Row[Any]], bill: Use | None, at_bank: Words | None) -> Booked:
+def _read(legs: Sequence[Row[Any]], at_bank: Words | None) -> Booked:
     first = legs[0]
     entry = first.Entry
     costs = [leg for leg in legs if leg.is_cost]
-    bill = bill or Use("")
-    invoice = bill.invoice
-    if entry.source == SOURCE and first.document != entry.text:
-        invoice = invoice or first.document
+    supplier = first.supplier or ""
+    invoice = first.invoice or read_number(entry.source, entry.text, first.document)
     text = read_text(entry.text, entry.text_wording)
-    written = [str(text), bill.supplier, invoice]
+    written = [str(text), supplier, invoice]
     written.append(at_bank.text if at_bank else first.document or "")
     has_bill = entry.source == SOURCE or bool(invoice) or first.scan_id is not None
     return Booked(
@@ -65,7 +64,7 @@ def _read(legs: Sequence[Row[Any]], bill: Use | None, at_bank: Words | None) -> 
         on=entry.booked_on,
         text=text,
         minor=sum(leg.minor for leg in costs or legs),
-        words=Words(at_bank.payee if at_bank else bill.supplier or entry.text, " ; ".join(written)),
+        words=Words(at_bank.payee if at_bank else supplier or entry.text, " ; ".join(written)),
         invoice=invoice,
         is_settlement=not costs,
         is_plain=len(costs) == 1 and not first.is_owed and first.document is not None,
@@ -85,7 +84,7 @@ def find_typed_cost(entry: Entry) -> TypedCost | None:
         supplier=use.supplier or entry.text,
         minor=cost.minor,
         paid_from="" if money.account == PAYABLES else money.account,
-        invoice=use.invoice or (voucher.document if voucher.document != entry.text else ""),
+        invoice=use.invoice or read_number(entry.source, entry.text, voucher.document),
         line=use.key,
         account=cost.account,
     )

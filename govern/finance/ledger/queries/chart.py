@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any, NamedTuple
 
-from sqlalchemy import Row, String, case, cast, literal, select, union_all
+from sqlalchemy import ColumnElement, Integer, Row, case, cast, literal, null, select, union_all
 
 from govern.database import Folded, fetch
 from govern.extensions import db
@@ -45,28 +45,30 @@ def list_funds(*, usable: bool = False) -> Sequence[Fund]:
 
 
 class Places(NamedTuple):
-    """(code, name) of what takes entries by hand. The code of a department is its key, as text."""
+    """What takes entries by hand, each with ``code`` and ``name``. Funds and payers have a ``department_id``."""
 
     accounts: Sequence[Row[Any]]
     funds: Sequence[Row[Any]]
-    departments: Sequence[Row[Any]]
+    payers: Sequence[Row[Any]]
 
 
-def list_places() -> Places:
-    """Return the open accounts and funds, and the departments, in one statement."""
-    # ``place`` tells the rows apart and orders them: -1 departments, 0 accounts, 1 the fund of dues, 2 other funds.
-    accounts = select(Account.code, Account.name, literal(0).label("place")).where(
-        Account.closed_on.is_(None), Account.code.not_in(KEPT_BY_DUES)
-    )
-    funds = select(Fund.code, Fund.name, case((Fund.code == DUES_FUND, 1), else_=2)).where(Fund.closed_on.is_(None))
-    departments = select(cast(Department.id, String), Department.name, literal(-1))
-    departments = departments.where(Department.ended_on.is_(None))
-    everything = union_all(accounts, funds, departments).subquery()
+def list_places(*where: ColumnElement[bool]) -> Places:
+    """Return the open accounts that meet these conditions, the open funds and the payers, in one statement."""
+    # ``place`` tells the rows apart and orders them: -1 payers, 0 accounts, 1 the fund of dues, 2 other funds.
+    nobody = cast(null(), Integer).label("department_id")
+    accounts = select(Account.code, Account.name, nobody, literal(0).label("place"))
+    accounts = accounts.where(Account.closed_on.is_(None), Account.code.not_in(KEPT_BY_DUES), *where)
+    funds = select(Fund.code, Fund.name, Fund.department_id, case((Fund.code == DUES_FUND, 1), else_=2))
+    funds = funds.where(Fund.closed_on.is_(None))
+    has_fund = Department.id.in_(funds.with_only_columns(Fund.department_id))
+    payers = select(Department.code, Department.name, Department.id, literal(-1))
+    payers = payers.where(Department.ended_on.is_(None) | has_fund)
+    everything = union_all(accounts, funds, payers).subquery()
     rows = db.session.execute(select(everything).order_by(everything.c.place, everything.c.code)).all()
     return Places(
         accounts=[row for row in rows if row.place == 0],
         funds=[row for row in rows if row.place > 0],
-        departments=[row for row in rows if row.place < 0],
+        payers=[row for row in rows if row.place < 0],
     )
 
 

@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import Any
 
-from sqlalchemy import FromClause, select
+from sqlalchemy import FromClause, Subquery, false, literal, select
 
 from govern.finance.ledger import signals
 from govern.finance.ledger.models import Account, Entry, Leg, Voucher
@@ -12,7 +12,7 @@ from govern.finance.ledger.queries.balances import posted
 from govern.finance.ledger.queries.entries import get_entry, legs_of
 from govern.finance.ledger.queries.scans import scan_id_of_entry
 from govern.finance.ledger.rules.chart import AccountKind
-from govern.finance.ledger.rules.entries import LegDraft, Use
+from govern.finance.ledger.rules.entries import LegDraft
 
 COSTS: FromClause = (
     select(
@@ -50,10 +50,13 @@ def account_for(use_key: str) -> str:
     return uses.account(use_key) if uses and use_key else ""
 
 
-def find_bills(entry_ids: Collection[int]) -> dict[int, Use]:
-    """Return by entry the first use of its costs, which has the supplier and the invoice number."""
+def select_bills() -> Subquery:
+    """Return (entry_id, supplier, invoice) for joins. Only a cost that has a use names its bill."""
     uses = signals.cost_uses.find()
-    return uses.bills(entry_ids) if uses and entry_ids else {}
+    if uses is not None:
+        return uses.bills().subquery()
+    nothing = select(Leg.entry_id, literal("").label("supplier"), literal("").label("invoice")).where(false())
+    return nothing.subquery()
 
 
 def select_legs_of(entry_id: Any) -> Any:

@@ -1,20 +1,19 @@
 """Costs that are not paid yet, and the payments that settle them."""
 
 from collections.abc import Collection, Sequence
-from dataclasses import replace
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, Select, exists, func, select
+from sqlalchemy import ColumnElement, Row, Select, Subquery, exists, func, select
 from sqlalchemy.orm import aliased
 
 from govern.database.statements import build_once
 from govern.extensions import db
 from govern.finance.ledger.models import Account, Entry, Leg, Settlement, Voucher
 from govern.finance.ledger.queries.corrections import is_standing
-from govern.finance.ledger.queries.costs import find_bills
-from govern.finance.ledger.rules import costs
+from govern.finance.ledger.queries.costs import select_bills
 from govern.finance.ledger.rules.booking_texts import read_text
 from govern.finance.ledger.rules.chart import NO_PAYABLES, PAYABLES, AccountKind
+from govern.finance.ledger.rules.costs import read_number
 from govern.finance.ledger.rules.debts import Debt, keep_unpaid
 
 
@@ -75,21 +74,22 @@ def _select_legs() -> Select[*tuple[Any, ...]]:
 def list_debts() -> list[Debt]:
     """Return the costs that may still be unpaid, and the refunds that are still due, oldest first."""
     legs = _select_legs().subquery()
-    return keep_unpaid(_read(select(legs).where(legs.c.open_minor != 0)))
+    return keep_unpaid(_read(legs, legs.c.open_minor != 0))
 
 
 def find_debts(leg_ids: Collection[int]) -> dict[int, Debt]:
     """Return these debts by their legs, also if nothing is open of them."""
     if not leg_ids:
         return {}
-    return {debt.leg_id: debt for debt in _read(_select_legs().where(Leg.id.in_(leg_ids)))}
+    legs = _select_legs().subquery()
+    return {debt.leg_id: debt for debt in _read(legs, legs.c.id.in_(leg_ids))}
 
 
-def _read(statement: Select[*tuple[Any, ...]]) -> list[Debt]:
-    rows = db.session.execute(statement).all()
-    bills = find_bills([row.entry_id for row in rows if row.is_cost])
+def _read(legs: Subquery, where: ColumnElement[bool]) -> list[Debt]:
+    bills = select_bills()
+    statement = select(legs, bills.c.supplier, bills.c.invoice).outerjoin(bills, bills.c.entry_id == legs.c.entry_id)
     debts = []
-    for row in rows:
+    for row in db.session.execute(statement.where(where)):
         debt = Debt(
             leg_id=row.id,
             entry_id=row.entry_id,
@@ -98,13 +98,11 @@ def _read(statement: Select[*tuple[Any, ...]]) -> list[Debt]:
             account=row.account_code,
             fund=row.fund_code,
             minor=int(row.open_minor),
+            supplier=row.supplier or "",
+            invoice=row.invoice or read_number(row.source, row.text, row.document),
             is_cost=bool(row.is_cost),
             is_sure=bool(row.is_sure),
         )
-        if bill := bills.get(row.entry_id):
-            debt = replace(debt, supplier=bill.supplier, invoice=bill.invoice)
-        elif row.source == costs.SOURCE and row.document != row.text:
-            debt = replace(debt, invoice=row.document)
         debts.append(debt)
     return debts
 

@@ -14,6 +14,13 @@ SOURCE = compose_text("from_cost")
 MOST_OFFERED = 5
 
 
+def read_number(source: str, text: str, document: str | None) -> str:
+    """Return the invoice number with which an entry was typed as a cost, or ""."""
+    if source != SOURCE or document == text:
+        return ""
+    return document or ""
+
+
 @dataclass(frozen=True, slots=True)
 class TypedCost:
     """A cost, or below 0 a refund. ``paid_from``: the account that the money left or reached, "" while it is owed."""
