@@ -163,6 +163,8 @@ def test_the_form_offers_a_booked_payment_while_it_is_typed_and_gives_it_the_bil
     typed = {"on": NOVEMBER, "supplier": "Farol", "amount": "700", "paid": "unpaid"}
     offer = staff.get("/ledger/costs/known", query_string=typed, headers={"HX-Request": "true"})
     assert boxes(offer) == {"entry-1": True}
+    unticked = staff.get("/ledger/costs/known", query_string=typed | {"proposed": "entry-1"})
+    assert boxes(unticked) == {"entry-1": False}
     answer = send_cost(staff, NOVEMBER, "Farol", "700", line=L2, file=scan(), known="entry-1", offered="entry-1")
     assert answer.location == "/ledger/entries/1"
     assert (last_entry_id(), spent(), owed()) == (1, {"L2": 700_00}, [])

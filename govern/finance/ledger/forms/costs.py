@@ -27,7 +27,10 @@ UNPAID = "unpaid"
 
 
 class CostForm(MoneyForm):
-    """``debt``: the unpaid cost from which the form was opened. ``offered``: the boxes that the page has shown."""
+    """``debt``: the unpaid cost from which the form was opened.
+
+    ``offered``: the boxes that the page has shown. ``proposed``: those that it has ticked.
+    """
 
     refund = HiddenField()
     debt = HiddenField()
@@ -41,6 +44,7 @@ class CostForm(MoneyForm):
     file = FileField(_l("Document file"))
     known = CheckboxList(_l("Is it one of these?"), validate_choice=False)
     offered = HiddenField()
+    proposed = HiddenField()
 
     def __init__(self, **values: object) -> None:
         super().__init__(**values)
@@ -103,7 +107,11 @@ class CostForm(MoneyForm):
             self.likely = [f"entry-{booked.entry_id}" for booked, is_likely in same if is_likely]
 
     def tick_likely(self) -> None:
-        self.known.data = self.likely
+        """Tick the likely boxes, except where the person has changed what the page proposed before."""
+        ticked = set(self.known.data or ())
+        proposed = set(text_value(self.proposed).split())
+        self.known.data = sorted((set(self.likely) - (proposed - ticked)) | (ticked - proposed))
+        self.proposed.data = " ".join(self.likely)
         self.offered.data = " ".join([*self.debts, *self.booked])
 
     def read_known(self) -> tuple[list[Debt], list[Booked]]:
