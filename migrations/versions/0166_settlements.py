@@ -1,4 +1,4 @@
-"""Which unpaid cost a payment settles. Earlier entries get no row, because nobody knows what has paid them."""
+"""Which unpaid cost a payment settles, and the day of a late bill. Nobody knows either for earlier entries."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -15,7 +15,9 @@ def upgrade() -> None:
         sa.Column("leg_id", sa.Integer(), sa.ForeignKey("leg.id"), primary_key=True, autoincrement=False),
         sa.Column("debt_id", sa.Integer(), sa.ForeignKey("leg.id"), nullable=False, index=True),
     )
+    op.add_column("voucher", sa.Column("dated_on", sa.Date()))
 
 
 def downgrade() -> None:
+    op.drop_column("voucher", "dated_on")
     op.drop_table("settlement")

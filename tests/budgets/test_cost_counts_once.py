@@ -1,11 +1,13 @@
 """A cost counts once, whether its bill or its payment comes first, and the bank's list gives it its line."""
 
 import io
+import json
 from datetime import date
 
 import pytest
 from sqlalchemy import delete, select
 
+from govern.budgets.actions.statements import send_statement
 from govern.budgets.queries.grants import get_grant
 from govern.budgets.queries.spending import list_uses, sum_spent
 from govern.extensions import db
@@ -14,16 +16,19 @@ from govern.finance.banking.queries.bank_days import find_bank_days
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.queries.unconfirmed import list_unconfirmed
 from govern.finance.ledger.actions import chart
+from govern.finance.ledger.actions.grants import book_deferrals
 from govern.finance.ledger.actions.manual_entries import book_by_hand, book_opening
 from govern.finance.ledger.actions.periods import close_period
 from govern.finance.ledger.models import Fund, Settlement
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.queries.corrections import last_entry_id
 from govern.finance.ledger.queries.debts import list_debts
+from govern.finance.ledger.queries.grants import check_grants
 from govern.finance.ledger.queries.scans import find_scan_id
 from govern.finance.ledger.rules.chart import AccountKind
 from govern.finance.ledger.rules.entries import LegDraft, Use
 from govern.kernel.actor import SYSTEM
+from govern.overview.queries.accounts import work_out_figures
 from tests.support import spending
 from tests.support.banking import IBAN
 from tests.support.bookings import save, shown_values
@@ -61,6 +66,12 @@ def owed():
 def by_hand(on, debit, credit, minor, text=PRINTER):
     legs = [LegDraft(debit, minor), LegDraft(credit, -minor)]
     return book_by_hand(SYSTEM, booked_on=on, text=text, document="Paper", legs=legs).id
+
+
+def reopen(app, people, closing_id):
+    asker, second = (app.test_client().as_user(*people[who]) for who in ("staff", "treasurer"))
+    asker.post(f"/ledger/closings/{closing_id}/ask", data={"reason": "A late bill"})
+    second.post(f"/ledger/closings/{closing_id}/reopen")
 
 
 def correction_of(client, entry_id):
@@ -178,10 +189,31 @@ def test_a_bill_that_comes_after_its_payment_counts_in_its_own_year(staff):
     assert (spent(), balance_of("2000"), list_open(), list_unconfirmed()) == ({"L2": 700_00}, 0, [], [])
 
 
-def test_a_bill_of_a_closed_year_goes_into_the_next(staff):
-    close_period(SYSTEM, name="2026", last_on=YEAR_END, today=JANUARY)
-    type_cost(staff, DECEMBER, PRINTER, "700", line=L2)
-    assert [debt.on for debt in list_debts()] == [date(2027, 1, 1)]
+def test_a_bill_of_a_closed_year_goes_into_the_next_and_keeps_its_day(app, people, staff):
+    closing_id = close_period(SYSTEM, name="2026", last_on=YEAR_END, today=JANUARY).id
+    bill = type_cost(staff, DECEMBER, PRINTER, "700", line=L2)
+    assert (balance_of("6300", until=YEAR_END), balance_of("6300")) == (0, 700_00)
+    statement = send_statement(SYSTEM, people["departments"]["tourism"], until=JANUARY, chosen=[1])
+    assert [cost["on"] for cost in json.loads(statement.content)["costs"]] == [str(DECEMBER)]
+    address = f"/budgets/statements/{statement.id}"
+    assert leads_to(staff.get(address), f"{address}/pdf")
+    reopen(app, people, closing_id)
+    assert save(staff, correction_of(staff, bill)).status_code == 303
+    assert (balance_of("6300", until=YEAR_END), balance_of("6300")) == (700_00, 700_00)
+
+
+def test_a_paid_bill_with_another_number_is_not_ticked_as_a_payment(staff):
+    type_cost(staff, NOVEMBER, PRINTER, "348", line=L1, invoice="BN-11")
+    assert list(boxes(send_cost(staff, DECEMBER, PRINTER, "348", paid="1000", invoice="X4")).values()) == [False]
+
+
+def test_repaying_what_a_closing_has_deferred_clears_that_debt(staff, people):
+    payer = f"payer:{people['departments']['tourism']}"
+    book_in_list(staff, at_bank(NOVEMBER, "Treasury", "900.00"), payer)
+    deferrals, _points = check_grants([YEAR_END], None)
+    book_deferrals(SYSTEM, deferrals)
+    book_in_list(staff, at_bank(JANUARY, "Treasury", "-900.00"), payer)
+    assert (balance_of("2200"), balance_of("4200")) == (0, 0)
 
 
 def test_a_deposit_becomes_a_payment_of_its_bill(staff):
@@ -190,6 +222,43 @@ def test_a_deposit_becomes_a_payment_of_its_bill(staff):
     assert (boxes(question), last_entry_id()) == ({"entry-1": False}, 1)
     assert save(staff, question, known="entry-1").status_code == 303
     assert (spent(), owed(), list_open()) == ({"L2": 2400_00}, [1400_00], [])
+
+
+def test_a_deposit_that_was_typed_with_its_receipt_is_offered_to_its_bill_and_can_be_corrected_into_a_payment(staff):
+    deposit = type_cost(staff, NOVEMBER, PRINTER, "1000", paid="1010", line=L2, invoice="R-3", file=scan())
+    question = send_cost(staff, DECEMBER, f"{PRINTER} Ltd", "2400", line=L2, invoice="PA-112")
+    assert boxes(question) == {f"entry-{deposit}": False}
+    assert save(staff, question).status_code == 303
+    page = correction_of(staff, deposit)
+    assert list(boxes(page).values()) == [False]
+    assert save(staff, page, known=list(boxes(page))).status_code == 303
+    assert (spent(), owed(), balance_of("1010")) == ({"L2": 2400_00}, [1400_00], -1000_00)
+
+
+def test_what_was_corrected_in_a_closed_year_does_not_count_twice_once_that_is_reopened(app, people, staff):
+    typed = type_cost(staff, NOVEMBER, "Hall", "500", line=L1)
+    line = at_bank(DECEMBER, PRINTER, "-700.00")
+    book_in_list(staff, line, L2)
+    closing_id = close_period(SYSTEM, name="2026", last_on=YEAR_END, today=JANUARY).id
+    page = correction_of(staff, typed)
+    assert has(page, "closed")
+    assert save(staff, page, amount="550").status_code == 303
+    replacement = last_entry_id()
+    assert save(staff, staff.get(f"/bank/lines/{line}/correct"), {"text": "Posters"}).status_code == 303
+    reopen(app, people, closing_id)
+
+    assert refusal(save(staff, correction_of(staff, replacement), on=str(NOVEMBER)))
+    assert save(staff, staff.get(f"/bank/lines/{line}/correct"), {"text": "Leaflets"}).status_code == 303
+    assert [balance_of(code, until=YEAR_END) for code in ("6900", "6300", "1000")] == [500_00, 700_00, -700_00]
+
+
+def test_a_credit_note_that_is_set_off_in_a_transfer_brings_no_money_in(staff):
+    type_cost(staff, NOVEMBER, PRINTER, "3000", line=L2)
+    type_cost(staff, NOVEMBER, PRINTER, "-500", line=L2)
+    book_in_list(staff, at_bank(DECEMBER, PRINTER, "-2500.00"))
+    [bank] = work_out_figures(YEAR_END, typed={}).cash
+    assert (bank.debit, bank.credit, owed()) == (0, 2500_00, [])
+    assert figures_in(staff.get("/ledger/years/2026"), "owed-outside") == ["1,250.00"]
 
 
 def test_a_paid_cost_keeps_its_payment_when_either_is_corrected_and_cannot_be_reversed(staff):

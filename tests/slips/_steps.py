@@ -29,8 +29,8 @@ STEPS = {
     "insights": "ask assign count talked",
     "interests": "accept confirmation correct end withdraw yearly",
     "invoices": "accountant_number billing order",
-    "ledger": """ask_reopen_create close_account close_fund correct delete_fund delete_promise deliver edit_account
-        edit_fund edit_promise refuse_reopening reopen reverse scan undo_delivery""",
+    "ledger": """ask_reopen_create close_account close_fund correct correct_cost delete_fund delete_promise deliver
+        edit_account edit_fund edit_promise refuse_reopening reopen reverse scan undo_delivery""",
     "meeting_decisions": "confirm",
     "meetings": """add_alternate answer_correction answer_from_floor approve cancel circulate close_ballot delete
         close_item correct_figures delete_decided edit_decided edit_other_text preview_minutes upload_minutes

@@ -92,7 +92,7 @@ def _statement_values(claim: Claim) -> dict[str, Any]:
     file_ids = [cost.file_id, *(paper.file_id for paper in claim.papers)]
     return {
         "line": claim.line_name,
-        "on": cost.booked_on,
+        "on": cost.dated_on or cost.booked_on,
         "text": cost.text,
         "bill": ", ".join(filter(None, (booking.supplier, booking.invoice))) or cost.document or "",
         "entry": cost.entry_id,

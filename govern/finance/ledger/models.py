@@ -12,7 +12,10 @@ from govern.services.audit.models import certified
 
 @certified()
 class Voucher(Model):
-    """What stands behind an entry written by hand: the document it books, and who wrote it. Never changed."""
+    """What stands behind an entry written by hand: the document it books, and who wrote it. Never changed.
+
+    ``dated_on``: the document's own day, where a closed period has kept the entry from it.
+    """
 
     __tablename__ = "voucher"
 
@@ -21,6 +24,7 @@ class Voucher(Model):
     file_id: Mapped[int | None] = mapped_column(ForeignKey("stored_file.id"))
     written_by_id: Mapped[int]
     written_by: Mapped[str]
+    dated_on: Mapped[date | None]
 
 
 @certified()

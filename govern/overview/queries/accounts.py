@@ -3,18 +3,18 @@
 import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
+from datetime import date, datetime
 from typing import Any
 
 from sqlalchemy import CompoundSelect, case, func, select, union
 
 from govern.extensions import db
+from govern.finance.banking.queries.sources import select_set_off
 from govern.finance.dues.models import AccountMovement, Payment, Tariff
 from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.rules.sender import Sender
 from govern.finance.ledger.models import Closing, Entry, Leg
 from govern.finance.ledger.queries.balances import Balance, posted
-from govern.finance.ledger.queries.periods import closed_through
 from govern.finance.ledger.queries.reports import (
     EARLIER_RESULTS,
     Span,
@@ -24,7 +24,7 @@ from govern.finance.ledger.queries.reports import (
     select_opening_entries,
     year_balance,
 )
-from govern.finance.ledger.rules.chart import GRANTS_IN_ADVANCE, AccountKind
+from govern.finance.ledger.rules.chart import GRANTS_IN_ADVANCE, OTHER_RECEIVABLES, AccountKind
 from govern.overview import signals
 from govern.overview.models import ClosedYear
 from govern.overview.queries.bank_differences import list_bank_differences
@@ -35,12 +35,15 @@ from govern.services.cluster.queries import get_cluster
 
 @dataclass(frozen=True, slots=True)
 class Heading:
-    """What stands above the accounts and their annex. They reach up to the day ``last``."""
+    """What stands above the accounts and their annex. They reach up to the day ``last``.
+
+    ``closed_at`` tells the accounts of a year that was closed again from those that were handed out before.
+    """
 
     year: int
     last: date
     currency: str
-    closed: bool
+    closed_at: datetime | None
     sender: Sender
 
 
@@ -63,6 +66,13 @@ class Figures:
     members_ahead: int
 
     @property
+    def owed_outside_books(self) -> int:
+        """What payers still owe, unless somebody may have booked that as a receivable."""
+        if any(balance.balance for balance in self.balances if balance.code == OTHER_RECEIVABLES):
+            return 0
+        return sum(grant.owed for grant in self.grants)
+
+    @property
     def unspent_in_equity(self) -> int:
         """The unspent money of grants that the balance sheet does not show as owed; below 0 if it shows more."""
         in_advance = -sum(balance.balance for balance in self.balances if balance.code == GRANTS_IN_ADVANCE)
@@ -80,16 +90,16 @@ def list_budget_lines(year: int, day: date) -> Sequence[Any]:
 def read_heading(year: int, today: date) -> Heading:
     end_of_year = date(year, 12, 31)
     last = min(end_of_year, today)
-    last_closed_day = closed_through()
-    is_closed = last_closed_day is not None and last_closed_day >= end_of_year
-    return Heading(year, last, get_cluster().currency, is_closed, sender_on(last))
+    closings = select(Closing.closed_at).where(Closing.last_on >= end_of_year, Closing.reopened_at.is_(None))
+    closed_at = db.session.scalar(closings.order_by(Closing.last_on).limit(1))
+    return Heading(year, last, get_cluster().currency, closed_at, sender_on(last))
 
 
 def read_figures(heading: Heading) -> Figures:
     """Return the figures as their closing stored them. Those of earlier versions stored none."""
     statement = select(ClosedYear.figures).join(Closing)
     statement = statement.where(ClosedYear.year == heading.year, Closing.reopened_at.is_(None))
-    if heading.closed and (stored := db.session.scalar(statement)):
+    if heading.closed_at and (stored := db.session.scalar(statement)):
         return _read_stored(json.loads(stored))
     return work_out_figures(heading.last, typed={})
 
@@ -158,13 +168,15 @@ def _read_budget(last: date) -> tuple[list[PlannedLine], int]:
 def _read_cash(balances: Sequence[Balance], span: Span) -> tuple[list[Balance], int]:
     """Return bank and cash net of corrections, and the opening balances among their movements.
 
-    To reverse a mistaken receipt is less money in, not money out.
+    To reverse a mistaken receipt is less money in, not money out. Nor did anything come in for a credit note or a fee
+    that was set off within one transaction.
     """
     corrections: CompoundSelect[int | None] = union(
         select(Entry.id).where(Entry.reverses_id.is_not(None)).correlate(None),
         select(AccountMovement.entry_id).where(AccountMovement.reverses_id.is_not(None)),
         # A payment that the bank returned later did come in and go out.
         select(Payment.reversal_entry_id).where(Payment.reversed_on == Payment.received_on),
+        select_set_off(),
     )
     cash = {balance.code: balance for balance in balances if balance.cash}
     statement = (

@@ -10,7 +10,7 @@ from govern.extensions import db
 from govern.finance.banking.actions.booking import book_line, set_aside
 from govern.finance.banking.actions.grants import grant_part
 from govern.finance.banking.models import BankLine
-from govern.finance.banking.queries.choices import OF_PAYERS, Choices, list_choices
+from govern.finance.banking.queries.choices import Choices, list_choices
 from govern.finance.banking.queries.lines import LineRow, is_open, list_open, open_among
 from govern.finance.banking.queries.payees import NOT_DUES, list_plain_accounts, may_choose_account
 from govern.finance.banking.queries.proposals import parts_of, propose_bookings
@@ -21,6 +21,7 @@ from govern.finance.dues.actions.deductions import settle_difference
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.dues.rules.differences import Difference
 from govern.finance.ledger.queries.costs import account_for
+from govern.finance.ledger.rules.chart import OF_PAYERS
 from govern.finance.ledger.rules.entries import Use
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Role

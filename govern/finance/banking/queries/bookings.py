@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from sqlalchemy import Row, Select, select
+from sqlalchemy import Row, Select, func, select
 
 from govern.extensions import db
 from govern.finance.banking.models import BankLine, Clearing, LineBooking
@@ -90,6 +90,12 @@ def find_line_of(entry_id: int) -> int | None:
         if not only_confirms(booking):
             return booking.line_id
     return None
+
+
+def find_last_reversal(line_id: int) -> date | None:
+    """Return the last day on which an entry that a line had made was reversed."""
+    made = select(LineBooking.entry_id).where(LineBooking.line_id == line_id, LineBooking.kind != BookingKind.KNOWN)
+    return db.session.scalar(select(func.max(Entry.booked_on)).where(Entry.reverses_id.in_(made)))
 
 
 def _list_debits(payment_ids: Collection[int]) -> dict[int, Row[Any]]:

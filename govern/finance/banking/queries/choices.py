@@ -8,14 +8,12 @@ from govern.finance.banking.queries.lines import LineRow
 from govern.finance.banking.queries.payees import NOT_DUES, is_plain_account
 from govern.finance.ledger.queries.chart import Places, account_label, list_places
 from govern.finance.ledger.queries.costs import offer_uses
-from govern.finance.ledger.rules.chart import BANK_CHARGES, GRANTS, GRANTS_IN_ADVANCE
+from govern.finance.ledger.rules.chart import BANK_CHARGES, OF_PAYERS
 from govern.kernel.messages import gettext as _
 from govern.services.cluster.queries import uses
 from govern.services.cluster.rules.settings import Extra
 
 PAYER = "payer"
-OF_PAYERS = (GRANTS, GRANTS_IN_ADVANCE)
-"""Booked on these without its payer, a ministry's money would count as nobody's."""
 LATE_BILLS = timedelta(days=120)
 """For how long the lines of the year before are offered too."""
 

@@ -23,8 +23,8 @@ from govern.finance.ledger.queries.costs import repeat_uses
 from govern.finance.ledger.rules.chart import (
     DUES_FUND,
     DUES_INCOME,
-    GRANTS,
     KEPT_BY_DUES,
+    OF_PAYERS,
     OPENING_BALANCES,
     AccountKind,
 )
@@ -66,7 +66,7 @@ def may_choose_account(row: LineRow, proposal: ProposedBooking | None) -> bool:
         return False
     if part := proposal.account:
         # Another choice would lose the fund unseen. That of a grant comes with its payer.
-        return part.fund == DUES_FUND or part.account == GRANTS
+        return part.fund == DUES_FUND or part.account in OF_PAYERS
     return not (proposal.known or proposal.debits or proposal.settles or _is_for_invoice(proposal))
 
 

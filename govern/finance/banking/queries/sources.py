@@ -24,6 +24,13 @@ def list_transactions_of(entry_id: int) -> list[Transaction]:
     return list(found.values())
 
 
+def select_set_off() -> Select[int | None]:
+    """Select the entries that are a part of a line, but go the other way, such as a fee that was kept from it."""
+    is_opposite = (LineBooking.amount_minor > 0) != (BankLine.amount_minor > 0)
+    in_force = LineBooking.undone_at.is_(None) & (LineBooking.amount_minor != 0)
+    return select(LineBooking.entry_id).join(BankLine).where(is_opposite, in_force)
+
+
 def select_transactions(year: int) -> Select[*tuple[Any, ...]]:
     """Select the lines of a year for a spreadsheet, each with the numbers of the entries that it confirms."""
     entries = (

@@ -45,6 +45,7 @@ def record_cost(actor: Actor, cost: TypedCost, file: CheckedUpload | None = None
         legs=[LegDraft(account, cost.minor, use=cost.use), LegDraft(cost.paid_from or PAYABLES, -cost.minor)],
         file=file,
         source=SOURCE,
+        dated_on=cost.on,
     )
 
 
@@ -55,9 +56,17 @@ def _check(cost: TypedCost) -> None:
         raise InputError(_("There is no open account %(code)s.", code=cost.paid_from))
 
 
-def correct_cost(actor: Actor, entry: Entry, cost: TypedCost, file: CheckedUpload | None = None) -> Entry:
-    """Replace an entry that was typed as a cost. If only its scan is new, no amount is booked again."""
-    if find_typed_cost(entry) == cost:
+def correct_cost(
+    actor: Actor, entry: Entry, cost: TypedCost, debts: Sequence[Debt], file: CheckedUpload | None
+) -> Entry:
+    """Replace an entry that was typed as a cost: by another, or by a payment of ``debts``.
+
+    If only its scan is new, no amount is booked again.
+    """
+    if debts:
+        return correct_by_hand(actor, entry, partial(pay_debts, actor, cost, debts, file))
+    # A late bill moves to its own day once that period is reopened.
+    if find_typed_cost(entry) == cost and first_bookable_day(cost.on) >= entry.booked_on:
         if file is None:
             raise InputError(_("You have not changed anything."))
         return _add_bill(actor, entry, cost, file)
@@ -92,7 +101,7 @@ def join_booked(actor: Actor, cost: TypedCost, booked: Sequence[Booked], file: C
     _check(cost)
     first = booked[0]
     is_whole = len(booked) == 1 and first.minor == cost.minor
-    is_of_earlier_year = first_bookable_day(cost.on).year < first.on.year
+    is_of_earlier_year = first_bookable_day(cost.on).year < get_entry(first.entry_id).booked_on.year
     if is_whole and not (is_of_earlier_year and first.is_plain):
         return _add_bill(actor, get_entry(first.entry_id), cost, file)
     if not all(payment.is_plain for payment in booked):

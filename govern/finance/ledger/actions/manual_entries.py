@@ -12,7 +12,7 @@ from govern.finance.ledger.actions.debts import check_unpaid, hand_over_payments
 from govern.finance.ledger.actions.posting import post_entry, reverse_entry
 from govern.finance.ledger.models import Account, Entry, Fund, Leg, Voucher
 from govern.finance.ledger.queries.chart import list_money_accounts
-from govern.finance.ledger.queries.corrections import last_entry_id
+from govern.finance.ledger.queries.corrections import find_late_reversal, last_entry_id
 from govern.finance.ledger.queries.entries import find_reversal, find_voucher
 from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.rules.booking_texts import BookingText, compose_text
@@ -41,6 +41,7 @@ def book_by_hand(  # noqa: PLR0913 - the fields of a booking
     legs: Sequence[LegDraft],
     file: CheckedUpload | None = None,
     source: str = BY_HAND,
+    dated_on: date | None = None,
     key: str = "",
 ) -> Entry:
     """Post an entry together with the document it books, in the cluster's currency.
@@ -69,7 +70,7 @@ def book_by_hand(  # noqa: PLR0913 - the fields of a booking
     file_id = None
     if file is not None:
         file_id = put_file(actor, file).id
-    _add_voucher(actor, entry, document.strip(), file_id)
+    _add_voucher(actor, entry, document.strip(), file_id, dated_on if dated_on != booked_on else None)
     note_made(key, entry.id)
     return entry
 
@@ -92,7 +93,7 @@ def _check_no_dues(legs: Sequence[LegDraft]) -> None:
         )
 
 
-def _add_voucher(actor: Actor, entry: Entry, document: str, file_id: int | None) -> None:
+def _add_voucher(actor: Actor, entry: Entry, document: str, file_id: int | None, dated_on: date | None = None) -> None:
     """Store and log which document stands behind an entry written by hand, and who wrote it."""
     voucher = Voucher(
         entry_id=entry.id,
@@ -100,6 +101,7 @@ def _add_voucher(actor: Actor, entry: Entry, document: str, file_id: int | None)
         file_id=file_id,
         written_by_id=actor.user_id or 0,
         written_by=actor.name,
+        dated_on=dated_on,
     )
     db.session.add(voucher)
     db.session.flush()
@@ -166,10 +168,24 @@ def correct_by_hand(actor: Actor, entry: Entry, book_anew: Callable[[], Entry]) 
     after_id = last_entry_id()
     _reverse(actor, entry, first_bookable_day(entry.booked_on), in_cluster_language(_("Correction")))
     replacement = book_anew()
+    _check_not_dated_back(entry, replacement)
     hand_over_payments(actor, entry, replacement)
     note_replacement(actor, entry.id, replacement.id)
     signals.entries_reversed.send(actor, after_id)
     return replacement
+
+
+def _check_not_dated_back(entry: Entry, replacement: Entry) -> None:
+    """Refuse a day on which the replacement would count beside the mistake that it corrects."""
+    reversal = find_late_reversal(entry.id)
+    if reversal is not None and replacement.booked_on < reversal.booked_on:
+        raise RuleBrokenError(
+            _(
+                "This was corrected while its period was closed, so the first entry counts until %(day)s. Choose that "
+                "day or a later one.",
+                day=reversal.booked_on,
+            )
+        )
 
 
 def _reverse(actor: Actor, entry: Entry, booked_on: date, reason: str) -> Entry:

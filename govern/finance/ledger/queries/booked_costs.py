@@ -33,7 +33,7 @@ def list_booked_around(cost: TypedCost) -> list[Booked]:
     bills = select_bills()
     statement = (
         select(Entry, Voucher.document, Leg.minor, is_cost.label("is_cost"), scan_id_of_entry().label("scan_id"))
-        .add_columns(Entry.id.in_(owing).label("is_owed"), bills.c.supplier, bills.c.invoice)
+        .add_columns(Entry.id.in_(owing).label("is_owed"), Voucher.dated_on, bills.c.supplier, bills.c.invoice)
         .join_from(Leg, Entry, Entry.id == Leg.entry_id)
         .join(Account, Account.code == Leg.account_code)
         .outerjoin(Voucher, Voucher.entry_id == Entry.id)
@@ -61,7 +61,7 @@ def _read(legs: Sequence[Row[Any]], at_bank: Words | None) -> Booked:
     has_bill = entry.source == SOURCE or bool(invoice) or first.scan_id is not None
     return Booked(
         entry_id=entry.id,
-        on=entry.booked_on,
+        on=first.dated_on or entry.booked_on,
         text=text,
         minor=sum(leg.minor for leg in costs or legs),
         words=Words(at_bank.payee if at_bank else supplier or entry.text, " ; ".join(written)),
@@ -80,7 +80,7 @@ def find_typed_cost(entry: Entry) -> TypedCost | None:
     cost, money = legs_with_uses(entry.id)
     use = cost.use or Use("")
     return TypedCost(
-        on=entry.booked_on,
+        on=voucher.dated_on or entry.booked_on,
         supplier=use.supplier or entry.text,
         minor=cost.minor,
         paid_from="" if money.account == PAYABLES else money.account,

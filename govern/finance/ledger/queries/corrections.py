@@ -80,3 +80,21 @@ def list_replacements(entry_id: int) -> Sequence[EntryCorrection]:
     is_involved = (EntryCorrection.entry_id == entry_id) | (EntryCorrection.replacement_id == entry_id)
     statement = select(EntryCorrection).where(is_involved, EntryCorrection.replacement_id.is_not(None))
     return db.session.scalars(statement.order_by(EntryCorrection.entry_id)).all()
+
+
+def find_late_reversal(entry_id: int) -> Entry | None:
+    """Return the last reversal of a mistake that an entry replaces, if it came later than that mistake.
+
+    That happens in a closed period. The mistake then counts until its reversal, even if the period is reopened.
+    """
+    step = select(EntryCorrection.entry_id, EntryCorrection.reversal_id)
+    found = step.where(EntryCorrection.replacement_id == entry_id).cte(recursive=True)
+    found = found.union(step.join(found, found.c.entry_id == EntryCorrection.replacement_id))
+    mistake = aliased(Entry)
+    statement = (
+        select(Entry)
+        .join(found, found.c.reversal_id == Entry.id)
+        .join(mistake, mistake.id == found.c.entry_id)
+        .where(Entry.booked_on > mistake.booked_on)
+    )
+    return db.session.scalar(statement.order_by(Entry.booked_on.desc()).limit(1))

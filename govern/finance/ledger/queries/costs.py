@@ -28,6 +28,7 @@ COSTS: FromClause = (
         Entry.text_wording,
         Entry.reverses_id,
         Voucher.document,
+        Voucher.dated_on,
         scan_id_of_entry().label("file_id"),
     )
     .join(Entry, posted())

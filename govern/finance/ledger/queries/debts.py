@@ -59,7 +59,7 @@ def _select_legs() -> Select[*tuple[Any, ...]]:
     payments = select_payments().subquery()
     paid = select(payments.c.debt_id, func.sum(payments.c.minor).label("minor")).group_by(payments.c.debt_id).subquery()
     return (
-        select(Leg.id, Leg.entry_id, Leg.account_code, Leg.fund_code, Voucher.document)
+        select(Leg.id, Leg.entry_id, Leg.account_code, Leg.fund_code, Voucher.document, Voucher.dated_on)
         .add_columns(Entry.booked_on, Entry.text, Entry.text_wording, Entry.source)
         .add_columns((-Leg.minor - func.coalesce(paid.c.minor, 0)).label("open_minor"))
         .add_columns(books_cost().label("is_cost"), Settlement.leg_id.is_not(None).label("is_sure"))
@@ -93,7 +93,7 @@ def _read(legs: Subquery, where: ColumnElement[bool]) -> list[Debt]:
         debt = Debt(
             leg_id=row.id,
             entry_id=row.entry_id,
-            on=row.booked_on,
+            on=row.dated_on or row.booked_on,
             text=read_text(row.text, row.text_wording),
             account=row.account_code,
             fund=row.fund_code,

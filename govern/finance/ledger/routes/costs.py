@@ -19,7 +19,7 @@ from govern.finance.ledger.queries.entries import get_entry
 from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.routes.blueprint import bp
 from govern.finance.ledger.rules.access import may_manage_books
-from govern.finance.ledger.rules.bills import Words
+from govern.finance.ledger.rules.bills import Words, are_other_numbers
 from govern.finance.ledger.rules.costs import TypedCost, find_same
 from govern.finance.ledger.rules.debts import Fit, fit_payment, share_out
 from govern.kernel.currency import major_text
@@ -98,16 +98,22 @@ def correct_cost(entry: Entry) -> Response:
     if typed is None:
         raise NotFoundError
     if request.method != "POST":
-        return _show(_filled(typed), entry)
+        form = _filled(typed)
+        _offer_debts(form, typed)
+        form.tick_likely()
+        return _show(form, entry)
+    form = CostForm()
 
     def correct(cost: TypedCost, file: CheckedUpload | None) -> Entry:
-        corrected = actions.correct_cost(actor(), entry, cost, file)
+        _offer_debts(form, typed)
+        debts, _booked = form.read_known()
+        corrected = actions.correct_cost(actor(), entry, cost, debts, file)
         flash_message(_("The correction has been saved."))
         if corrected.id != entry.id:
             _point_out_closed(cost.on)
         return corrected
 
-    return _receive(CostForm(), correct, entry)
+    return _receive(form, correct, entry)
 
 
 def _receive(
@@ -151,12 +157,21 @@ def _offer_known(form: CostForm, cost: TypedCost) -> None:
     if cost.paid_from:
         debts = list_debts()
         fit = fit_payment(debts, cost.minor, cost.on, Words(cost.supplier, cost.invoice))
+        if any(are_other_numbers(cost.invoice, share.debt.invoice) for share in fit.shares):
+            fit = Fit(fit.debts, [])
         if chosen := [debt for debt in debts if str(debt.leg_id) == form.debt.data]:
             others = [debt for debt in fit.debts if debt not in chosen]
             fit = Fit(chosen + others, share_out(chosen, cost.minor))
     unpaid_ids = {debt.entry_id for debt in fit.debts}
     booked = [each for each in list_booked_around(cost) if each.entry_id not in unpaid_ids]
     form.offer(fit, find_same(cost, booked))
+
+
+def _offer_debts(form: CostForm, typed: TypedCost) -> None:
+    """Offer the unpaid costs that an entry may really have paid, such as the bill for a deposit. None is ticked."""
+    if typed.paid_from:
+        fit = fit_payment(list_debts(), typed.minor, typed.on, Words(typed.supplier, typed.invoice))
+        form.offer(Fit(fit.debts, []), [])
 
 
 def _point_out_closed(day: date) -> None:
@@ -169,6 +184,12 @@ def _point_out_closed(day: date) -> None:
 
 def _show(form: CostForm, wrong: Entry | None = None, fragment: str | None = None) -> Response:
     form.prepare()
-    is_paid = wrong is not None and bool(list_payments_in(wrong.id))
-    currency = get_cluster().currency
-    return page("ledger/cost.html", fragment=fragment, form=form, wrong=wrong, is_paid=is_paid, currency=currency)
+    return page(
+        "ledger/cost.html",
+        fragment=fragment,
+        form=form,
+        wrong=wrong,
+        is_paid=wrong is not None and bool(list_payments_in(wrong.id)),
+        booking_day=first_bookable_day(wrong.booked_on) if wrong else None,
+        currency=get_cluster().currency,
+    )

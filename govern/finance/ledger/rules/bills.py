@@ -12,6 +12,7 @@ TIME_TO_PAY = timedelta(days=90)
 """How far apart a bill and its payment may be, where no number links them."""
 LEAST_LETTERS = 3
 """Shorter words, such as "de" or "SA", tell no supplier from another."""
+LEGAL_FORMS = frozenset(["gmbh", "inc", "lda", "limited", "llc", "ltd", "ltda", "plc", "san", "srl", "sti", "tic"])
 MOST_PIECES = 5
 """In so many words a bank may write one number, such as "FT 2027/A-12"."""
 
@@ -28,19 +29,21 @@ class Words:
         wanted = _telling_words(supplier)
         if not wanted:
             return False
-        if set(wanted) <= set(_telling_words(f"{self.payee} {self.text}")):
+        written = set(_telling_words(f"{self.payee} {self.text}"))
+        first_two = [word for word in wanted if len(word) > LEAST_LETTERS][:2]
+        if set(wanted) <= written or (len(first_two) > 1 and set(first_two) <= written):
             return True
         payee = _telling_words(self.payee)
         return bool(payee) and (set(payee) <= set(wanted) or "".join(wanted).startswith("".join(payee)))
 
     def names_number(self, number: str) -> bool:
-        return bool(plain_number(number)) and plain_number(number) in self._list_numbers()
+        return bool(_plain_number(number)) and _plain_number(number) in self._list_numbers()
 
     def names_other_number(self, number: str) -> bool:
         """Return whether the text has a number of the same series instead, such as PA-113 for PA-112."""
-        if not plain_number(number) or self.names_number(number):
+        if not _plain_number(number) or self.names_number(number):
             return False
-        return _series_of(plain_number(number)) in map(_series_of, self._list_numbers())
+        return _series_of(_plain_number(number)) in map(_series_of, self._list_numbers())
 
     def _list_numbers(self) -> set[str]:
         """Return each run of neighbouring words, joined."""
@@ -57,7 +60,13 @@ def name_bill(text: str, *details: str) -> str:
     return ", ".join([str(text), *(detail for detail in details if fold(detail) not in fold(text))])
 
 
-def plain_number(number: str) -> str:
+def are_other_numbers(one: str, other: str) -> bool:
+    """Return whether two invoice numbers are known, and differ. People leave out letters, years and leading zeros."""
+    short, long = sorted((re.sub(r"\D", "", number).lstrip("0") for number in (one, other)), key=len)
+    return not long.endswith(short)
+
+
+def _plain_number(number: str) -> str:
     return "".join(plain_words(number))
 
 
@@ -67,4 +76,4 @@ def _series_of(number: str) -> str:
 
 def _telling_words(name: str) -> list[str]:
     words = plain_words(name)
-    return [word for word in words if len(word) >= LEAST_LETTERS] or words
+    return [word for word in words if len(word) >= LEAST_LETTERS and word not in LEGAL_FORMS] or words

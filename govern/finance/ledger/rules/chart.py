@@ -81,6 +81,8 @@ Receivables and prepayments are kept per member.
 CASH = frozenset({BANK, CASH_IN_HAND})
 KEPT_BY_DUES = frozenset({RECEIVABLES, PREPAYMENTS, LATER_DUES})
 """Accounts whose balance is what invoices and payments say; nobody books on them by hand."""
+OF_PAYERS = (GRANTS, GRANTS_IN_ADVANCE)
+"""Booked on these without its payer, a ministry's money would count as nobody's."""
 NO_PAYABLES = (PREPAYMENTS, LATER_DUES, TAX_ON_DUES, GRANTS_IN_ADVANCE)
 """The liabilities that are no unpaid costs."""
 RESULT = (AccountKind.INCOME, AccountKind.EXPENSE)

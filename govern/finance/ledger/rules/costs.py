@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import NamedTuple
 
-from govern.finance.ledger.rules.bills import A_FEW_DAYS, TIME_TO_PAY, Words, name_bill, plain_number
+from govern.finance.ledger.rules.bills import A_FEW_DAYS, TIME_TO_PAY, Words, are_other_numbers, name_bill
 from govern.finance.ledger.rules.booking_texts import compose_text
 from govern.finance.ledger.rules.entries import Use
 
@@ -91,17 +91,26 @@ def _may_be(cost: TypedCost, booked: Booked) -> bool:
     is_near = abs(booked.on - cost.on) <= A_FEW_DAYS
     if booked.minor * cost.minor <= 0:
         return False
-    if cost.invoice and booked.invoice and plain_number(cost.invoice) != plain_number(booked.invoice):
+    if _may_be_deposit(cost, booked):
+        return True
+    if are_other_numbers(cost.invoice, booked.invoice):
         return False
     if booked.is_settlement:
         return bool(cost.paid_from) and is_equal and is_near
     if not (booked.lacks_bill and booked.is_plain):
-        return is_equal and (is_near or _is_named(cost, booked))
-    is_in_time = abs(booked.on - cost.on) <= TIME_TO_PAY
-    # A deposit is paid before its bill has a number.
-    may_be_deposit = not cost.paid_from and abs(booked.minor) < abs(cost.minor)
-    is_of_supplier = is_in_time and booked.words.names_supplier(cost.supplier) and (is_equal or may_be_deposit)
-    return _is_named(cost, booked) or is_of_supplier or (is_equal and _follows(cost, booked))
+        may_have_number = bool(cost.invoice and booked.invoice)
+        return is_equal and (is_near or may_have_number or _is_named(cost, booked))
+    return _is_named(cost, booked) or (is_equal and (_is_of_supplier(cost, booked) or _follows(cost, booked)))
+
+
+def _is_of_supplier(cost: TypedCost, booked: Booked) -> bool:
+    return abs(booked.on - cost.on) <= TIME_TO_PAY and booked.words.names_supplier(cost.supplier)
+
+
+def _may_be_deposit(cost: TypedCost, booked: Booked) -> bool:
+    """Return whether an entry may have paid a part of a bill. A deposit has a receipt of its own, or no number."""
+    is_smaller = booked.is_plain and abs(booked.minor) < abs(cost.minor)
+    return is_smaller and not cost.paid_from and _is_of_supplier(cost, booked)
 
 
 def _follows(cost: TypedCost, booked: Booked) -> bool:
