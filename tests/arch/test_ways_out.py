@@ -43,6 +43,7 @@ EACH = 2
 WHEN_NEEDED = {
     "/votes/earlier-advice": "Home, while advice from an earlier release has not been checked",
     "/bank/comparison": "when more entries are unconfirmed than Bank lists",
+    "/ledger/costs/known": "the form of a cost, while it is typed",
     "/dues/billing/tell": "after the bank account has changed",
     "/dues/unsent": "Home, while a bill has not been sent",
     "/dues/restore": "to a member that has lost its vote",

@@ -12,7 +12,9 @@ The tests with ``kauri``, ``sierra`` and ``rimu`` say what they hold. The keys o
 import csv
 import re
 import shutil
+import sqlite3
 from collections import Counter
+from contextlib import closing
 from datetime import UTC, date, datetime, timedelta
 
 import pytest
@@ -34,7 +36,8 @@ from govern.finance.dues.models import OpenItem, Payment, Relief
 from govern.finance.dues.queries.accounts import list_open_items, list_outdated, list_standing, load_facts, standing_of
 from govern.finance.dues.queries.invoices import list_unsent
 from govern.finance.invoices.rules.claims import DOCUMENT
-from govern.finance.ledger.queries.balances import balance_of
+from govern.finance.ledger.queries.balances import balance_of, trial_balance
+from govern.finance.ledger.queries.debts import list_debts
 from govern.finance.ledger.rules.chart import BANK
 from govern.kernel import clock
 from govern.kernel.actor import Role
@@ -136,6 +139,20 @@ def test_its_balances_open_bills_and_voting_rights_stay(folder, tmp_path_factory
                     line += f" {item.invoice.number}:{item.due_on}:{item.open_minor}:{item.to_pay_minor}"
                 lines.append(line)
     assert lines == (SAMPLES / version / "dues.txt").read_text(encoding="utf-8").splitlines()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("version", RELEASES)
+def test_its_accounts_keep_their_balances_and_no_payable_is_taken_as_surely_open(
+    folder, tmp_path_factory, tmp_path, version
+):
+    released = shutil.copy(SAMPLES / version / "instance" / "govern.db", tmp_path)
+    with closing(sqlite3.connect(released)) as old:
+        before = dict(old.execute("SELECT account_code, sum(minor) FROM leg GROUP BY 1 HAVING sum(minor) <> 0"))
+    copy_upgraded(version, folder, tmp_path_factory)
+    with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
+        assert {row.code: row.balance for row in trial_balance() if row.balance} == before != {}
+        assert not any(debt.is_sure for debt in list_debts())
 
 
 @pytest.mark.slow

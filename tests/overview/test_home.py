@@ -44,7 +44,7 @@ def test_the_secretariat_starts_its_daily_work_and_sees_how_the_cluster_does(app
 
 def test_the_treasurer_records_an_expense_and_the_board_sees_no_sums_of_few(app, keys):
     page = app.test_client().as_user(make.officer(Role.TREASURER)).get("/").text
-    assert 'href="/ledger/entries/new"' in page
+    assert 'href="/ledger/costs/new"' in page
     assert "3,120.00 overdue" in page
     chair = make.user("Irene")
     seat = make.seat(make.body("BOARD", "Board"), 1, "Board: chair", is_chair=True)

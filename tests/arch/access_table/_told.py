@@ -76,7 +76,7 @@ TOLD = {
     "Fernlicence": Told("what proves that figure", MONEY, KEEPS),
     r"DE89.?3704": Told("its account", MONEY),
     "Ashmandate": Told("why nothing is collected from it any more", MONEY, KEEPS),
-    "Saltsundry": Told("what is noted beside a line of the bank", STAFF, KEEPS, exports=STAFF),
+    "Saltsundry": Told("what is noted beside a line of the bank", MONEY, KEEPS, exports=STAFF),
     # Its people.
     "briarcote": Told("the address of one of them", STAFF, exports=STAFF),
     "Brambleletter": Told("what proves that this one acts for it", KEEPS, KEEPS, exports=STAFF),
