@@ -32,7 +32,8 @@ def propose_settlements(
 
     def turn(row: LineRow) -> tuple[bool, object]:
         # Of two like lines, the one with the bill's number pays it, or else the earlier one.
-        return not any(_words_of(row).names_number(debt.invoice) for debt in debts), row.movement.booked_on
+        words = _words_of(row)
+        return not any(words.names_number(debt.invoice) for debt in debts), row.movement.booked_on
 
     proposals = {}
     left = list(debts)

@@ -3,6 +3,7 @@
 import re
 from dataclasses import dataclass
 from datetime import timedelta
+from functools import cached_property, lru_cache
 
 from govern.kernel.texts import fold, plain_words
 
@@ -17,7 +18,7 @@ MOST_PIECES = 5
 """In so many words a bank may write one number, such as "FT 2027/A-12"."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Words:
     """Who was paid, as far as that stands apart, and all else that was written about the payment."""
 
@@ -37,16 +38,17 @@ class Words:
         return bool(payee) and (set(payee) <= set(wanted) or "".join(wanted).startswith("".join(payee)))
 
     def names_number(self, number: str) -> bool:
-        return bool(_plain_number(number)) and _plain_number(number) in self._list_numbers()
+        return bool(_plain_number(number)) and _plain_number(number) in self._numbers
 
     def names_other_number(self, number: str) -> bool:
         """Return whether the text has a number of the same series instead, such as PA-113 for PA-112."""
         if not _plain_number(number) or self.names_number(number):
             return False
-        return _series_of(_plain_number(number)) in map(_series_of, self._list_numbers())
+        return _series_of(_plain_number(number)) in map(_series_of, self._numbers)
 
-    def _list_numbers(self) -> set[str]:
-        """Return each run of neighbouring words, joined."""
+    @cached_property
+    def _numbers(self) -> set[str]:
+        """Each run of neighbouring words, joined."""
         words = plain_words(self.text)
         runs = set()
         for start in range(len(words)):
@@ -74,6 +76,8 @@ def _series_of(number: str) -> str:
     return re.sub(r"\d", "#", number)
 
 
-def _telling_words(name: str) -> list[str]:
+@lru_cache(maxsize=4096)
+def _telling_words(name: str) -> tuple[str, ...]:
     words = plain_words(name)
-    return [word for word in words if len(word) >= LEAST_LETTERS and word not in LEGAL_FORMS] or words
+    telling = [word for word in words if len(word) >= LEAST_LETTERS and word not in LEGAL_FORMS]
+    return tuple(telling or words)
