@@ -12,9 +12,11 @@ from govern.budgets.queries.grants import get_grant
 from govern.budgets.queries.spending import list_uses, sum_spent
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account
+from govern.finance.banking.actions.booking import book_line
 from govern.finance.banking.queries.bank_days import find_bank_days
-from govern.finance.banking.queries.lines import list_open
+from govern.finance.banking.queries.lines import list_open, load_row
 from govern.finance.banking.queries.unconfirmed import list_unconfirmed
+from govern.finance.banking.rules.parts import SettlingPart
 from govern.finance.ledger.actions import chart
 from govern.finance.ledger.actions.grants import book_deferrals
 from govern.finance.ledger.actions.manual_entries import book_by_hand, book_opening
@@ -28,7 +30,9 @@ from govern.finance.ledger.queries.scans import find_scan_id
 from govern.finance.ledger.rules.chart import AccountKind
 from govern.finance.ledger.rules.entries import LegDraft, Use
 from govern.kernel.actor import SYSTEM
+from govern.kernel.errors import RuleBrokenError
 from govern.overview.queries.accounts import work_out_figures
+from govern.people.accounts.models import User
 from tests.support import spending
 from tests.support.banking import IBAN
 from tests.support.bookings import save, shown_values
@@ -333,3 +337,33 @@ def test_the_page_of_a_transaction_needs_only_the_line_and_takes_the_scan(staff)
     assert save(staff, page, {"use": L2, "invoice": "7"}, file=scan()).status_code == 303
     assert list_uses(1) == [Use(L2, PRINTER, "7"), None]
     assert find_scan_id(1) is not None
+
+
+def test_of_two_like_transactions_only_the_first_settles_the_bill(staff):
+    type_cost(staff, NOVEMBER, "Quay Estates", "900", line=L1)
+    first, second = (at_bank(day, "QUAY ESTATES", "-900.00") for day in (DECEMBER, JANUARY))
+    assert (is_ticked(staff, first), is_ticked(staff, second)) == (True, False)
+
+
+def test_a_bill_is_proposed_although_other_typed_money_of_its_supplier_waits_for_the_bank(staff):
+    book_in_list(staff, at_bank(date(2026, 10, 1), "Shop", "-1.00"), L1)
+    type_cost(staff, NOVEMBER, PRINTER, "891", paid="1000", line=L2)
+    type_cost(staff, NOVEMBER, PRINTER, "357", line=L2)
+    assert is_ticked(staff, at_bank(DECEMBER, PRINTER, "-357.00"))
+
+
+def test_no_transaction_settles_more_than_is_open(staff):
+    bill = type_cost(staff, NOVEMBER, PRINTER, "357", line=L2)
+    line = load_row(at_bank(DECEMBER, PRINTER, "-400.00")).line
+    with pytest.raises(RuleBrokenError, match=r"357\.00"):
+        book_line(SYSTEM, line, [SettlingPart(list_debts()[0].leg_id, bill, -400_00)])
+
+
+def test_the_treasurer_settles_a_suppliers_bill_but_not_her_own_claim(app, people, staff):
+    treasurer = app.test_client().as_user(*people["treasurer"])
+    name = db.session.get_one(User, people["treasurer"][0]).name
+    for supplier, amount in ((name, "85"), (PRINTER, "357")):
+        type_cost(treasurer, NOVEMBER, supplier, amount, line=L1)
+    book_in_list(treasurer, at_bank(DECEMBER, PRINTER, "-357.00"))
+    address = f"/bank/lines/{at_bank(DECEMBER, '', '-85.00')}"
+    assert (len(boxes(staff.get(address))), boxes(treasurer.get(address))) == (1, {})
