@@ -59,7 +59,7 @@ def test_a_new_entry_of_each_kind_reads_in_portuguese_without_any_pattern(app, a
     as_old_rows = [in_portuguese(str(text), None) for text in examples]
     for position, text in enumerate(examples):
         # No earlier version wrote these kinds, so they have no pattern to agree with.
-        if text.kind in {"payment_returned", "split", "from_cost", "unspent_grant"}:
+        if text.kind in {"payment_returned", "split", "from_cost", "unspent_grant", "from_closing"}:
             as_old_rows[position] = in_portuguese(str(text), wording_of(text))
     monkeypatch.setattr(old_texts, "OLD_PATTERNS", ())
 

@@ -218,7 +218,7 @@ def test_replacing_rows_opens_no_closed_period(books, guarded):
 
 @pytest.mark.parametrize("engine_name", ["postgresql"])
 def test_closings_are_not_truncated(books):
-    for table in ("closing", "fund CASCADE", "account CASCADE", "voucher"):
+    for table in ("closing CASCADE", "fund CASCADE", "account CASCADE", "voucher"):
         refused(f"TRUNCATE {table}", "never changed or removed")
 
 

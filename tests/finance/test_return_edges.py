@@ -18,7 +18,7 @@ pytestmark = pytest.mark.usefixtures("clinics")
 
 
 def offers(row, *parts, is_booked=False):
-    return list_offers(row, parts, list_unconfirmed_for([row]), is_booked=is_booked)
+    return list_offers(row, parts, list_unconfirmed_for([row]), [], is_booked=is_booked)
 
 
 def returns(row, *parts):

@@ -5,13 +5,14 @@ from pathlib import Path
 from tests.support.readback import claimed
 
 TEMPLATES = Path(__file__).parents[2] / "govern" / "templates"
-FRAME = "documents/issued.html"
-"""It only prints the stored wording of the others."""
+FRAMES = {"documents/issued.html", "overview/accounts_paper.html"}
+"""These only print the stored wording of the others, or what two of them share."""
+PAPERS = ('extends "documents/paper.html"', 'extends "overview/accounts_paper.html"')
 
 
 def test_every_kind_of_pdf_is_compared_with_the_record():
     kinds = set()
     for template in TEMPLATES.rglob("*.html"):
-        if 'extends "documents/paper.html"' in template.read_text():
+        if any(paper in template.read_text() for paper in PAPERS):
             kinds.add(template.relative_to(TEMPLATES).as_posix())
-    assert claimed("pdf") == kinds - {FRAME}
+    assert claimed("pdf") == kinds - FRAMES

@@ -81,7 +81,8 @@ def propose_accounts(
     if not rows:
         return {}
     returns = find_possible_returns([row.line.id for row in rows if row.line.amount_minor < 0])
-    proposals = _recall_accounts(rows, others, unconfirmed, returns)
+    unnamed = [row for row in rows if not returns.get(row.line.id)]
+    proposals = _recall_accounts(unnamed, others, unconfirmed, returns) if unnamed else {}
     for line_id, names_payer in returns.items():
         if names_payer:
             # Only the page of the line offers the return.
