@@ -26,9 +26,12 @@ from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.queries.corrections import last_entry_id
 from govern.finance.ledger.queries.debts import list_debts
 from govern.finance.ledger.queries.grants import check_grants
+from govern.finance.ledger.queries.periods import closing_points
+from govern.finance.ledger.queries.promises import list_promises
 from govern.finance.ledger.queries.scans import find_scan_id
 from govern.finance.ledger.rules.chart import AccountKind
 from govern.finance.ledger.rules.entries import LegDraft, Use
+from govern.finance.ledger.rules.periods import list_doubts
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
 from govern.overview.queries.accounts import work_out_figures
@@ -119,7 +122,9 @@ def test_a_form_that_is_sent_twice_records_one_cost(staff):
 def test_decembers_invoice_is_settled_in_january_and_not_booked_as_last_time(staff):
     for day in (date(2026, 11, 2), NOVEMBER):
         book_in_list(staff, at_bank(day, PRINTER, "-2400.00"), L2)
-    bill = type_cost(staff, DECEMBER, PRINTER, "2400", line=L2, invoice="PA-112", known=[], offered="entry-1 entry-2")
+    bill = type_cost(
+        staff, DECEMBER, PRINTER, "2400", line=L2, invoice="PA-112", known="new", offered="entry-1 entry-2"
+    )
     assert figures_in(staff.get("/ledger/"), "unpaid")[-1] == "2,400.00"
     line = at_bank(JANUARY, PRINTER.upper(), "-2400.00", "Invoice PA 112")
     assert is_ticked(staff, line)
@@ -202,7 +207,9 @@ def test_a_bill_of_a_closed_year_goes_into_the_next_and_keeps_its_day(app, peopl
     address = f"/budgets/statements/{statement.id}"
     assert leads_to(staff.get(address), f"{address}/pdf")
     reopen(app, people, closing_id)
+    doubts = len(list_doubts(closing_points(YEAR_END)))
     assert save(staff, correction_of(staff, bill)).status_code == 303
+    assert len(list_doubts(closing_points(YEAR_END))) == doubts - 1
     assert (balance_of("6300", until=YEAR_END), balance_of("6300")) == (700_00, 700_00)
 
 
@@ -232,7 +239,8 @@ def test_a_deposit_that_was_typed_with_its_receipt_is_offered_to_its_bill_and_ca
     deposit = type_cost(staff, NOVEMBER, PRINTER, "1000", paid="1010", line=L2, invoice="R-3", file=scan())
     question = send_cost(staff, DECEMBER, f"{PRINTER} Ltd", "2400", line=L2, invoice="PA-112")
     assert boxes(question) == {f"entry-{deposit}": False}
-    assert save(staff, question).status_code == 303
+    assert refusal(save(staff, question))
+    assert save(staff, question, known="new").status_code == 303
     page = correction_of(staff, deposit)
     assert list(boxes(page).values()) == [False]
     assert save(staff, page, known=list(boxes(page))).status_code == 303
@@ -367,3 +375,30 @@ def test_the_treasurer_settles_a_suppliers_bill_but_not_her_own_claim(app, peopl
     book_in_list(treasurer, at_bank(DECEMBER, PRINTER, "-357.00"))
     address = f"/bank/lines/{at_bank(DECEMBER, '', '-85.00')}"
     assert (len(boxes(staff.get(address))), boxes(treasurer.get(address))) == (1, {})
+
+
+def test_a_deposit_at_the_bank_is_corrected_into_a_payment_and_its_old_line_writes_nothing_off(staff):
+    line = at_bank(NOVEMBER, PRINTER, "-900.00")
+    book_in_list(staff, line, L2)
+    type_cost(staff, DECEMBER, PRINTER, "3000", line=L2)
+    page = staff.get(f"/bank/lines/{line}/correct")
+    question = save(staff, page, known=list(boxes(page)))
+    assert save(staff, question).status_code == 303
+    assert (spent(), owed()) == ({"L2": 3000_00}, [2100_00])
+
+
+def test_a_discount_is_taken_off_the_line_once_that_is_confirmed(staff):
+    type_cost(staff, NOVEMBER, PRINTER, "3210.50", line=L2)
+    page = staff.get(f"/bank/lines/{at_bank(DECEMBER, PRINTER, '-3200.00')}")
+    question = save(staff, page, {"use": L2}, known=list(boxes(page)))
+    assert "10.50" in refusal(question)
+    assert save(staff, question).status_code == 303
+    assert (spent(), owed()) == ({"L2": 3200_00}, [])
+
+
+def test_a_promise_opens_the_fund_that_the_banks_list_then_uses(staff, people):
+    tourism = people["departments"]["tourism"]
+    promise = {"department": tourism, "what": "Fair", "document": "Agreement", "parts": "2026-11-20 900.00"}
+    assert staff.post("/ledger/promises", data=promise).status_code == 303
+    book_in_list(staff, at_bank(NOVEMBER, "Treasury", "900.00"), f"payer:{tourism}")
+    assert [promised.came_on for promised in list_promises(SYSTEM, JANUARY)] == [NOVEMBER]

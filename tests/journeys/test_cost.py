@@ -26,7 +26,7 @@ def test_the_payment_of_a_bill_is_offered_before_the_form_is_sent(house, visitor
     bill = page.url
 
     page = fill(secretary, "1010")
-    expect(page.locator("#known input")).to_be_checked()
+    expect(page.locator("#known input").first).to_be_checked()
     secretary.press("Save")
     expect(page.locator("a[href$='/document']")).to_be_visible()
     expect(page.locator(f"#facts a[href='{bill.removeprefix(house.address)}']")).to_be_visible()

@@ -27,14 +27,15 @@ def type_cost(client, *values, **more):
     answer = send_cost(client, *values, **more)
     if answer.status_code == 422 and boxes(answer):
         # No browser keeps a file when its form comes back.
-        answer = save(client, answer, **{"file": scan()} if "file" in more else {})
+        again = {"file": scan()} if "file" in more else {}
+        answer = save(client, answer, known=[key for key, ticked in boxes(answer).items() if ticked] or "new", **again)
     assert answer.status_code == 303, answer.text
     return int(answer.location.rpartition("/")[2])
 
 
 def boxes(page):
     """Whether each box under "Is it one of these?" is ticked, by its value."""
-    found = lxml.html.fromstring(page.text).xpath("//input[@name='known']")
+    found = lxml.html.fromstring(page.text).xpath("//input[@name='known'][@value!='new']")
     return {box.get("value"): box.checked for box in found}
 
 

@@ -64,9 +64,7 @@ def assign_cost(actor: Actor, leg_id: int, use: Use) -> Booking:
     if booked is not None and use_of(booked).key == use.key:
         return _name_bill(actor, booked, use)
     if is_in_statement(leg_id):
-        raise RuleBrokenError(
-            _("This cost is already in a statement to a department. Reverse the entry and book it again.")
-        )
+        raise RuleBrokenError(_("This cost is already in a statement to a department. Correct its entry instead."))
     place, order = find_use(use.key)
     line = place.line
     fund = get_fund(cost.fund_code)

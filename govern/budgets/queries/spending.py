@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, Row, ScalarSelect, Select, and_, func, select
 
-from govern.budgets.models import Booking, Order
+from govern.budgets.models import Booking, Budget, Order
 from govern.budgets.queries.objections import reservations_on, stands_on
 from govern.budgets.queries.plans import BudgetLine, list_lines, read_years
 from govern.budgets.rules.spending import Bill, Usage
@@ -201,12 +201,21 @@ def get_order(order_id: int) -> Order:
 def offer_lines(only_years: Collection[int] | None = None) -> list[tuple[str, str]]:
     """Return (value, label) of the lines of these years, or else of three, each followed by its open orders."""
     today = today_here()
-    years = set(only_years or (today.year - 1, today.year, today.year + 1))
+    is_open_order = (Order.year == Budget.year) & Order.ended_on.is_(None)
+    budgets = db.session.execute(
+        select(Budget.year, Order).outerjoin(Order, is_open_order).distinct().order_by(Order.id)
+    )
+    wanted = only_years or (today.year - 1, today.year, today.year + 1)
+    years = set()
     orders: dict[tuple[int, str], list[Order]] = {}
-    for order in db.session.scalars(select(Order).where(Order.ended_on.is_(None)).order_by(Order.id)):
+    for year, order in budgets:
         # The bill for an open order may come years later.
-        years.add(order.year)
-        orders.setdefault((order.year, order.line), []).append(order)
+        if year in wanted or order is not None:
+            years.add(year)
+        if order is not None:
+            orders.setdefault((year, order.line), []).append(order)
+    if not years:
+        return []
     choices = []
     # The bank's list, which names its years, has no room for what departments have said.
     is_flagged = only_years is None

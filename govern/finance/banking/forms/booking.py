@@ -24,8 +24,10 @@ from govern.finance.banking.rules.parts import (
     MemberPart,
     Part,
     ReturnPart,
+    SettlingPart,
     WithheldPart,
     confirm_in_part,
+    is_within,
     sum_parts,
     with_charges,
 )
@@ -36,6 +38,7 @@ from govern.finance.ledger.queries.chart import account_label, list_places
 from govern.finance.ledger.queries.costs import account_for, offer_uses
 from govern.finance.ledger.rules.chart import BANK_CHARGES, DUES_FUND, DUES_INCOME
 from govern.finance.ledger.rules.entries import Use
+from govern.kernel import messages
 from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.people.members.queries.register import list_names
@@ -118,6 +121,8 @@ class BookingForm(FlaskForm):
     limits_fee = HiddenField()
     """Sent by the page. Posts of releases up to 0.5.0 lack it, and book any charges at once."""
     offers: Sequence[Offer] = ()
+    prefilled: Sequence[Part] = ()
+    """The parts with which the page opens: those that are proposed, or booked."""
 
     def offer(self, offers: Sequence[Offer]) -> None:
         self.offers = offers
@@ -179,6 +184,9 @@ class BookingForm(FlaskForm):
         rows = self._read_rows(total_minor, line.counterparty)
         parts = [part for offer in ticked for part in offer.parts]
         parts += [row for row in rows if row.minor]
+        settles = any(isinstance(part, SettlingPart) for part in parts)
+        if settles and is_within(total_minor, sum_parts(parts)):
+            rows = self._keep_reductions(rows, sum_parts(parts) - total_minor)
         if kept_minor := read_amount(text_value(self.kept), get_cluster().currency):
             if kept_minor >= total_minor:
                 raise InputError(_("Bank charges must be less than the payment."))
@@ -195,14 +203,33 @@ class BookingForm(FlaskForm):
         fitted = confirm_in_part(parts, total_minor)
         if fitted != parts and not all(offer.is_ticked for offer in ticked):
             missing = formats.current().money(abs(sum_parts(parts) - total_minor), get_cluster().currency)
-            self.ask_once(
-                _(
-                    "This is %(amount)s less than you ticked. If that is a fee, enter it as bank charges. If the "
-                    "rest is still to come, press the button again.",
-                    amount=missing,
-                )
-            )
+            self.ask_once(str(_ask_about_rest(missing, settles=settles)))
         return [*fitted, *self._read_withheld(rows, ticked)]
+
+    def _keep_reductions(
+        self, rows: Sequence[MemberPart | AccountPart], open_minor: int
+    ) -> list[MemberPart | AccountPart]:
+        """Return the rows of a line that ticked costs use up. One without an amount would write off what stays open.
+
+        A row that the page has filled in itself gives way to the tick.
+        """
+        prefilled = {part.place for part in self.prefilled if isinstance(part, AccountPart)}
+        kept = []
+        for row in rows:
+            if isinstance(row, AccountPart) and not row.minor:
+                if row.place in prefilled:
+                    continue
+                if open_minor:
+                    amount = formats.current().money(abs(open_minor), get_cluster().currency)
+                    self.ask_once(
+                        _(
+                            "The other %(amount)s will no longer be owed, and will be taken off what you chose "
+                            "below. If that is right, press the button again.",
+                            amount=amount,
+                        )
+                    )
+            kept.append(row)
+        return kept
 
     def ask_once(self, question: str) -> None:
         """Refuse the form with a question, and let it through when it is sent again."""
@@ -281,6 +308,20 @@ class TypedForm(BookingForm):
         if not all(row.minor for row in rows):
             raise InputError(_("Enter the amount."))
         return list(rows)
+
+
+def _ask_about_rest(missing: str, *, settles: bool) -> str:
+    if settles:
+        return messages.gettext(
+            "This is %(amount)s less than you ticked. If that is a discount, choose its budget line or account too. "
+            "If the rest is still owed, press the button again.",
+            amount=missing,
+        )
+    return messages.gettext(
+        "This is %(amount)s less than you ticked. If that is a fee, enter it as bank charges. If the "
+        "rest is still to come, press the button again.",
+        amount=missing,
+    )
 
 
 def _with_rest(

@@ -137,6 +137,7 @@ def line(line: LineRow) -> Response:
     newest_id = max(booking.id for booked in booked_parts for booking in booked.bookings)
     form = BookingForm(seen=str(newest_id))
     form.offer(list_offers(line, parts, list_unconfirmed_for([line]), list_debts(), is_booked=True))
+    form.prefilled = parts
 
     def save(right: Sequence[Part], cancel_fees: Collection[int] | None) -> list[Posted]:
         form.check_seen(newest_id)

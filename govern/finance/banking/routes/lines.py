@@ -84,6 +84,7 @@ def _offer(row: LineRow, form: BookingForm) -> Allowed:
     offers = list_offers(row, parts_of(proposal) if proposal else [], unconfirmed, debts, is_booked=False)
     allowed = keep_allowed(actor(), [row], proposals, offers)
     form.offer(allowed.offers)
+    form.prefilled = parts_of(proposal) if proposal else []
     return allowed
 
 

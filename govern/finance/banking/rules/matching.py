@@ -137,7 +137,7 @@ class ProposedBooking:
     def key(self) -> str:
         """Return a short text that differs between two proposals which would book the line differently."""
         if part := self.account:
-            return ",".join([part.account, part.fund, part.use.key if part.use else ""])
+            return ",".join(part.place)
         if self.settles:
             return ",".join(f"debt-{part.debt_id}={part.minor}" for part in self.settles)
         key = ",".join(f"{member_id}={minor}" for member_id, minor in self.parts)

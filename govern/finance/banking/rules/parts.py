@@ -34,6 +34,11 @@ class AccountPart:
     use: Use | None = None
 
     @property
+    def place(self) -> tuple[str, str, str]:
+        """Where it is booked: account, fund, and the key of its use."""
+        return self.account, self.fund, self.use.key if self.use else ""
+
+    @property
     def is_charge(self) -> bool:
         """Whether these are the bank's charges, with nothing more said about them."""
         return self == AccountPart(BANK_CHARGES, self.minor)

@@ -238,7 +238,8 @@ class PromiseForm(FlaskForm):
 
     def offer(self, departments: Iterable[Any], funds: Iterable[Any]) -> "PromiseForm":
         self.department.choices = [SelectChoice(value=str(d.id), label=d.name) for d in departments]
-        self.fund.choices = [SelectChoice(value=fund.code, label=fund.name) for fund in funds]
+        self.fund.choices = [SelectChoice(value="", label=_("The payer's own fund"))]
+        self.fund.choices += [SelectChoice(value=fund.code, label=fund.name) for fund in funds]
         return self
 
     def read_parts(self, currency: str) -> list[tuple[date, int]]:

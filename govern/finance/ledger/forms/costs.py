@@ -24,6 +24,7 @@ from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, Required, date_value, text_value
 
 UNPAID = "unpaid"
+NEW = "new"
 
 
 class CostForm(MoneyForm):
@@ -52,6 +53,8 @@ class CostForm(MoneyForm):
         self.booked: dict[str, Booked] = {}
         self.likely: list[str] = []
         self.meanings: dict[str, str] = {}
+        self.labels: dict[str, str] = {}
+        self.needs_answer = False
 
     def prepare(self) -> None:
         """Fill in the budget lines and the accounts to choose from."""
@@ -88,44 +91,55 @@ class CostForm(MoneyForm):
     def offer(self, fit: Fit, same: Sequence[Same]) -> None:
         """Give the form its boxes: unpaid costs that it may pay, and entries that it may repeat."""
         currency = get_cluster().currency
-        labels = {}
         for debt in fit.debts:
             key = f"debt-{debt.leg_id}"
             self.debts[key] = debt
-            labels[key] = debt.name
+            self.labels[key] = debt.name
             self.meanings[key] = str(describe_debt(debt, currency))
         for booked, _is_likely in same:
             key = f"entry-{booked.entry_id}"
             self.booked[key] = booked
-            labels[key] = booked.name
+            self.labels[key] = booked.name
             amount = Money(abs(booked.minor), currency)
             note = messages.gettext("%(amount)s, already in the books on %(day)s.", amount=amount, day=booked.on)
             self.meanings[key] = str(note)
-        self.known.offer(labels)
+        self.known.offer(self.labels)
         self.likely = [f"debt-{share.debt.leg_id}" for share in fit.shares]
         if not self.likely:
             self.likely = [f"entry-{booked.entry_id}" for booked, is_likely in same if is_likely]
 
+    def require_answer(self) -> None:
+        """Add a box for "none of these". An offer that appears while somebody types is easily overlooked."""
+        if self.labels:
+            self.known.offer(self.labels | {NEW: _("No, it is something else")})
+            self.needs_answer = True
+
     def tick_likely(self) -> None:
         """Tick the likely boxes, except where the person has changed what the page proposed before."""
         ticked = set(self.known.data or ())
+        if not set(self.labels) <= set(text_value(self.offered).split()):
+            # That answer was not about the new boxes.
+            ticked.discard(NEW)
         proposed = set(text_value(self.proposed).split())
         self.known.data = sorted((set(self.likely) - (proposed - ticked)) | (ticked - proposed))
         self.proposed.data = " ".join(self.likely)
-        self.offered.data = " ".join([*self.debts, *self.booked])
+        self.offered.data = " ".join(self.labels)
 
     def read_known(self) -> tuple[list[Debt], list[Booked]]:
         """Return what is ticked. Ask first if the page has not shown a box, or has shown one that is gone."""
-        keys = {*self.debts, *self.booked}
+        keys = set(self.labels)
         ticked = set(self.known.data or ())
-        if not keys <= set(text_value(self.offered).split()):
+        is_new = NEW in ticked
+        ticked.discard(NEW)
+        is_unanswered = self.needs_answer and not (ticked or is_new)
+        if is_unanswered or not keys <= set(text_value(self.offered).split()):
             self.tick_likely()
-            raise QuestionError(_("Nothing has been saved yet. Tick what this is, or leave it unticked if it is new."))
+            raise QuestionError(_("Nothing has been saved yet. Say whether it is one of the entries below."))
         if not ticked <= keys:
             self.tick_likely()
             raise QuestionError(_("What you ticked no longer fits. Check the form and send it again."))
         debts = [debt for key, debt in self.debts.items() if key in ticked]
         booked = [each for key, each in self.booked.items() if key in ticked]
-        if debts and booked:
+        if (debts and booked) or (ticked and is_new):
             raise InputError(_("You have ticked more than this cost. Remove a tick."))
         return sorted(debts, key=lambda debt: (debt.on, debt.leg_id)), booked

@@ -8,8 +8,9 @@ from sqlalchemy import case, func, select
 from govern.database import fetch
 from govern.extensions import db
 from govern.finance.ledger import signals
-from govern.finance.ledger.models import Account, Closing, Entry, Leg
+from govern.finance.ledger.models import Account, Closing, Entry, Leg, Voucher
 from govern.finance.ledger.queries.balances import balance_of, posted
+from govern.finance.ledger.queries.corrections import find_late_reversal, is_standing
 from govern.finance.ledger.rules.chart import OPENING_BALANCES
 from govern.finance.ledger.rules.periods import ClosingPoint
 from govern.kernel.canonical import digest
@@ -70,14 +71,17 @@ def points_of_books(last_on: date) -> list[ClosingPoint]:
     counts = select(
         select(func.count()).where(Entry.posted.is_(False), Entry.booked_on <= last_on).scalar_subquery(),
         select(func.count()).where(Closing.reopened_at.is_(None)).scalar_subquery(),
+        select(func.count()).where(Closing.reopened_at.is_not(None)).scalar_subquery(),
         func.coalesce(func.sum(Leg.minor), 0),
         func.count(case((is_opening_balance, Leg.id))),
     ).join(Entry, posted(last_on))
-    unposted, closed_periods, total, opening_legs = db.session.execute(counts).one()
+    unposted, closed_periods, reopened_periods, total, opening_legs = db.session.execute(counts).one()
     points = [
         ClosingPoint(_("Every entry has been posted."), holds=unposted == 0, blocking=True),
         ClosingPoint(_("Total debits equal total credits."), holds=total == 0, blocking=True),
     ]
+    if reopened_periods:
+        points += _point_out_late_bills(last_on)
     if closed_periods:
         # Opening balances cannot be booked any more, so asking for them would not help.
         return points
@@ -93,6 +97,29 @@ def closing_points(last_on: date) -> list[ClosingPoint]:
     points = points_of_books(last_on)
     for further_points in signals.before_closing.send(last_on):
         points += further_points
+    return points
+
+
+def _point_out_late_bills(last_on: date) -> list[ClosingPoint]:
+    """Return a failed point for each bill of a reopened period that was booked after it while that was closed."""
+    last_closed_day = select(func.coalesce(func.max(Closing.last_on), date.min)).where(Closing.reopened_at.is_(None))
+    statement = (
+        select(Entry, Voucher.dated_on)
+        .join(Voucher, Voucher.entry_id == Entry.id)
+        .where(Voucher.dated_on > last_closed_day.scalar_subquery(), Voucher.dated_on <= last_on)
+        .where(Entry.booked_on > last_on, is_standing())
+        .order_by(Entry.id)
+    )
+    points = []
+    for entry, dated_on in db.session.execute(statement).all():
+        if find_late_reversal(entry.id) is None:
+            text = _(
+                "Entry %(number)s is a bill of %(day)s that was booked later. To count it in this period, correct "
+                "the entry and save it unchanged.",
+                number=str(entry.id),
+                day=dated_on,
+            )
+            points.append(ClosingPoint(text, holds=False))
     return points
 
 

@@ -165,6 +165,7 @@ def _offer_known(form: CostForm, cost: TypedCost) -> None:
     unpaid_ids = {debt.entry_id for debt in fit.debts}
     booked = [each for each in list_booked_around(cost) if each.entry_id not in unpaid_ids]
     form.offer(fit, find_same(cost, booked))
+    form.require_answer()
 
 
 def _offer_debts(form: CostForm, typed: TypedCost) -> None:

@@ -6,6 +6,7 @@ from werkzeug.wrappers import Response
 
 from govern.finance.ledger.actions import promises as actions
 from govern.finance.ledger.actions import promises as promises_actions
+from govern.finance.ledger.actions.chart import open_grant_fund
 from govern.finance.ledger.actions.promises import note_delivery, record_promise
 from govern.finance.ledger.forms.books import DeliveryForm, EditPromiseForm, PromiseForm
 from govern.finance.ledger.models import Promise
@@ -54,10 +55,11 @@ def create_promise() -> Response:
 
 def _record(form: PromiseForm) -> list[Promise]:
     """Record a department's promise from the validated form, one row for each instalment."""
+    department_id = int(form.department.data)
     return record_promise(
         actor(),
-        department_id=int(form.department.data),
-        fund=text_value(form.fund),
+        department_id=department_id,
+        fund=text_value(form.fund) or open_grant_fund(actor(), department_id),
         what=text_value(form.what),
         document=text_value(form.document),
         parts=form.read_parts(get_cluster().currency),
