@@ -110,9 +110,10 @@ class CostForm(MoneyForm):
 
     def require_answer(self) -> None:
         """Add a box for "none of these". An offer that appears while somebody types is easily overlooked."""
-        if self.labels:
+        self.needs_answer = bool(self.labels)
+        # The form for a payment has no budget line, so it cannot record anything else.
+        if self.labels and not self.debt.data:
             self.known.offer(self.labels | {NEW: _("No, it is something else")})
-            self.needs_answer = True
 
     def tick_likely(self) -> None:
         """Tick the likely boxes, except where the person has changed what the page proposed before."""
