@@ -183,6 +183,8 @@ def test_the_form_offers_a_booked_payment_while_it_is_typed_and_gives_it_the_bil
     typed = {"on": NOVEMBER, "supplier": "Farol", "amount": "700", "paid": "unpaid"}
     offer = staff.get("/ledger/costs/known", query_string=typed, headers={"HX-Request": "true"})
     assert boxes(offer) == {"entry-1": True}
+    shown = typed | {"offered": "entry-1", "proposed": "entry-1"}
+    assert staff.get("/ledger/costs/known", query_string=shown, headers={"HX-Request": "true"}).status_code == 204
     unticked = staff.get("/ledger/costs/known", query_string=typed | {"proposed": "entry-1"})
     assert boxes(unticked) == {"entry-1": False}
     answer = send_cost(staff, NOVEMBER, "Farol", "700", line=L2, file=scan(), known="entry-1", offered="entry-1")
@@ -259,7 +261,8 @@ def test_what_was_corrected_in_a_closed_year_does_not_count_twice_once_that_is_r
     assert save(staff, staff.get(f"/bank/lines/{line}/correct"), {"text": "Posters"}).status_code == 303
     reopen(app, people, closing_id)
 
-    assert refusal(save(staff, correction_of(staff, replacement), on=str(NOVEMBER)))
+    assert refusal(save(staff, staff.get(f"/ledger/entries/{replacement}/correct"), booked_on=str(NOVEMBER)))
+    assert save(staff, correction_of(staff, replacement), amount="560").status_code == 303
     assert save(staff, staff.get(f"/bank/lines/{line}/correct"), {"text": "Leaflets"}).status_code == 303
     assert [balance_of(code, until=YEAR_END) for code in ("6900", "6300", "1000")] == [500_00, 700_00, -700_00]
 
@@ -402,3 +405,29 @@ def test_a_promise_opens_the_fund_that_the_banks_list_then_uses(staff, people):
     assert staff.post("/ledger/promises", data=promise).status_code == 303
     book_in_list(staff, at_bank(NOVEMBER, "Treasury", "900.00"), f"payer:{tourism}")
     assert [promised.came_on for promised in list_promises(SYSTEM, JANUARY)] == [NOVEMBER]
+
+
+@pytest.mark.parametrize("paid", ["unpaid", "1000"])
+def test_one_transfer_and_an_early_deposit_are_offered_to_bills_of_other_amounts(staff, paid):
+    book_in_list(staff, at_bank(date(2026, 2, 2), PRINTER, "-300.00"), L2)
+    book_in_list(staff, at_bank(DECEMBER, PRINTER, "-800.00"), L2)
+    question = send_cost(staff, NOVEMBER, PRINTER, "200", paid=paid, invoice="A-1")
+    assert boxes(question) == {"entry-2": False, "entry-1": False}
+    assert save(staff, question, known="entry-2").status_code == 303
+    question = send_cost(staff, NOVEMBER, PRINTER, "900", paid=paid, invoice="A-2")
+    payments = [key for key in boxes(question) if key in {"entry-1", f"entry-{last_entry_id()}"}]
+    assert save(staff, question, known=payments).status_code == 303
+    assert (spent(), owed(), balance_of("1000"), list_open()) == ({"L2": 1100_00}, [], -1100_00, [])
+
+
+def test_a_regular_payment_is_not_ticked_for_a_bill_without_its_number(staff):
+    for day in (NOVEMBER, DECEMBER):
+        book_in_list(staff, at_bank(day, "Cleaners", "-300.00"), L1)
+    assert list(boxes(send_cost(staff, date(2026, 12, 13), "Cleaners", "300")).values()) == [False, False]
+
+
+def test_another_line_books_nothing_in_the_next_year(staff):
+    bill = type_cost(staff, NOVEMBER, PRINTER, "700", line=L1)
+    close_period(SYSTEM, name="2026", last_on=YEAR_END, today=JANUARY)
+    assert save(staff, correction_of(staff, bill), line=L2).status_code == 303
+    assert (spent(), last_entry_id()) == ({"L2": 700_00}, bill)

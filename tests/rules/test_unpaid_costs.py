@@ -57,7 +57,7 @@ def test_a_payment_that_names_no_cost_leaves_earlier_ones_in_doubt():
     [
         (20, "", True, [True]),
         (-28, "", True, [False]),
-        (120, "", True, []),
+        (120, "", True, [False]),
         (0, "", False, [True]),
         (5, "", False, [False]),
         (30, "", False, []),

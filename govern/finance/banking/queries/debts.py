@@ -12,6 +12,7 @@ from govern.finance.banking.rules.matching import LIKELY, ProposedBooking
 from govern.finance.banking.rules.parts import SettlingPart
 from govern.finance.ledger.rules.bills import Words
 from govern.finance.ledger.rules.debts import Debt, Fit, Share, fit_payment
+from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 
 
@@ -55,6 +56,8 @@ def propose_settlements(
 
 def _propose_shares(row: LineRow, shares: Sequence[Share]) -> ProposedBooking:
     reasons = [_("settles %(text)s, %(day)s", text=debt.name, day=debt.on) for debt, _minor in shares]
+    if open_minor := sum(debt.minor - minor for debt, minor in shares):
+        reasons.append(_("%(amount)s stays open", amount=Money(abs(open_minor), row.movement.currency)))
     has_rest = sum(share.minor for share in shares) != -row.line.amount_minor
     if has_rest:
         reasons.append(_("but open it to say what the rest is for"))

@@ -1,7 +1,9 @@
 """Record a cost or a refund so that it counts once, whether its bill or its payment comes first."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
+from datetime import date
 from functools import partial
 
 from sqlalchemy import select
@@ -14,6 +16,7 @@ from govern.finance.ledger.actions.scans import attach_scan
 from govern.finance.ledger.models import Account, Entry, Leg
 from govern.finance.ledger.queries.booked_costs import find_typed_cost
 from govern.finance.ledger.queries.chart import list_money_accounts
+from govern.finance.ledger.queries.corrections import find_late_reversal
 from govern.finance.ledger.queries.costs import COSTS, account_for, legs_with_uses, select_legs_of
 from govern.finance.ledger.queries.debts import find_settled
 from govern.finance.ledger.queries.entries import find_voucher, get_entry
@@ -30,7 +33,7 @@ from govern.services.files.actions.storage import put_file
 from govern.services.files.rules.uploads import CheckedUpload
 
 
-def record_cost(actor: Actor, cost: TypedCost, file: CheckedUpload | None = None) -> Entry:
+def record_cost(actor: Actor, cost: TypedCost, file: CheckedUpload | None = None, not_before: date = date.min) -> Entry:
     """Book a new cost, on the first open day if its own is closed."""
     _check(cost)
     account = cost.account or account_for(cost.line)
@@ -39,7 +42,7 @@ def record_cost(actor: Actor, cost: TypedCost, file: CheckedUpload | None = None
         raise InputError(_("Choose a budget line or an account."))
     return book_by_hand(
         actor,
-        booked_on=first_bookable_day(cost.on),
+        booked_on=first_bookable_day(max(cost.on, not_before)),
         text=cost.supplier,
         document=cost.document,
         legs=[LegDraft(account, cost.minor, use=cost.use), LegDraft(cost.paid_from or PAYABLES, -cost.minor)],
@@ -61,16 +64,22 @@ def correct_cost(
 ) -> Entry:
     """Replace an entry that was typed as a cost: by another, or by a payment of ``debts``.
 
-    If only its scan is new, no amount is booked again.
+    If only its line or scan is new, no amount is booked again.
     """
     if debts:
         return correct_by_hand(actor, entry, partial(pay_debts, actor, cost, debts, file))
+    typed = find_typed_cost(entry)
+    late_reversal = find_late_reversal(entry.id)
+    not_before = late_reversal.booked_on if late_reversal else date.min
     # A late bill moves to its own day once that period is reopened.
-    if find_typed_cost(entry) == cost and first_bookable_day(cost.on) >= entry.booked_on:
-        if file is None:
-            raise InputError(_("You have not changed anything."))
-        return _add_bill(actor, entry, cost, file)
-    return correct_by_hand(actor, entry, partial(record_cost, actor, cost, file))
+    stays = first_bookable_day(max(cost.on, not_before)) >= entry.booked_on
+    if stays and typed == cost and file is None:
+        raise InputError(_("You have not changed anything."))
+    if stays and typed is not None and replace(typed, line=cost.line or typed.line) == cost:
+        # A cost that a statement has claimed cannot change its line, and is replaced instead.
+        with suppress(RuleBrokenError):
+            return _add_bill(actor, entry, cost, file)
+    return correct_by_hand(actor, entry, partial(record_cost, actor, cost, file, not_before))
 
 
 def pay_debts(actor: Actor, payment: TypedCost, debts: Sequence[Debt], file: CheckedUpload | None = None) -> Entry:

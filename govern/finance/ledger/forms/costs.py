@@ -115,6 +115,11 @@ class CostForm(MoneyForm):
         if self.labels and not self.debt.data:
             self.known.offer(self.labels | {NEW: _("No, it is something else")})
 
+    def is_as_shown(self) -> bool:
+        """Return whether the page has these boxes and this proposal already."""
+        shown = text_value(self.offered).split(), text_value(self.proposed).split()
+        return shown == (list(self.labels), self.likely)
+
     def tick_likely(self) -> None:
         """Tick the likely boxes, except where the person has changed what the page proposed before."""
         ticked = set(self.known.data or ())

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
+from datetime import timedelta
 from typing import Any
 
 from sqlalchemy import Row, exists, select
@@ -23,9 +24,9 @@ from govern.finance.ledger.rules.entries import Use
 
 
 def list_booked_around(cost: TypedCost) -> list[Booked]:
-    """Return the costs and the payments of costs in the half year before and after a cost."""
+    """Return the costs and the payments of costs from a year before a cost to half a year after it."""
     # What was dated in a closed period has gone into the books on the first open day.
-    first_on = cost.on - 2 * TIME_TO_PAY
+    first_on = cost.on - timedelta(days=366)
     last_on = first_bookable_day(cost.on) + 2 * TIME_TO_PAY
     is_cost = (Account.kind == AccountKind.EXPENSE) & (Account.code != WRITTEN_OFF)
     settles = exists().where(Settlement.leg_id == Leg.id, Settlement.debt_id != Leg.id)

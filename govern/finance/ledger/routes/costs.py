@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from contextlib import suppress
 from datetime import date
+from http import HTTPStatus
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
@@ -31,6 +32,7 @@ from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
+from govern.web.shell import wants_fragment
 from govern.web.transaction import reads_first
 
 
@@ -59,6 +61,9 @@ def known_costs() -> Response:
     form = CostForm(formdata=request.args)
     with suppress(InputError):  # too little is typed yet
         _offer_known(form, form.read())
+    if wants_fragment() and form.is_as_shown():
+        # To replace the boxes would lose a tick that is made at this moment.
+        return Response(status=HTTPStatus.NO_CONTENT)
     form.tick_likely()
     return _show(form, fragment="known")
 
@@ -83,7 +88,7 @@ def create_cost() -> Response:
                 form.ask_if_known("", cost.paid_from, -cost.minor, cost.on)
             entry = actions.record_cost(actor(), cost, file)
             flash_message(_("Entry %(number)s has been posted.", number=entry.id))
-            _point_out_closed(cost.on)
+            _point_out_closed(cost.on, entry)
         return entry
 
     return _receive(form, record)
@@ -110,7 +115,7 @@ def correct_cost(entry: Entry) -> Response:
         corrected = actions.correct_cost(actor(), entry, cost, debts, file)
         flash_message(_("The correction has been saved."))
         if corrected.id != entry.id:
-            _point_out_closed(cost.on)
+            _point_out_closed(cost.on, corrected)
         return corrected
 
     return _receive(form, correct, entry)
@@ -175,11 +180,10 @@ def _offer_debts(form: CostForm, typed: TypedCost) -> None:
         form.offer(Fit(fit.debts, []), [])
 
 
-def _point_out_closed(day: date) -> None:
-    booking_day = first_bookable_day(day)
-    if booking_day != day:
-        written = formats.current().day(booking_day)
-        text = _("The period is closed, so this has gone into the books on %(day)s.", day=written)
+def _point_out_closed(day: date, entry: Entry) -> None:
+    if entry.booked_on != day:
+        written = formats.current().day(entry.booked_on)
+        text = _("Because of a closing, this has gone into the books on %(day)s.", day=written)
         flash_message(text, kind="info")
 
 

@@ -11,7 +11,7 @@ from govern.finance.ledger.rules.entries import Use
 
 SOURCE = compose_text("from_cost")
 """The source of an entry that was typed as a cost. Its text is the supplier, and its document the invoice number."""
-MOST_OFFERED = 5
+MOST_OFFERED = 8
 
 
 def read_number(source: str, text: str, document: str | None) -> str:
@@ -70,10 +70,13 @@ class Same(NamedTuple):
 
 
 def find_same(cost: TypedCost, entries: Sequence[Booked]) -> list[Same]:
-    """Return the entries that may be a cost or its payments: the likely ones first, then the nearest."""
+    """Return the entries that may be a cost or its payments: the likely ones, its supplier's, then the nearest."""
     fitting = [booked for booked in entries if _may_be(cost, booked)]
-    fitting.sort(key=lambda booked: (booked.minor != cost.minor, abs(booked.on - cost.on)))
-    likely = _choose(cost, fitting)
+    fitting.sort(
+        key=lambda booked: (not _is_of_supplier(cost, booked), booked.minor != cost.minor, abs(booked.on - cost.on))
+    )
+    is_regular = sum(_is_alike(cost, booked) for booked in entries) > 1
+    likely = _choose_named(cost, fitting) or _choose_alike(cost, fitting, is_regular=is_regular)
     found = [Same(booked, is_likely=True) for booked in likely]
     others = [Same(booked, is_likely=False) for booked in fitting if booked not in likely]
     return found + others[:MOST_OFFERED]
@@ -86,31 +89,32 @@ def _is_named(cost: TypedCost, booked: Booked) -> bool:
     return booked.minor == cost.minor or booked.words.names_supplier(cost.supplier)
 
 
+def _is_of_supplier(cost: TypedCost, booked: Booked) -> bool:
+    return booked.words.names_supplier(cost.supplier)
+
+
+def _is_alike(cost: TypedCost, booked: Booked) -> bool:
+    return booked.minor == cost.minor and not booked.is_settlement and _is_of_supplier(cost, booked)
+
+
 def _may_be(cost: TypedCost, booked: Booked) -> bool:
     is_equal = booked.minor == cost.minor
     is_near = abs(booked.on - cost.on) <= A_FEW_DAYS
     if booked.minor * cost.minor <= 0:
         return False
-    if _may_be_deposit(cost, booked):
-        return True
+    if booked.is_plain and _is_of_supplier(cost, booked):
+        # A payment without a bill may be for any bill, or for several. A deposit may have a receipt of its own.
+        may_be_deposit = abs(booked.minor) < abs(cost.minor) and booked.on - cost.on <= A_FEW_DAYS
+        if booked.lacks_bill or may_be_deposit:
+            return True
     if are_other_numbers(cost.invoice, booked.invoice):
         return False
     if booked.is_settlement:
         return bool(cost.paid_from) and is_equal and is_near
-    if not (booked.lacks_bill and booked.is_plain):
-        may_have_number = bool(cost.invoice and booked.invoice)
-        return is_equal and (is_near or may_have_number or _is_named(cost, booked))
-    return _is_named(cost, booked) or (is_equal and (_is_of_supplier(cost, booked) or _follows(cost, booked)))
-
-
-def _is_of_supplier(cost: TypedCost, booked: Booked) -> bool:
-    return abs(booked.on - cost.on) <= TIME_TO_PAY and booked.words.names_supplier(cost.supplier)
-
-
-def _may_be_deposit(cost: TypedCost, booked: Booked) -> bool:
-    """Return whether an entry may have paid a part of a bill. A deposit has a receipt of its own, or no number."""
-    is_smaller = booked.is_plain and abs(booked.minor) < abs(cost.minor)
-    return is_smaller and not cost.paid_from and _is_of_supplier(cost, booked)
+    if booked.lacks_bill and booked.is_plain:
+        return is_equal and (_follows(cost, booked) or _is_named(cost, booked))
+    may_have_number = bool(cost.invoice and booked.invoice)
+    return is_equal and (is_near or may_have_number or _is_named(cost, booked))
 
 
 def _follows(cost: TypedCost, booked: Booked) -> bool:
@@ -118,18 +122,21 @@ def _follows(cost: TypedCost, booked: Booked) -> bool:
     return -A_FEW_DAYS <= booked.on - cost.on <= TIME_TO_PAY
 
 
-def _choose(cost: TypedCost, fitting: Sequence[Booked]) -> list[Booked]:
-    """Return the entries with the bill's number, or else the nearest one with its supplier and amount."""
+def _choose_named(cost: TypedCost, fitting: Sequence[Booked]) -> list[Booked]:
+    """Return as many entries with the bill's number as its amount needs."""
     named: list[Booked] = []
     for booked in fitting:
         is_covered = sum(abs(each.minor) for each in named) >= abs(cost.minor)
         if _is_named(cost, booked) and not is_covered:
             named.append(booked)
-    if named:
-        return named
+    return named
+
+
+def _choose_alike(cost: TypedCost, fitting: Sequence[Booked], *, is_regular: bool) -> list[Booked]:
+    """Return the entry with the bill's supplier and amount. A regular payment may be for the month before."""
     for booked in fitting:
-        is_on_its_day = _follows(cost, booked) if booked.lacks_bill else booked.on == cost.on
-        is_alike = booked.minor == cost.minor and booked.words.names_supplier(cost.supplier)
-        if is_on_its_day and is_alike and not booked.words.names_other_number(cost.invoice):
+        is_on_its_day = _follows(cost, booked) if booked.lacks_bill and not is_regular else booked.on == cost.on
+        has_same_money = booked.minor == cost.minor and _is_of_supplier(cost, booked)
+        if is_on_its_day and has_same_money and not booked.words.names_other_number(cost.invoice):
             return [booked]
     return []

@@ -121,10 +121,9 @@ class Fit(NamedTuple):
 def fit_payment(debts: Sequence[Debt], minor: int, day: date, words: Words) -> Fit:
     """Return which debts fit a payment. ``minor`` is above 0 for money that goes out."""
     numbered = [debt for debt in debts if words.names_number(debt.invoice)]
-    in_time = [debt for debt in debts if debt.on - day <= TIME_TO_PAY]
-    of_supplier = [debt for debt in in_time if words.names_supplier(debt.supplier or debt.text)]
+    of_supplier = [debt for debt in debts if words.names_supplier(debt.supplier or debt.text)]
     fitting_ids = {debt.leg_id for debt in [*numbered, *of_supplier]}
-    fitting_ids |= {debt.leg_id for debt in in_time if debt.minor == minor}
+    fitting_ids |= {debt.leg_id for debt in debts if debt.minor == minor and debt.on - day <= TIME_TO_PAY}
     fitting = [debt for debt in debts if debt.leg_id in fitting_ids]
     if not any(debt.minor * minor > 0 for debt in fitting):
         return Fit([], [])
