@@ -154,7 +154,7 @@ def test_the_year_s_export_holds_the_statement_that_ends_after_it(house):
 STORED = """{
 "balances": [{"code": "", "name": "", "kind": "equity", "currency": "EUR", "debit": 0, "credit": 0, "brought": -1100,
   "before": 0, "cash": false}],
-"cash": [], "opened_later": 0, "spent_before": 0, "members_owe": 0, "members_ahead": 0,
+"cash": [], "opened_later": 0, "spent_before": 0, "members_owe": 0, "members_ahead": 0, "paid_ahead": 0,
 "bank": [{"name": "Main", "on": "2026-12-31", "bank": 2200, "waiting": 0, "later": 0, "aside": 0, "unconfirmed": 0,
   "brought": 0, "unexplained": -2200, "books": 0}],
 "budget": [{"code": "L1", "title": "Fair", "number": "2026-001", "minor": 3300, "spent": 0}],

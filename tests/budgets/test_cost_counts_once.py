@@ -431,3 +431,34 @@ def test_another_line_books_nothing_in_the_next_year(staff):
     close_period(SYSTEM, name="2026", last_on=YEAR_END, today=JANUARY)
     assert save(staff, correction_of(staff, bill), line=L2).status_code == 303
     assert (spent(), last_entry_id()) == ({"L2": 700_00}, bill)
+
+
+def test_a_deposit_of_an_earlier_year_stays_there_and_the_bill_adds_the_rest(staff):
+    book_in_list(staff, at_bank(NOVEMBER, PRINTER, "-800.00"), L2)
+    question = send_cost(staff, JANUARY, PRINTER, "2000", paid="1000")
+    assert save(staff, question, known="entry-1").status_code == 303
+    assert (balance_of("6300", until=YEAR_END), balance_of("2000", until=YEAR_END)) == (800_00, 0)
+    assert (spent(), owed(), balance_of("1000")) == ({"L2": 2000_00}, [1200_00], -800_00)
+
+
+def test_the_accounts_say_what_was_paid_ahead_for_a_later_bill(staff):
+    type_cost(staff, JANUARY, PRINTER, "2000", line=L2, invoice="PA-7")
+    book_in_list(staff, at_bank(NOVEMBER, PRINTER, "-800.00", "PA-7"))
+    assert figures_in(staff.get("/ledger/years/2026"), "paid-ahead") == ["800.00"]
+
+
+def test_a_late_bill_that_is_joined_to_its_payment_keeps_its_day(staff):
+    close_period(SYSTEM, name="2026", last_on=YEAR_END, today=JANUARY)
+    book_in_list(staff, at_bank(JANUARY, PRINTER, "-700.00"), L2)
+    bill = type_cost(staff, DECEMBER, PRINTER, "700")
+    assert (shown_values(correction_of(staff, bill))["on"], spent(), owed()) == (str(DECEMBER), {"L2": 700_00}, [])
+
+
+@pytest.mark.parametrize("paid", ["unpaid", "1000"])
+def test_a_bill_that_comes_again_with_another_amount_is_pointed_out(staff, paid):
+    bill = type_cost(staff, DECEMBER, PRINTER, "1200", paid=paid, line=L2, invoice="PA-7")
+    question = send_cost(staff, DECEMBER, PRINTER, "1000", line=L2, invoice="PA-7")
+    assert list(boxes(question)) == [f"entry-{bill}"]
+    answer = save(staff, question, known=f"entry-{bill}")
+    assert f"Correct entry {bill}." in refusal(answer)
+    assert (spent(), last_entry_id()) == ({"L2": 1200_00}, bill)

@@ -56,7 +56,7 @@ def test_a_payment_that_names_no_cost_leaves_earlier_ones_in_doubt():
     ("days", "invoice", "lacks_bill", "expected"),
     [
         (20, "", True, [True]),
-        (-28, "", True, [False]),
+        (-2, "", True, [False]),
         (120, "", True, [False]),
         (0, "", False, [True]),
         (5, "", False, [False]),

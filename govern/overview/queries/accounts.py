@@ -15,6 +15,7 @@ from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.rules.sender import Sender
 from govern.finance.ledger.models import Closing, Entry, Leg
 from govern.finance.ledger.queries.balances import Balance, posted
+from govern.finance.ledger.queries.debts import sum_paid_ahead
 from govern.finance.ledger.queries.reports import (
     EARLIER_RESULTS,
     Span,
@@ -24,7 +25,7 @@ from govern.finance.ledger.queries.reports import (
     select_opening_entries,
     year_balance,
 )
-from govern.finance.ledger.rules.chart import GRANTS_IN_ADVANCE, OTHER_RECEIVABLES, AccountKind
+from govern.finance.ledger.rules.chart import GRANTS_IN_ADVANCE, OTHER_RECEIVABLES, PAYABLES, AccountKind
 from govern.overview import signals
 from govern.overview.models import ClosedYear
 from govern.overview.queries.bank_differences import list_bank_differences
@@ -64,6 +65,8 @@ class Figures:
     elsewhere: Sequence[IncomeElsewhere]
     members_owe: int
     members_ahead: int
+    paid_ahead: int
+    """What was paid for bills of later years."""
 
     @property
     def owed_outside_books(self) -> int:
@@ -116,6 +119,7 @@ def _read_stored(stored: Mapping[str, Any]) -> Figures:
         elsewhere=[IncomeElsewhere(**row) for row in stored["elsewhere"]],
         members_owe=stored["members_owe"],
         members_ahead=stored["members_ahead"],
+        paid_ahead=stored["paid_ahead"],
     )
 
 
@@ -152,6 +156,7 @@ def work_out_figures(last: date, typed: Mapping[str, int]) -> Figures:
         elsewhere=elsewhere,
         members_owe=sum(minor for minor in owed if minor > 0),
         members_ahead=-sum(minor for minor in owed if minor < 0),
+        paid_ahead=sum_paid_ahead(last) if any(balance.code == PAYABLES for balance in balances) else 0,
     )
 
 

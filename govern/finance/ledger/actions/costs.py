@@ -22,7 +22,7 @@ from govern.finance.ledger.queries.debts import find_settled
 from govern.finance.ledger.queries.entries import find_voucher, get_entry
 from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.rules.chart import PAYABLES, AccountKind
-from govern.finance.ledger.rules.costs import SOURCE, Booked, TypedCost
+from govern.finance.ledger.rules.costs import SOURCE, Booked, TypedCost, list_earlier_deposits, may_be_payment
 from govern.finance.ledger.rules.debts import Debt, share_out
 from govern.finance.ledger.rules.entries import LegDraft, balance_on
 from govern.kernel.actor import Actor
@@ -91,10 +91,6 @@ def pay_debts(actor: Actor, payment: TypedCost, debts: Sequence[Debt], file: Che
     if sum(share.minor for share in shares) != payment.minor:
         raise too_much(sum(debt.minor for debt in debts))
     legs = [settling_leg(share.debt.leg_id, share.minor) for share in shares]
-    return _book_payment(actor, payment, legs, file)
-
-
-def _book_payment(actor: Actor, payment: TypedCost, legs: Sequence[LegDraft], file: CheckedUpload | None) -> Entry:
     return book_by_hand(
         actor,
         booked_on=first_bookable_day(payment.on),
@@ -110,28 +106,45 @@ def join_booked(actor: Actor, cost: TypedCost, booked: Sequence[Booked], file: C
     _check(cost)
     first = booked[0]
     is_whole = len(booked) == 1 and first.minor == cost.minor
-    is_of_earlier_year = first_bookable_day(cost.on).year < get_entry(first.entry_id).booked_on.year
-    if is_whole and not (is_of_earlier_year and first.is_plain):
+    if is_whole and not (cost.on.year < first.on.year and first.is_plain):
         return _add_bill(actor, get_entry(first.entry_id), cost, file)
-    if not all(payment.is_plain for payment in booked):
+    if len(booked) == 1 and not may_be_payment(cost, first):
+        raise RuleBrokenError(
+            _("That bill is in the books with another amount. Correct entry %(number)s.", number=str(first.entry_id))
+        )
+    if not all(may_be_payment(cost, payment) for payment in booked):
         raise RuleBrokenError(_("You have ticked more than this cost. Remove a tick."))
 
-    # The cost has its own day and amount, and what was booked as a cost becomes its payment.
-    earlier = _find_cost_leg(first.entry_id)
+    # A deposit of an earlier year stays a cost of that year, whose accounts and statements may be out already.
+    deposits = list_earlier_deposits(cost, booked)
+    rest_minor = cost.minor - sum(deposit.minor for deposit in deposits)
+    payments = [payment for payment in booked if payment not in deposits]
+    if rest_minor * cost.minor > 0:
+        return _replace_by_payments(actor, replace(cost, minor=rest_minor), first, payments, file)
+    if payments:
+        raise RuleBrokenError(_("You have ticked more than this cost. Remove a tick."))
+    if file is not None:
+        attach_scan(actor, first.entry_id, put_file(actor, file).id)
+    return get_entry(first.entry_id)
+
+
+def _replace_by_payments(
+    actor: Actor, cost: TypedCost, like: Booked, payments: Sequence[Booked], file: CheckedUpload | None
+) -> Entry:
+    """Book a cost on its own day, and turn what was booked as a cost into its payments. Any rest stays open."""
+    earlier = _find_cost_leg(like.entry_id)
     cost = replace(cost, account=cost.account or earlier.account)
     if not cost.line and earlier.use is not None:
         cost = replace(cost, line=earlier.use.key)
     entry = record_cost(actor, replace(cost, paid_from=""), file)
     debt_id = db.session.scalars(select_legs_of(entry.id).where(Leg.account_code == PAYABLES)).one()
     left_minor = cost.minor
-    for payment in booked:
+    for payment in payments:
         if not left_minor:
             raise RuleBrokenError(_("You have ticked more than this cost. Remove a tick."))
         minor = min(payment.minor, left_minor, key=abs)
         _turn_into_payment(actor, get_entry(payment.entry_id), entry, settling_leg(debt_id, minor))
         left_minor -= minor
-    if left_minor and cost.paid_from:
-        _book_payment(actor, cost, [settling_leg(debt_id, left_minor)], None)
     return entry
 
 

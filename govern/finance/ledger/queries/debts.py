@@ -1,6 +1,7 @@
 """Costs that are not paid yet, and the payments that settle them."""
 
 from collections.abc import Collection, Sequence
+from datetime import date
 from typing import Any
 
 from sqlalchemy import ColumnElement, Row, Select, Subquery, exists, func, select
@@ -112,3 +113,10 @@ def find_settled(entry_id: int) -> dict[int, int]:
     statement = select(Settlement.leg_id, Settlement.debt_id).join(Leg, Leg.id == Settlement.leg_id)
     statement = statement.where(Leg.entry_id == entry_id, Settlement.leg_id != Settlement.debt_id)
     return {row.leg_id: row.debt_id for row in db.session.execute(statement)}
+
+
+def sum_paid_ahead(last: date) -> int:
+    """Return what was paid up to a day for costs that are booked after it. Until then it lowers the payables."""
+    payments = select_payments().subquery()
+    statement = select(func.coalesce(func.sum(payments.c.minor), 0)).join(Entry, Entry.id == payments.c.cost_id)
+    return int(db.session.scalars(statement.where(payments.c.booked_on <= last, Entry.booked_on > last)).one())

@@ -82,6 +82,15 @@ def find_same(cost: TypedCost, entries: Sequence[Booked]) -> list[Same]:
     return found + others[:MOST_OFFERED]
 
 
+def list_earlier_deposits(cost: TypedCost, ticked: Sequence[Booked]) -> list[Booked]:
+    return [booked for booked in ticked if booked.on.year < cost.on.year]
+
+
+def may_be_payment(cost: TypedCost, booked: Booked) -> bool:
+    """Return whether an entry can become a payment of a bill. A larger one that has a bill of its own cannot."""
+    return booked.is_plain and (booked.lacks_bill or abs(booked.minor) <= abs(cost.minor))
+
+
 def _is_named(cost: TypedCost, booked: Booked) -> bool:
     """Return whether an entry has the bill's number. That alone may be another supplier's."""
     if not booked.words.names_number(cost.invoice):
@@ -113,8 +122,8 @@ def _may_be(cost: TypedCost, booked: Booked) -> bool:
         return bool(cost.paid_from) and is_equal and is_near
     if booked.lacks_bill and booked.is_plain:
         return is_equal and (_follows(cost, booked) or _is_named(cost, booked))
-    may_have_number = bool(cost.invoice and booked.invoice)
-    return is_equal and (is_near or may_have_number or _is_named(cost, booked))
+    may_have_number = bool(cost.invoice and booked.invoice) and _is_of_supplier(cost, booked)
+    return _is_named(cost, booked) or (is_equal and (is_near or may_have_number))
 
 
 def _follows(cost: TypedCost, booked: Booked) -> bool:
@@ -135,7 +144,8 @@ def _choose_named(cost: TypedCost, fitting: Sequence[Booked]) -> list[Booked]:
 def _choose_alike(cost: TypedCost, fitting: Sequence[Booked], *, is_regular: bool) -> list[Booked]:
     """Return the entry with the bill's supplier and amount. A regular payment may be for the month before."""
     for booked in fitting:
-        is_on_its_day = _follows(cost, booked) if booked.lacks_bill and not is_regular else booked.on == cost.on
+        is_paid_later = booked.lacks_bill and not is_regular and cost.on < booked.on <= cost.on + TIME_TO_PAY
+        is_on_its_day = is_paid_later or booked.on == cost.on
         has_same_money = booked.minor == cost.minor and _is_of_supplier(cost, booked)
         if is_on_its_day and has_same_money and not booked.words.names_other_number(cost.invoice):
             return [booked]

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import NamedTuple
 
-from govern.finance.ledger.rules.bills import A_FEW_DAYS, TIME_TO_PAY, Words, name_bill
+from govern.finance.ledger.rules.bills import TIME_TO_PAY, Words, name_bill
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import fold
@@ -130,7 +130,7 @@ def fit_payment(debts: Sequence[Debt], minor: int, day: date, words: Words) -> F
 
     # A number alone may be another supplier's, or a day of the month.
     named = [debt for debt in numbered if debt.minor == minor or debt in of_supplier]
-    due = [debt for debt in of_supplier if debt.on - day <= A_FEW_DAYS and not words.names_other_number(debt.invoice)]
+    due = [debt for debt in of_supplier if debt.on <= day and not words.names_other_number(debt.invoice)]
     credits = [debt for debt in of_supplier if debt.minor * minor < 0 and debt not in named]
     wholes = [*([debt] for debt in named), named, named + credits]
     if not named:
