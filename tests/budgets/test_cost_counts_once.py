@@ -462,3 +462,53 @@ def test_a_bill_that_comes_again_with_another_amount_is_pointed_out(staff, paid)
     answer = save(staff, question, known=f"entry-{bill}")
     assert f"Correct entry {bill}." in refusal(answer)
     assert (spent(), last_entry_id()) == ({"L2": 1200_00}, bill)
+
+
+def test_a_bill_without_a_number_is_offered_its_suppliers_other_bill_of_that_day(staff):
+    bill = type_cost(staff, DECEMBER, PRINTER, "862", line=L2)
+    assert boxes(send_cost(staff, DECEMBER, PRINTER, "826", line=L2)) == {f"entry-{bill}": False}
+
+
+def record_bill_with_deposit(staff):
+    book_in_list(staff, at_bank(NOVEMBER, PRINTER, "-800.00"), L2)
+    question = send_cost(staff, JANUARY, PRINTER, "2000", invoice="PA-7")
+    assert save(staff, question, known="entry-1").status_code == 303
+    return last_entry_id()
+
+
+@pytest.mark.parametrize(
+    ("typed", "spent_minor", "owed_minor"),
+    [
+        ({"amount": "2100"}, 2100_00, 1300_00),
+        ({"deposit": ""}, 2800_00, 2000_00),
+        ({"amount": "800"}, 2000_00, 1200_00),
+    ],
+)
+def test_a_bill_is_corrected_with_its_whole_amount_and_its_deposit(staff, typed, spent_minor, owed_minor):
+    page = correction_of(staff, record_bill_with_deposit(staff))
+    assert (shown_values(page)["amount"], shown_values(page)["deposit"]) == ("2000.00", "800.00")
+    save(staff, page, **typed)
+    assert (spent(), owed()) == ({"L2": spent_minor}, [owed_minor])
+
+
+def test_a_bill_with_a_deposit_names_it_and_is_known_again(staff, people):
+    bill = record_bill_with_deposit(staff)
+    assert "800.00" in figures_in(staff.get(f"/ledger/entries/{bill}"), "facts")
+    statement = send_statement(SYSTEM, people["departments"]["tourism"], until=JANUARY, chosen=[3])
+    assert "800.00" in staff.get(f"/budgets/statements/{statement.id}").text
+    assert type_cost(staff, JANUARY, PRINTER, "2000", invoice="PA-7") == bill
+    assert (spent(), owed()) == ({"L2": 2000_00}, [1200_00])
+
+
+@pytest.mark.parametrize("ticks_bill", [True, False])
+def test_the_payment_of_a_bill_may_be_in_the_books_as_a_cost(staff, ticks_bill):
+    book_in_list(staff, at_bank(DECEMBER, "Tax office", "-240.00"), L2)
+    type_cost(staff, DECEMBER, PRINTER, "2000", line=L2)
+    [debt] = list_debts()
+    page = staff.get(f"/ledger/costs/new?debt={debt.leg_id}")
+    question = save(staff, page, on=str(DECEMBER), amount="240")
+    ticks = ["entry-1", f"debt-{debt.leg_id}"] if ticks_bill else ["entry-1"]
+    assert save(staff, question, known=ticks, file=scan()).status_code == 303
+    assert find_scan_id(last_entry_id()) is not None
+    assert (spent(), owed(), balance_of("1000")) == ({"L2": 2000_00}, [1760_00], -240_00)
+    assert list_open() == []

@@ -97,6 +97,7 @@ def _statement_values(claim: Claim) -> dict[str, Any]:
         "bill": ", ".join(filter(None, (booking.supplier, booking.invoice))) or cost.document or "",
         "entry": cost.entry_id,
         "minor": cost.minor,
+        "deposit": cost.deposit_minor,
         "share": claim.minor,
         "missing": claim.missing,
         "bank_day": claim.bank_day,

@@ -15,6 +15,7 @@ class Voucher(Model):
     """What stands behind an entry written by hand: the document it books, and who wrote it. Never changed.
 
     ``dated_on``: the document's own day, where a closed period has kept the entry from it.
+    ``deposit_minor``: the part of a bill that the entry leaves out, because it is a cost of an earlier year.
     """
 
     __tablename__ = "voucher"
@@ -25,6 +26,7 @@ class Voucher(Model):
     written_by_id: Mapped[int]
     written_by: Mapped[str]
     dated_on: Mapped[date | None]
+    deposit_minor: Mapped[int | None] = mapped_column(BigInteger)
 
 
 @certified()

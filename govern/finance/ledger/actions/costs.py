@@ -18,7 +18,7 @@ from govern.finance.ledger.queries.booked_costs import find_typed_cost
 from govern.finance.ledger.queries.chart import list_money_accounts
 from govern.finance.ledger.queries.corrections import find_late_reversal
 from govern.finance.ledger.queries.costs import COSTS, account_for, legs_with_uses, select_legs_of
-from govern.finance.ledger.queries.debts import find_settled
+from govern.finance.ledger.queries.debts import find_settled, list_payments_in
 from govern.finance.ledger.queries.entries import find_voucher, get_entry
 from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.rules.chart import PAYABLES, AccountKind
@@ -40,21 +40,25 @@ def record_cost(actor: Actor, cost: TypedCost, file: CheckedUpload | None = None
     found = db.session.get(Account, account)
     if found is None or found.kind != AccountKind.EXPENSE:
         raise InputError(_("Choose a budget line or an account."))
+    minor = cost.booked_minor
     return book_by_hand(
         actor,
         booked_on=first_bookable_day(max(cost.on, not_before)),
         text=cost.supplier,
         document=cost.document,
-        legs=[LegDraft(account, cost.minor, use=cost.use), LegDraft(cost.paid_from or PAYABLES, -cost.minor)],
+        legs=[LegDraft(account, minor, use=cost.use), LegDraft(cost.paid_from or PAYABLES, -minor)],
         file=file,
         source=SOURCE,
         dated_on=cost.on,
+        deposit_minor=cost.deposit_minor,
     )
 
 
 def _check(cost: TypedCost) -> None:
     if cost.on > today_here():
         raise InputError(_("Choose today or an earlier date."))
+    if cost.deposit_minor and cost.booked_minor * cost.minor <= 0:
+        raise InputError(_("The deposit must be less than the amount of the bill."))
     if cost.paid_from and cost.paid_from not in {account.code for account in list_money_accounts()}:
         raise InputError(_("There is no open account %(code)s.", code=cost.paid_from))
 
@@ -87,8 +91,8 @@ def pay_debts(actor: Actor, payment: TypedCost, debts: Sequence[Debt], file: Che
     _check(payment)
     if not payment.paid_from:
         raise InputError(_("Choose the account that it was paid from."))
-    shares = share_out(debts, payment.minor)
-    if sum(share.minor for share in shares) != payment.minor:
+    shares = share_out(debts, payment.booked_minor)
+    if sum(share.minor for share in shares) != payment.booked_minor:
         raise too_much(sum(debt.minor for debt in debts))
     legs = [settling_leg(share.debt.leg_id, share.minor) for share in shares]
     return book_by_hand(
@@ -99,6 +103,22 @@ def pay_debts(actor: Actor, payment: TypedCost, debts: Sequence[Debt], file: Che
         legs=balance_on(payment.paid_from, legs),
         file=file,
     )
+
+
+def pay_with_booked(
+    actor: Actor, payment: TypedCost, debts: Sequence[Debt], booked: Sequence[Booked], file: CheckedUpload | None
+) -> Entry:
+    """Record the payment of an unpaid cost where its money is in the books already, perhaps as another cost."""
+    if all(each.is_settlement for each in booked):
+        return join_booked(actor, payment, booked, file)
+    if len(debts) > 1 or not all(may_be_payment(payment, each) for each in booked):
+        raise RuleBrokenError(_("You have ticked more than this cost. Remove a tick."))
+    bill = get_entry(debts[0].entry_id)
+    _turn_into_payments(actor, booked, bill, debts[0].leg_id, payment.minor)
+    if file is not None:
+        payment_id = list_payments_in(bill.id)[-1].entry_id
+        attach_scan(actor, payment_id, put_file(actor, file).id)
+    return bill
 
 
 def join_booked(actor: Actor, cost: TypedCost, booked: Sequence[Booked], file: CheckedUpload | None = None) -> Entry:
@@ -117,10 +137,10 @@ def join_booked(actor: Actor, cost: TypedCost, booked: Sequence[Booked], file: C
 
     # A deposit of an earlier year stays a cost of that year, whose accounts and statements may be out already.
     deposits = list_earlier_deposits(cost, booked)
-    rest_minor = cost.minor - sum(deposit.minor for deposit in deposits)
+    cost = replace(cost, deposit_minor=sum(deposit.minor for deposit in deposits))
     payments = [payment for payment in booked if payment not in deposits]
-    if rest_minor * cost.minor > 0:
-        return _replace_by_payments(actor, replace(cost, minor=rest_minor), first, payments, file)
+    if cost.booked_minor * cost.minor > 0:
+        return _replace_by_payments(actor, cost, first, payments, file)
     if payments:
         raise RuleBrokenError(_("You have ticked more than this cost. Remove a tick."))
     if file is not None:
@@ -138,14 +158,18 @@ def _replace_by_payments(
         cost = replace(cost, line=earlier.use.key)
     entry = record_cost(actor, replace(cost, paid_from=""), file)
     debt_id = db.session.scalars(select_legs_of(entry.id).where(Leg.account_code == PAYABLES)).one()
-    left_minor = cost.minor
+    _turn_into_payments(actor, payments, entry, debt_id, cost.booked_minor)
+    return entry
+
+
+def _turn_into_payments(actor: Actor, payments: Sequence[Booked], cost: Entry, debt_id: int, most_minor: int) -> None:
+    left_minor = most_minor
     for payment in payments:
         if not left_minor:
             raise RuleBrokenError(_("You have ticked more than this cost. Remove a tick."))
         minor = min(payment.minor, left_minor, key=abs)
-        _turn_into_payment(actor, get_entry(payment.entry_id), entry, settling_leg(debt_id, minor))
+        _turn_into_payment(actor, get_entry(payment.entry_id), cost, settling_leg(debt_id, minor))
         left_minor -= minor
-    return entry
 
 
 def _list_cost_ids(entry_id: int) -> Sequence[int]:

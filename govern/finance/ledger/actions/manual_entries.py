@@ -42,6 +42,7 @@ def book_by_hand(  # noqa: PLR0913 - the fields of a booking
     file: CheckedUpload | None = None,
     source: str = BY_HAND,
     dated_on: date | None = None,
+    deposit_minor: int = 0,
     key: str = "",
 ) -> Entry:
     """Post an entry together with the document it books, in the cluster's currency.
@@ -67,10 +68,12 @@ def book_by_hand(  # noqa: PLR0913 - the fields of a booking
     currency = get_cluster().currency
     entry = post_entry(actor, booked_on=booked_on, text=text, source=source, currency=currency, legs=legs)
     note_debts(actor, entry, legs)
-    file_id = None
+    voucher = Voucher(entry_id=entry.id, document=document.strip(), deposit_minor=deposit_minor or None)
+    if dated_on != booked_on:
+        voucher.dated_on = dated_on
     if file is not None:
-        file_id = put_file(actor, file).id
-    _add_voucher(actor, entry, document.strip(), file_id, dated_on if dated_on != booked_on else None)
+        voucher.file_id = put_file(actor, file).id
+    _add_voucher(actor, voucher)
     note_made(key, entry.id)
     return entry
 
@@ -93,19 +96,14 @@ def _check_no_dues(legs: Sequence[LegDraft]) -> None:
         )
 
 
-def _add_voucher(actor: Actor, entry: Entry, document: str, file_id: int | None, dated_on: date | None = None) -> None:
+def _add_voucher(actor: Actor, voucher: Voucher) -> None:
     """Store and log which document stands behind an entry written by hand, and who wrote it."""
-    voucher = Voucher(
-        entry_id=entry.id,
-        document=document,
-        file_id=file_id,
-        written_by_id=actor.user_id or 0,
-        written_by=actor.name,
-        dated_on=dated_on,
-    )
+    voucher.written_by_id = actor.user_id or 0
+    voucher.written_by = actor.name
     db.session.add(voucher)
     db.session.flush()
-    record(actor, "voucher.written", "entry", entry.id, after={"document": document, "file": file_id})
+    after = {"document": voucher.document, "file": voucher.file_id}
+    record(actor, "voucher.written", "entry", voucher.entry_id, after=after)
 
 
 def _check_accounts_and_funds(legs: Sequence[LegDraft]) -> None:
@@ -204,5 +202,5 @@ def _reverse(actor: Actor, entry: Entry, booked_on: date, reason: str) -> Entry:
         raise RuleBrokenError(_("Choose the date of the entry or a later date."))
     text = compose_text("reversal", number=entry.id, why=reason.strip())
     reversal = reverse_entry(actor, entry, booked_on=booked_on, text=text, currency=get_cluster().currency)
-    _add_voucher(actor, reversal, document=reason.strip(), file_id=None)
+    _add_voucher(actor, Voucher(entry_id=reversal.id, document=reason.strip()))
     return reversal

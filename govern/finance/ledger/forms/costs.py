@@ -19,7 +19,7 @@ from govern.kernel import messages
 from govern.kernel.currency import Money
 from govern.kernel.errors import InputError, QuestionError
 from govern.services.cluster.queries import get_cluster
-from govern.web.amounts import minor_typed
+from govern.web.amounts import minor_typed, read_amount
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, Required, date_value, text_value
 
@@ -38,6 +38,7 @@ class CostForm(MoneyForm):
     on = DateField(_l("Day"), [Required()])
     supplier = StringField(_l("Supplier"), [Required(), Length(max=LONG)])
     amount = StringField(_l("Amount"), [Required(), Length(max=40)])
+    deposit = StringField(_l("Less the deposit of an earlier year"), [Length(max=40)])
     invoice = StringField(_l("Invoice number"), [Length(max=LONG)])
     line = SelectField(_l("Budget line"), validate_choice=False)
     account = SelectField(_l("Account"), validate_choice=False)
@@ -87,6 +88,10 @@ class CostForm(MoneyForm):
             line=text_value(self.line),
             account=text_value(self.account),
         )
+
+    def read_deposit(self) -> int:
+        minor = read_amount(text_value(self.deposit), get_cluster().currency) or 0
+        return -minor if self.refund.data else minor
 
     def offer(self, fit: Fit, same: Sequence[Same]) -> None:
         """Give the form its boxes: unpaid costs that it may pay, and entries that it may repeat."""
@@ -146,6 +151,9 @@ class CostForm(MoneyForm):
             raise QuestionError(_("What you ticked no longer fits. Check the form and send it again."))
         debts = [debt for key, debt in self.debts.items() if key in ticked]
         booked = [each for key, each in self.booked.items() if key in ticked]
-        if (debts and booked) or (ticked and is_new):
+        if booked and not debts and self.debt.data:
+            # Whatever is ticked on the form for a payment is that payment.
+            debts = [debt for debt in self.debts.values() if str(debt.leg_id) == self.debt.data]
+        if ticked and is_new:
             raise InputError(_("You have ticked more than this cost. Remove a tick."))
         return sorted(debts, key=lambda debt: (debt.on, debt.leg_id)), booked

@@ -35,6 +35,7 @@ def list_booked_around(cost: TypedCost) -> list[Booked]:
     statement = (
         select(Entry, Voucher.document, Leg.minor, is_cost.label("is_cost"), scan_id_of_entry().label("scan_id"))
         .add_columns(Entry.id.in_(owing).label("is_owed"), Voucher.dated_on, bills.c.supplier, bills.c.invoice)
+        .add_columns(Voucher.deposit_minor)
         .join_from(Leg, Entry, Entry.id == Leg.entry_id)
         .join(Account, Account.code == Leg.account_code)
         .outerjoin(Voucher, Voucher.entry_id == Entry.id)
@@ -60,15 +61,16 @@ def _read(legs: Sequence[Row[Any]], at_bank: Words | None) -> Booked:
     written = [str(text), supplier, invoice]
     written.append(at_bank.text if at_bank else first.document or "")
     has_bill = entry.source == SOURCE or bool(invoice) or first.scan_id is not None
+    deposit_minor = first.deposit_minor or 0
     return Booked(
         entry_id=entry.id,
         on=first.dated_on or entry.booked_on,
         text=text,
-        minor=sum(leg.minor for leg in costs or legs),
+        minor=sum(leg.minor for leg in costs or legs) + deposit_minor,
         words=Words(at_bank.payee if at_bank else supplier or entry.text, " ; ".join(written)),
         invoice=invoice,
         is_settlement=not costs,
-        is_plain=len(costs) == 1 and not first.is_owed and first.document is not None,
+        is_plain=len(costs) == 1 and not first.is_owed and first.document is not None and not deposit_minor,
         lacks_bill=at_bank is not None and not has_bill,
     )
 
@@ -80,12 +82,14 @@ def find_typed_cost(entry: Entry) -> TypedCost | None:
         return None
     cost, money = legs_with_uses(entry.id)
     use = cost.use or Use("")
+    deposit_minor = voucher.deposit_minor or 0
     return TypedCost(
         on=voucher.dated_on or entry.booked_on,
         supplier=use.supplier or entry.text,
-        minor=cost.minor,
+        minor=cost.minor + deposit_minor,
         paid_from="" if money.account == PAYABLES else money.account,
         invoice=use.invoice or read_number(entry.source, entry.text, voucher.document),
         line=use.key,
         account=cost.account,
+        deposit_minor=deposit_minor,
     )

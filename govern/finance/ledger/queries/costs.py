@@ -29,6 +29,7 @@ COSTS: FromClause = (
         Entry.reverses_id,
         Voucher.document,
         Voucher.dated_on,
+        Voucher.deposit_minor,
         scan_id_of_entry().label("file_id"),
     )
     .join(Entry, posted())

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from datetime import date
 from http import HTTPStatus
 
@@ -16,7 +17,7 @@ from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries.booked_costs import find_typed_cost, list_booked_around
 from govern.finance.ledger.queries.chart import usual_money_account
 from govern.finance.ledger.queries.debts import list_debts, list_payments_in
-from govern.finance.ledger.queries.entries import get_entry
+from govern.finance.ledger.queries.entries import find_voucher, get_entry
 from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.routes.blueprint import bp
 from govern.finance.ledger.rules.access import may_manage_books
@@ -77,7 +78,10 @@ def create_cost() -> Response:
     def record(cost: TypedCost, file: CheckedUpload | None) -> Entry:
         _offer_known(form, cost)
         debts, booked = form.read_known()
-        if debts:
+        if debts and booked:
+            entry = actions.pay_with_booked(actor(), cost, debts, booked, file)
+            flash_message(_("The payment has been recorded."))
+        elif debts:
             entry = actions.pay_debts(actor(), cost, debts, file)
             flash_message(_("The payment has been recorded."))
         elif booked:
@@ -113,6 +117,8 @@ def correct_cost(entry: Entry) -> Response:
     def correct(cost: TypedCost, file: CheckedUpload | None) -> Entry:
         _offer_debts(form, typed)
         debts, _booked = form.read_known()
+        if typed.deposit_minor:
+            cost = replace(cost, deposit_minor=form.read_deposit())
         corrected = actions.correct_cost(actor(), entry, cost, debts, file)
         flash_message(_("The correction has been saved."))
         if corrected.id != entry.id:
@@ -150,6 +156,7 @@ def _filled(cost: TypedCost) -> CostForm:
         on=cost.on,
         supplier=cost.supplier,
         amount=major_text(abs(cost.minor), get_cluster().currency),
+        deposit=major_text(abs(cost.deposit_minor), get_cluster().currency),
         invoice=cost.invoice,
         line=cost.line,
         account=cost.account,
@@ -204,11 +211,13 @@ def _point_out_closed(day: date, entry: Entry) -> None:
 
 def _show(form: CostForm, wrong: Entry | None = None, fragment: str | None = None) -> Response:
     form.prepare()
+    voucher = find_voucher(wrong) if wrong else None
     return page(
         "ledger/cost.html",
         fragment=fragment,
         form=form,
         wrong=wrong,
+        has_deposit=voucher is not None and bool(voucher.deposit_minor),
         is_paid=wrong is not None and bool(list_payments_in(wrong.id)),
         booking_day=first_bookable_day(wrong.booked_on) if wrong else None,
         currency=get_cluster().currency,

@@ -23,7 +23,10 @@ def read_number(source: str, text: str, document: str | None) -> str:
 
 @dataclass(frozen=True, slots=True)
 class TypedCost:
-    """A cost, or below 0 a refund. ``paid_from``: the account that the money left or reached, "" while it is owed."""
+    """A cost, or below 0 a refund. ``paid_from``: the account that the money left or reached, "" while it is owed.
+
+    ``deposit_minor``: so much of ``minor`` is a cost of an earlier year already.
+    """
 
     on: date
     supplier: str
@@ -32,6 +35,11 @@ class TypedCost:
     invoice: str = ""
     line: str = ""
     account: str = ""
+    deposit_minor: int = 0
+
+    @property
+    def booked_minor(self) -> int:
+        return self.minor - self.deposit_minor
 
     @property
     def use(self) -> Use | None:
@@ -123,7 +131,8 @@ def _may_be(cost: TypedCost, booked: Booked) -> bool:
     if booked.lacks_bill and booked.is_plain:
         return is_equal and (_follows(cost, booked) or _is_named(cost, booked))
     may_have_number = bool(cost.invoice and booked.invoice) and _is_of_supplier(cost, booked)
-    return _is_named(cost, booked) or (is_equal and (is_near or may_have_number))
+    may_be_mistyped = booked.on == cost.on and _is_of_supplier(cost, booked)
+    return _is_named(cost, booked) or may_be_mistyped or (is_equal and (is_near or may_have_number))
 
 
 def _follows(cost: TypedCost, booked: Booked) -> bool:
