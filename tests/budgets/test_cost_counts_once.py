@@ -512,3 +512,34 @@ def test_the_payment_of_a_bill_may_be_in_the_books_as_a_cost(staff, ticks_bill):
     assert find_scan_id(last_entry_id()) is not None
     assert (spent(), owed(), balance_of("1000")) == ({"L2": 2000_00}, [1760_00], -240_00)
     assert list_open() == []
+
+
+def test_a_deposit_is_proved_by_the_scan_of_its_bill(staff):
+    book_in_list(staff, at_bank(NOVEMBER, PRINTER, "-800.00"), L2)
+    save(staff, send_cost(staff, JANUARY, PRINTER, "2000"), known="entry-1", file=scan())
+    assert find_scan_id(1) is not None
+
+
+@pytest.mark.parametrize("is_net_booked", [True, False])
+def test_the_tax_withheld_from_two_bills_is_not_proposed_as_a_new_cost(staff, is_net_booked):
+    book_in_list(staff, at_bank(NOVEMBER, "Tax office", "-50.00"), L1)
+    for number, amount, net in (("PA-1", "500", "-400.00"), ("PA-2", "1500", "-1200.00")):
+        type_cost(staff, NOVEMBER, PRINTER, amount, line=L2, invoice=number)
+        line_id = at_bank(DECEMBER, PRINTER, net, number)
+        if is_net_booked:
+            book_in_list(staff, line_id)
+    assert is_left_to_a_person(staff, at_bank(JANUARY, "Tax office", "-400.00"))
+
+
+@pytest.mark.parametrize("is_ticked_at_once", [True, False])
+def test_withheld_tax_that_was_booked_before_its_bill_is_offered(staff, is_ticked_at_once):
+    book_in_list(staff, at_bank(NOVEMBER, PRINTER, "-800.00"), L2)
+    book_in_list(staff, at_bank(DECEMBER, "Tax office", "-200.00"), L2)
+    question = send_cost(staff, NOVEMBER, PRINTER, "1000", paid="1000", line=L2)
+    assert boxes(question) == {"entry-1": False, "entry-2": False}
+    save(staff, question, known=["entry-1", "entry-2"] if is_ticked_at_once else "entry-1")
+    if not is_ticked_at_once:
+        page = staff.get(f"/ledger/costs/new?debt={list_debts()[0].leg_id}")
+        assert "entry-2" in boxes(page)
+        save(staff, page, known="entry-2")
+    assert (spent(), owed(), balance_of("1000")) == ({"L2": 1000_00}, [], -1000_00)

@@ -74,8 +74,13 @@ def _propose_shares(row: LineRow, shares: Sequence[Share]) -> ProposedBooking:
 
 def _after_payment(debts: Sequence[Debt], shares: Sequence[Share]) -> list[Debt]:
     paid = {debt.leg_id: minor for debt, minor in shares}
-    left = [replace(debt, minor=debt.minor - paid.get(debt.leg_id, 0)) for debt in debts]
-    return [debt for debt in left if debt.minor]
+    left = []
+    for debt in debts:
+        if debt.leg_id not in paid:
+            left.append(debt)
+        elif rest_minor := debt.minor - paid[debt.leg_id]:
+            left.append(replace(debt, minor=rest_minor, is_partly_paid=True))
+    return left
 
 
 def find_bank_words(entry_ids: Collection[int]) -> dict[int, Words]:

@@ -21,6 +21,7 @@ from govern.finance.ledger.queries.costs import COSTS, account_for, legs_with_us
 from govern.finance.ledger.queries.debts import find_settled, list_payments_in
 from govern.finance.ledger.queries.entries import find_voucher, get_entry
 from govern.finance.ledger.queries.periods import first_bookable_day
+from govern.finance.ledger.queries.scans import find_scan_id
 from govern.finance.ledger.rules.chart import PAYABLES, AccountKind
 from govern.finance.ledger.rules.costs import SOURCE, Booked, TypedCost, list_earlier_deposits, may_be_payment
 from govern.finance.ledger.rules.debts import Debt, share_out
@@ -140,12 +141,22 @@ def join_booked(actor: Actor, cost: TypedCost, booked: Sequence[Booked], file: C
     cost = replace(cost, deposit_minor=sum(deposit.minor for deposit in deposits))
     payments = [payment for payment in booked if payment not in deposits]
     if cost.booked_minor * cost.minor > 0:
-        return _replace_by_payments(actor, cost, first, payments, file)
+        entry = _replace_by_payments(actor, cost, first, payments, file)
+        _share_scan(actor, entry, deposits)
+        return entry
     if payments:
         raise RuleBrokenError(_("You have ticked more than this cost. Remove a tick."))
     if file is not None:
         attach_scan(actor, first.entry_id, put_file(actor, file).id)
     return get_entry(first.entry_id)
+
+
+def _share_scan(actor: Actor, bill: Entry, deposits: Sequence[Booked]) -> None:
+    """Let the scan of a bill prove those of its deposits that have none."""
+    scan_id = find_scan_id(bill.id)
+    for deposit in deposits:
+        if scan_id is not None and find_scan_id(deposit.entry_id) is None:
+            attach_scan(actor, deposit.entry_id, scan_id)
 
 
 def _replace_by_payments(

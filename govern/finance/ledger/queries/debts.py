@@ -63,6 +63,7 @@ def _select_legs() -> Select[*tuple[Any, ...]]:
         select(Leg.id, Leg.entry_id, Leg.account_code, Leg.fund_code, Voucher.document, Voucher.dated_on)
         .add_columns(Entry.booked_on, Entry.text, Entry.text_wording, Entry.source)
         .add_columns((-Leg.minor - func.coalesce(paid.c.minor, 0)).label("open_minor"))
+        .add_columns(paid.c.minor.is_not(None).label("is_partly_paid"))
         .add_columns(books_cost().label("is_cost"), Settlement.leg_id.is_not(None).label("is_sure"))
         .join_from(Leg, Entry, Entry.id == Leg.entry_id)
         .outerjoin(Voucher, Voucher.entry_id == Entry.id)
@@ -103,6 +104,7 @@ def _read(legs: Subquery, where: ColumnElement[bool]) -> list[Debt]:
             invoice=row.invoice or read_number(row.source, row.text, row.document),
             is_cost=bool(row.is_cost),
             is_sure=bool(row.is_sure),
+            is_partly_paid=bool(row.is_partly_paid),
         )
         debts.append(debt)
     return debts

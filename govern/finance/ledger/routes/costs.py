@@ -22,8 +22,15 @@ from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.routes.blueprint import bp
 from govern.finance.ledger.rules.access import may_manage_books
 from govern.finance.ledger.rules.bills import Words, are_other_numbers
-from govern.finance.ledger.rules.costs import Booked, TypedCost, find_same, list_earlier_deposits
-from govern.finance.ledger.rules.debts import Fit, fit_payment, share_out
+from govern.finance.ledger.rules.costs import (
+    Booked,
+    Same,
+    TypedCost,
+    find_same,
+    list_earlier_deposits,
+    list_without_bill,
+)
+from govern.finance.ledger.rules.debts import Debt, Fit, fit_payment, share_out
 from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError, NotFoundError
 from govern.services.cluster.queries import get_cluster, today_here
@@ -167,6 +174,7 @@ def _filled(cost: TypedCost) -> CostForm:
 def _offer_known(form: CostForm, cost: TypedCost) -> None:
     """Give the form a box for each unpaid cost that this may pay, and for each entry that it may repeat."""
     fit = Fit([], [])
+    chosen: list[Debt] = []
     if cost.paid_from:
         debts = list_debts()
         fit = fit_payment(debts, cost.minor, cost.on, Words(cost.supplier, cost.invoice))
@@ -177,7 +185,12 @@ def _offer_known(form: CostForm, cost: TypedCost) -> None:
             fit = Fit(chosen + others, share_out(chosen, cost.minor))
     unpaid_ids = {debt.entry_id for debt in fit.debts}
     booked = [each for each in list_booked_around(cost) if each.entry_id not in unpaid_ids]
-    form.offer(fit, find_same(cost, booked))
+    same = find_same(cost, booked)
+    if chosen:
+        # The form opens with today, but the bank may have shown this payment at any time since the bill.
+        since_bill = list_without_bill(booked, {cost.minor}, chosen[0].on)
+        same += [Same(each, is_likely=False) for each in since_bill]
+    form.offer(fit, same)
     form.require_answer()
 
 

@@ -61,7 +61,7 @@ PHRASES = {
     "opening_balances": Phrase("Opening balances", _("Opening balances")),
     "split": Phrase("Balance of {text} moved to its own account", _("Balance of %(text)s moved to its own account")),
     "unspent_grant": Phrase(
-        "{payer}: unspent grant at the end of {year}", _("%(payer)s: unspent grant at the end of %(year)s")
+        "{payer}: change in the unspent grant in {year}", _("%(payer)s: change in the unspent grant in %(year)s")
     ),
     "reversal": Phrase("Reversal of entry {number}: {why}", _("Reversal of entry %(number)s: %(why)s")),
     "taken_back": Phrase("Taken back: {text}", _("Taken back: %(text)s")),

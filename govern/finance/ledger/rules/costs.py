@@ -1,6 +1,6 @@
 """A cost as somebody types it, and what the books may already have of it. Pure; amounts in minor units."""
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import NamedTuple
@@ -87,7 +87,20 @@ def find_same(cost: TypedCost, entries: Sequence[Booked]) -> list[Same]:
     likely = _choose_named(cost, fitting) or _choose_alike(cost, fitting, is_regular=is_regular)
     found = [Same(booked, is_likely=True) for booked in likely]
     others = [Same(booked, is_likely=False) for booked in fitting if booked not in likely]
-    return found + others[:MOST_OFFERED]
+    offered = found + others[:MOST_OFFERED]
+
+    # What the supplier was not paid may have gone to somebody else, such as withheld tax.
+    parts = [booked for booked in fitting if _is_of_supplier(cost, booked) and abs(booked.minor) < abs(cost.minor)]
+    rests = {cost.minor - part.minor for part in parts}
+    of_rests = [booked for booked in list_without_bill(entries, rests, cost.on) if booked not in fitting]
+    return offered + [Same(booked, is_likely=False) for booked in of_rests]
+
+
+def list_without_bill(entries: Sequence[Booked], amounts: Container[int], bill_on: date) -> list[Booked]:
+    """Return the first payments since the day of a bill that have one of these amounts, and no bill yet."""
+    found = [booked for booked in entries if booked.lacks_bill and booked.is_plain and booked.minor in amounts]
+    found = [booked for booked in found if booked.on >= bill_on - A_FEW_DAYS]
+    return sorted(found, key=lambda booked: booked.on)[:MOST_OFFERED]
 
 
 def list_earlier_deposits(cost: TypedCost, ticked: Sequence[Booked]) -> list[Booked]:

@@ -31,6 +31,7 @@ class Debt:
     invoice: str = ""
     is_cost: bool = True
     is_sure: bool = True
+    is_partly_paid: bool = False
 
     @property
     def name(self) -> str:
@@ -124,6 +125,7 @@ def fit_payment(debts: Sequence[Debt], minor: int, day: date, words: Words) -> F
     of_supplier = [debt for debt in debts if words.names_supplier(debt.supplier or debt.text)]
     fitting_ids = {debt.leg_id for debt in [*numbered, *of_supplier]}
     fitting_ids |= {debt.leg_id for debt in debts if debt.minor == minor and debt.on - day <= TIME_TO_PAY}
+    fitting_ids |= {debt.leg_id for debt in _find_rests(debts, minor)}
     fitting = [debt for debt in debts if debt.leg_id in fitting_ids]
     if not any(debt.minor * minor > 0 for debt in fitting):
         return Fit([], [])
@@ -143,6 +145,19 @@ def fit_payment(debts: Sequence[Debt], minor: int, day: date, words: Words) -> F
     if not all(debt.is_sure for debt in chosen):
         chosen = []
     return Fit(fitting, share_out(chosen, minor))
+
+
+def _find_rests(debts: Sequence[Debt], minor: int) -> Sequence[Debt]:
+    """Return a run of partly paid bills whose rests add up to a payment, as with the tax withheld from several."""
+    rests = [debt for debt in debts if debt.is_partly_paid]
+    positions = {0: 0}
+    total = 0
+    for end, debt in enumerate(rests, start=1):
+        total += debt.minor
+        if total - minor in positions:
+            return rests[positions[total - minor] : end]
+        positions[total] = end
+    return []
 
 
 def share_out(debts: Sequence[Debt], minor: int) -> list[Share]:
