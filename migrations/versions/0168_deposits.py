@@ -1,4 +1,4 @@
-"""How much of a bill a deposit has made a cost of an earlier year."""
+"""The deposits of an earlier year that a bill has taken off its amount."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -11,7 +11,13 @@ depends_on = None
 
 def upgrade() -> None:
     op.add_column("voucher", sa.Column("deposit_minor", sa.BigInteger()))
+    op.create_table(
+        "deposit",
+        sa.Column("entry_id", sa.Integer(), sa.ForeignKey("entry.id"), primary_key=True, autoincrement=False),
+        sa.Column("bill_id", sa.Integer(), sa.ForeignKey("entry.id"), nullable=False, index=True),
+    )
 
 
 def downgrade() -> None:
+    op.drop_table("deposit")
     op.drop_column("voucher", "deposit_minor")

@@ -19,12 +19,13 @@ from govern.finance.banking.queries.unconfirmed import list_unconfirmed
 from govern.finance.banking.rules.parts import SettlingPart
 from govern.finance.ledger.actions import chart
 from govern.finance.ledger.actions.grants import book_deferrals
-from govern.finance.ledger.actions.manual_entries import book_by_hand, book_opening
+from govern.finance.ledger.actions.manual_entries import book_by_hand, book_opening, reverse_by_hand
 from govern.finance.ledger.actions.periods import close_period
 from govern.finance.ledger.models import Fund, Settlement
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.queries.corrections import last_entry_id
 from govern.finance.ledger.queries.debts import list_debts
+from govern.finance.ledger.queries.entries import get_entry
 from govern.finance.ledger.queries.grants import check_grants
 from govern.finance.ledger.queries.periods import closing_points
 from govern.finance.ledger.queries.promises import list_promises
@@ -543,3 +544,29 @@ def test_withheld_tax_that_was_booked_before_its_bill_is_offered(staff, is_ticke
         assert "entry-2" in boxes(page)
         save(staff, page, known="entry-2")
     assert (spent(), owed(), balance_of("1000")) == ({"L2": 1000_00}, [], -1000_00)
+
+
+def test_a_deposit_is_taken_off_one_bill_only_and_stays_while_that_stands(staff):
+    bill = record_bill_with_deposit(staff)
+    save(staff, correction_of(staff, bill), amount="2100")
+    bill = last_entry_id()
+    assert "entry-1" not in boxes(send_cost(staff, JANUARY, PRINTER, "1500", invoice="PA-9"))
+    with pytest.raises(RuleBrokenError, match=f"Entry {bill} "):
+        reverse_by_hand(SYSTEM, get_entry(1), booked_on=JANUARY, reason="Wrong")
+    save(staff, correction_of(staff, bill), deposit="")
+    assert "entry-1" in boxes(send_cost(staff, JANUARY, PRINTER, "1500", invoice="PA-9"))
+
+
+def test_one_payment_of_last_year_covers_two_bills(staff):
+    book_in_list(staff, at_bank(NOVEMBER, PRINTER, "-2000.00"), L2)
+    for number, amount in (("PA-1", "1200"), ("PA-2", "800")):
+        question = send_cost(staff, JANUARY, PRINTER, amount, invoice=number)
+        [key] = boxes(question)
+        assert save(staff, question, known=key, file=scan()).status_code == 303
+    assert (spent(), owed()) == ({"L2": 2000_00}, [])
+
+
+def test_a_closing_points_out_a_bill_whose_rest_may_be_booked_as_a_cost(staff):
+    type_cost(staff, NOVEMBER, PRINTER, "500", line=L2, invoice="PA-1")
+    book_in_list(staff, at_bank(DECEMBER, PRINTER, "-377.00", "PA-1"))
+    assert "123.00" in staff.get(f"/ledger/closings?last_on={YEAR_END}").text

@@ -190,3 +190,13 @@ class Settlement(Model):
 
     leg_id: Mapped[int] = mapped_column(ForeignKey("leg.id"), primary_key=True, autoincrement=False)
     debt_id: Mapped[int] = mapped_column(ForeignKey("leg.id"), index=True)
+
+
+@certified()
+class Deposit(Model):
+    """A cost that the bill of a later year has taken off its amount, so that no other bill can."""
+
+    __tablename__ = "deposit"
+
+    entry_id: Mapped[int] = mapped_column(ForeignKey("entry.id"), primary_key=True, autoincrement=False)
+    bill_id: Mapped[int] = mapped_column(ForeignKey("entry.id"), index=True)

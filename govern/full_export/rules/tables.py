@@ -68,7 +68,7 @@ AREAS = (
     Area(
         "books",
         may_read_books,
-        """account fund entry leg voucher entry_correction settlement closing closed_year promise payment
+        """account fund entry leg voucher entry_correction settlement deposit closing closed_year promise payment
         budget budget_limit budget_order budget_booking
         held_notice use_statement use_statement_booking entry_scan""",
     ),

@@ -13,7 +13,7 @@ from govern.finance.ledger import signals
 from govern.finance.ledger.actions.debts import settling_leg, too_much
 from govern.finance.ledger.actions.manual_entries import book_by_hand, correct_by_hand
 from govern.finance.ledger.actions.scans import attach_scan
-from govern.finance.ledger.models import Account, Entry, Leg
+from govern.finance.ledger.models import Account, Deposit, Entry, Leg
 from govern.finance.ledger.queries.booked_costs import find_typed_cost
 from govern.finance.ledger.queries.chart import list_money_accounts
 from govern.finance.ledger.queries.corrections import find_late_reversal
@@ -111,6 +111,7 @@ def pay_with_booked(
 ) -> Entry:
     """Record the payment of an unpaid cost where its money is in the books already, perhaps as another cost."""
     if all(each.is_settlement for each in booked):
+        # It has been recorded as a payment before, so only its scan is new.
         return join_booked(actor, payment, booked, file)
     if len(debts) > 1 or not all(may_be_payment(payment, each) for each in booked):
         raise RuleBrokenError(_("You have ticked more than this cost. Remove a tick."))
@@ -142,19 +143,21 @@ def join_booked(actor: Actor, cost: TypedCost, booked: Sequence[Booked], file: C
     payments = [payment for payment in booked if payment not in deposits]
     if cost.booked_minor * cost.minor > 0:
         entry = _replace_by_payments(actor, cost, first, payments, file)
-        _share_scan(actor, entry, deposits)
+        _note_deposits(actor, entry, deposits)
         return entry
     if payments:
         raise RuleBrokenError(_("You have ticked more than this cost. Remove a tick."))
+    # The deposits add up to the bill, so nothing is left to book.
     if file is not None:
         attach_scan(actor, first.entry_id, put_file(actor, file).id)
     return get_entry(first.entry_id)
 
 
-def _share_scan(actor: Actor, bill: Entry, deposits: Sequence[Booked]) -> None:
-    """Let the scan of a bill prove those of its deposits that have none."""
+def _note_deposits(actor: Actor, bill: Entry, deposits: Sequence[Booked]) -> None:
+    """Store which deposits a bill has taken off, and let its scan prove those that have none."""
     scan_id = find_scan_id(bill.id)
     for deposit in deposits:
+        db.session.merge(Deposit(entry_id=deposit.entry_id, bill_id=bill.id))
         if scan_id is not None and find_scan_id(deposit.entry_id) is None:
             attach_scan(actor, deposit.entry_id, scan_id)
 

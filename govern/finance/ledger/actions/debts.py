@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.ledger.models import Entry, Leg, Settlement
+from govern.finance.ledger.models import Deposit, Entry, Leg, Settlement
 from govern.finance.ledger.queries.costs import select_legs_of
 from govern.finance.ledger.queries.debts import books_cost, find_debts, find_settled, is_payable, list_payments_in
 from govern.finance.ledger.rules.entries import LegDraft
@@ -53,7 +53,9 @@ def check_unpaid(entry: Entry) -> None:
 
 
 def hand_over_payments(actor: Actor, mistake: Entry, replacement: Entry) -> None:
-    """Let a corrected cost keep its payments, and a corrected payment its costs."""
+    """Let a corrected cost keep its payments and deposits, and a corrected payment its costs."""
+    for deposit in db.session.scalars(select(Deposit).where(Deposit.bill_id == mistake.id)):
+        deposit.bill_id = replacement.id
     for payment in list_payments_in(mistake.id):
         heirs = _list_heirs(payment.debt_id, replacement)
         if not heirs:

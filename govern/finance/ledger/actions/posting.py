@@ -9,6 +9,7 @@ from sqlalchemy import insert, update
 from govern.extensions import db
 from govern.finance.ledger import signals
 from govern.finance.ledger.models import Entry, Leg
+from govern.finance.ledger.queries.deposits import find_deducting_bill
 from govern.finance.ledger.queries.entries import find_moved, legs_of
 from govern.finance.ledger.queries.periods import closed_through
 from govern.finance.ledger.rules.booking_texts import compose_text, restore_text, wording_of
@@ -24,6 +25,8 @@ from govern.finance.ledger.rules.entries import (
 from govern.finance.ledger.rules.periods import check_open
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 
 AT_ONCE = 500
@@ -182,6 +185,10 @@ def take_from_year(actor: Actor, entry: Entry, *, on: date, currency: str) -> da
 
 def reverse_entry(actor: Actor, entry: Entry, *, booked_on: date, text: str, currency: str) -> Entry:
     """Undo ``entry`` by its opposite; IntegrityError when it was reversed already."""
+    if bill_id := find_deducting_bill(entry.id):
+        raise RuleBrokenError(
+            _("Entry %(number)s has taken this off as a deposit. Correct that bill first.", number=str(bill_id))
+        )
     return post_entry(
         actor,
         booked_on=booked_on,

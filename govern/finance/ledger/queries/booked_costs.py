@@ -13,6 +13,7 @@ from govern.finance.ledger.models import Account, Entry, Leg, Settlement, Vouche
 from govern.finance.ledger.queries.corrections import is_standing
 from govern.finance.ledger.queries.costs import legs_with_uses, select_bills
 from govern.finance.ledger.queries.debts import is_payable
+from govern.finance.ledger.queries.deposits import select_deducted
 from govern.finance.ledger.queries.entries import find_voucher
 from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.queries.scans import scan_id_of_entry
@@ -41,6 +42,7 @@ def list_booked_around(cost: TypedCost) -> list[Booked]:
         .outerjoin(Voucher, Voucher.entry_id == Entry.id)
         .outerjoin(bills, bills.c.entry_id == Entry.id)
         .where(Entry.booked_on.between(first_on, last_on), is_standing(), is_cost | settles)
+        .where(Entry.id.not_in(select_deducted()))
         .order_by(Leg.id)
     )
     by_entry = defaultdict(list)

@@ -11,11 +11,13 @@ from govern.finance.ledger import signals
 from govern.finance.ledger.models import Account, Closing, Entry, Leg, Voucher
 from govern.finance.ledger.queries.balances import balance_of, posted
 from govern.finance.ledger.queries.corrections import find_late_reversal, is_standing
+from govern.finance.ledger.queries.debts import list_debts
 from govern.finance.ledger.rules.chart import OPENING_BALANCES
 from govern.finance.ledger.rules.periods import ClosingPoint
 from govern.kernel.canonical import digest
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
+from govern.services.cluster.queries import get_cluster
 
 
 def closed_through() -> date | None:
@@ -29,10 +31,10 @@ def first_booked_on() -> date | None:
 
 def begin_of_open() -> date | None:
     """Return the first day that is not closed. Before any closing that is the day of the first entry, if any."""
-    last_closed_day = closed_through()
-    if last_closed_day is None:
-        return first_booked_on()
-    return last_closed_day + timedelta(days=1)
+    first_entry = select(func.min(Entry.booked_on)).scalar_subquery()
+    statement = select(func.max(Closing.last_on), first_entry).where(Closing.reopened_at.is_(None))
+    last_closed_day, first_day = db.session.execute(statement).one()
+    return last_closed_day + timedelta(days=1) if last_closed_day else first_day
 
 
 def newest_closing() -> Closing | None:
@@ -94,9 +96,24 @@ def points_of_books(last_on: date) -> list[ClosingPoint]:
 
 def closing_points(last_on: date) -> list[ClosingPoint]:
     """Return the whole checklist for closing everything up to ``last_on``, with the points of other packages."""
-    points = points_of_books(last_on)
+    points = points_of_books(last_on) + _point_out_rests(last_on)
     for further_points in signals.before_closing.send(last_on):
         points += further_points
+    return points
+
+
+def _point_out_rests(last_on: date) -> list[ClosingPoint]:
+    """Return a failed point for each partly paid bill. If its rest was booked as a cost, that counts twice."""
+    points = []
+    for debt in list_debts():
+        if debt.is_partly_paid and debt.on <= last_on:
+            text = _(
+                "%(amount)s of entry %(number)s is still open. If that was paid as withheld tax or as a deposit, "
+                "correct that payment and tick the bill.",
+                amount=Money(abs(debt.minor), get_cluster().currency),
+                number=str(debt.entry_id),
+            )
+            points.append(ClosingPoint(text, holds=False))
     return points
 
 

@@ -1,6 +1,6 @@
 """The short form for a cost or a refund, paid or not."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date
@@ -22,14 +22,7 @@ from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.routes.blueprint import bp
 from govern.finance.ledger.rules.access import may_manage_books
 from govern.finance.ledger.rules.bills import Words, are_other_numbers
-from govern.finance.ledger.rules.costs import (
-    Booked,
-    Same,
-    TypedCost,
-    find_same,
-    list_earlier_deposits,
-    list_without_bill,
-)
+from govern.finance.ledger.rules.costs import Same, TypedCost, find_same, list_without_bill
 from govern.finance.ledger.rules.debts import Debt, Fit, fit_payment, share_out
 from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError, NotFoundError
@@ -94,7 +87,7 @@ def create_cost() -> Response:
         elif booked:
             entry = actions.join_booked(actor(), cost, booked, file)
             flash_message(_("The bill has been joined to what was in the books. It counts once."))
-            _point_out_rest(cost, booked, entry)
+            _point_out_rest(entry)
         else:
             if cost.paid_from and not form.known.choices:
                 form.ask_if_known("", cost.paid_from, -cost.minor, cost.on)
@@ -201,16 +194,12 @@ def _offer_debts(form: CostForm, typed: TypedCost) -> None:
         form.offer(Fit(fit.debts, []), [])
 
 
-def _point_out_rest(cost: TypedCost, booked: Sequence[Booked], entry: Entry) -> None:
-    """Say what a joined bill has left in an earlier year, and what its payments do not cover."""
-    currency = get_cluster().currency
-    if deposits := list_earlier_deposits(cost, booked):
-        amount = formats.current().money(min(abs(cost.minor), sum(abs(each.minor) for each in deposits)), currency)
-        flash_message(_("%(amount)s of it stays a cost of the year in which it was paid.", amount=amount), kind="info")
+def _point_out_rest(entry: Entry) -> None:
+    """Say what the payments of a joined bill do not cover."""
     if open_minor := sum(debt.minor for debt in list_debts() if debt.entry_id == entry.id):
         text = _(
             "%(amount)s of it is still open. If that is a discount, correct the amount.",
-            amount=formats.current().money(abs(open_minor), currency),
+            amount=formats.current().money(abs(open_minor), get_cluster().currency),
         )
         flash_message(text, kind="info")
 

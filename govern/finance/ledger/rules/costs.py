@@ -104,7 +104,11 @@ def list_without_bill(entries: Sequence[Booked], amounts: Container[int], bill_o
 
 
 def list_earlier_deposits(cost: TypedCost, ticked: Sequence[Booked]) -> list[Booked]:
-    return [booked for booked in ticked if booked.on.year < cost.on.year]
+    """Return what was paid in an earlier year. More than the bill is no deposit: its rest waits for another bill."""
+    earlier = [booked for booked in ticked if booked.on.year < cost.on.year]
+    if abs(sum(booked.minor for booked in earlier)) > abs(cost.minor):
+        return []
+    return earlier
 
 
 def may_be_payment(cost: TypedCost, booked: Booked) -> bool:
