@@ -557,6 +557,18 @@ def test_a_deposit_is_taken_off_one_bill_only_and_stays_while_that_stands(staff)
     assert "entry-1" in boxes(send_cost(staff, JANUARY, PRINTER, "1500", invoice="PA-9"))
 
 
+def test_deposits_that_add_up_to_their_bill_get_its_line_number_and_scan(staff):
+    for amount in ("-300.00", "-500.00"):
+        book_in_list(staff, at_bank(NOVEMBER, PRINTER, amount), L1)
+    question = send_cost(staff, JANUARY, PRINTER, "800", line=L2, invoice="PA-7")
+    save(staff, question, known=["entry-1", "entry-2"], file=scan())
+    for entry_id in (1, 2):
+        assert Use(L2, PRINTER, "PA-7") in list_uses(entry_id)
+        assert find_scan_id(entry_id) is not None
+    type_cost(staff, JANUARY, PRINTER, "800", line=L2, invoice="PA-7")
+    assert (spent(), owed()) == ({"L2": 800_00}, [])
+
+
 def test_one_payment_of_last_year_covers_two_bills(staff):
     book_in_list(staff, at_bank(NOVEMBER, PRINTER, "-2000.00"), L2)
     for number, amount in (("PA-1", "1200"), ("PA-2", "800")):

@@ -147,9 +147,10 @@ def join_booked(actor: Actor, cost: TypedCost, booked: Sequence[Booked], file: C
         return entry
     if payments:
         raise RuleBrokenError(_("You have ticked more than this cost. Remove a tick."))
-    # The deposits add up to the bill, so nothing is left to book.
-    if file is not None:
-        attach_scan(actor, first.entry_id, put_file(actor, file).id)
+    # The deposits add up to the bill, so nothing is left to book. With its number, they are known as that bill.
+    for deposit in deposits:
+        named = replace(cost, invoice=deposit.invoice or cost.invoice)
+        _add_bill(actor, get_entry(deposit.entry_id), named, file)
     return get_entry(first.entry_id)
 
 
