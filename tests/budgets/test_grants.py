@@ -5,7 +5,6 @@ from datetime import date
 
 import pytest
 
-from govern.budgets.queries.statements import get_account
 from govern.extensions import db
 from govern.finance.ledger.actions.chart import add_fund, close_fund
 from govern.finance.ledger.actions.manual_entries import book_by_hand, correct_by_hand, reverse_by_hand
@@ -216,11 +215,9 @@ def test_a_fund_holds_only_what_is_unspent_and_closes_once_its_share_is_used(tre
     close_fund(SYSTEM, get_fund("grant"), on=END)
 
 
-@pytest.mark.parametrize("beyond_minor", [0, 123_45])
-def test_money_beyond_a_payers_shares_is_pointed_out(house, treasurer, beyond_minor):
-    tourism = house["departments"]["tourism"]
-    move("1000", "4200", get_account(tourism).agreed[2026] + beyond_minor)
-    spend(200_00)
-    assert has(treasurer.get(f"/budgets/departments/{tourism}"), "overpaid") == bool(beyond_minor)
-    close(treasurer, END)
-    assert ("123.45" in newest_closing().remarks) == bool(beyond_minor)
+def test_the_treasurer_is_told_that_even_a_small_grant_counts_towards_the_share(house, treasurer):
+    payers_page = f"/budgets/departments/{house['departments']['tourism']}"
+    assert not has(treasurer.get(payers_page), "towards-shares")
+    move("1000", "4200", 100_00)
+    for address in (payers_page, f"/ledger/closings?last_on={END}"):
+        assert "other income" in treasurer.get(address).text

@@ -73,14 +73,6 @@ class Grant:
             used=for_running + sum(self.share_by_line(day).values()),
         )
 
-    def paid_beyond_shares(self, day: date) -> int:
-        """Return the unspent money that its shares in the budgets cannot use up. That may be for something else."""
-        if not self.is_for_shares(day.year):
-            return 0
-        agreed = sum(line.agreed_share(self.department.id) for line in self.lines.values())
-        left = max(0, agreed - sum(self.share_by_line(day).values()))
-        return max(0, self.figures_on(day).unspent - left)
-
     def list_years(self, day: date) -> list[GrantYear]:
         """Return the years up to a day in which anything was booked for it."""
         days = {payment.entry.on for payment in self.payments}.union(*self.costs.values())
@@ -122,8 +114,7 @@ def list_shared_grants(days: Sequence[date]) -> list[SharedGrant]:
             if grant.is_for_shares(day.year):
                 figures = grant.figures_on(day)
                 payments = grant.payments_until(day)
-                beyond = grant.paid_beyond_shares(day)
-                shared.append(SharedGrant(figures.department_id, figures.name, day, figures.unspent, payments, beyond))
+                shared.append(SharedGrant(figures.department_id, figures.name, day, figures.unspent, payments))
     return shared
 
 

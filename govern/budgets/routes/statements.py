@@ -23,7 +23,7 @@ from govern.budgets.queries.statements import (
 from govern.budgets.routes.blueprint import bp
 from govern.budgets.rules.access import may_manage_budgets, may_read_account
 from govern.finance.invoices.queries.papers import sender_on
-from govern.finance.ledger.queries.grants import describe_overpaid, has_grants_without_payer
+from govern.finance.ledger.queries.grants import has_grants_without_payer
 from govern.reviews.queries.liaisons import name_reachable
 from govern.reviews.routes.reservations import show_reservations
 from govern.services.cluster.models import Department
@@ -44,10 +44,8 @@ def account(department: Account) -> Response:
     """Show what a department has agreed to, paid, used and owes, with every statement."""
     manages = may_manage_budgets(actor())
     today = today_here()
-    beyond_minor = department.grant.paid_beyond_shares(today)
     return page(
         "budgets/account.html",
-        overpaid=describe_overpaid(department.department.name, beyond_minor) if manages and beyond_minor else "",
         grants_without_payer=has_grants_without_payer(),
         account=department,
         figures=department.grant.figures_on(today),

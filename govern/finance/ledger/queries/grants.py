@@ -93,20 +93,7 @@ def check_grants(
                 books=Money(grant.unspent - deferral.minor, get_cluster().currency),
             )
             points.append(ClosingPoint(text, holds=False))
-    for grant in grants:
-        if grant.beyond_shares:
-            points.append(ClosingPoint(describe_overpaid(grant.name, grant.beyond_shares), holds=False))
     if grants and has_grants_without_payer(date(year_ends[0].year, 1, 1), year_ends[-1]):
         text = _("Some grants are booked to a fund without a payer, so Govern cannot tell what is unspent of them.")
         points.append(ClosingPoint(text, holds=False))
     return deferrals, points
-
-
-def describe_overpaid(name: str, minor: int) -> str:
-    """Govern cannot tell a grant for running the cluster from an advance on shares, so a person has to."""
-    return _(
-        "%(name)s has paid %(amount)s more than its shares in the budgets, and that counts as unspent. If it is a "
-        "grant for something else, book it as other income.",
-        name=name,
-        amount=Money(minor, get_cluster().currency),
-    )

@@ -98,8 +98,6 @@ class SharedGrant:
     day: date
     unspent: int
     payments: Sequence[Payment]
-    beyond_shares: int
-    """So much of what is unspent is more than its shares can use."""
 
     def by_fund(self) -> dict[str, FundPart]:
         """Divide the grant among its funds. The money of the fund that was paid into first is used first."""
