@@ -9,7 +9,7 @@ from sqlalchemy import delete, select
 
 from govern.budgets.actions.statements import send_statement
 from govern.budgets.queries.grants import get_grant
-from govern.budgets.queries.spending import list_uses, sum_spent
+from govern.budgets.queries.spending import find_twice, list_uses, sum_spent
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.actions.booking import book_line
@@ -557,15 +557,19 @@ def test_a_deposit_is_taken_off_one_bill_only_and_stays_while_that_stands(staff)
     assert "entry-1" in boxes(send_cost(staff, JANUARY, PRINTER, "1500", invoice="PA-9"))
 
 
-def test_deposits_that_add_up_to_their_bill_get_its_line_number_and_scan(staff):
-    for amount in ("-300.00", "-500.00"):
-        book_in_list(staff, at_bank(NOVEMBER, PRINTER, amount), L1)
-    question = send_cost(staff, JANUARY, PRINTER, "800", line=L2, invoice="PA-7")
-    save(staff, question, known=["entry-1", "entry-2"], file=scan())
-    for entry_id in (1, 2):
+@pytest.mark.parametrize("amounts", [["-800.00"], ["-300.00", "-500.00"]])
+def test_deposits_that_add_up_to_their_bill_get_its_number_and_keep_their_line(staff, people, amounts):
+    for amount in amounts:
+        book_in_list(staff, at_bank(NOVEMBER, PRINTER, amount), L2)
+    send_statement(SYSTEM, people["departments"]["tourism"], until=YEAR_END, chosen=[1])
+    close_period(SYSTEM, name="2026", last_on=YEAR_END, today=JANUARY)
+    question = send_cost(staff, JANUARY, PRINTER, "800", line=L1, invoice="PA-7")
+    assert save(staff, question, known=list(boxes(question)), file=scan()).status_code == 303
+    for entry_id in range(1, len(amounts) + 1):
         assert Use(L2, PRINTER, "PA-7") in list_uses(entry_id)
         assert find_scan_id(entry_id) is not None
-    type_cost(staff, JANUARY, PRINTER, "800", line=L2, invoice="PA-7")
+    assert find_twice() == set()
+    type_cost(staff, JANUARY, PRINTER, "800", line=L1, invoice="PA-7")
     assert (spent(), owed()) == ({"L2": 800_00}, [])
 
 

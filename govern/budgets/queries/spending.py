@@ -15,7 +15,7 @@ from govern.budgets.queries.plans import BudgetLine, list_lines, read_years
 from govern.budgets.rules.spending import Bill, Usage
 from govern.database import fetch
 from govern.extensions import db
-from govern.finance.ledger.models import Leg
+from govern.finance.ledger.models import Deposit, Leg
 from govern.finance.ledger.queries.chart import list_accounts
 from govern.finance.ledger.queries.costs import COSTS, select_legs_of
 from govern.finance.ledger.rules.chart import OTHER_EXPENSES, PROJECTS, AccountKind
@@ -165,10 +165,13 @@ def list_costs_without_line(year: int) -> Sequence[Row[*tuple[Any, ...]]]:
 
 def find_twice() -> set[int]:
     """Return the ids of the costs whose bill seems to be booked in another entry too."""
+    # A deposit is a part of its bill's entry.
+    bill_id = func.coalesce(Deposit.bill_id, COSTS.c.entry_id)
     # A refund is no bill. And reversing an entry and booking it again is how a mistake is corrected.
     statement = (
-        select(COSTS.c.id, COSTS.c.entry_id, Booking.supplier, Booking.invoice, COSTS.c.minor)
-        .join(Booking, Booking.leg_id == COSTS.c.id)
+        select(COSTS.c.id, bill_id, Booking.supplier, Booking.invoice, COSTS.c.minor)
+        .join_from(COSTS, Booking, Booking.leg_id == COSTS.c.id)
+        .outerjoin(Deposit, Deposit.entry_id == COSTS.c.entry_id)
         .where(Booking.invoice != "", COSTS.c.minor > 0, _stands())
     )
     by_number: dict[str, list[tuple[int, int, Bill]]] = {}

@@ -194,7 +194,10 @@ class Settlement(Model):
 
 @certified()
 class Deposit(Model):
-    """A cost that the bill of a later year has taken off its amount, so that no other bill can."""
+    """A cost that the bill of a later year has taken off its amount.
+
+    A bill that its deposits cover wholly has no entry, and the first of them stands for it.
+    """
 
     __tablename__ = "deposit"
 

@@ -128,7 +128,7 @@ def join_booked(actor: Actor, cost: TypedCost, booked: Sequence[Booked], file: C
     _check(cost)
     first = booked[0]
     is_whole = len(booked) == 1 and first.minor == cost.minor
-    if is_whole and not (cost.on.year < first.on.year and first.is_plain):
+    if is_whole and (first.on.year == cost.on.year or not first.is_plain):
         return _add_bill(actor, get_entry(first.entry_id), cost, file)
     if len(booked) == 1 and not may_be_payment(cost, first):
         raise RuleBrokenError(
@@ -147,11 +147,19 @@ def join_booked(actor: Actor, cost: TypedCost, booked: Sequence[Booked], file: C
         return entry
     if payments:
         raise RuleBrokenError(_("You have ticked more than this cost. Remove a tick."))
-    # The deposits add up to the bill, so nothing is left to book. With its number, they are known as that bill.
+    return _name_deposits(actor, cost, deposits, file)
+
+
+def _name_deposits(actor: Actor, cost: TypedCost, deposits: Sequence[Booked], file: CheckedUpload | None) -> Entry:
+    """Give deposits the number and scan of a bill that they add up to. The first one then stands for the bill."""
     for deposit in deposits:
-        named = replace(cost, invoice=deposit.invoice or cost.invoice)
+        # The bill's line is of a later budget, so it is only for a deposit that has none.
+        has_line = _find_cost_leg(deposit.entry_id).use is not None
+        named = replace(cost, line="" if has_line else cost.line, invoice=deposit.invoice or cost.invoice)
         _add_bill(actor, get_entry(deposit.entry_id), named, file)
-    return get_entry(first.entry_id)
+    bill = get_entry(deposits[0].entry_id)
+    _note_deposits(actor, bill, deposits[1:])
+    return bill
 
 
 def _note_deposits(actor: Actor, bill: Entry, deposits: Sequence[Booked]) -> None:
