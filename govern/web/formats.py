@@ -40,8 +40,6 @@ FILTERS = (
     "day",
     "full_day",
     "day_short",
-    "month_short",
-    "day_number",
     "hour",
     "moment",
     "moment_text",
@@ -69,14 +67,6 @@ class Formats(Writer):
     def full_day(self, value: date) -> str:
         """A day long ago or far ahead, whose weekday says nothing: "24 Nov 2019"."""
         return day_text(self.local(value), self.style.full_day, self.style.locale)
-
-    def month_short(self, value: date) -> str:
-        """The month alone: "Nov"."""
-        return day_text(self.local(value), "LLL", self.style.locale)
-
-    def day_number(self, value: date) -> str:
-        """The day of the month alone: "24"."""
-        return day_text(self.local(value), "d", self.locale)
 
     def moment(self, value: datetime) -> Markup:
         """An aware instant as a ``<time>`` element whose machine value carries the zone's offset."""

@@ -22,6 +22,14 @@
     const fold = event.target.closest("details[data-fold] > summary")?.parentElement;
     if (fold) folds.set(fold.id, !fold.open);
   });
+  // ---- a link to a closed card opens it, which not every browser does by itself
+  const openTarget = () => {
+    const card = document.getElementById(location.hash.slice(1))?.closest("details.closed");
+    if (!card || card.open) return;
+    card.open = true;
+    card.scrollIntoView();
+  };
+  addEventListener("hashchange", openTarget);
   // ---- a list that others change stays scrolled to where one has left it
   const scrolled = new Map();
   document.addEventListener("scroll", ({ target }) => {
@@ -281,6 +289,7 @@
 
   forgetSent();
   prepare(document);
+  openTarget();
   // A form that was sent to a part of the page, such as a ballot, comes back there, once the browser has gone there itself.
   const wrong = location.hash && find('[aria-invalid="true"]');
   if (wrong) whenReady(() => setTimeout(goTo, 0, wrong));
