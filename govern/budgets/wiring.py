@@ -11,7 +11,7 @@ from govern.budgets.models import Budget, Limit
 from govern.budgets.pending import INCOME_TO_CHECK, list_pending_items
 from govern.budgets.queries import spending
 from govern.budgets.queries.departments import list_budget_years, list_decided_years
-from govern.budgets.queries.grants import list_grant_figures, list_shared_grants
+from govern.budgets.queries.grants import list_grant_figures, list_shared_grants, summarise_grant
 from govern.budgets.queries.income import find_income_faults
 from govern.budgets.queries.invariants import check_spending
 from govern.budgets.queries.limits import check_opening, check_subjects
@@ -24,7 +24,7 @@ from govern.budgets.routes.wording import NOTATION, describe_limits, find_object
 from govern.budgets.rules.access import may_manage_budgets, may_read_budgets
 from govern.finance.ledger.signals import Uses, cost_uses, entry_replaced, shared_grants
 from govern.kernel.actor import Capacity
-from govern.overview.signals import budget_costs, budget_lines, budget_spending, grant_figures
+from govern.overview.signals import budget_costs, budget_lines, budget_spending, grant_figures, grant_summary
 from govern.paper_decisions.signals import draft_kinds
 from govern.pending import pending_items, rare_items
 from govern.reviews.signals import budget_years, replacements, share_limits, years_with_shares
@@ -96,6 +96,7 @@ def register(app: Flask) -> None:
     budget_lines.fill(app, list_planned)
     budget_spending.fill(app, spending.list_spent)
     grant_figures.fill(app, list_grant_figures)
+    grant_summary.fill(app, summarise_grant)
     shared_grants.fill(app, list_shared_grants)
     entry_replaced.connect(app, hand_over_proofs)
     line_titles.fill(app, spending.list_titles)

@@ -8,7 +8,7 @@ from govern.holdings import Holding
 from govern.hooks import KeyedSlot, Signal, Slot
 from govern.kernel.actor import Actor
 from govern.overview.rules.costs import SpentOnLine
-from govern.overview.rules.grants import GrantFigures
+from govern.overview.rules.grants import GrantFigures, GrantSummary
 from govern.overview.rules.hits import HitGroup, Search
 from govern.voting.votes.models import Decision
 
@@ -20,6 +20,8 @@ budget_spending: Slot[Callable[[Collection[int], date], Sequence[SpentOnLine]]] 
 """Returns what the books hold for each line of the budgets of these years, as adopted by a day."""
 grant_figures: Slot[Callable[[date], Sequence[GrantFigures]]] = Slot()
 """Returns what each payer has paid, was repaid and has used up to a day; payers with nothing are left out."""
+grant_summary: Slot[Callable[[int, date], GrantSummary | None]] = Slot()
+"""Returns the money of one payer (by key) up to a day, or None if it has neither a share nor a payment."""
 promotion_spending: Slot[Callable[[Collection[int], date], Mapping[int, int]]] = Slot()
 """Returns the minor units spent on promotion, for those of these years in which the books have any."""
 consequences: Signal[[Decision], str] = Signal()

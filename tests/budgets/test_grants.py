@@ -21,7 +21,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.overview.signals import grant_figures
 from tests.support import factories as make
 from tests.support import spending as story
-from tests.support.pages import figures_in, has
+from tests.support.pages import figures_in, has, text_in
 from tests.support.reviews import on_day
 from tests.support.sheets import read_sheet
 
@@ -221,3 +221,17 @@ def test_the_treasurer_is_told_that_even_a_small_grant_counts_towards_the_share(
     move("1000", "4200", 100_00)
     for address in (payers_page, f"/ledger/closings?last_on={END}"):
         assert "other income" in treasurer.get(address).text
+
+
+def test_a_liaisons_home_shows_the_money_of_her_own_department_as_its_page_does(app, house):
+    move("1000", "4200", 100_00)
+    spend(60_00)
+    tourism, health, member = (app.test_client().as_user(*house[who]) for who in ("tourism", "health", "member"))
+
+    def amounts(page):
+        return re.findall(r"EUR([\d,.]+\.\d\d)", text_in(page, "main"))[:4]
+
+    account = tourism.get(f"/budgets/departments/{house['departments']['tourism']}")
+    assert amounts(tourism.get("/")) == amounts(account) == [amounts(account)[0], "30.00", "100.00", "70.00"]
+    assert amounts(health.get("/"))[1:] == ["0.00", "0.00", "0.00"]
+    assert not has(member.get("/"), "grant")

@@ -24,7 +24,7 @@ from tests.support import votes as story
 from tests.support.bills import bill_year
 from tests.support.dues import on_day
 from tests.support.moving_in import found_cluster, stored
-from tests.support.pages import flashed, has, leads_to, text_in
+from tests.support.pages import flashed, has, leads_to, text_in, to_do
 
 TARIFF = """{"format": "govern-tariff/1", "name": "Dues", "currency": "EUR",
 "rules": [{"name": "Members", "components": [1200]}]}"""
@@ -93,8 +93,7 @@ def test_a_cluster_is_not_late_with_invoices_on_its_first_day(app, at_d):
     adopt_document(SYSTEM, TARIFF, from_year=2026, adopted_by="Assembly")
     todo = text_in(secretary.get("/"), "needs")
     assert "Send the bills for 2026" in todo
-    # Two seats are vacant. What is folded away as long overdue is not counted as waiting.
-    assert "3 waiting" in todo
+    assert "months late" not in todo
 
 
 def test_an_only_rule_is_chosen_and_one_of_two_is_not(app, house):
@@ -149,3 +148,12 @@ def test_the_bill_of_a_member_that_joins_in_march_is_not_late_since_january(smal
         factories.member(get_member(small_cluster.delegates[0].member_id).category, joined_on=date(2027, 3, 20))
         secretary = factories.actor_of(small_cluster.secretary, Capacity.STAFF, Role.SECRETARIAT)
         assert [item.due_on for item in list_pending(secretary) if item.kind.name == "year"] == [None]
+
+
+def test_a_delegate_sees_her_bill_once_and_not_the_dues_of_the_whole_cluster(small_cluster):
+    bill_year(small_cluster)
+    with on_day(date(2027, 1, 20)):
+        home = small_cluster.delegates[0].client().get("/")
+        assert "/dues/mine" in to_do(home)
+        assert [has(home, tile) for tile in ("standing", "money", "late-tasks")] == [False] * 3
+        assert has(small_cluster.secretary.client().get("/"), "money")

@@ -77,7 +77,7 @@ def test_cancelling_it_cancels_the_unfinished_parts(world):
 def test_it_counts_once_and_is_no_task_of_the_secretariat(world):
     share(world, days=-1)
     for reader in ("staff", "owner"):
-        assert db.session.execute(tasks_late(world[reader], TODAY)).one() == (1, 1)
+        assert db.session.execute(tasks_late(world[reader], TODAY)).scalar() == 1
     assert waiting_for(world["staff"], "task") == []
     assert list_owed(world["petra"], [SECRETARIAT]) == []
     assert len(waiting_for(world["owner"], "task")) == 1

@@ -18,7 +18,7 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.models import Ballot, BallotReason, Elector
 from govern.voting.votes.queries.motions import list_statements
-from govern.voting.votes.queries.participation import participation, turnout_lately
+from govern.voting.votes.queries.participation import participation
 from tests.support import contests, factories
 from tests.support import votes as story
 from tests.support.factories import ZONE
@@ -79,7 +79,6 @@ def test_who_could_not_vote_missed_nothing_and_midnight_belongs_to_the_year_that
             for code, member in house.members.items()
         }
         assert told == {"M01": [(1, 1), (0, 0)], "M02": [(0, 0), (0, 0)], "M03": [(0, 1), (0, 0)]}
-        assert tuple(db.session.execute(turnout_lately(10)).one()) == (1, 2, 1)
 
 
 def test_no_reason_given_with_a_ballot_is_left_out():

@@ -14,7 +14,7 @@ from govern.extensions import db
 from govern.finance.ledger.queries.costs import COSTS
 from govern.finance.ledger.queries.grants import list_payments
 from govern.finance.ledger.rules.grants import Payment, SharedGrant
-from govern.overview.rules.grants import GrantFigures
+from govern.overview.rules.grants import GrantFigures, GrantSummary
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, get_department_by_id, list_payers, today_here
 
@@ -49,6 +49,15 @@ class Grant:
     def is_for_shares(self, year: int) -> bool:
         """Return whether its money of a year is for shares in budget lines. That may be paid the year before."""
         return self.first_year is not None and year >= self.first_year - 1
+
+    @property
+    def agreed(self) -> dict[int, int]:
+        """Return the sum of its agreed shares for each year that has any."""
+        by_year = Counter[int]()
+        for (year, _code), line in self.lines.items():
+            if self.department.id in line.payers:
+                by_year[year] += line.agreed_share(self.department.id)
+        return {year: minor for year, minor in sorted(by_year.items()) if minor > 0}
 
     def share_by_line(self, day: date) -> dict[Place, int]:
         """Return what it bears of the costs booked up to a day."""
@@ -103,6 +112,14 @@ def get_grant(department_id: int) -> Grant:
     """Return the grant of a payer, or raise NotFoundError."""
     [grant] = read_grants([get_department_by_id(department_id)])
     return grant
+
+
+def summarise_grant(department_id: int, day: date) -> GrantSummary | None:
+    """Return a payer's money up to a day, or None if it has never had a share or paid anything."""
+    grant = get_grant(department_id)
+    if grant.first_year is None and not grant.payments:
+        return None
+    return GrantSummary(grant.figures_on(day), grant.agreed)
 
 
 def list_shared_grants(days: Sequence[date]) -> list[SharedGrant]:

@@ -134,13 +134,10 @@ def get_account(department_id: int) -> Account:
         .group_by(Booking.year, Booking.line)
     ).all()
     shared = {place: line for place, line in grant.lines.items() if department_id in line.payers}
-    agreed = Counter[int]()
-    for (year, _code), line in shared.items():
-        agreed[year] += line.agreed_share(department_id)
     ticked_as_received = sum(promise.amount_minor for promise in promises if promise.delivered_on)
     return Account(
         grant,
-        agreed={year: minor for year, minor in sorted(agreed.items()) if minor > 0},
+        agreed=grant.agreed,
         promised=sum(promise.amount_minor for promise in promises),
         marked=max(0, ticked_as_received - grant.figures_on(today_here()).paid),
         stray=sum(int(minor) for year, code, minor in drawn_from_funds if (year, code) not in shared),

@@ -5,44 +5,36 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Any
 
-from sqlalchemy import Select, select, true
-
 from govern.database.statements import build_once, fetch_rows
 from govern.finance.dues.queries.accounts import standing_of
-from govern.finance.dues.queries.tariffs import weights
 from govern.finance.dues.queries.totals import YearTotals, as_read_by, list_running_totals
-from govern.finance.dues.rules.access import may_read_ledger, may_read_totals
+from govern.finance.dues.rules.access import may_read_ledger
 from govern.finance.dues.rules.standing import Standing
-from govern.kernel.actor import Actor, Capacity
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.queries.lists import find_next_meeting
 from govern.overview.queries.register import list_newest_with_states
+from govern.overview.rules.grants import GrantSummary
+from govern.overview.signals import grant_summary
 from govern.people.members.queries.register import get_card
-from govern.services.cluster.queries import uses
-from govern.services.cluster.rules.settings import Extra
 from govern.tasks.queries.tasks import tasks_late
 from govern.voting.votes.queries.counting import Turnout
-from govern.voting.votes.queries.participation import list_open, turnout_lately
+from govern.voting.votes.queries.participation import list_open
 from govern.voting.votes.queries.turnouts import list_turnouts
 
-RECENT_DECISIONS = 4
+RECENT_DECISIONS = 3
 OPEN_VOTES = 2
 """More would push the to-do list off the first screen. That list has the ballots of the others."""
-VOTES_IN_TURNOUT = 6
 
 
 @dataclass(frozen=True, slots=True)
 class Figures:
-    """How the cluster is doing: the dues of the year, overdue tasks, and the turnout of the last votes."""
+    """How the cluster is doing: the dues of the year, and overdue tasks."""
 
     dues: Sequence[YearTotals]
     """This year and the next, as far as they have been invoiced."""
     dues_on: date
     """The day of these sums: an earlier one for whoever may not read the ledger."""
     late_tasks: int
-    open_tasks: int
-    ballots_cast: int
-    ballots_possible: int
-    votes: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,35 +52,29 @@ class Cards:
     """What the member owes; None for somebody who does not act for a member."""
     no_vote: str = ""
     """Why the member has no vote, whatever it pays."""
-    votes: int = 0
-    """How many votes the member has where votes count by dues."""
 
 
 def find_figures(actor: Actor, today: date) -> Figures | None:
-    """Return the figures of the cluster, or None for somebody who may not read totals."""
-    roles = [role for role in actor.each_role if may_read_totals(role)]
+    """Return the figures of the cluster for those who answer for them: whoever reads the ledger, and chairs."""
+    roles = [role for role in actor.each_role if may_read_ledger(role) or role.has(Role.CHAIR)]
     if not roles:
         return None
-    [(late_tasks, open_tasks, ballots_cast, ballots_possible, votes)] = fetch_rows(_select_figures(actor, today))
+    [(late_tasks,)] = fetch_rows(_select_late_tasks(actor, today))
     best_role = max(roles, key=may_read_ledger)
     dues_on, _fewest = as_read_by(best_role, today)
-    return Figures(
-        dues=list_running_totals(best_role, today),
-        dues_on=dues_on,
-        late_tasks=int(late_tasks),
-        open_tasks=int(open_tasks),
-        ballots_cast=int(ballots_cast),
-        ballots_possible=int(ballots_possible),
-        votes=int(votes),
-    )
+    return Figures(dues=list_running_totals(best_role, today), dues_on=dues_on, late_tasks=late_tasks)
 
 
-@build_once
-def _select_figures(actor: Actor, today: date) -> Select[*tuple[Any, ...]]:
-    tasks = tasks_late(actor, today).subquery("tasks")
-    turnout = turnout_lately(VOTES_IN_TURNOUT).subquery("turnout")
-    # Each of the two has exactly one row.
-    return select(tasks, turnout).join(turnout, true())
+_select_late_tasks = build_once(tasks_late)
+
+
+def find_grant(actor: Actor, today: date) -> GrantSummary | None:
+    """Return the money of the department for which the actor is liaison; None if it has no part in any."""
+    department_id = next((role.department_id for role in actor.each_role if role.has(Role.LIAISON)), None)
+    summarise = grant_summary.find()
+    if department_id is None or summarise is None:
+        return None
+    return summarise(department_id, today)
 
 
 def home_cards(actor: Actor, today: date) -> Cards:
@@ -108,8 +94,4 @@ def home_cards(actor: Actor, today: date) -> Cards:
     if member_id is None:
         return cards
 
-    no_vote = get_card(member_id).no_vote
-    votes = 0
-    if uses(Extra.WEIGHTS) and not no_vote:
-        votes = weights(today.year).get(member_id, 0)
-    return replace(cards, standing=standing_of(member_id, today), no_vote=no_vote, votes=votes)
+    return replace(cards, standing=standing_of(member_id, today), no_vote=get_card(member_id).no_vote)

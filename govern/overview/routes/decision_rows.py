@@ -13,7 +13,6 @@ from govern.reviews.rules.effects import Effect
 from govern.voting.votes.routes import labels as votes
 from govern.voting.votes.routes.figures import describe_corrections
 from govern.voting.votes.rules.decisions import NOT_COUNTED
-from govern.web import formats
 
 
 class Tag(NamedTuple):
@@ -45,13 +44,14 @@ class DecisionRow:
     href: str
     body: str
     decided_at: Any
-    sub: str
     outcome: str = ""
     tone: str = ""
     word: str = ""
     effect_tone: str = ""
     effect: str = ""
     note: str = ""
+    state: Tag | None = None
+    """The one tag that says most: how far it is in force or, if it has no effect, its outcome."""
 
 
 def note_of(decision: Any) -> str:
@@ -91,7 +91,6 @@ def _closed_row(decision: Any, body: str) -> DecisionRow:
         href=url_for("overview.decision", decision_id=decision.number),
         body=body,
         decided_at=decision.decided_at,
-        sub=f"{formats.current().day(decision.decided_at)}, {body}",
         note=str(NOT_COUNTED) if decision.recorded else "",
     )
 
@@ -100,12 +99,6 @@ def decision_row(decision: Any, body: str, state: DecisionState, effect: Effect)
     outcome = OUTCOMES[decision.outcome]
     corrections = [str(correction.sentence) for correction in describe_corrections(decision)]
     in_force = effect_tag(state, effect)
-    decided_on = formats.current().day(decision.decided_at)
-    sub = _("%(outcome)s %(day)s, %(body)s", outcome=str(outcome.word), day=decided_on, body=body)
-    if state is not DecisionState.NONE:
-        sub += f" · {in_force.word}"
-    if decision.recorded:
-        sub += f" · {note_of(decision)}"
     return DecisionRow(
         number=decision.number,
         title=decision.shown_title,
@@ -117,6 +110,6 @@ def decision_row(decision: Any, body: str, state: DecisionState, effect: Effect)
         effect_tone=in_force.tone,
         effect=in_force.word,
         decided_at=decision.decided_at,
-        sub=sub,
+        state=outcome if state is DecisionState.NONE else in_force,
         note=" · ".join(filter(None, [note_of(decision), decision.title_note, *corrections])),
     )

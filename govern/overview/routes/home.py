@@ -8,7 +8,6 @@ from typing import Any, NamedTuple
 
 from flask import url_for
 from flask_babel import gettext as _
-from flask_babel import ngettext
 from flask_login import current_user
 from werkzeug.wrappers import Response
 
@@ -19,7 +18,7 @@ from govern.kernel import clock
 from govern.kernel.actor import VOTING_ROLES, Actor, Capacity, Role
 from govern.meetings.routes.labels import is_running_now
 from govern.meetings.rules.access import may_manage_meetings
-from govern.overview.queries.home import Figures, find_figures, home_cards
+from govern.overview.queries.home import Figures, find_figures, find_grant, home_cards
 from govern.overview.queries.todo import TodoLine, count_by_menu_entry, list_todo
 from govern.overview.routes.blueprint import bp
 from govern.overview.routes.decision_rows import decision_rows
@@ -130,8 +129,8 @@ def home() -> Response:
         is_meeting_now=cards.meeting is not None and is_running_now(cards.meeting),
         writes_minutes=may_manage_meetings(current),
         dues=_dues_meters(figures),
-        tasks=_task_meter(figures),
-        turnout=_turnout_meter(figures),
+        late_tasks=figures.late_tasks if figures else 0,
+        grant=find_grant(person, today),
     )
 
 
@@ -256,29 +255,3 @@ def _dues_meter(totals: YearTotals, on: date) -> Meter:
         part=totals.received_minor or 0,
         whole=totals.invoiced_minor,
     )
-
-
-def _task_meter(figures: Figures | None) -> Meter | None:
-    if figures is None or not figures.open_tasks:
-        return None
-    caption = ngettext(
-        "%(late)s of %(num)s open task overdue",
-        "%(late)s of %(num)s open tasks overdue",
-        figures.open_tasks,
-        late=figures.late_tasks,
-    )
-    href = url_for("tasks.index", owner="all", show="overdue")
-    return Meter(_("Overdue tasks"), href, caption, figures.late_tasks, figures.open_tasks)
-
-
-def _turnout_meter(figures: Figures | None) -> Meter | None:
-    if figures is None or not figures.ballots_possible:
-        return None
-    percent = 100 * figures.ballots_cast // figures.ballots_possible
-    caption = ngettext(
-        "%(share)s voted in the last vote",
-        "%(share)s voted in the last %(num)s votes",
-        figures.votes,
-        share=f"{percent}%",
-    )
-    return Meter(_("Turnout"), url_for("overview.decisions"), caption, figures.ballots_cast, figures.ballots_possible)

@@ -1,5 +1,6 @@
 """What a payer has paid and used of its grants. Pure."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 
 
@@ -23,3 +24,11 @@ class GrantFigures:
     @property
     def owed(self) -> int:
         return max(0, self.used + self.repaid - self.paid)
+
+
+@dataclass(frozen=True, slots=True)
+class GrantSummary:
+    """A payer's figures beside ``agreed``: by year, its shares in the budget that are agreed."""
+
+    figures: GrantFigures
+    agreed: Mapping[int, int]

@@ -66,11 +66,10 @@ def stands_once(actor: Actor) -> ColumnElement[bool]:
     return or_(and_(followed, Task.parent_id.is_(None)), and_(~followed, ~has_part_for(actor)))
 
 
-def tasks_late(actor: Actor, today: date) -> Select[int, int]:
-    """Select one row, (late, to_do), with the numbers of the tasks that the actor may open."""
-    late = func.count().filter(*conditions_of(Show.OVERDUE, today)).label("late")
-    counts = select(late, func.count().label("to_do"))
-    return counts.where(is_readable_by(actor), stands_once(actor), *conditions_of(Show.TO_DO, today))
+def tasks_late(actor: Actor, today: date) -> Select[int]:
+    """Select the number of overdue tasks that the actor may open."""
+    is_overdue = conditions_of(Show.OVERDUE, today)
+    return select(func.count(Task.id)).where(is_readable_by(actor), stands_once(actor), *is_overdue)
 
 
 def tasks_from(sources: Mapping[str, Collection[int]]) -> Sequence[Row[*tuple[Any, ...]]]:

@@ -11,7 +11,6 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.people.bodies.models import Body
-from govern.people.bodies.rules import BodyKind
 from govern.voting.votes.models import Elector, Motion, Vote
 from govern.voting.votes.queries.electors import TOOK_PART
 from govern.voting.votes.queries.lists import in_state, is_listed_elector, visible_to
@@ -44,30 +43,6 @@ def _select_open(actor: Actor, most: int) -> Select[*tuple[Any, ...]]:
         .where(visible_to(actor), in_state(VoteState.OPEN), Vote.room.is_(None))
         .order_by(Vote.closes_at, Vote.id)
         .limit(most)
-    )
-
-
-def turnout_lately(votes: int) -> Select[int, int, int]:
-    """One row for others to join: (took_part, could, votes) over the last ``votes`` declared ones of members.
-
-    Votes held in a meeting are left out: who is there votes.
-    """
-    last = (
-        select(Vote.id)
-        .join(Body, Body.id == Vote.body_id)
-        .where(Body.kind == BodyKind.ASSEMBLY, in_state(VoteState.DECLARED), Vote.room.is_(None))
-        .order_by(Vote.closes_at.desc())
-        .limit(votes)
-        .subquery()
-    )
-    return (
-        select(
-            func.count().filter(TOOK_PART).label("took_part"),
-            func.count().label("could"),
-            func.count(Elector.vote_id.distinct()).label("votes"),
-        )
-        .join(last, last.c.id == Elector.vote_id)
-        .where(Elector.entitled, Elector.recused.is_(False))
     )
 
 
