@@ -23,6 +23,7 @@ from govern.budgets.queries.spending import list_usage
 from govern.budgets.rules import marks
 from govern.budgets.rules.groups import group_lines, split_title
 from govern.budgets.rules.income import BEGINNINGS, Cover, Income, read_income, split_income
+from govern.budgets.rules.largest import compare_lines, list_changes, list_largest
 from govern.budgets.rules.limits import AgreedLimit, Costed, list_kinds, measure, name_of_kind, total
 from govern.budgets.rules.lowered import TAKEN_OFF, Lowered, deductions_of, read_lowered, split_lowered
 from govern.budgets.rules.revisions import match_lines
@@ -38,7 +39,7 @@ from govern.voting.votes.actions.ballot_mails import FIRST_WORDS
 from govern.voting.votes.forms.motions import PassageForm
 from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.motions import find_noticed_text
-from govern.voting.votes.routes.wording import Notation, passage_text
+from govern.voting.votes.routes.wording import Mark, Notation, passage_text
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.subjects import SubjectDraft
 from govern.web import formats
@@ -303,8 +304,36 @@ def _say_gap(gap: int, currency: str) -> str:
     return str(_("That covers the costs exactly."))
 
 
-def draw(text: str, motion_id: int | None, level: int) -> Markup | None:
-    """Draw a motion with budget lines: what changes, who pays what, its words, and a table. Return None for others."""
+def draw_picture(text: str, motion_id: int) -> Markup | None:
+    """Draw what the money of a whole budget is for. Return None for a change, whose text begins with its lines."""
+    words, rows = figures.split(text)
+    lines = [line for line in map(_read_line, rows) if line]
+    # No sum would be true without a row that cannot be read.
+    if not lines or len(lines) < len(rows):
+        return None
+    year, _declared_on, lines_by_year = _read_standing(motion_id)
+    if lines_by_year[year]:
+        return None
+    currency = get_cluster().currency
+    compared = compare_lines(lines, lines_by_year[year - 1])
+    context = {
+        "year": year,
+        "whole": sum(line.minor for line in compared),
+        "last_total": sum(line.before for line in compared),
+        "largest": list_largest(compared),
+        "changes": list_changes(compared),
+        "cover": cover_lines(lines, split_income(words, currency).income, _payers()),
+        "currency": currency,
+    }
+    template = current_app.jinja_env.get_template("budgets/largest.html")
+    return Markup(template.render(context))  # noqa: S704 - the template escapes
+
+
+def draw(text: str, motion_id: int | None, level: int, tags: Mapping[str, Mark] | None = None) -> Markup | None:
+    """Draw a motion with budget lines: what changes, who pays what, its words, and a table. Return None for others.
+
+    ``tags`` are shown beside the lines with these codes.
+    """
     words, rows = figures.split(text)
     read = {row: _read_line(row) for row in rows}
     lines = [line for line in read.values() if line]
@@ -335,6 +364,7 @@ def draw(text: str, motion_id: int | None, level: int) -> Markup | None:
         "words": passage_text("\n\n".join([words, *unread, *_list_unplaced(lowered, lines, cover)]), level),
         "lowered": lambda side, line: map(describe_deduction, deductions_of(lowered, side, line)),
         "lines": lines,
+        "tags": tags or {},
         "groups": group_lines(lines),
         "split_title": split_title,
         "cover": cover,
@@ -472,6 +502,8 @@ def _list_later_decisions(text: str, motion_id: int) -> list[str] | None:
 NOTATION = Notation(
     readable=readable,
     draw=draw,
+    draw_marked=lambda text, motion_id, tags: draw(text, motion_id, level=3, tags=tags),
+    picture=draw_picture,
     changes=draw_headline,
     form=_amendment_form,
     editor=_editor,

@@ -88,7 +88,7 @@ def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
 
 def _ballots_to_cast(actor: Actor, today: date) -> Iterator[PendingItem]:
     """Yield a to-do item for each open vote in which the actor's member or seat has not voted yet."""
-    for vote in fetch_rows(_select_ballots_to_cast(actor, today)):
+    for vote in list_ballots_to_cast(actor, today):
         yield PendingItem(
             BALLOT,
             headline=_("Vote: %(title)s", title=vote.title),
@@ -97,6 +97,11 @@ def _ballots_to_cast(actor: Actor, today: date) -> Iterator[PendingItem]:
             due_at=vote.due_at,
             timing=Timing.DEADLINE if vote.room is None else Timing.IN_MEETING,
         )
+
+
+def list_ballots_to_cast(actor: Actor, today: date) -> Sequence[Any]:
+    """Return the open votes that wait for the actor's member or seat, each with id, title and ``due_at``."""
+    return fetch_rows(_select_ballots_to_cast(actor, today))
 
 
 @build_once

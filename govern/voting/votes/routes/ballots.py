@@ -238,6 +238,8 @@ def ballot_page(template: str, vote: VoteDetail, own: OwnElector, /, **extra: An
         "gate_next": _page_of_ballot(vote) if must_confirm_interests else "",
         "votes_itself": own.elector is not None and lock is None and not must_confirm_interests,
         "own": own,
+        # Whoever runs a vote comes to see whether it will reach its quorum.
+        "turnout_leads": not swapped_block and values["may_manage"] and own.elector is None,
         "has_waited": bool(swapped_block) and "waiting" in request.args,
         "in_place": swapped_block,
     }

@@ -312,11 +312,6 @@ def turnout_meters(turnout: Turnout, noun: str) -> list[tuple[str, int, int, int
     ]
 
 
-def needed(rule: Rule, turnout: Turnout, body: BodyKind) -> list[str]:
-    """What a vote needs, for whoever casts it: each quorum with what took part so far, and the majority."""
-    return [*(_quorum_so_far(each, body) for each in turnout.quorums), majority(rule, body)]
-
-
 def quorum_words(quorum: QuorumResult, body: BodyKind) -> str:
     """Say what a quorum needs, such as "At least 8 of 23 members must vote.", for a college or for the whole body."""
     figures = {"least": quorum.least, "all": readable(quorum.entitled)}
@@ -328,11 +323,6 @@ def quorum_words(quorum: QuorumResult, body: BodyKind) -> str:
     if body is not BodyKind.ASSEMBLY:
         return str(_("At least %(least)s of %(all)s seats must vote.", **figures))
     return str(_("At least %(least)s of %(all)s members must vote.", **figures))
-
-
-def _quorum_so_far(quorum: QuorumResult, body: BodyKind) -> str:
-    so_far = _("So far: %(took)s.", took=readable(quorum.took_part))
-    return f"{quorum_words(quorum, body)} {so_far}"
 
 
 def secrecy_words(*, secret: bool) -> str:

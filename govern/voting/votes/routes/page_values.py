@@ -22,6 +22,7 @@ from govern.voting.votes.queries.since_notice import compare_with_notice
 from govern.voting.votes.queries.subjects import list_reviewing_departments
 from govern.voting.votes.queries.votes import VoteDetail, bylaw_of_vote, find_annulment, get_vote_detail, terms_of_vote
 from govern.voting.votes.routes import labels
+from govern.voting.votes.routes.next_ballot import find_next_ballot
 from govern.voting.votes.rules.access import (
     may_declare_result,
     may_manage_votes,
@@ -97,10 +98,11 @@ def vote_page_values(vote: VoteDetail) -> dict[str, Any]:
         "stage": labels.stage_of_vote(vote),
         "rule": sentences(bylaw),
         "review_days": bylaw.review_days,
-        "deciding": deciding(bylaw) if vote.opened else [*deciding(bylaw), *provisos(bylaw)],
+        "deciding": [] if vote.opened else [*deciding(bylaw), *provisos(bylaw)],
         "may_manage": may_manage_votes(actor()),
-        # A function, so that only the templates that show it pay for the query.
+        # Functions, so that only the templates that show them pay for the queries.
         "read_reach": partial(reach_of_vote, vote.vote),
+        "find_next_ballot": partial(find_next_ballot, vote.vote.id),
         "is_held_again": vote.state is VoteState.OPEN and find_earlier_attempt(vote.vote) is not None,
         "replacement_id": _find_replacement(vote),
         "may_declare": may_declare_result(actor(), vote),

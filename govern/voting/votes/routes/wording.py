@@ -4,7 +4,7 @@ Standards and budgets store some passages in a notation of their own, which nobo
 ``Notation``; all other passages are Markdown.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
 from flask import Flask, request
@@ -26,6 +26,9 @@ from govern.voting.votes.rules.figures import is_line
 from govern.voting.votes.rules.main_document import document_of, is_of_document, without_document
 from govern.web.markdown import markdown
 
+Mark = tuple[str, str]
+"""The tone and the word of a tag."""
+
 
 @dataclass(frozen=True, slots=True)
 class Notation:
@@ -43,6 +46,8 @@ class Notation:
     ``revised``: how the motion of a vote differs from its notice; [] if in nothing.
     ``compared_file``: how the document in the text of a motion differs from the one that it would replace.
     ``amended``: the amended words of a motion, with whatever the feature derives from them brought up to date.
+    ``picture``: what the text of a motion comes to at a glance. A ballot shows it, and the text one press away.
+    ``draw_marked``: a whole text with a mark beside some of its subjects, which are given by their codes.
     ``is_partial``: a text may hold only what changes, so that even a record cannot draw it without its motion.
     """
 
@@ -59,11 +64,27 @@ class Notation:
     revised: Callable[[Vote, Motion], list[Difference]] = lambda _vote, _motion: []
     amended: Callable[[Motion, str], str] = lambda _motion, words: words
     compared_file: Callable[[str, int], FileComparison | None] = lambda _text, _motion_id: None
+    picture: Callable[[str, int], Markup | None] = lambda _text, _motion_id: None
+    draw_marked: Callable[[str, int, Mapping[str, Mark]], Markup | None] = lambda _text, _motion_id, _marks: None
 
 
 def motion_text(text: str, motion_id: int | None, level: int = 3) -> Markup:
     """Draw the whole text for a page; with its motion, what it changes comes first, and its document is shown."""
     return motion_document(text, motion_id) + beside_document(text, motion_id, level)
+
+
+def marked_text(text: str, motion_id: int, marks: Mapping[str, Mark]) -> Markup:
+    """Draw the whole text with ``marks`` beside its subjects, where its notation lists those."""
+    for notation in signals.notations.all().values():
+        if drawn := notation.draw_marked(text, motion_id, marks):
+            return motion_document(text, motion_id) + drawn
+    return motion_text(text, motion_id)
+
+
+def motion_picture(text: str, motion_id: int) -> Markup | None:
+    """Draw a motion at a glance, where its notation can."""
+    pictures = (notation.picture(text, motion_id) for notation in signals.notations.all().values())
+    return next(filter(None, pictures), None)
 
 
 def beside_document(text: str, motion_id: int | None, level: int = 3) -> Markup:
@@ -141,6 +162,8 @@ def find_editor(motion: Motion) -> str | None:
 
 def add_filters(app: Flask) -> None:
     app.add_template_filter(motion_text)
+    app.add_template_filter(marked_text)
+    app.add_template_filter(motion_picture)
     app.add_template_filter(motion_document)
     app.add_template_filter(beside_document)
     app.add_template_filter(named_document)
