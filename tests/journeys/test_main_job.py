@@ -103,7 +103,6 @@ def test_from_a_motion_to_a_ministrys_answer(house, visitor):
     miguel.sign_in(MEMBER)
     miguel.goto("/decisions")
     miguel.press(TITLE, role="link")
-    miguel.page.get_by_text("Discussion, reviews and ballots").click()
     shown = miguel.page.get_by_role("main").inner_text()
     assert "In force" in shown
     assert "No objection" in shown

@@ -45,6 +45,7 @@ from govern.voting.votes.queries.votes import VoteDetail
 from govern.voting.votes.routes.labels import VOTED, why_no_vote
 from govern.voting.votes.routes.printed_document import PrintedDocument, for_printing, render_with_document
 from govern.voting.votes.routes.results import glance_at, own_vote
+from govern.voting.votes.routes.wording import Mark, changed_by
 from govern.voting.votes.rules.access import is_closed_to, may_read_why_no_vote, may_see_roll
 from govern.voting.votes.rules.decisions import may_manage_register
 from govern.voting.votes.rules.lifecycle import Choice, VoteKind
@@ -113,10 +114,11 @@ def decision(decision: DeclaredVote) -> Response:
         # The reader's own line comes first.
         values["roll"].sort(key=lambda row: row.elector != own_entry.elector)
 
-    # The text of a budget has all its lines. One is listed again only if it is not as far as the decision as a whole.
+    # One subject without money needs no table: the head of the page and the reviews say all that it would.
     subject_rows = values["lines"]
-    if any(row.subject.kind == "budget_line" for row in subject_rows):
-        subject_rows = [row for row in subject_rows if row.word != values["effect"].word]
+    if len(subject_rows) == 1 and not subject_rows[0].subject.total_minor:
+        subject_rows = []
+    changing_numbers = [] if dossier.hidden else changed_by(decision.detail.words, decision.detail.motion.id)
 
     later_edition = ""
     if dossier.state is DecisionState.SUPERSEDED:
@@ -144,6 +146,8 @@ def decision(decision: DeclaredVote) -> Response:
         read_reach=partial(reach_of_vote, decision.detail.vote),
         may_see_roll=may_see_roll(reader, decision.detail),
         subject_rows=subject_rows,
+        held_lines=_mark_held_lines(dossier),
+        changed_by=changing_numbers,
         counted=url_for("votes.count", vote_id=decision.detail.vote.id),
         corrected=decision.corrected if keeps_register else None,
         **values,
@@ -240,7 +244,7 @@ def _page_values(dossier: Dossier, acts: Sequence[ActLine], reader: Actor) -> di
         "outcome": OUTCOMES[dossier.decision.outcome],
         "effect": effect_tag(dossier.state, dossier.effect),
         "say": contest_words,
-        "lines": _subject_rows(dossier),
+        "lines": _subject_rows(dossier, dossier.detail.beside(papers.subjects)),
         "reviews": [(review, *_tag_review(review.lead)) for review in group_lines(dossier.reviews)],
         "opens_reviews": may_read_reviews(reader),
         "write_out_letters": write_out_letters,
@@ -275,10 +279,19 @@ def _page_values(dossier: Dossier, acts: Sequence[ActLine], reader: Actor) -> di
     return values
 
 
-def _subject_rows(dossier: Dossier) -> list[SubjectRow]:
+def _mark_held_lines(dossier: Dossier) -> dict[str, Mark]:
+    """Return by its code the tag of each subject that a review or an objection holds, unless it holds all alike."""
+    rows = _subject_rows(dossier, dossier.papers.subjects)
+    if len({row.word for row in rows}) == 1:
+        return {}
+    in_force = str(EFFECTS[DecisionState.IN_FORCE].word)
+    return {row.subject.code: (row.tone, row.word) for row in rows if row.word != in_force}
+
+
+def _subject_rows(dossier: Dossier, subjects: Sequence[Any]) -> list[SubjectRow]:
     rows = []
     state: DecisionState
-    for subject in dossier.detail.beside(dossier.papers.subjects):
+    for subject in subjects:
         if dossier.state in {DecisionState.ANNULLED, DecisionState.ADVICE, DecisionState.NONE, *BY_ACT.values()}:
             state = dossier.state
         else:
