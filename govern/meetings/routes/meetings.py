@@ -43,6 +43,7 @@ from govern.meetings.rules.access import (
 from govern.meetings.rules.lifecycle import MeetingState
 from govern.meetings.rules.planning import may_be_cancelled, took_place
 from govern.meetings.rules.register import is_arrival_time
+from govern.services.cluster.queries import today_here
 from govern.services.notifications.rules.notices import Reach
 from govern.tasks import rules as task_rules
 from govern.voting.votes.queries.reach import describe_notice_counts
@@ -100,6 +101,8 @@ def show(meeting: Meeting) -> Response:
         fragment="items",
         lines=lines,
         given_tasks=list_given_tasks(meeting.id, lines) if with_tasks else (),
+        is_overdue=task_rules.is_overdue,
+        today=today_here(),
         open_tasks=list_tasks_for(actor(), meeting),
         steps=steps_of(meeting, lines, in_room=False),
         **describe_now(get_glance(meeting.id)) | {"meeting": meeting},
