@@ -36,7 +36,7 @@ LISTS = [
 FIRST_SCREEN = """() => {
   const seen = (selector) => [...document.querySelectorAll(selector)].filter((node) => node.checkVisibility());
   return {
-    row_ends: seen("main tbody tr, main .todo > li")[0].getBoundingClientRect().bottom,
+    row_ends: seen("main tbody tr, main :is(.todo, .rows) > li, .edition")[0].getBoundingClientRect().bottom,
     buttons: seen(".page-head .btn:not(summary)").length,
   };
 }"""
@@ -85,14 +85,12 @@ def test_the_menu_holds_the_rest_and_the_filter_button_is_there_only_where_typin
     assert "/dues/tariffs" in page.url
 
 
-@pytest.mark.parametrize(("width", "unfolded"), [(390, False), (1366, True)])
-def test_a_decision_on_a_phone_shows_result_and_words_and_folds_the_rest(visitor, width, unfolded):
-    who = visitor(width=width).sign_in(BUTTONS["delegate"])
+def test_a_decision_shows_result_and_words_and_folds_the_ballots_and_the_rule(visitor):
+    who = visitor(width=390).sign_in(BUTTONS["delegate"])
     who.goto("/decisions")
     who.press("Budget 2027", role="link")
-    shown = {card: who.page.locator(f"#{card}").is_visible() for card in ("text", "reviews", "roll", "after", "rule")}
-    assert shown == {"text": True} | dict.fromkeys(("reviews", "roll", "after", "rule"), unfolded)
-    assert who.page.get_by_text("of the votes cast").first.is_visible()
+    shown = [card for card in ("result", "text", "roll", "rule") if who.page.locator(f"#{card}").is_visible()]
+    assert shown == ["result", "text"]
 
 
 ON_A_PHONE = {
@@ -124,7 +122,9 @@ def test_a_phone_shows_three_rows_of_every_main_list(visitor, role):
     too_few = {}
     for path in ON_A_PHONE[role].split():
         who.page.goto(who.address + path)
-        seen, rows = who.page.evaluate(WHOLLY_SEEN, "main tbody tr:not(.heading), main .todo > li")
+        seen, rows = who.page.evaluate(
+            WHOLLY_SEEN, "main tbody tr:not(.heading), main :is(.todo, .rows) > li, .edition"
+        )
         assert rows, path
         if seen < min(3, rows):
             too_few[path] = seen

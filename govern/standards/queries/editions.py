@@ -66,6 +66,9 @@ class AdoptedEdition:
     def clauses(self) -> tuple[Clause, ...]:
         return read_clauses(self.text)
 
+    def clauses_binding(self, category_code: str) -> list[Clause]:
+        return [clause for clause in self.clauses if clause.binds_category(category_code)]
+
 
 def get_by_code(code: str) -> Standard:
     """Return the standard with this code, or raise NotFoundError."""
@@ -157,6 +160,10 @@ class Course:
     def is_editable(self) -> bool:
         """Whether it was moved, and the vote on it is only prepared."""
         return not self.adoptions and self.vote is not None and state_of(self.vote, clock.now()) is VoteState.PREPARED
+
+    @property
+    def is_at_the_vote(self) -> bool:
+        return self.vote is not None and state_of(self.vote, clock.now()) is VoteState.OPEN
 
     @property
     def is_given_up(self) -> bool:

@@ -54,7 +54,6 @@ def index() -> Response:
     coming += [course for course in list_stranded(courses) if _can_draft(course.standard)]
     return page(
         "standards/index.html",
-        fragment="list",
         day=day,
         today=today_here(),
         whom=whom,
