@@ -1,4 +1,4 @@
-"""The bars above a year's budget."""
+"""The bar above a year's budget, and the picture on a budget's ballot."""
 
 import lxml.html
 import pytest
@@ -8,24 +8,13 @@ from govern.voting.votes.actions.declaring import declare
 from tests.support import budgets, factories
 from tests.support import votes as story
 from tests.support.budgets import line
-from tests.support.pages import text_in
+from tests.support.pages import figures, figures_in, notices, text_in
 
 house = budgets.house
 
 
-def table_of(page, figure):
-    rows = lxml.html.fromstring(page.text).xpath(f"//figure[@id='{figure}']//tbody/tr")
-    return {row.findtext("th"): row.findtext("td").split()[-1] for row in rows}
-
-
-@pytest.mark.parametrize(
-    ("income", "cover"),
-    [
-        ("800.00", {"Costs covered": "800.00", "Not covered": "100.00"}),
-        ("1,000.00", {"Costs covered": "900.00", "Left over": "100.00"}),
-    ],
-)
-def test_the_picture_sets_the_adopted_income_against_the_costs(app, house, income, cover):
+@pytest.mark.parametrize(("income", "gap"), [("800.00", ["100.00"]), ("1,000.00", [])])
+def test_costs_that_the_adopted_income_does_not_cover_are_a_warning(app, house, income, gap):
     lines = [line("L1", 600), line("L2", 300)]
     text = f"Yes.\n\n- Expected income: EUR {income}"
     vote = story.open_now(
@@ -37,8 +26,9 @@ def test_the_picture_sets_the_adopted_income_against_the_costs(app, house, incom
         number = declare(house.staff, vote).number
         db.session.commit()
         page = client.get("/budgets/2027")
-    assert table_of(page, "cover") == cover
-    assert table_of(page, "used") == {"Spent": "0.00", "Ordered": "0.00", "Left": "900.00"}
+    assert figures(notices(page, "warn")) == gap
+    assert figures_in(page, "income") == [income, "100.00"]
+    assert text_in(page, "used") == "EUR 900.00 left of EUR 900.00"
     assert page.text.count(f'href="/decisions/{number}"') == 1
 
 
@@ -52,5 +42,41 @@ def test_a_line_under_review_is_not_counted_as_left(app, house):
     with story.after_closing(vote):
         declare(house.staff, vote)
         page = client.get("/budgets/2027")
-    assert list(table_of(page, "used").values()) == ["0.00", "0.00", "300.00", "600.00"]
-    assert text_in(page, "lines").count("Left") == 1
+    assert text_in(page, "used") == "EUR 600.00 left of EUR 900.00 Cannot be used yet 300.00"
+    assert text_in(page, "lines").count("Cannot be used yet") == 1
+
+
+def ballot_on(app, house, title, *lines, text="Yes."):
+    vote = story.prepare(house, story.adopt(house, story.simple(), code="next"), title=title, text=text, subjects=lines)
+    story.open_now(house, vote)
+    page = app.test_client().as_user(house.delegates["M01"]).get(f"/votes/{vote.id}")
+    return lxml.html.fromstring(page.text).get_element_by_id("proposal")
+
+
+def rows_of(card, kind):
+    return [
+        " ".join(row.text_content().split())
+        for row in card.xpath(f".//*[@class='largest stack']/*[@class='{kind}']/li")
+    ]
+
+
+def test_a_ballot_begins_with_the_largest_lines_and_changes_and_says_what_is_not_covered(app, house):
+    budgets.adopt(house, "Budget 2026", line("L1", 100, {house.tourism.id: 300}), line("L2", 600), line("L3", 50))
+    lines = [line("L1", 500, {house.tourism.id: 300}), line("L2", 500)]
+    card = ballot_on(app, house, "Budget 2027", *lines, text="Yes.\n\n- Expected income: EUR 900.00")
+    assert rows_of(card, "bars") == ["Line L1 800.00", "Line L2 500.00", "Other lines 0.00"]
+    assert card.xpath(".//svg/rect/@width") == ["100.0%", "50.0%", "62.5%", "75.0%", "0.0%", "6.2%"]
+    assert rows_of(card, "changes") == [
+        "Line L1 +400.00",
+        "Line L2 \N{MINUS SIGN}100.00",
+        "Line L3 (dropped) \N{MINUS SIGN}50.00",
+    ]
+    assert figures(card.xpath("string(.//*[@class='gap'][not(ancestor::details)])")) == ["100.00"]
+    assert card.xpath(".//details//table"), "every line is one press away"
+
+
+def test_the_ballot_on_a_change_begins_with_the_changed_line_and_not_with_a_picture_of_it_alone(app, house):
+    budgets.adopt(house, "Budget 2027", line("L1", 400), line("L2", 600))
+    card = ballot_on(app, house, "Budget 2027", line("L2", 700))
+    assert not card.find_class("largest")
+    assert figures(card.find_class("changes")[0].text_content()) == ["700.00", "600.00"]
