@@ -20,6 +20,7 @@ from sqlalchemy import make_url
 from govern import config, database
 from govern.app import create_app
 from govern.cli.baseline import load_baseline
+from govern.demo.seed import seed_demo
 from govern.extensions import db
 from govern.kernel import clock
 from govern.web import pdf
@@ -315,6 +316,18 @@ def demo_file(sqlite_template, tmp_path_factory):
             seed_long_story()
 
     return worlds.once_per_run(tmp_path_factory, "demo", seed) / "govern.db"
+
+
+@pytest.fixture(scope="session")
+def shipped_demo(sqlite_template, tmp_path_factory):
+    """The folder of the demo as it is shipped, without the long story; copy it before writing to it."""
+
+    def seed(folder):
+        shutil.copy(sqlite_template, folder / "govern.db")
+        with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
+            seed_demo()
+
+    return worlds.once_per_run(tmp_path_factory, "shipped-demo", seed)
 
 
 @pytest.fixture

@@ -1,20 +1,17 @@
 """From the demo's sign-in page, a stranger does each main job in a few presses."""
 
 import re
-import shutil
 
 import pytest
 from playwright.sync_api import expect
 from structlog.testing import capture_logs
 
-from govern.demo.seed import seed_demo
 from govern.extensions import db
 from govern.finance.dues.models import Payment
 from govern.meetings.models import Meeting
 from govern.reviews.models import Review
 from govern.tasks.models import Task
 from govern.voting.votes.models import Ballot
-from tests.journeys.conftest import House
 
 DELEGATE = "Vote as a delegate"
 SECRETARIAT = "Run the secretariat"
@@ -22,14 +19,9 @@ MINISTRY = "Review as a ministry"
 
 
 @pytest.fixture
-def house(sqlite_template, tmp_path, monkeypatch):
+def demo_file(shipped_demo):
     """The story that is shipped, in the place of the long one."""
-    shutil.copy(sqlite_template, tmp_path / "govern.db")
-    made = House(tmp_path, monkeypatch)
-    with made.app.app_context():
-        seed_demo()
-    yield made
-    made.stop()
+    return shipped_demo / "govern.db"
 
 
 class Stranger:
