@@ -1,7 +1,5 @@
 """Shape of what is sent about reviews."""
 
-from dataclasses import replace
-
 from flask_babel import LazyString
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
@@ -16,7 +14,7 @@ from govern.people.accounts.forms import LONGEST_NAME, WhoseForm, an_email
 from govern.reviews.queries.register import ReviewFilter, Show
 from govern.reviews.queries.wording import GROUNDS, KINDS
 from govern.reviews.rules.access import acts_as_liaison
-from govern.reviews.rules.clock import Answer, Ground
+from govern.reviews.rules.clock import Ground
 from govern.reviews.rules.letters import ANSWERS, LetterDraft, LetterKind
 from govern.services.cluster.forms import DayToCome
 from govern.services.notifications.forms import EnteredLetterForm
@@ -69,36 +67,6 @@ class LetterForm(EnteredLetterForm):
 
 class ExtensionForm(FlaskForm):
     last_day = DateField(_l("New last day"), [Required()])
-
-
-class ReleasedAnswerForm(FlaskForm):
-    """The answer on one line, as releases before 0.6.0 post it."""
-
-    answer = RadioField(
-        choices=[SelectChoice(str(value), str(value)) for value in (*Answer, ASK)],
-        validators=[InputRequired(_l("Choose what the letter says."))],
-    )
-    remark = TextAreaField(validators=[Length(max=LONGEST)])
-    ground = SelectField(default="", choices=GROUND_CHOICES)
-    remedy = TextAreaField(validators=[Length(max=LONGEST)])
-
-    def draft(self, line_id: int) -> LetterDraft:
-        remark = text_value(self.remark)
-        draft = LetterDraft(LetterKind.ASKS, text=remark, line_ids=[line_id], leaves_others=True)
-        if self.answer.data == ASK:
-            return draft
-        if self.answer.data == Answer.NO_OBJECTION:
-            # A remark was the only place for a condition.
-            return replace(draft, kind=LetterKind.CONDITIONS if remark else LetterKind.AGREES)
-        ground = Ground(self.ground.data) if self.ground.data in GROUNDS else None
-        return replace(draft, kind=LetterKind.OBJECTS, text=text_value(self.remedy), remark=remark, ground=ground)
-
-
-class ReleasedReplyForm(FlaskForm):
-    reply = TextAreaField(validators=[Length(max=LONGEST)])
-
-    def draft(self, line_id: int) -> LetterDraft:
-        return LetterDraft(LetterKind.REPLIES, text=text_value(self.reply), line_ids=[line_id], leaves_others=True)
 
 
 def review_filter(args: "MultiDict[str, str]", actor: Actor) -> ReviewFilter:

@@ -123,12 +123,6 @@ class LongerForm(FlaskForm):
     note = TextAreaField(_l("Reason"), validators=[Length(max=LONGEST)])
 
 
-class ReassignForm(OwnerForm, EditForm):
-    """What earlier releases sent to hand a task on. No page shows it."""
-
-    note = TextAreaField(_l("Note"), validators=[Length(max=LONGEST)])
-
-
 class TaskForm(OwnerForm, EditForm):
     """A task, on a page of its own or under an item of the minutes; there it also corrects title, owner and day."""
 
@@ -145,12 +139,6 @@ class TaskForm(OwnerForm, EditForm):
         """The fields of the draft that pages give no place of their own."""
         placed = {"title", "detail", "due_on"}
         return [self[name] for name in TaskDraft.__annotations__ if name in self and name not in placed]
-
-
-class OwnersStayForm(TaskForm):
-    """What earlier releases sent to correct, in the minutes, a task that is shared or repeats."""
-
-    owner = None  # type: ignore[assignment]  # as WTForms takes a field away
 
 
 class Offer(NamedTuple):

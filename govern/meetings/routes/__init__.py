@@ -27,6 +27,7 @@ from govern.meetings.routes import (
     proposals,
     proxies,
     recording,
+    released,
     replies,
     sign_in_sheet,
     signatures,

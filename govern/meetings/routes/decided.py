@@ -40,7 +40,7 @@ from govern.voting.votes.queries.lists import in_state
 from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, select_details
 from govern.voting.votes.rules.lifecycle import VoteKind, VoteState
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, editing, flash_message, run_and_flash, submitted
+from govern.web.forms import PlainForm, editing, flash_message, submitted
 from govern.web.pages import page
 
 
@@ -171,14 +171,6 @@ def check_seats(decided: ItemDecision) -> Response:
     can_be_replaced = decided.item.minutes_state is not MinutesState.APPROVED and not why_not_correctable(decided)
     bodies = [] if can_be_replaced else list_bodies_to_elect(decided.item.meeting)
     return page("meetings/check_seats.html", form=form, decided=decided, can_be_replaced=can_be_replaced, bodies=bodies)
-
-
-@bp.post("/items/<int:agenda_item_id>/closed")
-@allow(may_manage_meetings, agenda_item=get_item)
-def close_item(agenda_item: AgendaItem) -> Response:
-    done = _("The item and its decisions are now closed to others. Emails that have been sent cannot be taken back.")
-    run_and_flash(lambda: actions.close_item(actor(), agenda_item, closed=True), done)
-    return back_to_item(agenda_item)
 
 
 def back_from_decided(item: AgendaItem) -> Response:

@@ -17,6 +17,7 @@ from govern.overview.routes import (
     recounts,
     register,
     register_entries,
+    released,
     reminders,
     search,
     setup,

@@ -74,13 +74,6 @@ def accounts_pdf(year: int) -> Response:
     return send_pdf(document, f"accounts-{year}", url_for("overview.accounts", year_id=year))
 
 
-@bp.post("/ledger/years/<int:year_id>/pdf")
-@allow(may_read_books, year=get_year)
-def make_accounts(year: int) -> Response:
-    """Answer the form of earlier releases. Without their annex, the accounts are never too long to wait for."""
-    return redirect(url_for("overview.accounts_pdf", year_id=year), code=303)
-
-
 @bp.get("/ledger/years/<int:year_id>/annex")
 @allow(may_read_ledger, year=get_year)
 def annex(year: int) -> Response:

@@ -11,7 +11,7 @@ from werkzeug.wrappers import Response
 from govern.finance.dues.queries.accounts import last_voting_day, standing_of
 from govern.holdings import Holding
 from govern.overview import actions
-from govern.overview.forms import MERGED, LeavingForm
+from govern.overview.forms import LeavingForm
 from govern.overview.queries.holdings import list_holdings
 from govern.overview.routes.blueprint import bp
 from govern.overview.signals import confidential_holdings
@@ -95,7 +95,7 @@ def leaving(member: Card) -> Response:
     """Show what the member holds, and record how it leaves. A link can preselect that, as in ``?how=merged``."""
     how = request.args.get("how", MemberStatus.RESIGNED.value)
     form = prefilled(LeavingForm, how=how, on=today_here())
-    return _record_or_show(member, form)
+    return record_or_show(member, form)
 
 
 def _leaving_page(card: Card, form: LeavingForm) -> Response:
@@ -146,16 +146,7 @@ def _offer_successors(form: LeavingForm, member_id: int) -> None:
     form.into.choices = choices
 
 
-@bp.post("/members/<int:member_id>/merge")
-@allow(may_manage_members, member=get_card)
-def merge(member: Card) -> Response:
-    """Record a merger. The form sent to this address does not say how the member leaves."""
-    fields = request.form.copy()
-    fields["how"] = MERGED
-    return _record_or_show(member, LeavingForm(fields))
-
-
-def _record_or_show(card: Card, form: LeavingForm) -> Response:
+def record_or_show(card: Card, form: LeavingForm) -> Response:
     member_id = card.member.id
     _offer_successors(form, member_id)
 

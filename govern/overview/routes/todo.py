@@ -61,13 +61,6 @@ def todo(kind: str) -> Response:
     )
 
 
-@bp.get("/to-do/menu/<entry>")
-@allow(may_open_home)
-def counted_items(entry: str) -> Response:  # noqa: ARG001
-    """Lead from the address of an earlier release to Home, which lists everything that the menu counts."""
-    return redirect(url_for(".home"), code=303)
-
-
 def todo_row(line: TodoLine) -> TodoRow:
     """Word a line for the reader. Somebody with several roles is told for which one it waits."""
     # A hand-over shows the lines of somebody else.

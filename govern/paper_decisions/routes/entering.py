@@ -6,10 +6,7 @@ from flask import redirect, request, url_for
 from werkzeug.wrappers import Response
 
 from govern.database import start_writing
-from govern.finance.dues.forms.drafts import DecisionForm as TariffSourceForm
-from govern.finance.dues.models import TariffDraft
-from govern.finance.dues.queries.declarations import get_draft
-from govern.kernel.errors import InputError, NotFoundError
+from govern.kernel.errors import NotFoundError
 from govern.meetings.rules.competition import sensitive_words
 from govern.paper_decisions.actions.entering import enter_decision
 from govern.paper_decisions.forms import AdoptionForm, DecisionForm
@@ -22,7 +19,7 @@ from govern.voting.bylaws.actions import paper_votes
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.rules.access import may_write_bylaws
 from govern.web.access import LARGEST_KEY, actor, allow
-from govern.web.forms import attempt, text_value
+from govern.web.forms import attempt
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -69,14 +66,3 @@ def new() -> Response:
         set_up_on=get_set_up_day(),
         waiting=list_waiting(),
     )
-
-
-@bp.post("/tariffs/<int:draft_id>")
-@allow(may_write_bylaws, draft=get_draft)
-def enter_tariff(draft: TariffDraft) -> Response:
-    """Take the form of earlier releases, which names the meeting in words and gives no date or number."""
-    form = TariffSourceForm()
-    if not form.validate_on_submit():
-        raise InputError([str(fault) for fault in form.adopted_by.errors])
-    vote = paper_votes.enter_tariff(actor(), draft, source=text_value(form.adopted_by))
-    return redirect(url_for(".show", paper_vote_id=vote.id), code=303)

@@ -1,7 +1,6 @@
 """The page of one task, and how its many small forms are handled."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from datetime import date
 from functools import partial
 from typing import Any
@@ -12,26 +11,16 @@ from flask_wtf import FlaskForm
 from sqlalchemy import Row
 from werkzeug.wrappers import Response
 
-from govern.kernel.errors import NotAllowedError, RuleBrokenError
+from govern.kernel.errors import NotAllowedError
 from govern.services.cluster.queries import today_here
 from govern.tasks import rules, signals
-from govern.tasks.actions.editing import edit_task, editable_fields_of
 from govern.tasks.actions.messages import answer_request_for_time, ask_for_time, comment_on_task
-from govern.tasks.actions.reassigning import reassign_task
-from govern.tasks.actions.tasks import accept_task, cancel_task, complete_task, decline_task, reopen_task
-from govern.tasks.forms import CancelForm, LongerForm, NoteForm, ReassignForm, allow_no_date
+from govern.tasks.actions.tasks import cancel_task, complete_task, decline_task, reopen_task
+from govern.tasks.forms import CancelForm, LongerForm, NoteForm
 from govern.tasks.models import Task, TaskEvent
 from govern.tasks.queries.access import check_not_barred, find_reach, may_judge_goal, represents_owner
-from govern.tasks.queries.goals import (
-    describe_aim,
-    describe_findings,
-    find_goal,
-    is_goal_shown,
-    list_measurements,
-    needs_date,
-)
+from govern.tasks.queries.goals import describe_aim, describe_findings, find_goal, is_goal_shown, list_measurements
 from govern.tasks.queries.lists import get_row, list_part_rows
-from govern.tasks.queries.owners import list_other_owners, list_owners
 from govern.tasks.queries.shared import (
     find_own_part_id,
     find_running_series,
@@ -42,7 +31,7 @@ from govern.tasks.queries.shared import (
 from govern.tasks.queries.tasks import get_task, read_task
 from govern.tasks.routes.blueprint import bp
 from govern.tasks.routes.rows import answer_in_row, is_from_row
-from govern.tasks.rules import Share, TaskAction, TaskState
+from govern.tasks.rules import TaskAction, TaskState
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, date_value, flash_message
 from govern.web.pages import page
@@ -76,13 +65,6 @@ def _goal_summary(row: Row[*tuple[Any, ...]]) -> Response:
     """Show the aim and the result of a goal, without its details, its files and what its owner wrote."""
     history, _papers = read_task(row.Task)
     return page("tasks/goal_summary.html", task=row.Task, owner=row.owner, goal=_describe_goal(row.Task, history))
-
-
-@bp.post("/<int:task_id>/accept")
-@allow(rules.may_answer_task, task=get_task)
-def accept(task: Task) -> Response:
-    """Answer the button of earlier releases."""
-    return submit_note(task, TaskAction.ACCEPT, lambda _note: accept_task(actor(), task), _("Task accepted"))
 
 
 @bp.post("/<int:task_id>/decline")
@@ -123,30 +105,6 @@ def cancel(task: Task) -> Response:
     return submit_note(task, TaskAction.CANCEL, lambda note: end(reason=note), message, form)
 
 
-@bp.post("/<int:task_id>/reassign")
-@allow(rules.may_assign_tasks, task=get_task)
-def reassign(task: Task) -> Response:
-    """Hand a task on with the form of earlier releases, which names no person."""
-    form = ReassignForm(prefix="reassign")
-    form.offer([*list_owners(today_here()), *list_other_owners()])
-    if not needs_date(task):
-        allow_no_date(form.due_on)
-
-    def hand_on(note: str) -> None:
-        if task.state not in rules.UNFINISHED:
-            raise RuleBrokenError(_("The task has changed, so this is no longer possible. Reload the page."))
-        if form.chosen != rules.owner_of(task):
-            reassign_task(actor(), task, Share(form.chosen), due_on=form.due_on.data, note=note)
-        elif task.state is TaskState.DECLINED:
-            reassign_task(actor(), task, rules.share_of(task), due_on=form.due_on.data, note=note)
-        else:
-            edit_task(actor(), task, replace(editable_fields_of(task), due_on=form.due_on.data))
-            if note.strip():
-                comment_on_task(actor(), task, note)
-
-    return submit_note(task, "reassign", hand_on, _("Saved."), form)
-
-
 @bp.post("/<int:task_id>/longer")
 @allow(rules.may_answer_task, task=get_task)
 def ask_longer(task: Task) -> Response:
@@ -178,12 +136,12 @@ def submit_note(
     name: str,
     act: Callable[[str], object],
     message: str,
-    sent: NoteForm | LongerForm | ReassignForm | None = None,
+    sent: FlaskForm | None = None,
 ) -> Response:
     """Call ``act`` with the note from the form ``name`` of the task's page, or show the page again with its errors."""
     check_not_barred(actor(), task)
     form = sent or NoteForm(prefix=name)
-    if not (form.validate_on_submit() and accepted(form, lambda: act(form.note.data or ""))):
+    if not (form.validate_on_submit() and accepted(form, lambda: act(form["note"].data or ""))):
         return _task_page(get_row(task.id), form, name)
     if name in SWAPS and wants_fragment():
         return _task_page(get_row(task.id), action=name, said=message)

@@ -16,12 +16,6 @@ class UnitsForm(FlaskForm):
     evidence = StringField(_l("Evidence"), [Length(max=LONG)])
 
 
-class RecordUnitsForm(UnitsForm):
-    """The same posted by the secretariat for a member. No page shows it any more."""
-
-    member = StringField(_l("Member"), [InputRequired(_l("Enter the member's name or code."))])
-
-
 class EvidenceForm(FlaskForm):
     evidence = StringField(_l("Evidence"), [Length(max=LONG)])
 

@@ -63,12 +63,6 @@ class ReversalForm(UndoForm):
     returned = BooleanField(_l("The bank returned the money"))
 
 
-class CreditNoteForm(UndoForm):
-    """A credit note; without an amount over the whole invoice."""
-
-    amount = StringField(_l("Amount"), [Length(max=LONG)])
-
-
 class MovementForm(UndoForm):
     amount = StringField(_l("Amount"), [Required(), Length(max=LONG)])
 
@@ -81,8 +75,3 @@ class RefundForm(MovementForm, MoneyForm):
 
 class RecoveryForm(OnceForm):
     amount = StringField(_l("Amount"), [Required(), Length(max=LONG)])
-
-
-class WriteOffForm(OnceForm):
-    amount = StringField(_l("Amount"), [Required(), Length(max=LONG)])
-    reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])

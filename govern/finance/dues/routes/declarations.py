@@ -13,7 +13,7 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 
 from govern.finance.dues.actions import declarations as actions
 from govern.finance.dues.actions import requests
-from govern.finance.dues.forms.declarations import QueryForm, RecordUnitsForm, UnitsForm
+from govern.finance.dues.forms.declarations import QueryForm, UnitsForm
 from govern.finance.dues.forms.figures import read_declared
 from govern.finance.dues.forms.reliefs import RELIEF_KINDS, DeclineForm, PlanRequestForm, ReliefForm, ReliefRequestForm
 from govern.finance.dues.models import DuesRequest, Relief, UnitDeclaration
@@ -72,7 +72,7 @@ def _own_member_id() -> int:
 def units() -> Response:
     """What was declared: a member sees its own, the secretariat everybody's."""
     form = UnitsForm(formdata=None, year=request.args.get("year", type=int))
-    return _units_page(_offered(form), QueryForm(formdata=None))
+    return units_page(_offered(form), QueryForm(formdata=None))
 
 
 def _offered(form: UnitsForm) -> UnitsForm:
@@ -86,7 +86,7 @@ def _offered(form: UnitsForm) -> UnitsForm:
     return form
 
 
-def _units_page(form: FlaskForm, query: QueryForm) -> Response:
+def units_page(form: FlaskForm, query: QueryForm) -> Response:
     """Show the declared figures that dues depend on, with the ``form`` to declare one and that to ``query`` one."""
     who = actor()
     manages = may_manage_dues(who)
@@ -110,32 +110,13 @@ def _units_page(form: FlaskForm, query: QueryForm) -> Response:
 def declare_units() -> Response:
     """Let a member declare a figure that its dues rest on, for the secretariat to approve."""
     form = _offered(UnitsForm())
-    if form.validate_on_submit() and attempt(form, lambda: _declare(form, get_member(_own_member_id()))):
+    if form.validate_on_submit() and attempt(form, lambda: declare_figure(form, get_member(_own_member_id()))):
         flash_message(_("The secretariat will check the figure."))
         return redirect(url_for("dues.units"), code=303)
-    return _units_page(form, QueryForm(formdata=None))
+    return units_page(form, QueryForm(formdata=None))
 
 
-@bp.post("/units/record")
-@allow(may_manage_dues)
-def record_units() -> Response:
-    """Record one figure that the secretariat knows of a member. Pages use the grid; this address was released."""
-    form = RecordUnitsForm()
-    this_year = today_here().year
-    asked = {*queries.list_asked(this_year), *queries.list_asked(this_year + 1)}
-    form.unit.choices = [SelectChoice(name, name) for name in asked]
-    if submitted(form, lambda: _declare(form, get_payer(text_value(form.member))), _("Saved.")):
-        warn_of_differences(int_value(form.year))
-        return redirect(url_for("dues.units"), code=303)
-    # The page has no such fields that the errors could point to.
-    refused = PlainForm(formdata=None)
-    refused.form_errors = [*form.form_errors]
-    for field in form:
-        refused.form_errors += [f"{field.label.text}: {error}" for error in field.errors]
-    return _units_page(refused, QueryForm(formdata=None))
-
-
-def _declare(form: UnitsForm, member: Member) -> UnitDeclaration:
+def declare_figure(form: UnitsForm, member: Member) -> UnitDeclaration:
     value = read_declared(text_value(form.value), text_value(form.unit), int_value(form.year))
     said = {"unit": text_value(form.unit), "value": value, "evidence": text_value(form.evidence)}
     action = actions.record_figure if may_manage_dues(actor()) else actions.declare_units
@@ -161,7 +142,7 @@ def query_units(declaration: UnitDeclaration) -> Response:
         _("Saved. The member can read your question beside its figure, but gets no email."),
     ):
         return redirect(url_for("dues.units"), code=303)
-    return _units_page(_offered(UnitsForm(formdata=None)), query=form)
+    return units_page(_offered(UnitsForm(formdata=None)), query=form)
 
 
 @bp.get("/reliefs")

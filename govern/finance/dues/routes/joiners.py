@@ -1,4 +1,4 @@
-"""Released addresses of a new member's first bills. The year's page shows and issues them."""
+"""Lead to a new member's first bills on the year's page. Only earlier releases post here."""
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
@@ -9,7 +9,7 @@ from govern.finance.dues.queries.joiners import first_year_of
 from govern.finance.dues.queries.years import get_year
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.routes.sending import say_sent
-from govern.finance.dues.routes.years import issue_form, prepare_issue, save_figures, year_page
+from govern.finance.dues.routes.years import issue_form, prepare_issue, year_page
 from govern.finance.dues.rules.access import may_manage_dues
 from govern.finance.invoices.models import Invoice
 from govern.people.members.models import Member
@@ -42,9 +42,3 @@ def joiner(member: Member) -> Response:
     else:
         flash_message(_("There is nothing to pay."))
     return redirect(url_for("members.show", member_id=member.id) + "#dues", code=303)
-
-
-@bp.post("/joiners/<int:member_id>/figures")
-@allow(may_manage_dues, member=get_member)
-def joiner_figures(member: Member) -> Response:
-    return save_figures(get_year(first_year_of(member.joined_on, today_here())))

@@ -1,16 +1,13 @@
-"""The page that reduces a debt, and the released addresses that cancel a bill and write off a debt."""
+"""The page that reduces a debt."""
 
 from collections.abc import Callable
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.finance.dues.actions.accounts import lock_accounts
-from govern.finance.dues.actions.forgiving import credit_at_once, finish_alone, get_leeway, reduce_debt
-from govern.finance.dues.actions.invoicing import cancel_invoice
-from govern.finance.dues.forms.payments import CreditNoteForm, UndoForm, WriteOffForm
+from govern.finance.dues.actions.forgiving import finish_alone, get_leeway, reduce_debt
 from govern.finance.dues.forms.reductions import ReduceForm
 from govern.finance.dues.models import Relief
 from govern.finance.dues.queries.accounts import list_open_items
@@ -28,14 +25,15 @@ from govern.finance.dues.rules.standing import sum_up
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import get_invoice, list_related, remainder_of
 from govern.finance.invoices.rules.claims import NOTES
+from govern.finance.ledger.forms.books import OnceForm
 from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError, NotFoundError
 from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web.access import actor, allow
-from govern.web.amounts import minor_typed, read_amount
-from govern.web.forms import attempt, date_value, flash_message, prefilled, run_and_flash, text_value
+from govern.web.amounts import minor_typed
+from govern.web.forms import attempt, flash_message, run_and_flash, text_value
 from govern.web.pages import page
 
 
@@ -49,10 +47,10 @@ def reduce(member: Member) -> Response:
         if invoice is None:
             raise NotFoundError
     if request.method != "POST":
-        return _show_new(member, invoice)
+        return new_reduction_page(member, invoice)
     form = ReduceForm()
-    answer = _reduce(form, lambda: _read(form, member, invoice), _back(member, invoice))
-    return answer or _show(form, member, invoice)
+    answer = submit_reduction(form, lambda: _read(form, member, invoice), back_href(member, invoice))
+    return answer or reduction_page(form, member, invoice)
 
 
 def _find_bill(member: Member, key: str) -> Invoice | None:
@@ -76,7 +74,7 @@ def _read(form: ReduceForm, member: Member, invoice: Invoice | None) -> Reductio
     return Reduction(cause, member, minor, text_value(form.reason), invoice, payment)
 
 
-def _reduce(form: ReduceForm | WriteOffForm, read: Callable[[], Reduction], back: str) -> Response | None:
+def submit_reduction(form: OnceForm, read: Callable[[], Reduction], back: str) -> Response | None:
     """Do what the form asks for, and say what became of it. Return None if the form has to be shown again."""
 
     def act() -> Response:
@@ -87,13 +85,13 @@ def _reduce(form: ReduceForm | WriteOffForm, read: Callable[[], Reduction], back
         if reduce_debt(actor(), reduction, key=key) is Verdict.WAITS:
             flash_message(_("The amount is still owed until a second person approves."), kind="warn")
             return redirect(url_for("dues.reliefs"), code=303)
-        _say_done(reduction)
+        say_reduced(reduction)
         return redirect(back, code=303)
 
     return attempt(form, act) if form.validate_on_submit() else None
 
 
-def _say_done(reduction: Reduction) -> None:
+def say_reduced(reduction: Reduction) -> None:
     flash_message(_("The debt has been reduced."))
     point_out_credit_note(reduction)
 
@@ -104,24 +102,17 @@ def point_out_credit_note(reduction: Reduction) -> None:
         remind_of_accountant([max(list_related(reduction.invoice), key=lambda note: note.id)])
 
 
-def _back(member: Member, invoice: Invoice | None) -> str:
+def back_href(member: Member, invoice: Invoice | None) -> str:
     if invoice is None:
         return url_for("dues.statement", member_id=member.id)
     return url_for("dues.invoice", invoice_id=invoice.id)
 
 
-def _show_new(member: Member, invoice: Invoice | None, cause: Cause | None = None) -> Response:
-    return _show(ReduceForm(formdata=None, cause=cause), member, invoice)
+def new_reduction_page(member: Member, invoice: Invoice | None, cause: Cause | None = None) -> Response:
+    return reduction_page(ReduceForm(formdata=None, cause=cause), member, invoice)
 
 
-def _show_refused(released: FlaskForm, member: Member, invoice: Invoice | None, cause: Cause) -> Response:
-    """Show what was posted to a released address on the one page, with why it was refused."""
-    form = ReduceForm(formdata=None, cause=cause, amount=released["amount"].data, reason=released["reason"].data)
-    form.form_errors = [*released.form_errors, *(error for field in released for error in field.errors)]
-    return _show(form, member, invoice)
-
-
-def _show(form: ReduceForm, member: Member, invoice: Invoice | None) -> Response:
+def reduction_page(form: ReduceForm, member: Member, invoice: Invoice | None) -> Response:
     today = today_here()
     currency = get_cluster().currency
     forecast = Forecast([member.id], today)
@@ -146,7 +137,7 @@ def _show(form: ReduceForm, member: Member, invoice: Invoice | None) -> Response
         form=form,
         member=member,
         invoice=invoice,
-        back=_back(member, invoice),
+        back=back_href(member, invoice),
         payment=payment,
         left_minor=left_minor,
         open_minor=sum(item.open_minor for item in items),
@@ -170,62 +161,3 @@ def reduce_alone(relief: Relief) -> Response:
 
     run_and_flash(act, _("The debt has been reduced."))
     return redirect(url_for("dues.reliefs"), code=303)
-
-
-@bp.route("/statements/<int:member_id>/write-off", methods=["GET", "POST"])
-@allow(may_manage_dues, member=get_member)
-def write_off(member: Member) -> Response:
-    """The released address for a write-off of the oldest debt."""
-    if request.method != "POST":
-        return _show_new(member, invoice=None, cause=Cause.WRITE_OFF)
-    form = WriteOffForm()
-
-    def read() -> Reduction:
-        minor = minor_typed(text_value(form.amount), get_cluster().currency)
-        return Reduction(Cause.WRITE_OFF, member, minor, text_value(form.reason))
-
-    return _reduce(form, read, _back(member, None)) or _show_refused(form, member, None, Cause.WRITE_OFF)
-
-
-@bp.route("/invoices/<int:invoice_id>/cancel", methods=["GET", "POST"])
-@allow(may_manage_dues, invoice=get_invoice)
-def cancel(invoice: Invoice) -> Response:
-    """Reverse a credit note. For a bill this is the released address, where a post issues a credit note at once."""
-    if invoice.kind in NOTES:
-        return _reverse_note(invoice)
-    member = get_member(invoice.member_id)
-    if request.method != "POST":
-        return _show_new(member, invoice, Cause.CREDIT)
-    form = CreditNoteForm()
-
-    def act() -> Reduction:
-        lock_accounts()
-        minor = read_amount(text_value(form.amount), invoice.currency)
-        if minor is None:
-            minor = remainder_of(invoice).amount_minor
-        reduction = Reduction(Cause.CREDIT, member, minor, text_value(form.reason), invoice)
-        key = form.key("credit note", actor().user_id, invoice.id)
-        credit_at_once(actor(), reduction, on=date_value(form.on), key=key)
-        return reduction
-
-    if form.validate_on_submit() and (done := attempt(form, act)):
-        _say_done(done)
-        return redirect(_back(member, invoice), code=303)
-    return _show_refused(form, member, invoice, Cause.CREDIT)
-
-
-def _reverse_note(note: Invoice) -> Response:
-    """Answer a credit note for a part with a debit note."""
-    form = prefilled(UndoForm, on=today_here())
-
-    def act() -> Invoice:
-        # With this key, a form that is sent twice issues one note.
-        key = form.key("credit note", actor().user_id, note.id)
-        return cancel_invoice(actor(), note, reason=text_value(form.reason), on=date_value(form.on), key=key)
-
-    if form.validate_on_submit() and (debit_note := attempt(form, act)):
-        flash_message(_("%(name)s has been issued.", name=debit_note.document_name))
-        remind_of_accountant([debit_note])
-        return redirect(url_for("dues.invoice", invoice_id=debit_note.corrects_id), code=303)
-    effect = Forecast([note.member_id], today_here()).of_debit_note(note)
-    return page("dues/reverse_note.html", form=form, note=note, effect=effect)

@@ -8,7 +8,7 @@ from werkzeug import Response
 from govern import tariffs as engine
 from govern.extensions import db
 from govern.finance.dues.actions.replacing import MOST_AT_ONCE, correct_invoice, correct_together, keep_invoices
-from govern.finance.dues.forms.invoices import IssueForm, ReasonForm, ReplacementForm
+from govern.finance.dues.forms.invoices import ReasonForm, ReplacementForm
 from govern.finance.dues.models import YearToCorrect
 from govern.finance.dues.queries.asking import payer_of
 from govern.finance.dues.queries.differences import list_differences
@@ -29,7 +29,7 @@ from govern.people.members.actions.register import change_member
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, date_value, flash_message, text_value
+from govern.web.forms import attempt, flash_message, text_value
 from govern.web.pages import page
 
 
@@ -60,28 +60,10 @@ def correct(invoice: Invoice) -> Response:
         say_sent([result])
         remind_of_accountant([result])
         return redirect(url_for("dues.invoice", invoice_id=result.id), code=303)
-    return _preview(invoice, form, form)
+    return correction_page(invoice, form, form)
 
 
-@bp.route("/invoices/<int:invoice_id>/reissue", methods=["GET", "POST"])
-@allow(may_manage_dues, invoice=get_invoice)
-def reissue(invoice: Invoice) -> Response:
-    """Released address: correct an invoice that is cancelled already."""
-    form = IssueForm()
-
-    def act() -> Invoice:
-        if not is_cancelled(invoice):
-            raise RuleBrokenError(_("Bill %(number)s is still valid. Cancel it first.", number=invoice.number))
-        key = form.key("reissue", actor().user_id, invoice.id)
-        return correct_invoice(actor(), invoice, Basis.TARIFF, reason="", on=date_value(form.issued_on), key=key)
-
-    if form.validate_on_submit() and (replacement := attempt(form, act)):
-        say_sent([replacement])
-        return redirect(url_for("dues.invoice", invoice_id=replacement.id), code=303)
-    return _preview(invoice, ReplacementForm(formdata=None, obj=get_member(invoice.member_id)), form)
-
-
-def _preview(invoice: Invoice, correction: ReplacementForm, sent: FlaskForm) -> Response:
+def correction_page(invoice: Invoice, correction: ReplacementForm, sent: FlaskForm) -> Response:
     """Show the replacements to choose from, with the errors of the form that was ``sent``."""
     try:
         check_correctable(invoice)

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from dataclasses import replace
-from functools import partial
 from typing import Any
 
 from flask import redirect, request, url_for
@@ -15,11 +14,10 @@ from govern.finance.dues.actions import assessing
 from govern.finance.dues.actions.assessing import renew_unbilled
 from govern.finance.dues.forms.figures import Grid
 from govern.finance.dues.forms.invoices import FirstIssueForm, YearIssueForm
-from govern.finance.dues.handlers.runs import YEARS_BILLS, YEARS_MAIL, YEARS_RUN
+from govern.finance.dues.handlers.runs import YEARS_BILLS
 from govern.finance.dues.models import Assessment
 from govern.finance.dues.queries.declarations import list_drafts, list_unclear_amounts
 from govern.finance.dues.queries.differences import list_differences
-from govern.finance.dues.queries.invoices import list_unsent
 from govern.finance.dues.queries.small_amount import find_small_amount
 from govern.finance.dues.queries.tariff_corrections import list_corrected_years
 from govern.finance.dues.queries.tariff_wording import words_of
@@ -183,7 +181,7 @@ def save_figures(year: FiscalYear) -> Response:
     return year_page(year, form)
 
 
-def _in_background(year: FiscalYear, form: FlaskForm, start: Callable[[], ExportJob]) -> Response:
+def run_in_background(year: FiscalYear, form: FlaskForm, start: Callable[[], ExportJob]) -> Response:
     """Go to the progress of what ``start`` gives to the worker, or show why it was refused."""
     if form.validate_on_submit() and (export := attempt(form, start)):
         return redirect(url_for("files.show", export_id=export.id), code=303)
@@ -195,19 +193,19 @@ def _in_background(year: FiscalYear, form: FlaskForm, start: Callable[[], Export
 def bill(year: FiscalYear) -> Response:
     """Assess everybody, issue every invoice and send it: the action of the year, in the background."""
     form = issue_form()
-    return _in_background(year, form, lambda: _bill(year, form))
+    return run_in_background(year, form, lambda: _bill(year, form))
 
 
 def _bill(year: FiscalYear, form: YearIssueForm) -> ExportJob:
     """Calculate everybody's dues for the year, and start the background job that issues and mails the invoices."""
     # Afterwards the user returns to the year's page if members without an address need their invoice by post.
     back = url_for("dues.year", year_id=year.year) if _list_by_post(year) else url_for("dues.index", year=year.year)
-    export = _start(year, form, YEARS_BILLS, total=year.waiting, back=back)
+    export = start_billing(year, form, YEARS_BILLS, total=year.waiting, back=back)
     _open(year)
     return export
 
 
-def _start(year: FiscalYear, form: YearIssueForm, kind: str, *, total: int, back: str) -> ExportJob:
+def start_billing(year: FiscalYear, form: YearIssueForm, kind: str, *, total: int, back: str) -> ExportJob:
     """Start the background job of this ``kind`` that issues the year's invoices, and return it.
 
     What would make it fail is refused first. ``total`` is for its progress bar, ``back`` the page to return to.
@@ -276,38 +274,11 @@ def few(faults: list[str]) -> list[str]:
     return faults if more <= 0 else [*faults[:FAULTS_SHOWN], _("and %(count)s more", count=more)]
 
 
-@bp.post("/years/<int:year_id>/invoices")
-@allow(may_manage_dues, year=get_fiscal_year)
-def issue(year: FiscalYear) -> Response:
-    """Issue an invoice for every assessment that has none, in the background, and send nothing."""
-    form = issue_form()
-    back = url_for("dues.year", year_id=year.year)
-    start = partial(_start, year, form, YEARS_RUN, total=len(year.unbilled), back=back)
-    return _in_background(year, form, start)
-
-
-@bp.post("/years/<int:year_id>/send")
-@allow(may_manage_dues, year=get_fiscal_year)
-def send_year(year: FiscalYear) -> Response:
-    """Mail the open invoices that nobody has sent, in the background, and issue none."""
-    return _in_background(year, PlainForm(), lambda: _mail(year))
-
-
-def _mail(year: FiscalYear) -> ExportJob:
-    """Start the background job that mails the year's invoices which were never sent, and return it."""
-    title = messages.gettext("Bills for %(year)s", year=str(year.year))
-    back = url_for("dues.year", year_id=year.year)
-    total = len(list_unsent(year.year, today_here()))
-    return start_export(
-        actor(), YEARS_MAIL, title, arguments={"year": year.year}, total=total, back=back, for_staff=True
-    )
-
-
 @bp.post("/years/<int:year_id>/zip")
 @allow(may_read_ledger, year=get_fiscal_year)
 def zip_invoices(year: FiscalYear) -> Response:
     """Every invoice and credit note of the year as PDF, in the background."""
-    return _in_background(year, PlainForm(), lambda: _zip(year))
+    return run_in_background(year, PlainForm(), lambda: _zip(year))
 
 
 def _zip(year: FiscalYear) -> ExportJob:

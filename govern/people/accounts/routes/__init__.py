@@ -11,6 +11,7 @@ from govern.people.accounts.routes import (
     login,
     people,
     privacy,
+    released,
     rescue,
     second_step,
     stand_in,

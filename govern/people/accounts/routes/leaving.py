@@ -29,10 +29,10 @@ from govern.people.accounts.queries.leaving import (
     list_duties,
 )
 from govern.people.accounts.queries.mailboxes import list_people_at
-from govern.people.accounts.queries.people import get_appointment, get_appointment_label, list_representatives
+from govern.people.accounts.queries.people import get_appointment_label, list_representatives
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.routes.blueprint import people_bp
-from govern.people.accounts.rules.access import may_end_all_appointments, may_end_appointment, may_sign_out_person
+from govern.people.accounts.rules.access import may_end_all_appointments, may_sign_out_person
 from govern.people.accounts.rules.appointments import Awaits, roles_to_give
 from govern.people.accounts.signals import declinable_seats
 from govern.people.bodies.models import Seat
@@ -50,20 +50,6 @@ def leaving(user: Person) -> Response:
         # The form of earlier releases ends everything, today.
         return leave(user, released_form(**_first_ticks(user)))
     return leave(user, prefilled(LeavingForm, last_day=today_here(), **_first_ticks(user)))
-
-
-@people_bp.route("/appointments/<int:appointment_id>/end", methods=["GET", "POST"])
-@allow(may_end_appointment, appointment=get_appointment)
-def end(appointment: Appointment) -> Response:
-    """End one appointment now, at the address of earlier releases."""
-    if request.method != "POST":
-        return to_leaving(appointment)
-    form = released_form(ends=[appointment.id], passes=list_billing_keys(appointment))
-    return leave(get_person(appointment.user_id), form, after=url_for("people.index"))
-
-
-def to_leaving(appointment: Appointment) -> Response:
-    return redirect(url_for("people.leaving", user_id=appointment.user_id, appointment=appointment.id), code=303)
 
 
 def released_form(

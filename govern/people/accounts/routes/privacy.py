@@ -39,13 +39,6 @@ def own_data() -> Response:
     return _file(me, collect(me))
 
 
-@people_bp.get("/people/<int:user_id>/data")
-@allow(may_manage_personal_data, user=get_user)
-def data(user: User) -> Response:
-    """Lead to the page with the button that makes the file. A GET cannot: fetching it leaves an entry in the log."""
-    return redirect(url_for("people.privacy", user_id=user.id), code=303)
-
-
 @people_bp.post("/people/<int:user_id>/data")
 @allow(may_manage_personal_data, user=get_user)
 def fetch_data(user: User) -> Response:

@@ -98,9 +98,3 @@ def lift(restriction: Restriction) -> Response:
         return _back(restriction.member_id)
     title = _("Restore voting rights to %(name)s", name=member.name)
     return _member_page(member, form, title=title, lead=restriction.reason, submit=_("Lift the restriction"))
-
-
-@bp.get("/<int:member_id>/merge")
-@allow(may_manage_members, member=get_member)
-def merge(member: Member) -> Response:
-    return redirect(url_for("overview.leaving", member_id=member.id, how="merged"), code=303)
