@@ -123,7 +123,7 @@ class PublicComplaintForm(ComplaintForm):
     name = StringField(_l("Your name"), [_LINE], [_stripped], description=_l("Only the secretariat will see this."))
     name_shown = BooleanField(_l("My name can be shared with the organisation and the panel"))
     email = EmailField(
-        _l("Your email address"),
+        _l("Email address"),
         [Optional(), _LINE, an_email],
         [_stripped],
         description=_l(

@@ -43,7 +43,7 @@ MEETING = PendingKind(
     name="meeting",
     menu_entry="meetings",
     icon="calendar",
-    action=_("See the agenda"),
+    action=_("See the meeting"),
     headline_for_many=lambda num: ngettext("%(num)s meeting is coming up", "%(num)s meetings are coming up", num),
 )
 MINUTES_TO_WRITE = PendingKind(
@@ -71,14 +71,14 @@ MINUTES_TO_SIGN = PendingKind(
     name="signature",
     menu_entry="meetings",
     icon="stamp",
-    action=_("Sign them"),
+    action=_("Sign the minutes"),
     headline_for_many=lambda num: ngettext("%(num)s set of minutes to sign", "%(num)s sets of minutes to sign", num),
 )
 PROPOSAL = PendingKind(
     name="proposal",
     menu_entry="meetings",
     icon="message-square",
-    action=_("Add to an agenda"),
+    action=_("Add to the agenda"),
     headline_for_many=lambda num: ngettext(
         "%(num)s item has been proposed for an agenda", "%(num)s items have been proposed for an agenda", num
     ),

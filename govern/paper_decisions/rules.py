@@ -41,7 +41,7 @@ def check_decision(decision: NewDecision, today: date) -> None:
     if not decision.title or len(decision.title) > LONGEST_TITLE:
         faults.append(_("Enter a title of up to %(most)s characters.", most=LONGEST_TITLE))
     if len(decision.text) > LONGEST_TEXT:
-        faults.append(_("Shorten the text to %(most)s characters.", most=LONGEST_TEXT))
+        faults.append(_("Shorten this to %(most)s characters.", most=LONGEST_TEXT))
     if decision.number and not _is_usable(decision.number):
         faults.append(_("Enter a number such as 7/2019: up to %(most)s characters, without ~.", most=LONGEST_NUMBER))
     if faults:

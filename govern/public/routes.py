@@ -183,9 +183,9 @@ def _switch(kind: Published, object_id: int, **words: Any) -> Response:
     wanted = request.form.get("public") == "yes"
     face = is_published(Published.FACE)
     if not wanted:
-        done = _("It is no longer public.")
+        done = _("No longer public")
     elif face or kind is Published.FACE:
-        done = _("It is now public.")
+        done = _("Made public")
     else:
         done = _("It will be public once the public pages are switched on.")
     if submitted(form, lambda: set_public(actor(), kind, object_id, public=wanted), done):

@@ -22,7 +22,7 @@ from govern.standards.rules.commitments import Verdict
 from govern.tasks.rules import answers_for
 
 CLAUSES = PendingKind(name="commitments", menu_entry="standards", icon="badge-check", action=_("Answer"))
-CHECKS = PendingKind(name="checks", menu_entry="standards", icon="badge-check", action=_("View them"))
+CHECKS = PendingKind(name="checks", menu_entry="standards", icon="badge-check", action=_("View"))
 AGREEMENT = PendingKind(
     name="agreement",
     menu_entry="standards",

@@ -24,7 +24,7 @@ TASK = PendingKind(
     name="task",
     menu_entry="tasks",
     icon="list-checks",
-    action=_("Open task"),
+    action=_("See the task"),
     headline_for_many=lambda num: ngettext("%(num)s task to do", "%(num)s tasks to do", num),
 )
 TASK_DECLINED = PendingKind(

@@ -35,9 +35,7 @@ ENCODINGS = {
 
 
 class EncodingForm(FlaskForm):
-    encoding = RadioField(
-        _l("Which of these is written correctly?"), [InputRequired(_l("Choose the one that is written correctly."))]
-    )
+    encoding = RadioField(_l("Which of these is written correctly?"), [InputRequired(_l("Choose an answer."))])
 
 
 def answers_encoding() -> bool:

@@ -255,7 +255,7 @@ def test_the_last_period_that_is_over_and_open_is_offered(app, keys, today, clos
 
 def test_what_members_owe_is_shown_by_age(app, keys):
     client = browse(app, keys["treasurer"])
-    assert "Nobody owed anything" in client.get("/dues/receivables").text
+    assert "Nothing was outstanding" in client.get("/dues/receivables").text
     assert client.get("/dues/receivables/file").mimetype == "text/csv"
 
 

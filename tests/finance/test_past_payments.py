@@ -59,7 +59,7 @@ def test_rows_name_a_member_or_an_invoice_and_a_second_run_doubles_nothing(app, 
     assert standing_of(member.id, date(2026, 3, 15)).owed_minor == 1560_00
     with pytest.raises(RuleBrokenError, match="already been undone"):
         undo_past(SYSTEM, run)
-    with pytest.raises(RuleBrokenError, match="no import"):
+    with pytest.raises(RuleBrokenError, match="import does not exist"):
         last_past_import()
     assert put(TABLE)[1].report()["created"] == 2
     assert not check_books().faults

@@ -135,7 +135,7 @@ def test_no_says_why_and_nothing_changes(late):
     third = ask_plan(late)
     relief = take_up(STAFF, third, member)
     withdraw_request(asker, third)
-    with pytest.raises(RuleBrokenError, match="decision has already been made"):
+    with pytest.raises(RuleBrokenError, match="already been decided"):
         approve_relief(OTHER, relief)
     assert not standing_of(member.id, ON).good
 

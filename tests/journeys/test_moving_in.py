@@ -272,7 +272,7 @@ def bring_the_past(ada):
     ada.press("We are an existing association")
     ada.import_table("Members", members())
     ada.import_table("Offices and seats", OFFICES)
-    ada.press("Send the invitations")
+    ada.press("Invite people")
     ada.import_table("Earlier decisions", decisions())
     ada.follow("Continue moving in")
     ada.follow("Old minutes")

@@ -93,10 +93,10 @@ def test_a_vote_until_midnight_ends_on_the_day_before(app, at_d):
 
 def test_help_fits_who_asks(app, keys):
     staff = app.test_client().as_user(keys["staff"], "staff").get("/help").text
-    assert "Ask the secretariat" not in staff
+    assert "Write to the secretariat" not in staff
     assert 'href="/help/manual/how-to/hold-an-election.md"' in staff
     member = app.test_client().as_user(keys["contact"]).get("/help").text
-    assert "Ask the secretariat" in member
+    assert "Write to the secretariat" in member
     assert 'href="/dues/mine"' in member
     assert "how-to/hold-an-election.md" not in member
     db.session.get(User, keys["staff"]).locale = "pt_PT"

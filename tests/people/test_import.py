@@ -216,7 +216,7 @@ def test_an_import_is_undone_as_a_whole(cluster):
     assert count(UnitReport) == 0
     with pytest.raises(RuleBrokenError, match="already been undone"):
         undo_import(SYSTEM, run)
-    with pytest.raises(RuleBrokenError, match="no import"):
+    with pytest.raises(RuleBrokenError, match="import does not exist"):
         last_run()
 
 

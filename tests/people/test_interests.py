@@ -64,7 +64,7 @@ def test_the_ballot_page_shows_the_gate_and_one_click_leads_back(app):
     address = f"/votes/{opened(house).id}"
     client = as_delegate(app, house, "M01")
     page = client.get(address)
-    assert "Confirm your interests first" in page.text
+    assert "Confirm no changes and continue" in page.text
     assert "Cast 1 vote" not in page.text
     refused = client.post(f"{address}/ballots", data={"choice": "yes"})
     assert refused.status_code == 403
@@ -109,7 +109,7 @@ def test_who_declares_for_whom():
     ("changed", "said"),
     [
         ({"code": ""}, "Enter the code"),
-        ({"counterparty": Counterparty.MEMBER}, "Choose the member"),
+        ({"counterparty": Counterparty.MEMBER}, "Choose a member"),
         ({"counterparty": Counterparty.DEPARTMENT}, "Choose the department"),
         ({"counterparty": Counterparty.OTHER, "name": ""}, "Name the counterparty"),
         ({"until": date(2025, 1, 1)}, "The last day is before the first"),

@@ -239,7 +239,7 @@ def test_a_member_is_never_taken_for_the_seat_with_the_same_key(house, called):
 def test_no_answer_is_no_yes(app, house, called):
     address = f"/meetings/replies/{reply_token(called.id, house.people['hana'])}"
     refused = app.test_client().post(address)
-    assert (refused.status_code, "Select one of the answers below." in refused.text) == (422, True)
+    assert (refused.status_code, "Choose an answer." in refused.text) == (422, True)
 
 
 def test_whoever_is_at_the_door_stays_when_the_meeting_begins_later(house, called):

@@ -107,4 +107,4 @@ def test_nothing_is_called_public_while_the_public_pages_are_off(demo_app, staff
     for pages_on in ("yes", "no"):
         staff.post("/publishing", data={"public": pages_on}, follow_redirects=True)
         page = staff.post(f"/publishing/decisions/{number}", data={"public": "yes"}, follow_redirects=True)
-        assert ("It is now public." in page.text) == (pages_on == "yes")
+        assert ("Made public" in page.text) == (pages_on == "yes")

@@ -42,7 +42,7 @@ class LimitForm(FlaskForm):
     def offer(self, departments: Sequence[tuple[int, str]], kinds: Sequence[str]) -> "LimitForm":
         """Fill the lists; 0 stands for all public payers together."""
         self.cost.choices = [
-            SelectChoice("", _("Every kind")),
+            SelectChoice("", _("All kinds")),
             *(SelectChoice(kind, str(name_of_kind(kind))) for kind in kinds),
         ]
         self.payer.choices = [

@@ -155,9 +155,7 @@ def assign_cost(cost: Row[Any]) -> Response:
     form = _cost_form(cost.Booking)
     key = cost.id
     use = Use(text_value(form.use), text_value(form.supplier), text_value(form.invoice))
-    if submitted(
-        form, lambda: costs_actions.assign_cost(actor(), key, use), _("The cost has been assigned to this line.")
-    ):
+    if submitted(form, lambda: costs_actions.assign_cost(actor(), key, use), _("Cost assigned to a budget line")):
         return redirect(url_for(".cost", cost_id=key), code=303)
     return _cost_page(spending.get_cost(key), form)
 

@@ -60,7 +60,7 @@ OFFERS = {
     ),
     Step.ANSWER: Offer(
         _("Respond to the complaint"),
-        _("The member's answer"),
+        _("The member's response"),
         forms.AnswerForm,
         _("The complainant and the panel will see your answer."),
         usual=True,

@@ -18,13 +18,13 @@ SCHEMES = [SelectChoice("CORE", _l("CORE")), SelectChoice("B2B", _l("B2B, betwee
 class MandateForm(FlaskForm):
     member = StringField(_l("Member"), [InputRequired(_l("Enter the member's name or code."))])
     scheme = RadioField(_l("Scheme"), choices=SCHEMES, default="CORE", validators=[Required()])
-    iban = StringField(_l("IBAN"), [InputRequired(_l("Enter the account to collect from.")), Length(max=LONG)])
+    iban = StringField(_l("IBAN"), [Required(), Length(max=LONG)])
     bic = StringField(_l("BIC"), [Length(max=LONG)])
     holder = StringField(_l("Account holder"), [Length(max=70)])
     signed_on = DateField(_l("Signed on"), [Required()])
     collected_before_on = DateField(_l("Last collection before Govern"), [Optional()])
     reference = StringField(_l("Mandate reference"), [Length(max=35)])
-    one_off = BooleanField(_l("For one collection only"))
+    one_off = BooleanField(_l("One collection only"))
 
 
 class LastCollectionForm(EditForm):

@@ -30,12 +30,12 @@ from govern.people.members.models import Member
 from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.queries import day_here, select_set_up_time
 
-PAYMENT = PendingKind(name="invoice", menu_entry="dues", icon="wallet", action=_("See how to pay"))
+PAYMENT = PendingKind(name="invoice", menu_entry="dues", icon="wallet", action=_("How to pay"))
 DIRECT_DEBIT = PendingKind(name="collected", menu_entry="dues", icon="wallet", action=_("See the bill"))
-UNBILLED_YEAR = PendingKind(name="year", menu_entry="dues", icon="receipt-text", action=_("View them"))
-UNSENT = PendingKind(name="unsent_bills", menu_entry="dues", icon="mail", action=_("View them"))
-DIFFERING = PendingKind(name="differing_bills", menu_entry="dues", icon="receipt-text", action=_("View them"))
-DECLARED = PendingKind(name="declared_figures", menu_entry="dues", icon="list-checks", action=_("View them"))
+UNBILLED_YEAR = PendingKind(name="year", menu_entry="dues", icon="receipt-text", action=_("View"))
+UNSENT = PendingKind(name="unsent_bills", menu_entry="dues", icon="mail", action=_("View"))
+DIFFERING = PendingKind(name="differing_bills", menu_entry="dues", icon="receipt-text", action=_("View"))
+DECLARED = PendingKind(name="declared_figures", menu_entry="dues", icon="list-checks", action=_("View"))
 FIRST_INVOICE = PendingKind(
     name="joiner",
     menu_entry="dues",

@@ -14,8 +14,8 @@ from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind, RareItems
 from govern.services.cluster.queries import get_cluster
 
-REMINDERS = PendingKind(name="reminders", menu_entry="dues", icon="bell", action=_("View them"))
-LETTERS = PendingKind(name="reminder_letters", menu_entry="dues", icon="mail", action=_("View them"))
+REMINDERS = PendingKind(name="reminders", menu_entry="dues", icon="bell", action=_("View"))
+LETTERS = PendingKind(name="reminder_letters", menu_entry="dues", icon="mail", action=_("View"))
 
 
 def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:

@@ -12,7 +12,7 @@ from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.pending import PendingItem, PendingKind, RareItems
 
-CHOICE = PendingKind(name="billing", menu_entry="dues", icon="receipt-text", action=_("Answer the question"))
+CHOICE = PendingKind(name="billing", menu_entry="dues", icon="receipt-text", action=_("Answer"))
 
 
 def _ask(_actor: Actor, _today: date) -> Iterator[PendingItem]:

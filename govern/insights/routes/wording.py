@@ -113,7 +113,7 @@ def list_remedies(actor: Actor, title: str) -> Sequence[tuple[str, str, str]]:
     if may_assign_tasks(actor):
         amount.append((url_for("tasks.new", title=title), "list-checks", _("Make it a task")))
     if may_propose_items(actor):
-        amount.append((url_for("meetings.proposals", title=title), "calendar", _("Put it on the agenda")))
+        amount.append((url_for("meetings.proposals", title=title), "calendar", _("Add to the agenda")))
     return amount
 
 

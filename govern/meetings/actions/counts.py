@@ -51,7 +51,7 @@ def correct_count(actor: Actor, item: AgendaItem, vote: Vote, count: Count, *, r
         entered = asdict(count)
         result = _count_totals(detail, count)
     if canonical_text(entered) == canonical_text(before):
-        raise InputError(_("You have not changed the count."))
+        raise InputError(_("You have not changed anything."))
     stored = loads(canonical_text(result))
     check_correction(loads(decision.result), stored, reason)
     correction = CountCorrection(

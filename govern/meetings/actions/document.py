@@ -61,7 +61,7 @@ class ReadDocument(NamedTuple):
 def read_document(file: Upload | None, pasted: str) -> ReadDocument:
     """Read a file, or else pasted text. This is slow, so it comes before the write lock."""
     if file is not None and pasted.strip():
-        raise InputError(_("Choose a file or paste the minutes, but not both."))
+        raise InputError(_("Choose a file or paste the text, not both."))
     if file is None:
         file = _as_file(pasted)
     if len(file.content) > LARGEST_DOCUMENT:

@@ -140,7 +140,7 @@ def _check_term(draft: ElectionDraft, held_on: date) -> None:
     if draft.first_day < held_on:
         raise InputError(_("The term cannot begin before the meeting, which was on %(day)s.", day=held_on))
     if draft.last_day is not None and draft.last_day < draft.first_day:
-        raise InputError(_("The last day cannot be before the first day."))
+        raise InputError(_("The last day is before the first. Change one of them."))
     if draft.last_day is not None and draft.last_day < today_here():
         raise InputError(_("The last day has passed. Choose a later one."))
 

@@ -6,7 +6,7 @@ from textwrap import shorten
 from flask_babel import lazy_gettext as _l
 from wtforms import BooleanField, IntegerField, RadioField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import InputRequired, Length, NoneOf, NumberRange, Optional
+from wtforms.validators import Length, NoneOf, NumberRange, Optional
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
@@ -16,7 +16,7 @@ from govern.meetings.models import ItemDecision
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.voting.votes.rules.minuted import STATED_OUTCOMES, StatedOutcome, StatedResult
 from govern.voting.votes.rules.room import Numbers
-from govern.web.forms import EditForm, text_value
+from govern.web.forms import EditForm, Required, text_value
 
 MOST_VOTES = 10**12
 UNANSWERED = "?"
@@ -43,8 +43,8 @@ class StatedFiguresForm(EditForm):
 class DecidedForm(StatedFiguresForm):
     text = TextAreaField(_l("What was decided"), [Length(max=LONGEST_TEXT)])
     outcome = RadioField(
-        _l("Outcome"),
-        [InputRequired(_l("Choose the outcome."))],
+        _l("Result"),
+        [Required()],
         choices=[SelectChoice(outcome.value, name) for outcome, name in STATED_OUTCOMES.items()],
     )
     weighted = BooleanField(_l("The figures are weighted votes, not voters"))

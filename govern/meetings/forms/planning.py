@@ -18,7 +18,7 @@ from wtforms import (
     TimeField,
 )
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import InputRequired, Length, NumberRange, Optional, ValidationError
+from wtforms.validators import Length, NumberRange, Optional, ValidationError
 
 from govern.kernel import clock
 from govern.kernel.messages import pgettext
@@ -92,7 +92,7 @@ class ItemForm(EditForm):
     kind = RadioField(
         _l("Kind"),
         choices=[SelectChoice(kind.value, text) for kind, text in KINDS.items()],
-        validators=[InputRequired(_l("Choose decision, discussion or information."))],
+        validators=[Required()],
     )
     minutes_planned = IntegerField(
         _l("Duration in minutes"),

@@ -40,7 +40,7 @@ def new_item(meeting: Meeting) -> Response:
         item = add_item(actor(), meeting, **form.values, agreed_by=agreed_by)
         _follow_vote_field(item)
 
-    if submitted(form, act, _("The item is now on the agenda.")):
+    if submitted(form, act, _("Agenda item added")):
         return redirect(url_for(".edit_minutes" if late_form else ".show", meeting_id=meeting.id), code=303)
     return page("meetings/edit_item.html", form=form, meeting=meeting, item=None)
 
@@ -102,7 +102,7 @@ def edit_vote(agenda_item: AgendaItem) -> Response:
     if submitted(
         form,
         lambda: attach_vote(actor(), agenda_item, form.vote.data),
-        _("The vote has been added to the item."),
+        _("Vote linked to an agenda item"),
     ):
         return back_to_agenda(agenda_item)
     return page("meetings/edit_vote.html", form=form, meeting=agenda_item.meeting, agenda_item=agenda_item)

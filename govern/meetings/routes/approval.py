@@ -57,7 +57,7 @@ def approve(meeting: Meeting) -> Response:
         flash_message(message)
         return redirect(minutes_href, code=303)
     # The secretariat is writing the minutes of the approving meeting, so it is led back there.
-    flash_message(message, href=minutes_href, href_text=_("Read them"))
+    flash_message(message, href=minutes_href, href_text=_("Read"))
     return redirect(url_for(".edit_minutes", meeting_id=decided_in.id), code=303)
 
 

@@ -130,7 +130,10 @@ def _faults(
 ) -> Iterator[tuple[str, str]]:
     """Yield what must be done before the meeting can be called, each with the link to do it."""
     if not items:
-        yield _("The agenda is empty. Add an item."), url_for(".new_item", meeting_id=meeting.id)
+        yield (
+            _("The agenda is empty. Add at least one item before you call the meeting."),
+            url_for(".new_item", meeting_id=meeting.id),
+        )
     for item in items:
         # The item or one of its votes mentions what competitors must decide alone, such as prices.
         if blocking_words(item) or blocking_sentences(item, *vote_texts.get(item.id, ())):

@@ -119,7 +119,7 @@ def correct_minute(agenda_item: AgendaItem) -> Response:
 @bp.post("/<int:meeting_id>/corrections/sending")
 @allow(may_manage_meetings, meeting=get_meeting)
 def send_corrections(meeting: Meeting) -> Response:
-    run_and_flash(lambda: revisions.send_corrections(actor(), meeting), _("The corrections have been sent."))
+    run_and_flash(lambda: revisions.send_corrections(actor(), meeting), _("Corrections to the minutes sent"))
     return redirect(url_for(".minutes", meeting_id=meeting.id), code=303)
 
 

@@ -270,7 +270,7 @@ class FactsPage:
         else:
             revision = self.meeting.revision
             send_minutes(actor(), self.meeting, facts)
-            flash_message(_("Saved.") if self.meeting.revision == revision else _("The corrections have been sent."))
+            flash_message(_("Saved.") if self.meeting.revision == revision else _("Corrections to the minutes sent"))
         if any(earlier.approved_at is None for earlier in facts.approved):
             flash_message(AWAITS_CONFIRMATION, kind="info")
         return url_for(".minutes", meeting_id=self.meeting.id)

@@ -42,7 +42,7 @@ def floor(agenda_item: AgendaItem) -> Response:
         floor_actions.nominate(actor(), agenda_item, chosen.vote, form.nominee(actor()), accepts=form.accepts.data)
 
     if form.validate_on_submit() and accepted(form, act):
-        return _finish(agenda_item, chosen, _("The nomination has been saved."))
+        return _finish(agenda_item, chosen, _("Saved."))
     return _show(agenda_item, chosen, form)
 
 
@@ -59,7 +59,7 @@ def answer_from_floor(agenda_item: AgendaItem) -> Response:
         raise NotAllowedError
     form = PlainForm()
     if form.validate_on_submit() and accepted(form, lambda: answer_nomination(actor(), option, Standing(pressed))):
-        return _finish(agenda_item, chosen, _("The answer has been saved."))
+        return _finish(agenda_item, chosen, _("Saved."))
     return _show(agenda_item, chosen, form)
 
 

@@ -37,7 +37,7 @@ def new_election(agenda_item: AgendaItem) -> Response:
 
     if contests.is_ready_to_save(form) and (vote := attempt(form, act)):
         flash_message(
-            _("The vote has been added to the item."),
+            _("Vote linked to an agenda item"),
             href=url_for("votes.show", vote_id=vote.id),
             href_text=_("Record who accepts their nomination"),
         )

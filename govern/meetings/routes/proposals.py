@@ -36,7 +36,7 @@ def proposals() -> Response:
     if form.validate_on_submit() and accepted(form, act):
         # The secretariat answers proposals itself, and finds its own in the list.
         if not access.may_manage_meetings(actor()):
-            flash_message(_("Your proposal has been sent to the secretariat. You will get an answer by email."))
+            flash_message(_("Your request is with the secretariat. You will get the answer by email."))
         return redirect(url_for(".proposals"), code=303)
     return _show_proposals(form)
 
@@ -63,7 +63,7 @@ def take_over(proposal: Proposal) -> Response:
     meeting_id = attempt(form, lambda: proposals_actions.take_over(actor(), proposal))
     if meeting_id is None:
         return _show_proposals(form)
-    flash_message(_("The item is now on the agenda."))
+    flash_message(_("Agenda item added"))
     return redirect(url_for(".show", meeting_id=meeting_id, _anchor=f"item-{proposal.item_id}"), code=303)
 
 

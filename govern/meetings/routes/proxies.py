@@ -59,11 +59,7 @@ def proxies(meeting: Meeting) -> Response:
         holder = get_user(form.holder.data)
         give_proxy(me, meeting, member_id=form.member.data, holder=holder, paper=text_value(form.paper))
 
-    done = (
-        _("The proxy has been recorded.")
-        if me.is_staff
-        else _("The proxy has been given. It will take effect once it is accepted.")
-    )
+    done = _("Saved.") if me.is_staff else _("The proxy has been given. It will take effect once it is accepted.")
     if submitted(form, act, done):
         return redirect(url_for(".proxies", meeting_id=meeting.id), code=303)
     all_proxies = list_proxies(meeting, today_here())

@@ -52,7 +52,7 @@ def record_held() -> Response:
                 _("This body already has a meeting on that day. Use that one, or confirm that this was another.")
             ]
         elif next_page := attempt(form, lambda: _record(form, same_day)):
-            flash_message(_("The meeting has been recorded."))
+            flash_message(_("Past meeting recorded"))
             return redirect(next_page, code=303)
     return page("meetings/record.html", form=form, same_day=same_day)
 
@@ -61,7 +61,7 @@ def record_held() -> Response:
 @allow(may_manage_meetings, meeting=get_meeting)
 def record_planned(meeting: Meeting) -> Response:
     """Say that a meeting which was scheduled here, and called in some other way, has taken place."""
-    run_and_flash(lambda: recording.record_planned(actor(), meeting), _("The meeting has been recorded."))
+    run_and_flash(lambda: recording.record_planned(actor(), meeting), _("Past meeting recorded"))
     return redirect(url_for(".show", meeting_id=meeting.id), code=303)
 
 

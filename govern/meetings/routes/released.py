@@ -52,7 +52,7 @@ def edit_agreed(agreed: ActionItem) -> Response:
         given: dict[str, Any] = {"title": form.title.data, "owner": owner, "due_on": form.due_on.data}
         change_agreed(actor(), agreed, **given)
 
-    if submitted(form, act, _("The minutes and the task have been changed.")):
+    if submitted(form, act, _("Saved.")):
         return back_to_item(agreed.item)
     raise InputError([str(error) for errors in form.errors.values() for error in errors])
 

@@ -290,7 +290,7 @@ def _rank_of_structure(paragraphs: Sequence[MinutesParagraph]) -> Rank | None:
 
 def _read_paragraphs(text: str) -> list[MinutesParagraph]:
     if len(text) > LONGEST_DOCUMENT:
-        raise InputError(_("Shorten the text to %(most)s characters.", most=LONGEST_DOCUMENT))
+        raise InputError(_("Shorten this to %(most)s characters.", most=LONGEST_DOCUMENT))
     sources = []
     if front_matter := _FRONT_MATTER.match(text):
         sources.append(front_matter[0])
@@ -654,6 +654,6 @@ def answer_released_preview(reader: Actor, meeting: Meeting) -> Response:
     if "edited" in request.form:
         if accepted(form, edit):
             return redirect(url_for(".preview_minutes", meeting_id=meeting.id), code=303)
-    elif submitted(form, save, _("The minutes have been saved as a draft.")):
+    elif submitted(form, save, _("The draft has been saved.")):
         return redirect(url_for(".circulate", meeting_id=meeting.id), code=303)
     return page("meetings/waiting_upload.html", form=form, meeting=meeting, upload=upload, seen=form.mark)

@@ -121,7 +121,7 @@ def _store_answer(who: Actor, meeting: Meeting, lines: list[Attendance]) -> None
     else:
         answers = {answer.value: answer for answer in (Answer.YES, Answer.ONLINE, Answer.NO)}
         if (answer := answers.get(request.form.get("answer", ""))) is None:
-            raise InputError(_("Select one of the answers below."))
+            raise InputError(_("Choose an answer."))
         replies.reply(who, meeting, who.user_id, answer)
 
 

@@ -23,7 +23,7 @@ def check_approving(
     ``undeclared`` are numbers of items.
     """
     if minutes is MinutesState.APPROVED:
-        raise RuleBrokenError(_("The minutes have already been approved."))
+        raise RuleBrokenError(_("The minutes have been approved and can no longer be changed."))
     if minutes is not MinutesState.CIRCULATED or until is None:
         raise RuleBrokenError(_("Circulate the minutes before you approve them."))
     if unanswered:

@@ -62,7 +62,7 @@ def check_call(  # noqa: PLR0913 - all that a call rests on
     """
     check_prepared(state)
     if given < 0:
-        raise RuleBrokenError(_("The meeting date has passed. Change it first."))
+        raise RuleBrokenError(_("This meeting's start time has passed. Change it first."))
     if not items:
         raise RuleBrokenError(_("The agenda is empty. Add at least one item before you call the meeting."))
     if not participants:

@@ -218,7 +218,7 @@ class _Planner:
 
     def plan_row(self, row: Row) -> None:
         if row["last_day"] and row["last_day"] < row["first_day"]:
-            raise CellError("last_day", _("The last day cannot be before the first."))
+            raise CellError("last_day", _("The last day is before the first. Change one of them."))
         email, user = self._find_person(row)
         office = Office(row, email, user, row["last_day"], stays=bool(read_answer(row, "stays")))
         if row["body"]:

@@ -162,7 +162,7 @@ def _describe(items: Sequence[OpenItem]) -> list[str]:
     debt = Money(sum(item.amount_minor for item in items if item.amount_minor > 0), currency)
     credit = Money(-sum(item.amount_minor for item in items if item.amount_minor < 0), currency)
     return [
-        _("Members owe %(debt)s and have paid %(credit)s in advance.", debt=debt, credit=credit),
+        _("Members owe %(owed)s and have paid %(ahead)s in advance.", owed=debt, ahead=credit),
         _("Nobody will get an email. A debt that is long overdue will suspend the member's vote."),
     ]
 

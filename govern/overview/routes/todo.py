@@ -71,7 +71,7 @@ def todo_row(line: TodoLine) -> TodoRow:
         endpoint = "overview.todo"
         link_values = {"kind": line.kind.name, "old": 1 if line.is_old else None}
         small_print = [_describe_earliest(item)]
-        action = _("View them")
+        action = _("View")
     else:
         endpoint = item.link.endpoint
         link_values = dict(item.link.values)

@@ -138,7 +138,7 @@ def _progress_of_assembly(part: YearPart) -> str:
     if part.meets_on is None:
         return str(_("No meeting is planned"))
     if part.done:
-        return str(_("The minutes have been approved"))
+        return str(_("Minutes approved"))
     if not part.is_called:
         return str(_("Send the notice"))
     if part.meets_on >= today_here():

@@ -153,7 +153,7 @@ def ask_to_undo(paper_vote: PaperVote) -> Response:
 @bp.post("/<int:paper_vote_id>/undo")
 @allow(may_confirm_paper_vote, paper_vote=get_paper_vote)
 def undo(paper_vote: PaperVote) -> Response:
-    done = _("The record has been undone.")
+    done = _("Record of a paper vote undone")
     run_and_flash(lambda: undoing.undo(actor(), paper_vote), done)
     return go_on_in_office(url_for(".show", paper_vote_id=paper_vote.id))
 

@@ -187,5 +187,7 @@ def undo_strike(patient_round: PatientRound) -> Response:
 @allow(may_manage_patient_rounds, patient_round=rounds.get_round_with_result)
 def withdraw_note(patient_round: PatientRound) -> Response:
     note_id = request.form.get("note", 0, type=int)
-    run_and_flash(lambda: actions.withdraw_note(actor(), patient_round, note_id), _("The note has been withdrawn."))
+    run_and_flash(
+        lambda: actions.withdraw_note(actor(), patient_round, note_id), _("Note on patient figures withdrawn")
+    )
     return redirect(url_for(".index", year=patient_round.year), code=303)

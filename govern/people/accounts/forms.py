@@ -53,7 +53,7 @@ class LinkForm(FlaskForm):
 class OwnForm(FlaskForm):
     """Something that only this one of the people with a mailbox knows or has."""
 
-    proof = PasswordField(_l("Your password"), [Required()])
+    proof = PasswordField(_l("Password"), [Required()])
 
 
 class ProofForm(OwnForm):
@@ -91,7 +91,7 @@ class ProfileForm(EditForm):
 
 class PasswordForm(FlaskForm):
     current = PasswordField(_l("Current password"))
-    password = PasswordField(_l("New password"), [InputRequired(_l("Type a new password."))])
+    password = PasswordField(_l("New password"), [Required()])
 
 
 class AddressForm(FlaskForm):
@@ -164,7 +164,7 @@ class EndingForm(EditForm):
 
 
 class RefusalForm(FlaskForm):
-    reason = StringField(_l("Reason for the refusal"), [Required(), Length(max=300)])
+    reason = StringField(_l("Reason"), [Required(), Length(max=300)])
 
 
 class ErasureForm(FlaskForm):

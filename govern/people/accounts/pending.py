@@ -26,7 +26,7 @@ APPOINTMENT = PendingKind(
     name="appointment",
     menu_entry="people",
     icon="users",
-    action=_("Read it"),
+    action=_("Read"),
     headline_for_many=lambda num: ngettext("%(num)s appointment to confirm", "%(num)s appointments to confirm", num),
     personal=True,
 )

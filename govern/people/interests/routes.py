@@ -97,7 +97,7 @@ def new() -> Response:
         else:
             actions.declare(actor(), draft, member_id=member_id, user_id=user_id)
 
-    if submitted(form, act, _("The interest has been added to the register.")):
+    if submitted(form, act, _("Interest declared")):
         return redirect(url_for(".index"), code=303)
     owners = ownership.list_owners() if rules.may_read_all_interests(actor()) else []
     return page("interests/new.html", form=form, may_manage=may_manage, owners=owners)

@@ -76,13 +76,13 @@ def check_draft(draft: InterestDraft) -> None:
     if draft.counterparty is Counterparty.SUBJECT and not draft.code:
         faults.append(_("Enter the code for the budget line or subject, such as L3."))
     if draft.counterparty is Counterparty.MEMBER and draft.member_id is None:
-        faults.append(_("Choose the member."))
+        faults.append(_("Choose a member."))
     if draft.counterparty is Counterparty.DEPARTMENT and draft.department_id is None:
         faults.append(_("Choose the department."))
     if draft.counterparty is Counterparty.OTHER and not draft.name:
         faults.append(_("Name the counterparty."))
     if len(draft.name) > LONGEST_NAME or len(draft.code) > LONGEST_NAME:
-        faults.append(_("A name can have at most %(count)s characters.", count=LONGEST_NAME))
+        faults.append(_("Enter a name of at most %(longest_name)s characters.", longest_name=LONGEST_NAME))
     if len(draft.note) > LONGEST_NOTE:
         faults.append(_("The note can have at most %(count)s characters.", count=LONGEST_NOTE))
     if draft.until is not None and draft.until < draft.since:

@@ -29,7 +29,7 @@ COMPOSITION = PendingKind(
     name="composition",
     menu_entry="members",
     icon="triangle-alert",
-    action=_("See the minimum"),
+    action=_("View"),
     headline_for_many=lambda num: ngettext(
         "Composition below %(num)s minimum", "Composition below %(num)s minimums", num
     ),
@@ -56,7 +56,7 @@ LICENCE_ENDS = PendingKind(
     name="licence",
     menu_entry="members",
     icon="stamp",
-    action=_("See the licence"),
+    action=_("View"),
     headline_for_many=lambda num: ngettext("%(num)s licence to renew", "%(num)s licences to renew", num),
 )
 

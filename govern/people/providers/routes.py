@@ -126,7 +126,7 @@ def connect(provider: Provider) -> Response:
 @allow(is_signed_in, provider=queries.get_provider)
 def disconnect(provider: Provider) -> Response:
     run_and_flash(
-        lambda: actions.disconnect(actor(), actor().user_id, provider), _("The account has been disconnected.")
+        lambda: actions.disconnect(actor(), actor().user_id, provider), _("Sign-in provider account disconnected")
     )
     return redirect(url_for("accounts.account"), code=303)
 

@@ -10,7 +10,7 @@ from govern.services.attachments.actions import Upload
 
 
 class PapersForm(FlaskForm):
-    files = MultipleFileField(_l("Files"), [FileRequired(_l("Choose at least one file."))])
+    files = MultipleFileField(_l("Files"), [FileRequired(_l("Choose a file."))])
     title = StringField(_l("Title"))
 
 

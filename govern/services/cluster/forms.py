@@ -133,7 +133,9 @@ class ProfileForm(EditForm):
     founded_on = DateField(_l("Founded on"), [Optional()])
     country = CountryField(without=_l("Not chosen"))
     zone = StringField(_l("Time zone"), [DataRequired(_l("Enter a time zone, such as Europe/Lisbon.")), a_zone])
-    currency = StringField(_l("Currency"), [DataRequired(_l("Enter a currency, such as EUR.")), a_currency])
+    currency = StringField(
+        _l("Currency"), [DataRequired(_l("Enter the three-letter currency code, such as EUR.")), a_currency]
+    )
     locale = SelectField(_l("Language"))
     help_email = StringField(
         _l("Support email address"),
@@ -157,7 +159,7 @@ class LogoForm(FlaskForm):
 
 
 class HolidayForm(FlaskForm):
-    on = DateField(_l("Day"), [DataRequired(_l("Choose the date."))])
+    on = DateField(_l("Day"), [Required()])
     name = StringField(_l("Name"), [Length(max=LONG)])
     yearly = BooleanField(_l("On this date every year"))
 
@@ -204,8 +206,8 @@ class EndForm(FlaskForm):
 
 
 class StageForm(FlaskForm):
-    stage = RadioField(_l("Stage"), [DataRequired(_l("Choose the stage."))], choices=[], default=None)
-    valid_from = DateField(_l("From"), [DataRequired(_l("Choose the start date."))])
+    stage = RadioField(_l("Stage"), [Required()], choices=[], default=None)
+    valid_from = DateField(_l("From"), [Required()])
     document = StringField(_l("Document"), [Length(max=LONG)])
     reason = TextAreaField(_l("Why"), [Length(max=LONGEST_LIST)])
     obstacle = TextAreaField(_l("Obstacle"), [Length(max=LONGEST_LIST)])

@@ -161,7 +161,7 @@ def _propose_label(draft: Draft, stated: str) -> str:
 @bp.post("/editions/<int:draft_id>/discard")
 @allow(may_draft_standard, draft=get_draft)
 def discard(draft: Draft) -> Response:
-    run_and_flash(lambda: discard_revision(actor(), draft), _("The revised text has been deleted."))
+    run_and_flash(lambda: discard_revision(actor(), draft), _("Revised text deleted"))
     return redirect(_url_of(draft, None), code=303)
 
 

@@ -80,7 +80,7 @@ def change(standard: Standard) -> Response:
 @bp.post("/<string:standard_id>/delete")
 @allow(may_manage_standards, standard=get_by_code)
 def remove(standard: Standard) -> Response:
-    run_and_flash(lambda: remove_standard(actor(), standard), _("The standard has been deleted."))
+    run_and_flash(lambda: remove_standard(actor(), standard), _("Standard deleted"))
     return redirect(url_for(".index"), code=303)
 
 

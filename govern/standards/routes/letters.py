@@ -55,7 +55,7 @@ def offer_letters(form: LetterForm, member_id: int) -> None:
 
 def flash_entered(member_id: int) -> None:
     if readers_for_member(member_id):
-        flash_message(_("The letter has been entered."))
+        flash_message(_("Member's letter entered"))
     else:
         flash_message(
             _("The letter has been entered. The member has nobody to email, so tell it yourself."), kind="warn"

@@ -37,7 +37,7 @@ def remind_the_rest(actor: Actor, task: Task) -> list[Task]:
     if not parts:
         raise RuleBrokenError(_("There is nobody left to remind."))
     if task.reminded_on == today:
-        raise RuleBrokenError(_("They have already been reminded today."))
+        raise RuleBrokenError(_("They have already been reminded today. You can remind them again tomorrow."))
     task.reminded_on = today
     for part in parts:
         announce_task(part)

@@ -156,7 +156,7 @@ def _read_edit(form: EditTaskForm, task: Task) -> TaskEdit:
 @bp.post("/<int:task_id>/stop")
 @allow(rules.may_manage_task, task=get_task)
 def stop(task: Task) -> Response:
-    run_and_flash(lambda: stop_series(actor(), task), _("The task will no longer repeat."))
+    run_and_flash(lambda: stop_series(actor(), task), _("Task no longer repeats"))
     return redirect(url_for(".show", task_id=task.id), code=303)
 
 

@@ -44,7 +44,7 @@ def new_goal() -> Response:
         return set_goal(actor(), owner=owner, person_id=person_id, **form.aim._asdict(), **form.draft)
 
     if form.validate_on_submit() and (task := attempt(form, act)):
-        flash_message(_("The goal has been set."))
+        flash_message(_("Goal set"))
         return redirect(url_for(".show", task_id=task.id), code=303)
     return page("tasks/new_goal.html", form=form)
 

@@ -158,7 +158,7 @@ def _read_option(
         label = people[user_id]
     cost_minor = 0
     if row.cost.data:
-        cost_minor = _read_amount(row.cost.data, currency, _("Option %(row)s", row=number), faults)
+        cost_minor = _read_amount(row.cost.data, currency, _("Option %(number)s", number=number), faults)
     return OptionDraft(
         label=label,
         detail=detail,

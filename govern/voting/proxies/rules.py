@@ -111,7 +111,7 @@ def check_document(document: str) -> str:
     if not reference:
         raise InputError(_("Enter the date of the document and where it is filed."))
     if len(reference) > LONGEST_DOCUMENT:
-        raise InputError(_("Shorten this to %(longest_document)s characters.", longest_document=LONGEST_DOCUMENT))
+        raise InputError(_("Shorten this to %(most)s characters.", most=LONGEST_DOCUMENT))
     return reference
 
 

@@ -105,7 +105,7 @@ def test_a_correction_of_the_list_says_what_changes(change, refusal):
         (CIRCULATED, {}, ALLOWED),
         (CIRCULATED, {"today": UNTIL}, "Without a meeting, the minutes can be approved only after …30"),
         (CIRCULATED, {"today": None}, ALLOWED),
-        (APPROVED, {}, "The minutes have already been approved"),
+        (APPROVED, {}, "The minutes have been approved"),
         (DRAFT, {}, "Circulate the minutes"),
         (CIRCULATED, {"until": None}, "Circulate the minutes"),
         (CIRCULATED, {"unanswered": 2}, "Answer the correction requests first. Still unanswered: 2."),

@@ -72,7 +72,7 @@ def last_past_import() -> PastImport:
         .limit(1)
     )
     if found is None:
-        raise RuleBrokenError(_("There is no import to undo."))
+        raise RuleBrokenError(_("This import does not exist, or has already been undone."))
     return found
 
 

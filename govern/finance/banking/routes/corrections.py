@@ -93,7 +93,7 @@ def _saved(form: BookingForm, read: Callable[[], list[Part]], save: Callable[...
             reopened = _("A bank transaction is waiting to be booked again.")
             flash_message(reopened, kind="info", href=url_for("banking.queue"), href_text=_("Payments to match"))
 
-    return submitted(form, act, _("The correction has been saved."))
+    return submitted(form, act, _("Entry corrected"))
 
 
 def _point_out_new_members(after_id: int) -> None:

@@ -209,7 +209,9 @@ def move(run: BankImport) -> Response:
     if not targets:
         return redirect_to_import(run)
     form = MoveForm().offer(targets.values())
-    if submitted(form, lambda: move_import(actor(), run, targets[form.account.data]), _("The import has been moved.")):
+    if submitted(
+        form, lambda: move_import(actor(), run, targets[form.account.data]), _("Bank file moved to another account")
+    ):
         return redirect_to_import(run)
     overlaps = bool(run.known_movements or find_relying_import(run))
     return page("banking/move.html", form=form, run=run, overlaps=overlaps)

@@ -143,8 +143,8 @@ def _record(run: PastImport, form: RecordForm) -> PastPlan:
         )
     except InputError as refused:  # the page names every row below; above it the number is enough
         message = ngettext(
-            "%(num)s row has an error. Correct the table, or continue without this row.",
-            "%(num)s errors. Correct the table, or continue without these rows.",
+            "%(num)s row has an error. Correct the file, or continue without this row.",
+            "%(num)s rows have errors. Correct the file, or continue without these rows.",
             len(refused.faults),
         )
         raise InputError(message) from None

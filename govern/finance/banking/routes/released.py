@@ -138,6 +138,6 @@ def return_payment(line: LineRow) -> Response:
 @allow(may_manage_bank, line=load_row)
 def take_back(line: LineRow) -> Response:
     form = PlainForm()
-    if submitted(form, lambda: correct_line(actor(), line.line, []), _("The transaction has been reopened.")):
+    if submitted(form, lambda: correct_line(actor(), line.line, []), _("Bank transaction reopened")):
         return redirect(url_for("banking.line", line_id=line.line.id), code=303)
     return refused_page(line, form)

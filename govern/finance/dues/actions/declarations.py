@@ -378,4 +378,4 @@ def _lock_unanswered(relief: Relief) -> None:
     lock_accounts()
     db.session.refresh(relief)
     if relief.approved_at is not None or relief.refused_at is not None:
-        raise RuleBrokenError(_("A decision has already been made on this relief."))
+        raise RuleBrokenError(_("This request has already been decided."))

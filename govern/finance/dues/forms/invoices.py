@@ -35,7 +35,7 @@ class PlanForm(FlaskForm):
                 parts.append((read_day(day), minor_typed(amount, currency)))
             except (ValueError, InputError):
                 faults.append(
-                    _("Line %(number)s is not a date and an amount, such as 2027-01-31 225.00.", number=number)
+                    _("Line %(number)s must be a date and an amount, such as 2027-03-01 16800.00.", number=number)
                 )
         if faults:
             raise InputError(faults)

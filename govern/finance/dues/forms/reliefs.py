@@ -95,5 +95,5 @@ class ReliefRequestForm(FlaskForm):
 
 class DeclineForm(FlaskForm):
     remark = TextAreaField(
-        _l("Why not"), [InputRequired(_l("Give a reason for declining. The member will see it.")), Length(max=LONG)]
+        _l("Reason"), [InputRequired(_l("Give a reason for declining. The member will see it.")), Length(max=LONG)]
     )

@@ -117,7 +117,7 @@ MODE = Spot(
         ("sliced", _l("Band by band, adding up all that the member reaches")),
     ),
 )
-ASKED_MODE = MODE._replace(choices=(("", _l("Choose one")), ("whole", MODE.choices[0][1]), *MODE.choices[1:]))
+ASKED_MODE = MODE._replace(choices=(("", _l("Choose")), ("whole", MODE.choices[0][1]), *MODE.choices[1:]))
 """In the table nothing is chosen in advance, because each way gives another fee."""
 PER = (
     Spot("per", _l("Charged per"), hint=_l("For example, 1000.")),
@@ -360,7 +360,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
                         (
                             Spot("until", _l("All paid by"), "day", hint=_l("For example, 1 March.")),
                             Spot("days", _l("Or days after the bill date")),
-                            Spot("percent", _l("Percentage off")),
+                            Spot("percent", _l("Percentage taken off")),
                             Spot("amount", _l("Or an amount off")),
                         )
                     ),
@@ -392,7 +392,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
                     Shape(
                         (
                             Spot("from_year", _l("From year")),
-                            Spot("percent", _l("Percent")),
+                            Spot("percent", _l("Percentage")),
                             Spot("every_year", _l("Repeat each year"), "choice", NO_YES),
                         )
                     ),

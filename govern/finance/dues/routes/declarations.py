@@ -338,7 +338,7 @@ def withdraw_request() -> Response:
     waiting = find_waiting(_own_member_id())
     if PlainForm().validate_on_submit() and waiting is not None:
         requests.withdraw_request(actor(), waiting)
-        flash_message(_("Your request has been withdrawn."))
+        flash_message(_("Request withdrawn"))
     return redirect(url_for("dues.restore"), code=303)
 
 

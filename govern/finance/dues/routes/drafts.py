@@ -288,7 +288,7 @@ def edit_draft(draft: TariffDraft) -> Response:
     if request.form.get("do") != "discard":
         return _handle_editor(draft)
     actions.discard_draft(actor(), draft)
-    flash_message(_("The draft has been deleted."))
+    flash_message(_("Draft fee scale deleted"))
     return redirect(url_for("dues.tariffs"), code=303)
 
 

@@ -152,7 +152,7 @@ def refund(member: Member) -> Response:
         member,
         title=_("Refund to a member"),
         lead=lead,
-        submit=_("Record the refund"),
+        submit=_("Record a refund"),
         debtor=debtor,
         effect=effect,
     )

@@ -32,7 +32,7 @@ def small_amount() -> Response:
     def act() -> None:
         actions.ask_small_amount(actor(), minor_typed(text_value(form.amount), currency))
 
-    if submitted(form, act, _("A second person has to agree to the new amount.")):
+    if submitted(form, act, _("A second person must now agree.")):
         return _back()
     requested = find_requested_amount()
     asked = describe_small_amount(requested) if requested else None

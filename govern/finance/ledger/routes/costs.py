@@ -80,10 +80,10 @@ def create_cost() -> Response:
         debts, booked = form.read_known()
         if debts and booked:
             entry = actions.pay_with_booked(actor(), cost, debts, booked, file)
-            flash_message(_("The payment has been recorded."))
+            flash_message(_("Payment recorded"))
         elif debts:
             entry = actions.pay_debts(actor(), cost, debts, file)
-            flash_message(_("The payment has been recorded."))
+            flash_message(_("Payment recorded"))
         elif booked:
             entry = actions.join_booked(actor(), cost, booked, file)
             flash_message(_("The bill has been joined to what was in the books. It counts once."))
@@ -120,7 +120,7 @@ def correct_cost(entry: Entry) -> Response:
         if typed.deposit_minor:
             cost = replace(cost, deposit_minor=form.read_deposit())
         corrected = actions.correct_cost(actor(), entry, cost, debts, file)
-        flash_message(_("The correction has been saved."))
+        flash_message(_("Entry corrected"))
         if corrected.id != entry.id:
             _point_out_closed(cost.on, corrected)
         return corrected

@@ -187,7 +187,7 @@ def _vacate(actor: Actor, office: Sequence[Appointment], departure: Departure, h
     vacancy = Vacancy(first, first_day, *last.full_term)
     if departure.term_ends_on is not None:
         if departure.term_ends_on < first_day:
-            raise InputError(_("The last day cannot be before the first day."))
+            raise InputError(_("The last day is before the first. Change one of them."))
         vacancy = Vacancy(first, first_day, departure.term_ends_on, None)
 
     if departure.successor is not None and first.id not in departure.left_vacant and is_last_one(first):

@@ -148,7 +148,7 @@ def sign_out() -> Response:
         end_session(me, get_session(me, current_user.session_id))
         logout_user()
         session.clear()
-        flash_message(_("You have been signed out."))
+        flash_message(_("Signed out"))
     return redirect(url_for("accounts.sign_in"), code=303)
 
 

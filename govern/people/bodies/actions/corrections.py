@@ -124,7 +124,7 @@ def _check(seat: Seat, facts: SeatFacts, first_day: date) -> None:
     day_ends = last_instant_of(first_day)
     changes_later = any(each.begins_at and each.begins_at > day_ends for each in queries.list_versions(seat.id))
     if facts == facts_on(seat, first_day) and not changes_later:
-        raise InputError(_("This would change nothing."))
+        raise InputError(_("You have not changed anything."))
 
 
 def check_one_holder(seat: Seat) -> None:

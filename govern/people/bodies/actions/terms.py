@@ -61,7 +61,7 @@ def renew_terms(
             renewed = _renew(actor, body, old, TermDates(ends_on + ONE_DAY, until), document.strip())
             began.setdefault(user.id, renewed)
     if not began:
-        raise InputError(_("Tick at least one person."))
+        raise InputError(_("Choose at least one person."))
     tell_chairs(actor, began=list(began.values()))
     return [appointment.user.name for appointment in began.values()]
 
@@ -76,7 +76,7 @@ def _renew(actor: Actor, body: Body, old: Appointment, dates: TermDates, documen
     if until is not None and until.year not in YEARS:
         raise InputError(_("Check the year."))
     if dates.end < first_day:
-        raise InputError(_("The last day cannot be before the first day."))
+        raise InputError(_("The last day is before the first. Change one of them."))
     stays = old.valid_to is None
     has_lapsed = not stays and first_day <= today
     if has_lapsed:

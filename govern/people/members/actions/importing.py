@@ -145,7 +145,7 @@ def map_columns(actor: Actor, run: ImportRun, given: Mapping[str, str], *, name:
     _waiting(run)
     check_map(given, FIELDS, many=MANY)
     if "name" not in given.values():
-        raise InputError(_("Choose the column that contains the name."))
+        raise InputError(_("No column contains the name. Give it the heading “name”, or choose the column."))
     run.mapping = canonical_text(given)
     keep_mapping(KIND, name, given)
     record(actor, "import.mapped", "import_run", run.id, after={"mapping": given, "saved_as": name.strip()})

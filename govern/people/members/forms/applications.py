@@ -108,7 +108,7 @@ class AnswerForm(FlaskForm):
 
 class AppealForm(FlaskForm):
     grounds = TextAreaField(
-        _l("Grounds"), [InputRequired(_l("Explain what the assembly should reconsider.")), Length(max=MOST_TEXT)]
+        _l("Grounds"), [InputRequired(_l("Say what the assembly should reconsider.")), Length(max=MOST_TEXT)]
     )
 
 

@@ -30,7 +30,9 @@ STATUS_NAMES = {
 class StatusForm(FlaskForm):
     status = SelectField(_l("New status"), [Required()])
     on = DateField(_l("From"), [Required()])
-    reason = TextAreaField(_l("Reason"), [InputRequired(_l("Give a reason: the decision, the letter or the rule."))])
+    reason = TextAreaField(
+        _l("Reason"), [InputRequired(_l("Give a reason: the decision, letter or rule behind this change."))]
+    )
     document = StringField(_l("Document"), [Length(max=LONG)])
     notice_on = DateField(_l("Date of notice"), [Optional()])
     again = CheckboxList(_l("Invite again"), coerce=int, choices=[])

@@ -87,7 +87,7 @@ def last_run() -> ImportRun:
         .limit(1)
     )
     if found is None:
-        raise RuleBrokenError(_("There is no import to undo."))
+        raise RuleBrokenError(_("This import does not exist, or has already been undone."))
     return found
 
 

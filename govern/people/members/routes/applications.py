@@ -175,7 +175,7 @@ def answer_application(application: Application) -> Response:
         link = status_address(application.number)
         actions.tell_applicant(actor(), application, reasons=text_value(form.reasons), link=link)
 
-    if submitted(form, act, _("The response has been sent.")):
+    if submitted(form, act, _("Application answered")):
         return _at(application.id)
     return page("members/answer_application.html", form=form, application=application)
 

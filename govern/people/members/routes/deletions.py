@@ -51,7 +51,7 @@ def delete_category(category: Category) -> Response:
         lambda: deleting.delete_category(actor(), category),
         back=url_for(".categories"),
         ways_on=[
-            (_("See its members"), url_for(".index", category=category.code)),
+            (_("See the members"), url_for(".index", category=category.code)),
             (_("Edit"), url_for(".edit_category", category_id=category.id)),
         ],
     )

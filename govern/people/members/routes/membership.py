@@ -55,7 +55,7 @@ def assign_class(member: Member) -> Response:
         form,
         title=_("Class for %(name)s", name=member.name),
         lead=_("A class determines whether a member votes and pays. Votes that are already open are not affected."),
-        submit=_("Assign this class"),
+        submit=_("Assign a class"),
     )
 
 
@@ -94,7 +94,7 @@ def lift(restriction: Restriction) -> Response:
     def act() -> None:
         lift_restriction(actor(), restriction, on=date_value(form.on), reason=text_value(form.reason))
 
-    if submitted(form, act, _("The right to vote has been restored.")):
+    if submitted(form, act, _("Member's voting rights restored")):
         return _back(restriction.member_id)
     title = _("Restore voting rights to %(name)s", name=member.name)
     return _member_page(member, form, title=title, lead=restriction.reason, submit=_("Lift the restriction"))

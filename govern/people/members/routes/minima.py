@@ -51,7 +51,7 @@ def new_minimum() -> Response:
         form=form,
         crumbs=[(_("Members"), url_for("members.index")), (_("Composition"), url_for("members.composition"))],
         back=url_for("members.composition"),
-        title=_("New minimum"),
+        title=_("Add a minimum"),
         lead=_(
             "If you name a licence, members count only if they hold a valid one with this word in its scope or number."
         ),

@@ -47,7 +47,7 @@ def new_comment(vote: Forum) -> Response:
         )
 
     if form.validate_on_submit() and (comment := attempt(form, act)):
-        message = _("Your comment has been published.")
+        message = _("Comment added")
         if comment.late:
             message += " " + _("Your comment arrived too late for this vote. It has been saved for the next review.")
         flash_message(message)

@@ -29,7 +29,7 @@ def _find_comment(comment_id: int) -> CommentInForum:
 def _why_fixed(found: CommentInForum) -> str:
     """Return why the papers of a comment can no longer change, or "" while they can."""
     if found.comment.disposition:
-        return str(_("The comment has been answered."))
+        return str(_("Comment answered"))
     return ""
 
 

@@ -98,7 +98,7 @@ def check_comment(state: VoteState, words: str, *, announced: bool) -> None:
     if not words.strip():
         raise InputError(_("Write your comment."))
     if len(words) > LONGEST_COMMENT:
-        raise InputError(_("Shorten the comment to %(longest_comment)s characters.", longest_comment=LONGEST_COMMENT))
+        raise InputError(_("Shorten this to %(most)s characters.", most=LONGEST_COMMENT))
 
 
 def check_disposition(disposition: Disposition, reason: str) -> None:

@@ -161,7 +161,7 @@ def mark(vote_id: int) -> Response:
         mark_other(vote_id, ballot.carried, content, mandate)
         # In a meeting the ballot itself says so, and a message would only turn up on some later page.
         if not wants_fragment():
-            flash_message(_("The ballot on behalf of %(name)s has been recorded.", name=ballot.carried.elector.label))
+            flash_message(_("The vote on behalf of %(name)s has been recorded.", name=ballot.carried.elector.label))
         return redirect(url_for("votes.show", vote_id=vote_id), code=303)
     if ballot.vote.vote.secret:
         seal_ballot(actor(), vote_id, content, mandate=mandate)
