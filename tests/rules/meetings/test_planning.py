@@ -36,7 +36,7 @@ def test_a_meeting_lasts_a_day_at_most(length, refusal):
             "The by-laws require 14 days' notice. This date gives 13. … say why the notice",
         ),
         (PREPARED, {"given": 0, "short_notice": "Flood"}, ALLOWED),
-        (PREPARED, {"given": -1, "short_notice": "Flood"}, "start time has passed"),
+        (PREPARED, {"given": -1, "short_notice": "Flood"}, "This meeting's start time has passed"),
         (PREPARED, {"items": 0}, "The agenda is empty"),
         (PREPARED, {"participants": 0}, "Nobody can be invited"),
     ],
