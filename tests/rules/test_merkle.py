@@ -55,6 +55,12 @@ def contents(count):
     return [b"entry %d" % number for number in range(count)]
 
 
+def root_of(leaves):
+    frontier = Frontier()
+    frontier.extend(leaves)
+    return frontier.root()
+
+
 def hashed(data):
     return [merkle.leaf_hash(item) for item in data]
 
@@ -64,12 +70,12 @@ def test_a_tree_of_three_by_hand():
         return hashlib.sha256(data).digest()
 
     a, b, c = (sha(b"\x00" + letter) for letter in (b"a", b"b", b"c"))
-    assert merkle.root_of(hashed([b"a", b"b", b"c"])) == sha(b"\x01" + sha(b"\x01" + a + b) + c)
+    assert root_of(hashed([b"a", b"b", b"c"])) == sha(b"\x01" + sha(b"\x01" + a + b) + c)
 
 
 def test_the_empty_tree_and_the_tree_of_one_empty_leaf():
-    assert merkle.root_of([]).hex() == "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855"
-    assert merkle.root_of(hashed([b""])).hex() == "6e340b9cffb37a989ca544e6bb780a2c78901d3fb33738768511a30617afa01d"
+    assert root_of([]).hex() == "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855"
+    assert root_of(hashed([b""])).hex() == "6e340b9cffb37a989ca544e6bb780a2c78901d3fb33738768511a30617afa01d"
 
 
 @pytest.mark.parametrize("size", range(MOST))
@@ -77,7 +83,7 @@ def test_roots_and_proofs_are_those_of_the_definitions(size):
     data = contents(size)
     tree = Tree(hashed(data))
     root = plain_root(data)
-    assert tree.root() == merkle.root_of(hashed(data)) == root
+    assert tree.root() == root_of(hashed(data)) == root
     for position in range(size):
         path = tree.inclusion(position)
         assert path == plain_path(position, data)

@@ -109,11 +109,6 @@ def is_in_time(review: StoredReview, state: ReviewState, dated_on: date, agreed_
     return dated_on <= max(last_days)
 
 
-def state_of(review: StoredReview, pauses: Sequence[Pause], now: datetime) -> ReviewState:
-    """Return the state of a review at ``now``, from its stored acts and the clock alone."""
-    return state_when(review, paused=any(pause.answered_at is None for pause in pauses), now=now)
-
-
 def state_when(review: StoredReview, *, paused: bool, now: datetime) -> ReviewState:
     """Return the state of a review at ``now``. ``paused`` says whether a question awaits its reply."""
     if review.answer is not None:

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 
-from sqlalchemy import ScalarSelect, Select, and_, func, select
+from sqlalchemy import Select, and_, select
 from sqlalchemy.orm import joinedload
 
 from govern.database import fetch
@@ -77,17 +77,6 @@ def with_papers(statement: Select[*tuple[Any, ...]], kind: str, key: Any) -> Sel
     """
     own = and_(Attachment.on_kind == kind, Attachment.on_id == key)
     return statement.add_columns(Attachment).outerjoin(Attachment, own).order_by(Attachment.id)
-
-
-def count_on(kind: str, key: Any) -> ScalarSelect[int]:
-    """Select the number of papers on the row with this key, for pages that show only that number."""
-    own = and_(
-        Attachment.on_kind == kind,
-        Attachment.on_id == key,
-        Attachment.earlier_id.is_(None),
-        Attachment.file_id.is_not(None),
-    )
-    return select(func.count(Attachment.id)).where(own).scalar_subquery()
 
 
 def group_versions(versions: Iterable[Attachment | None]) -> dict[int, list[PaperVersions]]:

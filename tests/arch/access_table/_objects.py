@@ -39,7 +39,7 @@ from govern.people.members.actions.representatives import appoint_representative
 from govern.people.members.models import Contact, Member
 from govern.reviews.models import Review
 from govern.reviews.queries.reviews import pauses_of
-from govern.reviews.rules.clock import ReviewState, state_of
+from govern.reviews.rules.clock import ReviewState, state_when
 from govern.services.attachments.actions import Upload
 from govern.services.attachments.models import Attachment
 from govern.services.audit.actions import seal
@@ -306,11 +306,11 @@ def _contest(staff, *, opened=False):
 def _asked_review():
     """Key of a running review whose clock stands still for a question."""
     now = clock.now()
-    running = [
-        review
-        for review in db.session.scalars(select(Review).order_by(Review.id))
-        if state_of(review, pauses_of(review.id), now) is ReviewState.RUNNING
-    ]
+    running = []
+    for review in db.session.scalars(select(Review).order_by(Review.id)):
+        paused = any(pause.answered_at is None for pause in pauses_of(review.id))
+        if state_when(review, paused=paused, now=now) is ReviewState.RUNNING:
+            running.append(review)
     liaison = db.session.scalars(
         select(Appointment).where(Appointment.department_id == running[0].department_id)
     ).first()

@@ -8,10 +8,10 @@ import pytest
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import InputError
 from govern.reviews.rules.access import may_answer_review, may_manage_reviews, may_read_reviews
-from govern.reviews.rules.clock import Answer, ReviewState, end_of, is_in_time, state_of
+from govern.reviews.rules.clock import Answer, ReviewState, end_of, is_in_time, state_when
 from govern.reviews.rules.effects import Effect, EffectState, effect_of, worst
 from govern.services.notifications.rules.letters import check_date
-from tests.support.review_rules import DAY_0, END, ZONE, Asked, Stored, on_day
+from tests.support.review_rules import DAY_0, END, ZONE, Stored, on_day
 
 
 def test_the_end_is_24_00_local_of_the_last_calendar_day():
@@ -23,14 +23,14 @@ def test_the_end_is_24_00_local_of_the_last_calendar_day():
 
 def test_the_last_second_counts_and_the_next_does_not():
     stored = Stored()
-    assert state_of(stored, (), END - timedelta(microseconds=1)) is ReviewState.RUNNING
-    assert state_of(stored, (), END) is ReviewState.DEEMED
+    assert state_when(stored, paused=False, now=END - timedelta(microseconds=1)) is ReviewState.RUNNING
+    assert state_when(stored, paused=False, now=END) is ReviewState.DEEMED
 
 
 def test_silence_means_nothing_while_untold_or_paused_or_where_an_answer_is_awaited():
-    assert state_of(Stored(notified_at=None, ends_at=None), (), on_day(300)) is ReviewState.UNTOLD
-    assert state_of(Stored(), [Asked(on_day(6))], on_day(300)) is ReviewState.PAUSED
-    assert state_of(Stored(silence_agrees=False), (), on_day(300)) is ReviewState.RUNNING
+    assert state_when(Stored(notified_at=None, ends_at=None), paused=False, now=on_day(300)) is ReviewState.UNTOLD
+    assert state_when(Stored(), paused=True, now=on_day(300)) is ReviewState.PAUSED
+    assert state_when(Stored(silence_agrees=False), paused=False, now=on_day(300)) is ReviewState.RUNNING
 
 
 @pytest.mark.parametrize(
@@ -43,7 +43,7 @@ def test_silence_means_nothing_while_untold_or_paused_or_where_an_answer_is_awai
     ],
 )
 def test_until_when_a_letter_can_change_a_free_line(stored, last_day):
-    state = state_of(stored, (), on_day(300))
+    state = state_when(stored, paused=False, now=on_day(300))
     agreed_on = stored.answered_at and stored.answered_at.date()
     assert is_in_time(stored, state, DAY_0 + timedelta(days=last_day), agreed_on, ZONE)
     assert not is_in_time(stored, state, DAY_0 + timedelta(days=last_day + 1), agreed_on, ZONE)

@@ -75,7 +75,7 @@ class Standing:
 
     ``owed_minor``: everything invoiced and unpaid. Of that, the member is not asked to pay ``deferred_minor`` and
     ``under_way_minor``. Of the rest, ``overdue_minor`` is late and ``suspending_minor`` takes the vote away.
-    ``next_minor``: what to pay next, all that is late or else what is due on ``next_on``, on ``next_invoice_id``.
+    ``next_minor``: what to pay next, all that is late or else what is due on ``next_on``.
     ``credit_minor``: what was paid too much. ``reason`` and ``way_out`` are sentences to the member, and so is
     ``after_deferral``. ``deferred_due_on``: the due day of the oldest that is deferred.
     """
@@ -89,7 +89,6 @@ class Standing:
     credit_minor: int = 0
     next_minor: int = 0
     next_on: date | None = None
-    next_invoice_id: int | None = None
     suspending_minor: int = 0
     deferred_minor: int = 0
     deferred_until: date | None = None
@@ -179,7 +178,7 @@ def sum_up(items: Sequence[OpenAmounts], on: date) -> Standing:
     next_minor = sums.overdue_minor
     if not next_minor:
         next_minor = sum(item.to_pay_minor for item in items if item.due_on == oldest.due_on)
-    return replace(sums, next_minor=next_minor, next_on=oldest.due_on, next_invoice_id=oldest.invoice_id)
+    return replace(sums, next_minor=next_minor, next_on=oldest.due_on)
 
 
 def standing(dues: Sequence[Due], credit_minor: int, policy: Policy, on: date) -> Standing:

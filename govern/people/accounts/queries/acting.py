@@ -80,15 +80,6 @@ def sitting(day: date, at: datetime | None = None) -> Select[int, int | None]:
     return statement.distinct()
 
 
-def liaisons(day: date) -> Select[int, int | None]:
-    """Select (user_id, department_id) of everybody who answers for a department on ``day``."""
-    return (
-        select(Appointment.user_id, Appointment.department_id)
-        .join(Appointment.user)
-        .where(Appointment.role == Role.LIAISON, valid_on(day), User.active.is_(True))
-    )
-
-
 def list_acting_as(user_id: int, day: date, roles: Collection[Role] = VOTING_ROLES) -> Sequence[Appointment]:
     """Return the person's appointments to these roles on ``day``; none while the account is closed."""
     statement = (

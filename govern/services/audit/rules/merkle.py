@@ -74,12 +74,6 @@ def complete_root(leaves: Sequence[bytes]) -> bytes:
     return level[0]
 
 
-def root_of(leaves: Sequence[bytes]) -> bytes:
-    frontier = Frontier()
-    frontier.extend(leaves)
-    return frontier.root()
-
-
 class Tree:
     """A whole tree in memory, for proofs. 64 bytes of hashes per leaf, hashed once."""
 

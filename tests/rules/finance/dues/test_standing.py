@@ -83,7 +83,7 @@ def test_credit_is_named():
 
 
 def test_sums_and_what_to_pay_next():
-    dues = [due(-9, 1, **DEFERRED), due(-8, 2, **COLLECTED), due(0, 4, invoice_id=8), due(0, 8), due(1, 16)]
+    dues = [due(-9, 1, **DEFERRED), due(-8, 2, **COLLECTED), due(0, 4), due(0, 8), due(1, 16)]
     assert sum_up([each.item for each in dues], TODAY) == Standing(
         owed_minor=31,
         deferred_minor=1,
@@ -93,7 +93,6 @@ def test_sums_and_what_to_pay_next():
         collect_on=day(3),
         next_minor=12,
         next_on=TODAY,
-        next_invoice_id=8,
     )
     assert sum_up([due(-2, 1).item, due(-1, 2).item, due(0, 4).item], TODAY).next_minor == 3
 
