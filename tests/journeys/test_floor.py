@@ -34,7 +34,7 @@ def test_nominating_asking_for_secrecy_and_reading_the_wall(house, visitor):
     phone = miguel.goto(f"/meetings/{meeting}")
     phone.get_by_role("link", name="Nominate, respond").click()
     phone.get_by_role("button", name="Miguel Sarmento: Accept").click()
-    phone.get_by_text("Saved.").first.wait_for()
+    phone.get_by_text("Saved.", exact=True).first.wait_for()
     phone.get_by_text("Nominate somebody").click()
     phone.get_by_label("Name, if the person").fill("Zoe Outside")
     miguel.check()
@@ -46,7 +46,7 @@ def test_nominating_asking_for_secrecy_and_reading_the_wall(house, visitor):
 
     petra.page.get_by_role("link", name="Put to the vote").first.click()
     petra.page.get_by_role("button", name="Zoe Outside: Accept").click()
-    petra.page.get_by_text("Saved.").first.wait_for()
+    petra.page.get_by_text("Saved.", exact=True).first.wait_for()
     petra.page.get_by_role("button", name="Make it a secret ballot").click()
     petra.page.get_by_role("button", name="Vote openly after all").wait_for()
     petra.page.get_by_role("button", name="On paper").click()

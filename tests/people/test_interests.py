@@ -64,7 +64,7 @@ def test_the_ballot_page_shows_the_gate_and_one_click_leads_back(app):
     address = f"/votes/{opened(house).id}"
     client = as_delegate(app, house, "M01")
     page = client.get(address)
-    assert "Confirm no changes and continue" in page.text
+    assert 'id="gate"' in page.text
     assert "Cast 1 vote" not in page.text
     refused = client.post(f"{address}/ballots", data={"choice": "yes"})
     assert refused.status_code == 403
