@@ -152,8 +152,7 @@ def test_one_invitation_accepts_both_appointments(lite_app, house, seat_first):
     form = lxml.html.fromstring(tom.get(path).text).get_element_by_id("accept")
     assert tom.post(path, data=dict(form.form_values())).status_code == 303
     assert [appointment.awaits for appointment in posts_of_tom()] == [None, None]
-    [receipt] = box.take(to=TOM)
-    receipt.says("You have also accepted:")
+    assert box.take(to=TOM) == []
 
 
 def test_an_invitation_accepts_nothing_unticked_and_nothing_of_others(lite_app, house):

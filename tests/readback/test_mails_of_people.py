@@ -67,7 +67,7 @@ def work():
     run_due(limit=99)
 
 
-@pytest.mark.reads_back("mail:invitation", "mail:posts", "mail:appointed", "mail:accept", "mail:ended")
+@pytest.mark.reads_back("mail:invitation", "mail:posts", "mail:accept", "mail:ended")
 def test_an_appointment_from_its_beginning_to_its_end(house):
     box = Mailbox()
     appointment = appoint(house, Role.DUES_CONTACT, last_day=date(2027, 3, 31))
@@ -78,7 +78,7 @@ def test_an_appointment_from_its_beginning_to_its_end(house):
         f"- Nia Brook has been appointed for Member M01 (dues contact), {days}. Document: Letter 7/26"
     ]
     agree(factories.actor_of(appointment.user), appointment)
-    box.one("appointed", to=NIA).says("Member M01 (dues contact)", "Wed 31 Mar 2027")
+    assert box.take(to=NIA) == []
     dismiss(house.staff, appointment)
     box.one("ended", to=NIA).says("Petra Lund", "Member M01 (dues contact)")
 
@@ -90,7 +90,7 @@ def test_an_appointment_from_its_beginning_to_its_end(house):
     assert mail.button.endswith(f"/appointments/{asked.id}")
 
 
-@pytest.mark.reads_back("mail:seen", "mail:refused", "mail:confirm", "mail:staff-votes")
+@pytest.mark.reads_back("mail:seen", "mail:refused", "mail:confirm", "mail:appointed", "mail:staff-votes")
 def test_an_appointment_that_somebody_else_has_to_agree_to(house):
     box = Mailbox()
     clerk = factories.delegate(house.member, "Ines Faro", Role.MEMBER_ADMIN)
@@ -101,8 +101,10 @@ def test_an_appointment_that_somebody_else_has_to_agree_to(house):
     box.one("refused", to=clerk.email).says("Nia Brook as deputy of Member M01", "The letter is not signed")
 
     samir = factories.staff("Samir Okoye")
-    appoint(house, Role.ALTERNATE, email=samir.email, name=samir.name)
+    asked = appoint(house, Role.ALTERNATE, email=samir.email, name=samir.name, last_day=date(2027, 3, 31))
     box.one("confirm", to=house.marta.email).says("Petra Lund", "Samir Okoye", "deputy of Member M01", "Letter 7/26")
+    agree(factories.actor_of(house.marta), asked)
+    box.one("appointed", to=samir.email).says("Member M01 (deputy)", "Wed 31 Mar 2027")
 
     factories.appointment(house.staff_user, Capacity.MEMBER, Role.ALTERNATE, member_id=house.members["M02"].id)
     tell_of_staff_votes({})

@@ -8,7 +8,9 @@ import pytest
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Role
-from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.actions.people import agree
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.rules.appointments import Awaits
 from govern.people.interests.rules import InterestKind
 from govern.people.members.actions.representatives import appoint_representative
 from govern.services.jobs.actions.queue import run_due
@@ -141,8 +143,7 @@ def test_who_takes_over_is_told_for_whom_and_gets_its_ballots(app, house):
         assert "Nia Brook has been appointed in your place" in gone.text
         email, page = new.email, f"/votes/{open_vote.id}"
         factories.accept(app, email)
-        (mail,) = db.session.scalars(db.select(Mail).where(Mail.to == email, Mail.subject.contains("You now act")))
-        assert mail.subject == "You now act for Member M02 (delegate)"
+        (mail,) = db.session.scalars(db.select(Mail).where(Mail.to == email))
         links = re.findall(rf"{ORIGIN}(/ballot-link/\S+)", mail.text)
         assert len(links) == 1, "neither the vote with a ballot nor the closed one"
         assert mail.secret
@@ -150,18 +151,19 @@ def test_who_takes_over_is_told_for_whom_and_gets_its_ballots(app, house):
         assert app.test_client().post(links[0]).headers["Location"] == page
 
 
-def test_an_alternate_is_told_without_ballots_and_a_later_day_is_named(app, house):
+def test_an_alternate_is_told_without_ballots_and_a_later_day_is_named(house):
     story.open_now(house, prepare(house))
     alternate, later = factories.user(), factories.user()
     appoint(house, alternate, role=Role.ALTERNATE, rank=1)
     appoint(house, later, role=Role.DUES_CONTACT, valid_from=date(2027, 1, 4))
-    emails = alternate.email, later.email
-    for email in emails:
-        factories.accept(app, email)
-    first, second = (db.session.scalars(db.select(User).filter_by(email=email)).one() for email in emails)
-    (mail,) = to(first, "You now act")
+    for user in (alternate, later):
+        held = db.session.scalars(db.select(Appointment).filter_by(user_id=user.id)).one()
+        held.awaits = Awaits.MEMBER
+        db.session.flush()
+        agree(house.delegate("M02"), held)
+    (mail,) = to(alternate, "You now act")
     assert "ballot-link" not in mail.text
-    (mail,) = to(second, "From Mon")
+    (mail,) = to(later, "From Mon")
     assert mail.subject == "From Mon 4 Jan 2027 you will act for Member M02 (dues contact)"
 
 

@@ -272,19 +272,12 @@ def invitation_reminder(user: User, held: Appointment, token: str) -> None:
         )
 
 
-def appointed(  # noqa: PLR0913 - one keyword for each thing that the email may add
-    user: User,
-    appointment: Appointment,
-    label: str,
-    *,
-    again: bool = False,
-    given_up: Sequence[Appointment] = (),
-    also: Sequence[Appointment] = (),
+def appointed(
+    user: User, appointment: Appointment, label: str, *, again: bool = False, given_up: Sequence[Appointment] = ()
 ) -> None:
     """Tell somebody for whom it acts, from which day on, and which votes wait for it already.
 
     ``again``: the appointment had ended, and goes on after all. ``given_up``: the seats that end for this one.
-    ``also``: what the person accepted with it.
     """
     occasion = int(clock.now().timestamp())
     key = f"appointed:{appointment.id}:{occasion}" if again else f"appointed:{appointment.id}"
@@ -304,15 +297,13 @@ def appointed(  # noqa: PLR0913 - one keyword for each thing that the email may 
             last_day = _("The last day is %(day)s.", day=shown(appointment.valid_to))
             text = f"{text} {last_day}"
         old_seats = [Item(appointment_text(old)) for old in given_up]
-        other_roles = [Item(appointment_text(other), note=span(other)) for other in also]
-        ballots = [part for held in (appointment, *also) for part in list_ballots(user, held)]
         queue_mail(
             key=key,
             to=user.email,
             subject=subject,
-            text=[text, Listing(old_seats, _("You give up:")), Listing(other_roles, _("You have also accepted:"))],
+            text=[text, Listing(old_seats, _("You give up:"))],
             button=(_("Sign in"), config.address("/sign-in")),
-            more=ballots,
+            more=list_ballots(user, appointment),
             user_id=user.id,
             secret=True,
         )

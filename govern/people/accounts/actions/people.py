@@ -361,11 +361,11 @@ def has_signed_in(user: User) -> bool:
     return user.password_hash is not None or db.session.scalar(statement) is not None
 
 
-def agree(actor: Actor, appointment: Appointment, *, tell: bool = True) -> None:
+def agree(actor: Actor, appointment: Appointment) -> None:
     """Record the agreement that an appointment was waiting for, and tell or ask whoever is next.
 
     Usually it gives its rights from now on. After the secretariat has seen the document, the person may still have
-    to accept. Raise RuleBrokenError if it was answered or has ended. Without ``tell``, the caller writes to the person.
+    to accept. Raise RuleBrokenError if it was answered or has ended.
     """
     _check_asked(appointment)
     user = appointment.user
@@ -384,10 +384,10 @@ def agree(actor: Actor, appointment: Appointment, *, tell: bool = True) -> None:
     signals.register_changed.send()
     if by_others:
         record(actor, "appointment.confirmed", "appointment", appointment.id)
-    else:
-        record(actor, "appointment.accepted", "appointment", appointment.id)
-    if tell:
         ask_or_tell(actor, user, appointment)
+    else:
+        # The person needs no email: the one that asked them has the dates and the open votes.
+        record(actor, "appointment.accepted", "appointment", appointment.id)
     if appointment.seat_id and appointment.awaits is None and appointment.valid_from > today_here():
         signals.accepted_early.send(user, [appointment])
     if by_secretariat and appointment.department_id:
@@ -449,15 +449,9 @@ def accept_invitation(
     if found.appointment_id is None:
         return user, ""
     appointment = get_appointment(found.appointment_id)
-    accepted = []
     if appointment.awaits is Awaits.PERSON:
-        agree(self_actor, appointment, tell=False)
-        accepted.append(appointment)
+        agree(self_actor, appointment)
     for other in list_invitations_of(user.id):
         if other.id in also:
-            agree(self_actor, other, tell=False)
-            accepted.append(other)
-    if accepted:
-        first, *others = accepted
-        mails.appointed(user, first, get_appointment_label(first), also=others)
+            agree(self_actor, other)
     return user, capacity_of(appointment)
