@@ -1,8 +1,8 @@
 """The email with results. Each reader gets one for all new decisions, with a checkpoint of the log that covers them.
 
-It goes to the voters on the roll, the auditors and the liaisons. Where a decision has consequences for every member,
-it goes to all delegates too. The secretariat gets the results of online votes, which end without it.
-The treasurer gets those on budgets.
+It goes to the voters on the roll, the chair, the auditors and the liaisons who are not asked to review the decision.
+Where a decision has consequences for every member, it goes to all delegates too. The secretariat gets the results of
+online votes, which end without it. The treasurer gets those on budgets.
 """
 
 from collections import defaultdict
@@ -32,7 +32,10 @@ from govern.people.accounts.actions.login import accepting_button
 from govern.people.accounts.actions.mails import link_accepts
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.acting import list_voting_appointments
-from govern.people.accounts.queries.people import list_holders
+from govern.people.accounts.queries.people import list_chairs, list_holders
+from govern.people.bodies.queries import list_bodies
+from govern.people.bodies.rules import BodyKind
+from govern.reviews.mails.notices import list_notified
 from govern.services.audit.queries.checkpoints import find_decision_entry, sign_checkpoint
 from govern.services.audit.queries.heads import find_latest_head
 from govern.services.cluster.queries import today_here, translated_for
@@ -50,7 +53,7 @@ from govern.voting.elections.rules.particulars import seat_words
 from govern.voting.votes.actions.declaring import ADOPTED
 from govern.voting.votes.actions.mails import list_invited_for
 from govern.voting.votes.models import Decision, Elector, Vote
-from govern.voting.votes.queries.access import find_ground, guarded_votes, seat_holder
+from govern.voting.votes.queries.access import barred_for, find_ground, guarded_votes, seat_holder
 from govern.voting.votes.queries.advice import stricter_words
 from govern.voting.votes.queries.documents import MotionDocument, list_documents, name_documents
 from govern.voting.votes.queries.reach import VoteReach, reach_of_vote
@@ -221,7 +224,7 @@ def list_result_readers(decision: Decision) -> dict[User, Appointment | None]:
         roll = db.session.execute(select(Elector.member_id, Elector.seat_id).where(Elector.vote_id == vote.id)).all()
     member_ids = [elector.member_id for elector in roll if elector.member_id and not elector.seat_id]
     seat_ids = [elector.seat_id for elector in roll if elector.seat_id]
-    roles = {Role.AUDITOR, Role.LIAISON}
+    roles = {Role.AUDITOR}
     if vote.room is None and not vote.recorded:
         roles.add(Role.SECRETARIAT)
     if any(subject.kind == BUDGET_LINE for subject in subjects_of(vote.motion_id)):
@@ -236,9 +239,27 @@ def list_result_readers(decision: Decision) -> dict[User, Appointment | None]:
     # Somebody who already has a role reads the email in that role, whatever else they are invited to.
     for _appointment, user in list_voting_appointments(member_ids, seat_ids, today):
         readers[user] = None
-    for user in list_holders(roles, today):
+    for user in [*list_holders(roles, today), *_list_chairs_to_tell(vote)]:
         readers[user] = None
+    # The notice of a review says that the decision is adopted, and the review tells of an annulment too.
+    notified_ids = list_notified(decision.id)
+    for user in list_holders({Role.LIAISON}, today):
+        if user.id not in notified_ids:
+            readers[user] = None
     return readers
+
+
+def _list_chairs_to_tell(vote: Vote) -> list[User]:
+    """Return the chairs of the board and of the body that decided, except those from whom the matter is kept."""
+    chairs = []
+    for body in list_bodies():
+        if body.kind is not BodyKind.BOARD and body.id != vote.body_id:
+            continue
+        for chair in list_chairs(body.id):
+            barred = barred_for(seat_holder(chair.id, body.id), vote)
+            if not barred.hides(vote.id):
+                chairs.append(chair)
+    return chairs
 
 
 def _is_kept_from(user: User, result: Result) -> bool:

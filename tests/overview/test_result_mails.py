@@ -7,27 +7,41 @@ import pytest
 from click.testing import CliRunner
 from sqlalchemy import select, text
 
+from govern.budgets.actions.drafts import save_draft
 from govern.cli.bundles import verify
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.meetings.models import AgendaItem, ItemVote, Meeting
 from govern.overview.mails import tell_results
 from govern.overview.models import UntoldResult
 from govern.overview.queries.bundle import build_bundle
+from govern.people.accounts.queries.people import get_user
+from govern.people.bodies.rules import BodyKind
+from govern.reviews.actions.letters import add_letter
+from govern.reviews.models import Review
+from govern.reviews.rules.letters import LetterDraft, LetterKind
 from govern.services.audit.actions import record
 from govern.services.audit.queries.checkpoints import find_decision_entry, find_log_key
 from govern.services.audit.rules.checkpoints import read_checkpoint
+from govern.services.cluster.queries import today_here
 from govern.services.notifications.actions.claiming import claim
 from govern.services.notifications.actions.composing import compose, read_letterhead
 from govern.services.notifications.models import Mail
 from govern.standards.queries.editions import in_force
+from govern.voting.bylaws.queries.profiles import find_assembly_profile
+from govern.voting.votes.actions.annulling import annul
 from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.models import Decision
 from govern.voting.votes.queries.decisions import get_decision_by_number
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.audit import rewrite_log, seal_all
+from tests.support.budgets import line
+from tests.support.mailbox import Mailbox
+from tests.support.online import on, open_until, vote_yes, work
+from tests.support.payers import without_printing
 
 
 def told():
@@ -59,6 +73,67 @@ def test_results_come_in_one_mail_and_of_what_is_not_for_the_reader_only_the_num
         assert all(each.number in recused for each in decisions)
         assert read_checkpoint(first.encode()).size > find_decision_entry(decisions[-1].id).position
         assert told() == {}
+
+
+def chair_of(body):
+    seat = factories.seat(body, 1, "Chair", is_chair=True)
+    return factories.seat_holder(seat, role=Role.CHAIR)
+
+
+def test_the_chair_of_the_board_hears_each_result_that_is_not_kept_from_her(lite_app, at_d):
+    house = story.found(members=["M01", "M02", "M03"], weights=False)
+    chair = chair_of(factories.body("BOARD", "Board", BodyKind.BOARD))
+    factories.appointment(chair, Capacity.MEMBER, Role.DUES_CONTACT, member_id=house.members["M02"].id)
+    committee = factories.body("C", "Committee", BodyKind.COMMITTEE)
+    other_chair = chair_of(committee)
+    of_assembly = story.adopt(house, story.simple())
+    of_committee = story.adopt(house, story.simple(), code="committee", body=committee)
+    readable = [story.prepare(house, of_assembly), story.prepare(house, of_committee)]
+    conflicting = story.prepare(house, of_assembly)
+    closed = story.prepare(house, of_committee)
+    closed.confidential = True
+    votes = [*readable, conflicting, closed]
+    for vote in votes:
+        story.open_now(house, vote, recusals={"M02": "Landlord"} if vote is conflicting else None)
+    with story.after_closing(closed):
+        numbers = [declare(SYSTEM, vote).number for vote in votes]
+        seal_all()
+        mails = told()
+    assert [mails[chair.id].text.count(number) for number in numbers] == [1, 1, 0, 0]
+    assert [mails[other_chair.id].text.count(number) for number in numbers] == [0, 1, 0, 1]
+
+
+def test_a_liaison_who_reviews_a_decision_gets_one_email_for_each_event(small_cluster, monkeypatch):
+    without_printing(monkeypatch)
+    liaison, chair = small_cluster.liaison, small_cluster.chair
+    tourism = factories.department()
+    colleague = factories.liaison(tourism)
+    colleague_email = colleague.email
+    objector = factories.actor_of(colleague, Capacity.LIAISON, Role.LIAISON, department_id=tourism.id)
+    bystander = factories.liaison(factories.department("culture", "Culture"), "Bo Lind").email
+    shared = line("L1", 100, {small_cluster.ministry_id: 50, tourism.id: 50})
+    box = Mailbox()
+
+    def kinds_for(*addresses):
+        work()
+        mails = box.take()
+        return [[mail.kind for mail in mails if mail.to == address] for address in addresses]
+
+    with on(1):
+        motion = save_draft(SYSTEM, 2027, None, text="Yes.", mover="Board", subjects=[shared])
+        vote_id = prepare_vote(SYSTEM, motion, find_assembly_profile("ordinary", today_here())).id
+        open_until(small_cluster, vote_id, 16)
+        vote_yes(small_cluster.delegates[:8], vote_id)
+    with on(17):
+        heard = kinds_for(liaison.email, colleague_email, bystander, chair.email)
+        assert heard == [["review-started"], ["review-started"], ["results"], ["results"]]
+
+        review_id = db.session.scalar(select(Review.id).filter_by(department_id=objector.department_id))
+        add_letter(objector, review_id, LetterDraft(LetterKind.OBJECTS, "Too much.", [review_id]))
+        assert kinds_for(liaison.email, colleague_email, chair.email) == [["review-letter"], [], ["review-letter"]]
+
+        annul(factories.actor_of(get_user(chair.id)), db.session.scalars(select(Decision)).one(), reason="No notice")
+        assert kinds_for(liaison.email, bystander, chair.email) == [["review-annulled"], ["vote-annulled"], []]
 
 
 def test_the_results_of_a_meeting_wait_for_its_end_and_a_later_one_comes_alone(demo_app):

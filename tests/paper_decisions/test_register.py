@@ -89,6 +89,21 @@ def test_a_decision_since_setting_up_needs_minutes_and_the_members_hear_of_it(cl
     corrected[0].says("Rui Second", "have undone", "decision 2")
 
 
+def test_the_chair_hears_of_a_decision_unless_she_confirmed_it_or_it_is_closed_to_her(app, clerk, second):
+    seat = factories.seat(factories.body("B", "Directors", BodyKind.BOARD), 1, "Chair", is_chair=True)
+    chair = factories.seat_holder(seat, role=Role.CHAIR)
+    address = chair.email
+    committee = factories.body("C", "Committee", BodyKind.COMMITTEE).id
+    recent = {"decided_on": "2026-11-20", "minutes": b"Item 2."}
+    record(clerk, app.test_client().as_user(chair), number="1", **recent)
+    record(clerk, second, number="2", body=committee, confidential="y", **recent)
+    page = record(clerk, second, number="3", **recent)
+    assert undo(clerk, second, page) == ""
+    mailbox = Mailbox()
+    mailbox.one("paper-vote", to=address).says("decision 3")
+    mailbox.one("paper-vote-undone", to=address).says("decision 3")
+
+
 @pytest.mark.slow
 def test_a_closed_decision_stays_with_its_body(app, clerk, second, member):
     board = factories.body("B", "Directors", BodyKind.BOARD).id

@@ -11,8 +11,10 @@ from govern.paper_decisions.queries import find_keeping_body, get_draft_kind, li
 from govern.paper_decisions.second_person import describe_paper_request
 from govern.paper_decisions.signals import taken_back
 from govern.people.accounts.actions.requests import tell_asker_of_agreement, tell_asker_of_refusal
+from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import list_holders
 from govern.reviews.actions.clocks import start_reviews
+from govern.reviews.mails.readers import chairs
 from govern.services.attachments.actions import copy_papers
 from govern.services.attachments.queries import find_place, papers_of
 from govern.services.cluster.queries import today_here
@@ -36,9 +38,8 @@ def confirm(actor: Actor, paper_vote: PaperVote, *, seen: str = "") -> None:
     if actor.user_id in request.conflicted_ids:
         raise RuleBrokenError(_("This election elects you, so somebody else must confirm it."))
     entries = list_entries(paper_vote)
-    is_budget = any(entry.draft_kind == "budget" for entry in entries)
-    treasurers = list_holders({Role.TREASURER}, today_here()) if is_budget else []
-    paper_votes.confirm(actor, paper_vote, seen=seen, kept_by=find_keeping_body(paper_vote), also_told=treasurers)
+    also_told = list_also_told(actor, paper_vote)
+    paper_votes.confirm(actor, paper_vote, seen=seen, kept_by=find_keeping_body(paper_vote), also_told=also_told)
     # Again, because the numbering may have been set back since they were entered.
     pass_numbers(actor, entries)
     rules = list_in_force(today_here())
@@ -52,6 +53,16 @@ def confirm(actor: Actor, paper_vote: PaperVote, *, seen: str = "") -> None:
         if len(entries) == 1:
             _gather_documents(actor, paper_vote, decision)
     tell_asker_of_agreement(actor, request)
+
+
+def list_also_told(actor: Actor, paper_vote: PaperVote) -> list[User]:
+    """Return who hears of a vote on paper beside its voters: the board's chair and, of a budget, the treasurer."""
+    readers: list[User] = []
+    if find_keeping_body(paper_vote) is None:
+        readers += [chair.user for chair in chairs()]
+    if any(entry.draft_kind == "budget" for entry in list_entries(paper_vote)):
+        readers += list_holders({Role.TREASURER}, today_here())
+    return [user for user in readers if user.id != actor.user_id]
 
 
 def drop(actor: Actor, paper_vote: PaperVote) -> None:

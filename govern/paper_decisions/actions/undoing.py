@@ -1,5 +1,7 @@
 """Two people take a confirmed record out of the register again, as long as nothing rests on it."""
 
+from collections.abc import Sequence
+
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -10,13 +12,14 @@ from govern.meetings.models import ItemDecision
 from govern.meetings.queries.decided import find_decided
 from govern.meetings.queries.decided_corrections import find_correction
 from govern.meetings.rules.lifecycle import MinutesState
-from govern.paper_decisions.actions.confirming import check_reads_all
+from govern.paper_decisions.actions.confirming import check_reads_all, list_also_told
 from govern.paper_decisions.actions.entering import lock_numbers
 from govern.paper_decisions.actions.register import remove_from_register
 from govern.paper_decisions.queries import find_keeping_body, find_relied_on, get_draft_kind, list_entries
 from govern.paper_decisions.second_person import describe_paper_request
 from govern.paper_decisions.signals import taken_back
 from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_agreement, tell_asker_of_refusal
+from govern.people.accounts.models import User
 from govern.people.bodies.rules import BodyKind
 from govern.second_person import check_asked, check_second_person
 from govern.services.audit.actions import record
@@ -94,10 +97,10 @@ def undo(actor: Actor, paper_vote: PaperVote) -> None:
     _mark_undone(actor, paper_vote)
     taken_back.send(actor, paper_vote)
     tell_asker_of_agreement(actor, describe_paper_request(paper_vote))
-    # An annulment tells the body itself.
+    # An annulment tells the body itself, and the chair.
     only_body_knew = decided and (not decided.result.binds_members or decided.item.body_kind is BodyKind.ASSEMBLY)
     if not paper_vote.earlier and not only_body_knew:
-        _tell_members(paper_vote)
+        _tell_members(paper_vote, also_told=[] if decided else list_also_told(actor, paper_vote))
 
 
 def annul_corrected(actor: Actor, earlier: ItemDecision, *, by: ItemDecision) -> None:
@@ -162,9 +165,9 @@ def _check_nothing_rests_on(paper_vote: PaperVote) -> None:
             get_draft_kind(entry.draft_kind).check_undo(entry)
 
 
-def _tell_members(paper_vote: PaperVote) -> None:
+def _tell_members(paper_vote: PaperVote, also_told: Sequence[User]) -> None:
     """Correct the email that told the members of the decision."""
-    for reader in list_people_to_tell(find_keeping_body(paper_vote)):
+    for reader in list_people_to_tell(find_keeping_body(paper_vote), also_told):
         user = reader.user
         with translated_for(user):
             subject = _("Removed from the register: %(title)s", title=paper_vote.title)

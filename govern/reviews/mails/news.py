@@ -5,8 +5,9 @@ from secrets import token_hex
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor
+from govern.kernel.actor import Actor, Role
 from govern.kernel.messages import gettext as _
+from govern.people.accounts.queries.people import list_holders
 from govern.reviews import signals
 from govern.reviews.mails.readers import Reader, chairs, desks_of, liaisons_of, reads_words, secretariat, send
 from govern.reviews.models import Letter, LetterPart
@@ -90,6 +91,8 @@ def _list_told_of_decision(review: Correspondence) -> list[Reader]:
     readers = []
     for people in (result_readers.get()(decision), *signals.told_in_force.send(review)):
         readers += [Reader(user, "", invitation) for user, invitation in people.items()]
+    # Those who review it had a notice instead of the result.
+    readers += [Reader(user, "") for user in list_holders({Role.LIAISON}, today_here())]
     return readers
 
 

@@ -35,7 +35,7 @@ from govern.reviews.rules.letters import LETTER_PLACE
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.notices import note_mails
-from govern.services.notifications.models import NoticeMail
+from govern.services.notifications.models import Mail, NoticeMail
 from govern.services.notifications.queries import list_queued
 from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Part, Quote, Words
 from govern.voting.votes.actions.mails import may_read_words
@@ -83,6 +83,17 @@ def list_owed_notices() -> dict[int, set[int]]:
         if not of_liaison & queued:
             owed.setdefault(review_id, set()).add(user_id)
     return owed
+
+
+def list_notified(decision_id: int) -> set[int]:
+    """Return the ids of the users for whom a notice to review this decision has been queued."""
+    review_ids = db.session.scalars(select(Review.id).where(Review.decision_id == decision_id))
+    topics = [topic_of_notice(review_id) for review_id in review_ids]
+    if not topics:
+        return set()
+    notices = select(NoticeMail.mail_key).where(NoticeMail.topic.in_(topics))
+    user_ids = db.session.scalars(select(Mail.user_id).where(Mail.key.in_(notices)))
+    return {user_id for user_id in user_ids if user_id is not None}
 
 
 def _mark_address(user: User) -> str:

@@ -152,8 +152,8 @@ class Reader(NamedTuple):
         return str(label), link(path, "")
 
 
-def list_people_to_tell(kept_by: Body | None) -> list[Reader]:
-    """Return who votes for the members, or who sits in the body that keeps a decision to itself."""
+def list_people_to_tell(kept_by: Body | None, also_told: Sequence[User] = ()) -> list[Reader]:
+    """Return who votes for the members, or who sits in the body that keeps a decision to itself, and ``also_told``."""
     today = today_here()
     members: Sequence[int] = []
     seats: Sequence[int] = []
@@ -165,14 +165,13 @@ def list_people_to_tell(kept_by: Body | None) -> list[Reader]:
     readers = {user: Reader(user, invitation) for invitation, user in list_invited_voters(members, seats, today)}
     for _appointment, user in list_voting_appointments(members, seats, today):
         readers[user] = Reader(user, None)
+    for user in also_told:
+        readers.setdefault(user, Reader(user, None))
     return list(readers.values())
 
 
 def _tell_members(vote: PaperVote, kept_by: Body | None, also_told: Sequence[User]) -> None:
-    readers = {reader.user: reader for reader in list_people_to_tell(kept_by)}
-    for user in also_told:
-        readers.setdefault(user, Reader(user, None))
-    for reader in readers.values():
+    for reader in list_people_to_tell(kept_by, also_told):
         user = reader.user
         with translated_for(user):
             message = _(

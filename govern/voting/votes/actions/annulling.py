@@ -52,7 +52,8 @@ def annul(
     if not reason:
         raise InputError(_("Give a reason."))
     # Asked first, because it depends on what the decision has brought into force.
-    were_told = signals.result_readers.get()(decision)
+    result_readers = signals.result_readers.get()(decision)
+    were_told = {user: invitation for user, invitation in result_readers.items() if user.id != actor.user_id}
     vote.annulled_at = clock.now()
     # By-laws that it adopted lapse, decisions that it replaced come back, and other packages undo their part. Each step
     # returns sentences on what it did.
