@@ -10,6 +10,7 @@ from govern.voting.votes.routes import (
     lists,
     opening,
     recusals,
+    released,
     reminders,
     results,
     unreached,

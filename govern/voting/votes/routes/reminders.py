@@ -16,17 +16,10 @@ from govern.web.forms import flash_message
 @bp.post("/<int:vote_id>/remind")
 @allow(may_remind_voters, vote=get_vote_detail)
 def remind(vote: VoteDetail) -> Response:
-    return _remind(vote)
+    return send_reminders(vote)
 
 
-@bp.post("/<int:vote_id>/remind-invited")
-@allow(may_remind_voters, vote=get_vote_detail)
-def remind_invited(vote: VoteDetail) -> Response:
-    """A released address. The reminder reaches the invited too, and its link accepts their invitation."""
-    return _remind(vote)
-
-
-def _remind(vote: VoteDetail) -> Response:
+def send_reminders(vote: VoteDetail) -> Response:
     back = redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
     try:
         reminded, left_out = remind_silent(actor(), vote.vote)
