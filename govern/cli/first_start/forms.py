@@ -45,7 +45,7 @@ class FoundingForm(FlaskForm):
 
 
 class RestoreForm(FlaskForm):
-    file = FileField(_l("Backup"), [FileRequired(_l("Choose a file."))])
+    file = FileField(_l("Backup"), [FileRequired(_l("Choose the backup file."))])
     recovery_key = PasswordField(_l("Recovery key"))
     accept_flaws = BooleanField(_l("Restore it with these errors"))
 

@@ -81,7 +81,7 @@ class AnswerForm(FlaskForm):
     accepted = RadioField(
         _l("Your answer"),
         choices=[SelectChoice(YES, _l("Accept")), SelectChoice(NO, _l("Refuse"))],
-        validators=[InputRequired(_l("Choose an answer."))],
+        validators=[InputRequired(_l("Choose “Accept” or “Refuse”."))],
     )
     new_text = TextAreaField(_l("The item as corrected"), validators=[Length(max=LONGEST_TEXT)])
     written_on = HiddenField()

@@ -8,10 +8,10 @@ from wtforms.validators import Length, Optional
 
 
 class SealForm(FlaskForm):
-    file = FileField(_l("Seal file"), [FileRequired(_l("Choose a file."))])
+    file = FileField(_l("Seal file"), [FileRequired(_l("Choose the seal file."))])
     password = PasswordField(_l("File password"), [Optional(), Length(max=500)])
     stamp_address = StringField(_l("Time-stamp service"), [Optional(), Length(max=500)])
 
 
 class SignedFileForm(FlaskForm):
-    file = FileField(_l("Signed PDF"), [FileRequired(_l("Choose a file."))])
+    file = FileField(_l("Signed PDF"), [FileRequired(_l("Choose the PDF that you signed."))])

@@ -142,7 +142,7 @@ def _change_state(batch: DebitBatch, act: Callable[..., None], done: str) -> Res
 @bp.post("/debits/<int:batch_id>/send")
 @allow(may_manage_dues, batch=get_batch)
 def send_batch(batch: DebitBatch) -> Response:
-    return _change_state(batch, batches.send_batch, _("Direct debits sent to the bank"))
+    return _change_state(batch, batches.send_batch, _("Marked as sent."))
 
 
 @bp.post("/debits/<int:batch_id>/withdraw")
