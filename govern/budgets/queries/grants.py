@@ -166,17 +166,22 @@ def read_grants(departments: Sequence[Department]) -> list[Grant]:
     return grants
 
 
+_KEYS = Booking.year, Booking.line, COSTS.c.booked_on
+_BOOKED = select(*_KEYS, func.sum(COSTS.c.minor)).join(COSTS, COSTS.c.id == Booking.leg_id).group_by(*_KEYS)
+_CLAIMED = (
+    _BOOKED.join(StatementBooking, StatementBooking.leg_id == Booking.leg_id)
+    .add_columns(StatementBooking.department_id)
+    .group_by(StatementBooking.department_id)
+)
+
+
 def _sum_costs() -> tuple[dict[Place, Counter[date]], dict[int, dict[Place, Counter[date]]]]:
     """Return the costs by line and day: all of them, and by payer those that are in its statements."""
-    keys = Booking.year, Booking.line, COSTS.c.booked_on
-    statement = select(*keys, func.sum(COSTS.c.minor)).join(COSTS, COSTS.c.id == Booking.leg_id).group_by(*keys)
     booked: dict[Place, Counter[date]] = defaultdict(Counter)
-    for year, code, on, minor in db.session.execute(statement):
+    for year, code, on, minor in db.session.execute(_BOOKED):
         booked[year, code][on] = int(minor)
-    payer = StatementBooking.department_id
-    statement = statement.join(StatementBooking, StatementBooking.leg_id == Booking.leg_id)
     claimed: dict[int, dict[Place, Counter[date]]] = defaultdict(lambda: defaultdict(Counter))
-    for year, code, on, minor, payer_id in db.session.execute(statement.add_columns(payer).group_by(payer)):
+    for year, code, on, minor, payer_id in db.session.execute(_CLAIMED):
         claimed[payer_id][year, code][on] = int(minor)
     return booked, claimed
 

@@ -10,6 +10,7 @@ from sqlalchemy import Select, func, or_, select, tuple_
 from govern.budgets.models import Budget
 from govern.budgets.rules.limits import Costed, total
 from govern.budgets.rules.spending import part_of
+from govern.database.statements import build_once
 from govern.extensions import db
 from govern.kernel.clock import local_day
 from govern.kernel.currency import Money
@@ -163,22 +164,7 @@ def read_versions(
     years: Collection[int], day: date, *, reviewed: bool = True, before: int | None = None
 ) -> dict[int, list[Version]]:
     """Return for each year every line of the decisions in force, in the order in which they were decided."""
-    statement = (
-        select(Budget.year, Subject, SubjectShare.department_id, SubjectShare.minor, Decision)
-        .join(Budget, Budget.motion_id == Subject.motion_id)
-        .join(Vote, Vote.motion_id == Subject.motion_id)
-        .join(Decision, Decision.vote_id == Vote.id)
-        .outerjoin(SubjectShare, SubjectShare.subject_id == Subject.id)
-        .where(Budget.year.in_(years), Subject.kind == BUDGET_LINE, is_in_force(day))
-        .order_by(Decision.declared_at, Decision.id, Subject.id, SubjectShare.department_id)
-    )
-    if before is not None:
-        own = select(Decision.id).join(Vote).where(Vote.motion_id == before).order_by(*LAST_DECLARED_FIRST).limit(1)
-        its_id = own.correlate(None).scalar_subquery()
-        its_time = own.with_only_columns(Decision.declared_at).correlate(None).scalar_subquery()
-        # While the motion is undecided, every decision comes before it.
-        is_earlier = or_(its_id.is_(None), tuple_(Decision.declared_at, Decision.id) < tuple_(its_time, its_id))
-        statement = statement.where(Subject.motion_id != before, is_earlier)
+    statement = _select_versions(tuple(sorted(years)), day, before)
     decided: dict[tuple[int, Subject, Decision], dict[int, int]] = {}
     for year, subject, department, minor, decision in db.session.execute(statement):
         shares = decided.setdefault((year, subject, decision), {})
@@ -216,6 +202,27 @@ def read_versions(
         lines[year][subject.code] = line
         versions[year].append(Version(decision, line))
     return versions
+
+
+@build_once
+def _select_versions(years: Sequence[int], day: date, before: int | None) -> Select[*tuple[Any, ...]]:
+    statement = (
+        select(Budget.year, Subject, SubjectShare.department_id, SubjectShare.minor, Decision)
+        .join(Budget, Budget.motion_id == Subject.motion_id)
+        .join(Vote, Vote.motion_id == Subject.motion_id)
+        .join(Decision, Decision.vote_id == Vote.id)
+        .outerjoin(SubjectShare, SubjectShare.subject_id == Subject.id)
+        .where(Budget.year.in_(years), Subject.kind == BUDGET_LINE, is_in_force(day))
+        .order_by(Decision.declared_at, Decision.id, Subject.id, SubjectShare.department_id)
+    )
+    if before is not None:
+        own = select(Decision.id).join(Vote).where(Vote.motion_id == before).order_by(*LAST_DECLARED_FIRST).limit(1)
+        its_id = own.correlate(None).scalar_subquery()
+        its_time = own.with_only_columns(Decision.declared_at).correlate(None).scalar_subquery()
+        # While the motion is undecided, every decision comes before it.
+        is_earlier = or_(its_id.is_(None), tuple_(Decision.declared_at, Decision.id) < tuple_(its_time, its_id))
+        statement = statement.where(Subject.motion_id != before, is_earlier)
+    return statement
 
 
 def list_later_numbers(motion_id: int, day: date) -> list[str]:

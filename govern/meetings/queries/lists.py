@@ -8,7 +8,8 @@ from typing import Any
 
 from sqlalchemy import ColumnElement, Row, Select, and_, case, func, literal, or_, select, tuple_
 
-from govern.database import holds_text, in_year
+from govern.database import at_this_instant, holds_text, in_year
+from govern.database.statements import build_once
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -89,14 +90,18 @@ def count_views(actor: Actor) -> dict[View, int]:
 
 def find_next_meeting(actor: Actor) -> Meeting | None:
     """The next called meeting this capacity may attend, also while it runs; None when there is none."""
-    statement = (
+    return db.session.scalar(_select_next_meeting(actor))
+
+
+@build_once
+def _select_next_meeting(actor: Actor) -> Select[Meeting]:
+    return (
         select(Meeting)
         .join(Body, Body.id == Meeting.body_id)
-        .where(is_attended_by(actor), *is_called(), _ends > clock.now())
+        .where(is_attended_by(actor), *is_called(), _ends > at_this_instant())
         .order_by(Meeting.starts_at, Meeting.id)
         .limit(1)
     )
-    return db.session.scalar(statement)
 
 
 def select_next_prepared() -> Select[Meeting]:

@@ -81,15 +81,16 @@ def home_cards(actor: Actor, today: date) -> Cards:
     """Return the cards of Home. They are empty for somebody who has no role."""
     if all(role.capacity is Capacity.NONE for role in actor.each_role):
         return Cards()
-    decisions, effects = list_newest_with_states(actor, RECENT_DECISIONS, today)
     open_votes = list_open(actor, OPEN_VOTES)
     cards = Cards(
-        decisions=decisions,
-        effects=effects,
         meeting=find_next_meeting(actor),
         open_votes=open_votes,
         turnouts=list_turnouts({vote.id: vote.rule for vote in open_votes}),
     )
+    # The decisions that concern a department come to its liaison as reviews.
+    if not all(role.capacity is Capacity.LIAISON for role in actor.each_role):
+        decisions, effects = list_newest_with_states(actor, RECENT_DECISIONS, today)
+        cards = replace(cards, decisions=decisions, effects=effects)
     member_id = next((role.member_id for role in actor.each_role if role.member_id), None)
     if member_id is None:
         return cards

@@ -2,9 +2,11 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
+from typing import Any
 
-from sqlalchemy import ColumnElement, SQLColumnExpression, and_, exists, select
+from sqlalchemy import ColumnElement, Select, SQLColumnExpression, and_, bindparam, exists, select
 
+from govern.database.statements import build_once
 from govern.extensions import db
 from govern.kernel import clock
 from govern.reviews.models import Review, Suspension
@@ -23,13 +25,8 @@ def states_of(decision_ids: Collection[int]) -> Mapping[int, Effect]:
     # Several departments may review one subject, so each subject's code has a list of effects.
     effects: dict[int, dict[str, list[SubjectEffect]]] = {decision_id: {} for decision_id in decision_ids}
     subject_counts: dict[int, int] = {}
-    statement = (
-        select(Review, Suspension, IS_PAUSED, count_subjects(Review.decision_id))
-        .outerjoin(Suspension, Suspension.review_id == Review.id)
-        .where(Review.decision_id.in_(effects))
-        .order_by(Review.id, Suspension.id)
-    )
-    for review, suspension, paused, subject_count in db.session.execute(statement):
+    rows = db.session.execute(_select_reviews(), {"decision_ids": list(effects)})
+    for review, suspension, paused, subject_count in rows:
         subject_counts[review.decision_id] = subject_count
         state = state_when(review, paused=paused, now=now)
         effect = replace(effect_of(review, state), first_at=review.effective_at)
@@ -41,6 +38,16 @@ def states_of(decision_ids: Collection[int]) -> Mapping[int, Effect]:
         subjects = {code: _combine(of_subject) for code, of_subject in by_code.items()}
         states[decision_id] = Effect(subjects, subject_counts.get(decision_id, 0))
     return states
+
+
+@build_once
+def _select_reviews() -> Select[*tuple[Any, ...]]:
+    return (
+        select(Review, Suspension, IS_PAUSED, count_subjects(Review.decision_id))
+        .outerjoin(Suspension, Suspension.review_id == Review.id)
+        .where(Review.decision_id.in_(bindparam("decision_ids", expanding=True)))
+        .order_by(Review.id, Suspension.id)
+    )
 
 
 def _combine(effects: Sequence[SubjectEffect]) -> SubjectEffect:

@@ -2,9 +2,11 @@
 
 from collections.abc import Container, Sequence
 from datetime import date
+from typing import Any
 
-from sqlalchemy import ColumnElement, case, func, select
+from sqlalchemy import ColumnElement, Select, case, func, select
 
+from govern.database.statements import build_once
 from govern.extensions import db
 from govern.finance.ledger import signals
 from govern.finance.ledger.models import Account, Entry, Fund, Leg
@@ -27,6 +29,14 @@ from govern.services.cluster.queries import get_cluster
 
 def list_payments() -> list[Payment]:
     """Return by day what each entry in a payer's fund adds to what that payer has paid and was repaid."""
+    entries = []
+    for entry_id, payer, fund, on, first, cancels, *sums in db.session.execute(_select_grant_entries()):
+        entries.append(GrantEntry(entry_id, payer, fund, on, first, cancels, *map(int, sums)))
+    return list(read_payments(entries))
+
+
+@build_once
+def _select_grant_entries() -> Select[*tuple[Any, ...]]:
     is_income = Account.kind == AccountKind.INCOME
     is_in_advance = Account.code == GRANTS_IN_ADVANCE
     # To write off what a payer owes is no payment.
@@ -36,7 +46,7 @@ def list_payments() -> list[Payment]:
     origins = select_origins().subquery()
     first_on = func.coalesce(origins.c.first_on, Entry.booked_on)
     keys = Entry.id, Fund.department_id, Fund.code, Entry.booked_on, first_on, cancelled.c.entry_id
-    statement = (
+    return (
         select(*keys, -_sum(is_income), -_sum(is_in_advance), _sum(is_receivable))
         .select_from(Leg)
         .join(Entry, posted())
@@ -48,10 +58,6 @@ def list_payments() -> list[Payment]:
         .group_by(*keys)
         .order_by(Entry.booked_on, Entry.id, Fund.code)
     )
-    entries = []
-    for entry_id, payer, fund, on, first, cancels, *sums in db.session.execute(statement):
-        entries.append(GrantEntry(entry_id, payer, fund, on, first, cancels, *map(int, sums)))
-    return list(read_payments(entries))
 
 
 def _sum(condition: ColumnElement[bool]) -> ColumnElement[int]:
