@@ -8,7 +8,7 @@ from govern.tariffs.asking import facts_read, figures_read
 from govern.tariffs.cases import periods_of
 from govern.tariffs.computing import Fee, Step, compute_all, compute_fee, joining_fee, spared_fee
 from govern.tariffs.counts import key_of_label, names_of_label
-from govern.tariffs.gaps import Gap, gaps_of
+from govern.tariffs.gaps import Gap, gaps_of, lacks_any
 from govern.tariffs.instalments import instalments_of, offers_of
 from govern.tariffs.model import FORMAT, Tariff
 from govern.tariffs.payers import Payer
@@ -36,6 +36,7 @@ __all__ = [
     "instalments_of",
     "joining_fee",
     "key_of_label",
+    "lacks_any",
     "names_of_count",
     "names_of_label",
     "offers_of",

@@ -102,7 +102,9 @@ def compute_fee(
     tariff: Tariff, payer: Payer, year: int, on: date | None = None, pots: Mapping[str, Pot] | None = None
 ) -> Fee:
     """Return the fee of one member, or raise InputError when its data allow none. ``pots`` are the shared totals."""
-    case = replace(case_of(tariff, payer, year, on), pots=pots or {})
+    case = case_of(tariff, payer, year, on)
+    if pots:
+        case = replace(case, pots=pots)
     if case.rule.exempt is not None:
         return _exempted(case, case.rule.exempt)
     steps = _work_out(case)

@@ -2,7 +2,7 @@
 
 import json
 
-from govern.tariffs import Payer, gaps_of, read_tariff
+from govern.tariffs import Payer, gaps_of, lacks_any, read_tariff
 from tests.rules.tariffs.material import document
 
 TARIFF = document(
@@ -39,3 +39,12 @@ def test_what_cannot_be_meant_is_no_missing_figure():
 
 def test_a_fee_by_age_asks_for_the_day_of_founding():
     assert gaps(("M1", "OLD", {})) == [("M1", "founded")]
+
+
+def test_a_member_lacks_only_what_its_fee_reads_and_it_has_not_declared():
+    made = read_tariff(json.dumps(TARIFF))
+    silent = Payer("M1", "Member M1", ("HOS",))
+    with_beds = Payer("M2", "Member M2", ("HOS",), facts={"beds": "20"})
+    keys = ("beds", "turnover", "rooms")
+    assert [lacks_any(made, silent, 2027, {key}) for key in keys] == [True, True, False]
+    assert [lacks_any(made, with_beds, 2027, {key}) for key in keys] == [False, True, False]

@@ -376,7 +376,8 @@ def _with_old_figures(
     """Return the member with its figures of the year before, if they fill a gap. Those of ``year`` still win."""
     if year_before is None or year_before.facts.keys() <= member.facts.keys():
         return member
-    if not any(year_before.facts.get(gap.key) for gap in engine.gaps_of(document, [member], year)):
+    known_before = {key for key, figure in year_before.facts.items() if figure}
+    if not engine.lacks_any(document, member, year, known_before):
         return member
     return replace(member, facts={**year_before.facts, **member.facts})
 
