@@ -1,9 +1,11 @@
 """Fetch a row, find what refers to it, and insert one that may be there already."""
 
 from collections.abc import Collection
+from functools import cache
 from typing import Any, TypeVar
 
-from sqlalchemy import Column, select
+from sqlalchemy import Column, Table, select
+from sqlalchemy.schema import sort_tables
 
 from govern.extensions import Model, db
 from govern.kernel.errors import NotFoundError
@@ -13,8 +15,14 @@ Row = TypeVar("Row", bound=Model)
 
 def columns_referring_to(table_name: str) -> list[Column[Any]]:
     """Return the foreign keys of all packages that point at this table, in a fixed order."""
+    return list(_find_foreign_keys(table_name, tuple(Model.metadata.tables.values())))
+
+
+@cache  # sorting all tables takes a millisecond, and the page that deletes a member asks forty times
+def _find_foreign_keys(table_name: str, tables: tuple[Table, ...]) -> list[Column[Any]]:
     columns = []
-    for table in Model.metadata.sorted_tables:
+    by_name = sorted(tables, key=lambda table: table.key)
+    for table in sort_tables(by_name):
         for foreign_key in sorted(table.foreign_keys, key=lambda key: key.parent.name):
             if foreign_key.column.table.name == table_name:
                 columns.append(foreign_key.parent)
