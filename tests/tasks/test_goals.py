@@ -137,6 +137,7 @@ def test_a_liaison_reads_aim_and_result_and_the_judge_also_the_progress(app, wor
     for client, count in ((liaison, 2), (judge, 6), (staff, 7)):
         page = client.get(f"/tasks/{key}").text
         assert [each for each in words if each in page] == words[:count]
+    assert 'href="/tasks/goals' in liaison.get("/tasks/").text
     listed = liaison.get("/tasks/goals").text
     assert ("312 came" in listed, "Settle the dispute" in listed) == (True, False)
     for address in (f"/tasks/{closed}", f"/tasks/{plain}", f"/papers/on/task-{key}"):

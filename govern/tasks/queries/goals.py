@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, Row, Select, and_, or_, select
 from govern.database import fetch
 from govern.database.statements import has_rows
 from govern.extensions import db
-from govern.kernel.actor import Actor
+from govern.kernel.actor import Actor, Role
 from govern.kernel.messages import gettext as _
 from govern.services.cluster.queries import today_here
 from govern.tasks import signals
@@ -46,8 +46,12 @@ def list_goals(actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
     return db.session.execute(statement.limit(MOST_GOALS)).all()
 
 
-def has_goals(actor: Actor) -> bool:
-    return has_rows(select(Task.id).join(Goal, Goal.task_id == Task.id).where(shows_goal_to(actor)))
+def has_goals(actor: Actor, readable: ColumnElement[bool]) -> bool:
+    """Return whether the actor sees any goal. ``readable`` is their ``is_readable_by``, which is slow to compose."""
+    # Only liaisons see goals that they cannot open.
+    is_liaison = any(role.has(Role.LIAISON) for role in actor.each_role)
+    is_shown = shows_goal_to(actor) if is_liaison else readable
+    return has_rows(select(Task.id).join(Goal, Goal.task_id == Task.id).where(is_shown))
 
 
 def is_goal_shown(actor: Actor, task: Task) -> bool:

@@ -60,7 +60,7 @@ def index() -> Response:
         meetings=_meeting_options(readable),
         cursor=found.older,
         may_give=any_role(rules.may_give_tasks),
-        has_goals=has_goals(reader()),
+        has_goals=has_goals(reader(), readable),
         may_set_goal=any_role(rules.may_assign_tasks),
         **row_context(list_query),
     )
