@@ -62,9 +62,10 @@ def list_offers(
     offered = {offer.parts[0].entry_id for offer in offers if isinstance(offer.parts[0], EntryPart)}
     others = [entry for entry in unconfirmed if entry.entry_id not in offered]
     others.sort(key=lambda entry: (entry not in likely, abs(entry.on - day)))
+    currency = get_cluster().currency
     # Oldest first, so that it is the newest that a line confirms only in part.
     for entry in sorted(others[:MOST_ENTRIES], key=lambda entry: (entry.on, entry.entry_id)):
-        offer = _offer_entry(EntryPart(entry.entry_id, entry.minor), entry.text, entry.on)
+        offer = _offer_entry(EntryPart(entry.entry_id, entry.minor), entry.text, entry.on, currency)
         offers.append(replace(offer, member_id=entry.member_id, is_likely=entry in likely))
     return offers
 
@@ -76,13 +77,14 @@ def _offer_parts(parts: Sequence[Part], unconfirmed: Sequence[Unconfirmed]) -> l
     if entry_ids:
         with_members = select(Entry, select_member_of(Entry.id)).where(Entry.id.in_(entry_ids))
         entries = {found.Entry.id: found for found in db.session.execute(with_members)}
+    currency = get_cluster().currency
     left = {entry.entry_id: entry.minor for entry in unconfirmed}
     offers = []
     for part in parts:
         if isinstance(part, EntryPart):
             entry, member_id = entries[part.entry_id]
             whole = EntryPart(entry.id, part.minor + left.get(entry.id, 0))
-            offer = _offer_entry(whole, read_text(entry.text, entry.text_wording), entry.booked_on)
+            offer = _offer_entry(whole, read_text(entry.text, entry.text_wording), entry.booked_on, currency)
             offers.append(replace(offer, member_id=member_id))
         elif isinstance(part, ReturnPart):
             payment = get_payment(part.payment_id)
@@ -114,18 +116,15 @@ def _offer_debts(row: LineRow, parts: Sequence[Part], debts: Sequence[Debt], *, 
     return offers
 
 
-def _money(minor: int) -> Money:
-    return Money(minor, get_cluster().currency)
-
-
-def _offer_entry(part: EntryPart, text: str, day: date) -> Offer:
-    note = _("%(amount)s, already in the books on %(day)s.", amount=_money(part.minor), day=day)
+def _offer_entry(part: EntryPart, text: str, day: date, currency: str) -> Offer:
+    note = _("%(amount)s, already in the books on %(day)s.", amount=Money(part.minor, currency), day=day)
     return Offer(f"entry-{part.entry_id}", text, (note,), (part,))
 
 
 def _offer_return(payment: Payment, name: str, parts: Sequence[Part], notes: Sequence[str] = ()) -> Offer:
     label = _("Returned payment from %(name)s", name=name)
-    received = _("%(amount)s, received on %(day)s.", amount=_money(payment.amount_minor), day=payment.received_on)
+    amount = Money(payment.amount_minor, get_cluster().currency)
+    received = _("%(amount)s, received on %(day)s.", amount=amount, day=payment.received_on)
     return Offer(f"return-{payment.id}", label, (received, *notes), tuple(parts), payment.member_id, is_return=True)
 
 
@@ -140,7 +139,8 @@ def _offer_returns(row: LineRow, unconfirmed: Sequence[Unconfirmed], *, may_tick
         payment = found.Payment
         notes: list[str] = []
         if charges := -row.line.amount_minor - payment.amount_minor:
-            notes.append(_("The other %(amount)s is bank charges.", amount=_money(charges)))
+            amount = Money(charges, get_cluster().currency)
+            notes.append(_("The other %(amount)s is bank charges.", amount=amount))
         if payment.reversed_on:
             notes.append(_("The return is already in the books on %(day)s.", day=payment.reversed_on))
         else:
