@@ -35,8 +35,13 @@ def tell_paid_on_hold(line: BudgetLine, leg_id: int, amount: Money) -> None:
     send(f"held-cost:{leg_id}", _list_concerned(line.payers), letter)
 
 
-def tell_overspent(cause: str, year: int, line: BudgetLine, usage: Usage, payers: Iterable[int] = ()) -> None:
-    """Tell the treasurer and the line's payers that it is over budget. ``payers`` are told besides."""
+def tell_overspent(  # noqa: PLR0913 - two of them only say who is told
+    cause: str, year: int, line: BudgetLine, usage: Usage, *, payers: Iterable[int] = (), booked_by: int | None = None
+) -> None:
+    """Tell the treasurer and the line's payers that it is over budget. ``payers`` are told besides.
+
+    ``booked_by``: the id of the user who booked the cost, and so reads the warning on its page.
+    """
 
     def letter(_reader: Reader) -> Words:
         name = f"{line.code} {line.title}"
@@ -53,7 +58,8 @@ def tell_overspent(cause: str, year: int, line: BudgetLine, usage: Usage, payers
             button=(_("See the budget"), f"/budgets/{year}"),
         )
 
-    send(f"overspent:{cause}", _list_concerned({*line.payers, *payers}), letter)
+    readers = [reader for reader in _list_concerned({*line.payers, *payers}) if reader.user.id != booked_by]
+    send(f"overspent:{cause}", readers, letter)
 
 
 def write_statement_mail(statement: Statement, department: str, _reader: Reader) -> Words:

@@ -250,14 +250,14 @@ def list_result_readers(decision: Decision) -> dict[User, Appointment | None]:
 
 
 def _list_chairs_to_tell(vote: Vote) -> list[User]:
-    """Return the chairs of the board and of the body that decided, except those from whom the matter is kept."""
+    """Return the chairs of the board and of the body that decided, except those to whom the vote is closed."""
     chairs = []
     for body in list_bodies():
         if body.kind is not BodyKind.BOARD and body.id != vote.body_id:
             continue
         for chair in list_chairs(body.id):
             barred = barred_for(seat_holder(chair.id, body.id), vote)
-            if not barred.hides(vote.id):
+            if vote.id not in barred.closed:
                 chairs.append(chair)
     return chairs
 

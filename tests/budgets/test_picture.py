@@ -8,7 +8,7 @@ from govern.voting.votes.actions.declaring import declare
 from tests.support import budgets, factories
 from tests.support import votes as story
 from tests.support.budgets import line
-from tests.support.pages import figures, figures_in, notices, text_in
+from tests.support.pages import figures, figures_in, notices
 
 house = budgets.house
 
@@ -28,7 +28,7 @@ def test_costs_that_the_adopted_income_does_not_cover_are_a_warning(app, house, 
         page = client.get("/budgets/2027")
     assert figures(notices(page, "warn")) == gap
     assert figures_in(page, "income") == [income, "100.00"]
-    assert text_in(page, "used") == "EUR 900.00 left of EUR 900.00"
+    assert figures_in(page, "used") == ["900.00", "900.00"]
     assert page.text.count(f'href="/decisions/{number}"') == 1
 
 
@@ -42,8 +42,9 @@ def test_a_line_under_review_is_not_counted_as_left(app, house):
     with story.after_closing(vote):
         declare(house.staff, vote)
         page = client.get("/budgets/2027")
-    assert text_in(page, "used") == "EUR 600.00 left of EUR 900.00 Cannot be used yet 300.00"
-    assert text_in(page, "lines").count("Cannot be used yet") == 1
+    assert figures_in(page, "used") == ["600.00", "900.00", "300.00"]
+    free = lxml.html.fromstring(page.text).xpath("//*[@id='lines']//td[last()]//b/text()")
+    assert free == ["600.00"]
 
 
 def ballot_on(app, house, title, *lines, text="Yes."):

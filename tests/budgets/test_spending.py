@@ -193,11 +193,12 @@ def told_of_overspending():
 
 
 @pytest.mark.usefixtures("free")
-def test_an_overspent_line_says_so_once_to_the_treasurer_and_its_payer(app, house):
-    client = browse(app, house, "treasurer")
+@pytest.mark.parametrize(("booker", "told"), [("staff", ("treasurer", "tourism")), ("treasurer", ("tourism",))])
+def test_an_overspent_line_says_so_once_to_its_payer_and_to_a_treasurer_who_did_not_book_it(app, house, booker, told):
+    client = browse(app, house, booker)
     for number, amount in enumerate(("36000", "3000", "5")):
         booked(client, amount, "line:2026-L2", invoice=str(number))
-    assert told_of_overspending() == sorted(house[who][0] for who in ("treasurer", "tourism"))
+    assert told_of_overspending() == sorted(house[who][0] for who in told)
     for who, reads in (("treasurer", True), ("tourism", True), ("health", False)):
         assert ("3,005.00 over budget" in browse(app, house, who).get("/budgets/2026").text) is reads
 

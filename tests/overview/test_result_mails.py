@@ -80,7 +80,7 @@ def chair_of(body):
     return factories.seat_holder(seat, role=Role.CHAIR)
 
 
-def test_the_chair_of_the_board_hears_each_result_that_is_not_kept_from_her(lite_app, at_d):
+def test_the_chair_of_the_board_hears_each_result_that_is_not_closed_to_her(lite_app, at_d):
     house = story.found(members=["M01", "M02", "M03"], weights=False)
     chair = chair_of(factories.body("BOARD", "Board", BodyKind.BOARD))
     factories.appointment(chair, Capacity.MEMBER, Role.DUES_CONTACT, member_id=house.members["M02"].id)
@@ -99,7 +99,8 @@ def test_the_chair_of_the_board_hears_each_result_that_is_not_kept_from_her(lite
         numbers = [declare(SYSTEM, vote).number for vote in votes]
         seal_all()
         mails = told()
-    assert [mails[chair.id].text.count(number) for number in numbers] == [1, 1, 0, 0]
+    assert [mails[chair.id].text.count(number) for number in numbers] == [1, 1, 1, 0]
+    assert f"Result {numbers[2]} is in the register" in mails[chair.id].text, "with a conflict, only the number"
     assert [mails[other_chair.id].text.count(number) for number in numbers] == [0, 1, 0, 1]
 
 

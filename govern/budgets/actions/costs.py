@@ -92,7 +92,7 @@ def assign_cost(actor: Actor, leg_id: int, use: Use) -> Booking:
         tell_paid_on_hold(line, leg_id, Money(cost.minor, cost.currency))
     after = list_usage(place.year, [line])[line.code]
     if after.over and not before.over:
-        tell_overspent(f"cost-{leg_id}", place.year, line, after)
+        tell_overspent(f"cost-{leg_id}", place.year, line, after, booked_by=actor.user_id)
     return booking
 
 

@@ -96,7 +96,7 @@ def enter_lines(decision: Decision, vote: Vote, _profile: RuleProfile, subjects:
         old = before[line.code]
         if usage[line.code].over and line.minor < old.minor:
             # A payer whose share was just struck out is told too.
-            tell_overspent(f"{decision.id}-{line.code}", year, line, usage[line.code], old.shares)
+            tell_overspent(f"{decision.id}-{line.code}", year, line, usage[line.code], payers=old.shares)
 
 
 def confirm_income(actor: Actor, year: int) -> None:
