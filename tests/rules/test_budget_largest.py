@@ -5,7 +5,7 @@ import random
 import pytest
 
 from govern.budgets.rules.groups import join_title
-from govern.budgets.rules.largest import compare_lines, list_changes, list_largest
+from govern.budgets.rules.largest import compare_lines, find_unpaired, list_changes, list_largest
 from govern.voting.votes.rules.subjects import SubjectDraft
 
 
@@ -40,6 +40,17 @@ def test_new_and_dropped_lines_are_among_the_largest_changes_and_equal_ones_neve
     assert list_changes(compare_lines(before, now)) == [("Fairs", 0, 190), ("Rent", 290, 300)]
 
 
+def test_lines_that_may_be_renamed_are_neither_the_largest_changes_nor_a_cut_of_the_rest():
+    before = budget(("Fairs", 600), ("Office", 250), ("Press trips", 120), ("Web", 200), ("Audit", 40))
+    renamed = [("Fairs and congresses", 660), ("Secretariat", 270), ("Insurance", 150)]
+    now = budget(("Web", 120), ("Audit", 40))
+    now += [SubjectDraft("budget_line", f"N{at}", *row, {}) for at, row in enumerate([*renamed, ("Post", 9)])]
+    lines = compare_lines(now, before)
+    assert list_changes(lines) == [("Web", 120, 200)]
+    assert [[line.change for line in side] for side in find_unpaired(lines)] == [[660, 270, 150, 9], [-600, -250, -120]]
+    assert list_largest(lines)[-1] == ("", 49, 0)
+
+
 def test_groups_take_the_place_of_lines_even_if_the_year_before_had_none():
     rows = [("Office", "Rent", 300), ("Office", "Staff", 400), ("Promotion", "Fairs", 500), ("", "Reserve", 50)]
     now = budget(*((join_title(group, name), minor) for group, name, minor in rows))
@@ -63,6 +74,9 @@ def test_the_rows_add_up_to_both_budgets(seed):
         )
 
     now, before = draw(), draw()
-    rows = list_largest(compare_lines(now, before))
+    lines = compare_lines(now, before)
+    rows = list_largest(lines)
     assert sum(row.minor for row in rows) == sum(line.own_minor for line in now)
-    assert sum(row.before for row in rows) == sum(line.own_minor for line in before)
+    assert sum(line.before for line in lines) == sum(line.own_minor for line in before)
+    if not find_unpaired(lines):
+        assert sum(row.before for row in rows) == sum(line.own_minor for line in before)

@@ -115,11 +115,12 @@ def get_grant(department_id: int) -> Grant:
 
 
 def summarise_grant(department_id: int, day: date) -> GrantSummary | None:
-    """Return a payer's money up to a day, or None if it has never had a share or paid anything."""
+    """Return a payer's money up to a day, or None while nothing is agreed, paid or used."""
     grant = get_grant(department_id)
-    if grant.first_year is None and not grant.payments:
+    figures = grant.figures_on(day)
+    if not (grant.agreed or figures.paid or figures.repaid or figures.used):
         return None
-    return GrantSummary(grant.figures_on(day), grant.agreed)
+    return GrantSummary(figures, grant.agreed)
 
 
 def list_shared_grants(days: Sequence[date]) -> list[SharedGrant]:

@@ -23,7 +23,7 @@ from govern.budgets.queries.spending import list_usage
 from govern.budgets.rules import marks
 from govern.budgets.rules.groups import group_lines, split_title
 from govern.budgets.rules.income import BEGINNINGS, Cover, Income, read_income, split_income
-from govern.budgets.rules.largest import compare_lines, list_changes, list_largest
+from govern.budgets.rules.largest import compare_lines, find_unpaired, list_changes, list_largest
 from govern.budgets.rules.limits import AgreedLimit, Costed, list_kinds, measure, name_of_kind, total
 from govern.budgets.rules.lowered import TAKEN_OFF, Lowered, deductions_of, read_lowered, split_lowered
 from govern.budgets.rules.revisions import match_lines
@@ -318,15 +318,15 @@ def draw_picture(text: str, motion_id: int) -> Markup | None:
     compared = compare_lines(lines, lines_by_year[year - 1])
     context = {
         "year": year,
-        "whole": sum(line.minor for line in compared),
         "last_total": sum(line.before for line in compared),
         "largest": list_largest(compared),
         "changes": list_changes(compared),
+        "unpaired": find_unpaired(compared),
         "cover": cover_lines(lines, split_income(words, currency).income, _payers()),
         "currency": currency,
     }
     template = current_app.jinja_env.get_template("budgets/largest.html")
-    return Markup(template.render(context))  # noqa: S704 - the template escapes
+    return Markup(template.render(context | _who_pays(lines, limits=[])))  # noqa: S704 - the template escapes
 
 
 def draw(text: str, motion_id: int | None, level: int, tags: Mapping[str, Mark] | None = None) -> Markup | None:

@@ -25,6 +25,13 @@ class Compared(NamedTuple):
         return self.minor - self.before
 
 
+class Unpaired(NamedTuple):
+    """A line that a sheet has renamed is in both lists, and nothing stored says which of them are one."""
+
+    new: list[Compared]
+    dropped: list[Compared]
+
+
 def compare_lines(lines: Sequence[Costed], earlier: Sequence[Costed]) -> list[Compared]:
     """Return each line beside the one that it continues, and then the earlier lines that none continues."""
     continued = match_lines(lines, earlier)
@@ -47,6 +54,9 @@ def list_largest(lines: Sequence[Compared]) -> list[Compared]:
         minor=sum(line.minor for line in lines) - sum(row.minor for row in shown),
         before=sum(line.before for line in lines) - sum(row.before for row in shown),
     )
+    if find_unpaired(lines):
+        # It would hold the old amounts of renamed lines, and look like a cut.
+        rest = rest._replace(before=0)
     return [*shown, rest] if rest.minor or rest.before else shown
 
 
@@ -65,6 +75,16 @@ def _sum_groups(lines: Sequence[Compared]) -> list[Compared]:
 
 
 def list_changes(lines: Sequence[Compared]) -> list[Compared]:
-    """Return the lines that rise or fall most, the new and the dropped ones among them."""
+    """Return the lines that rise or fall most. New and dropped ones count, unless they may be renamed ones."""
     changed = [line for line in lines if line.change]
+    if find_unpaired(lines):
+        changed = [line for line in changed if line.minor and line.before]
     return sorted(changed, key=lambda line: -abs(line.change))[:CHANGES]
+
+
+def find_unpaired(lines: Sequence[Compared]) -> Unpaired | None:
+    """Return the new and the dropped lines, largest first, if there are both."""
+    by_size = sorted(lines, key=lambda line: -abs(line.change))
+    new = [line for line in by_size if line.minor and not line.before]
+    dropped = [line for line in by_size if line.before and not line.minor]
+    return Unpaired(new, dropped) if new and dropped else None
