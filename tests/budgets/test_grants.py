@@ -232,6 +232,6 @@ def test_a_liaisons_home_shows_the_money_of_her_own_department_as_its_page_does(
         return re.findall(r"EUR([\d,.]+\.\d\d)", text_in(page, "main"))[:4]
 
     account = tourism.get(f"/budgets/departments/{house['departments']['tourism']}")
-    assert amounts(tourism.get("/")) == amounts(account) == [amounts(account)[0], "30.00", "100.00", "70.00"]
+    assert amounts(tourism.get("/")) == amounts(account) == [amounts(account)[0], "100.00", "30.00", "70.00"]
     assert amounts(health.get("/"))[1:] == ["0.00", "0.00", "0.00"]
     assert not has(member.get("/"), "grant")

@@ -259,6 +259,7 @@ def test_the_certificate_of_a_change_gives_the_whole_budget_and_the_first_decisi
     for view in ("", "/dossier"):
         assert change in text_in(client.get(f"/decisions/{first}{view}"), "changed-by")
         assert not has(client.get(f"/decisions/{change}{view}"), "changed-by")
+    assert not has(client.get(f"/decisions/{first}"), "acts"), "no empty card denies the change"
 
 
 def test_the_email_about_a_change_quotes_its_lines_however_long_the_income(house, client):

@@ -32,7 +32,7 @@ def test_costs_that_the_adopted_income_does_not_cover_are_a_warning(app, house, 
     assert page.text.count(f'href="/decisions/{number}"') == 1
 
 
-def test_a_line_under_review_is_not_counted_as_left(app, house):
+def test_a_line_under_review_is_marked_on_its_decision_and_not_counted_as_left(app, house):
     ministry = factories.department("works", "Works")
     lines = [line("L1", 600), line("L2", 100, {ministry.id: 200})]
     vote = story.prepare(house, story.adopt(house, story.simple()), title="Budget 2027", subjects=lines)
@@ -40,8 +40,10 @@ def test_a_line_under_review_is_not_counted_as_left(app, house):
     story.cast_all(house, vote, story.YES)
     client = app.test_client().as_user(house.staff_user.id)
     with story.after_closing(vote):
-        declare(house.staff, vote)
+        number = declare(house.staff, vote).number
         page = client.get("/budgets/2027")
+        decision = lxml.html.fromstring(client.get(f"/decisions/{number}").text)
+    assert decision.xpath("//*[@id='text']//th[*[@class='tag info']]/bdi/text()") == ["Line L2"]
     assert figures_in(page, "used") == ["600.00", "900.00", "300.00"]
     free = lxml.html.fromstring(page.text).xpath("//*[@id='lines']//td[last()]//b/text()")
     assert free == ["600.00"]
@@ -65,7 +67,11 @@ def test_a_ballot_begins_with_the_largest_lines_and_changes_and_says_what_is_not
     budgets.adopt(house, "Budget 2026", line("L1", 100, {house.tourism.id: 300}), line("L2", 600), line("L3", 50))
     lines = [line("L1", 500, {house.tourism.id: 300}), line("L2", 500)]
     card = ballot_on(app, house, "Budget 2027", *lines, text="Yes.\n\n- Expected income: EUR 900.00")
-    assert rows_of(card, "bars") == ["Line L1 800.00", "Line L2 500.00", "Other lines 0.00"]
+    assert rows_of(card, "bars") == [
+        "Line L1 800.00 2026: 400.00",
+        "Line L2 500.00 2026: 600.00",
+        "Other lines 0.00 2026: 50.00",
+    ]
     assert card.xpath(".//svg/rect/@width") == ["100.0%", "50.0%", "62.5%", "75.0%", "0.0%", "6.2%"]
     assert rows_of(card, "changes") == [
         "Line L1 +400.00",
@@ -74,6 +80,16 @@ def test_a_ballot_begins_with_the_largest_lines_and_changes_and_says_what_is_not
     ]
     assert figures(card.xpath("string(.//*[@class='gap'][not(ancestor::details)])")) == ["100.00"]
     assert card.xpath(".//details//table"), "every line is one press away"
+
+
+def test_a_ballot_does_not_call_a_line_new_that_may_be_a_dropped_one_under_another_name(app, house):
+    budgets.adopt(house, "Budget 2026", line("L1", 400), line("L2", 600))
+    card = ballot_on(app, house, "Budget 2027", line("L1", 390), line("L3", 660))
+    assert rows_of(card, "changes") == [
+        "Line L1 \N{MINUS SIGN}10.00",
+        "New or renamed: Line L3 +660.00",
+        "Dropped or renamed: Line L2 \N{MINUS SIGN}600.00",
+    ]
 
 
 def test_the_ballot_on_a_change_begins_with_the_changed_line_and_not_with_a_picture_of_it_alone(app, house):

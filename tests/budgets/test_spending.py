@@ -2,7 +2,9 @@
 
 import re
 from datetime import timedelta
+from decimal import Decimal
 
+import lxml.html
 import pytest
 
 from govern.budgets.queries.motions import find_draft
@@ -314,3 +316,14 @@ def test_next_years_draft_shows_the_spending_and_saves_none_of_it(app, house):
     assert figures_in(page, "lines").count("1,234.56") == 2, "beside its line, and in the total"
     assert sent_back(client, page).status_code == 303
     assert "1,234.56" not in find_draft(2027).text
+
+
+@pytest.mark.usefixtures("free")
+def test_what_is_left_of_the_lines_adds_up_to_the_headline_also_after_an_overrun(app, house):
+    client = browse(app, house, "treasurer")
+    booked(client, "37500", "line:2026-L2")
+    page = client.get("/budgets/2026")
+    column = lxml.html.fromstring(page.text).xpath("//*[@id='lines']//td[last()]//b/text()")
+    left = [Decimal(cell.replace(",", "").replace("\N{MINUS SIGN}", "-")) for cell in column]
+    assert min(left) == -1500
+    assert f"{sum(left):,}" == figures_in(page, "used")[0]

@@ -136,7 +136,7 @@ def test_rows_say_what_was_credited_and_pages_name_the_tax_and_who_bills(app, at
     staff, page, own = factories.staff().id, f"/dues/invoices/{invoice.id}", f"member:{member.id}"
     payer, reader, keeper = browse(app, contact, own), browse(app, treasurer, "office"), browse(app, staff)
     assert "Credited 11,800.00" in payer.get("/dues/mine").text
-    assert reader.get("/dues/").text.count("Credited 11,800.00") == 2
+    assert reader.get("/dues/").text.count("Credited 11,800.00") == 1
     assert reader.get("/dues/export.csv").text.count(",11800.00,0.00") == 1
     assert ["GST 18 %" in payer.get(address).text for address in (page, "/dues/mine")] == [True, True]
     for address in ("/bank/", "/dues/years/2027"):

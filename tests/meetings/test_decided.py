@@ -480,3 +480,20 @@ def test_the_email_about_a_new_decision_says_in_each_language_that_it_is_unconfi
     mailbox = Mailbox()
     mailbox.take("minutes-revised", to=irene)[0].says("Added", "It has no effect until it is confirmed.")
     mailbox.take("minutes-revised", to=owen)[0].says("Añadido", "No surte efecto hasta que se confirme.")
+
+
+def test_the_page_of_a_meeting_sums_up_its_decisions_once_the_minutes_are_out(house, people):
+    meeting, item = held(house)
+    stay_away(house, meeting, "Hana", "Owen")
+    write(people.petra, item)
+    page = f"/meetings/{meeting}"
+    assert not has(people.petra.get(page), "agreed")
+    circulate(house["staff"], get_meeting(meeting))
+    waiting = people.petra.get(page)
+    assert WORDS in text_in(waiting, "agreed")
+    assert not leads_to(waiting, "/decisions/2026-001", "agreed")
+    confirm(people.irene, meeting)
+    confirmed = people.petra.get(page)
+    assert leads_to(confirmed, "/decisions/2026-001", "agreed")
+    [warning] = db.session.scalars(db.select(Decision)).one().stated.warnings
+    assert all(words in text_in(confirmed, "agreed") for words in (WORDS, warning))
