@@ -55,10 +55,11 @@ def test_each_payer_has_a_column_and_a_line_says_whether_it_may_be_used(app, hou
     budget = adopt(house, "Budget 2027", line("L1", 1000), shared)
     with clock.frozen_at(budget.declared_at):
         said = read(app, house, "/budgets/2027")
-    assert "Own share Department of Health Department of Tourism Sum 2026 State" in said
-    assert "Line L1 L1 1,000.00 - - 1,000.00 900.00 Left 1,000.00" in said
-    assert "Line L6 L6 · aftercare 6,000.00 10,000.00 8,000.00 24,000.00 700.00 Cannot be" in said
-    assert "used yet 24,000.00 Under review until" in said
+    assert "Own share Department of Health Department of Tourism Sum 2026" in said
+    assert "L1 Line L1 1,000.00 - - 1,000.00 900.00" in said
+    assert "L6 Line L6 aftercare 6,000.00 10,000.00 8,000.00 24,000.00 700.00" in said
+    assert "L1 Line L1 1,000.00 - 1,000.00 L6 Line L6 Under review until" in said
+    assert "24,000.00 - Cannot be" in said
     assert "All lines 7,000.00 10,000.00 8,000.00 EUR 25,000.00 1,600.00" in said
 
 
@@ -82,7 +83,7 @@ def test_a_line_that_was_objected_to_and_voted_again_is_that_of_the_second_vote(
     number = again.number
     with clock.frozen_at(again.declared_at):
         said = read(app, house, "/budgets/2027")
-    assert f"Line L3 L3 10.00 Left 10.00 Decision {number} Line L8 L8 2.00" in said
+    assert f"L3 Line L3 Decision {number} 10.00 - 10.00 L8 Line L8 2.00" in said
 
 
 def test_money_adopted_without_a_year_belongs_to_the_year_of_its_motion(app, house):

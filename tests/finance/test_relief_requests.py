@@ -26,7 +26,7 @@ from govern.people.members.rules.status import MemberStatus
 from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support.dues import OTHER, STAFF
-from tests.support.pages import leads_to, text_in, wrong_fields
+from tests.support.pages import has, leads_to, text_in, wrong_fields
 from tests.support.todo import waiting_for
 
 ON = date(2026, 11, 20)
@@ -177,7 +177,7 @@ def test_one_button_leads_from_the_lock_to_the_answer(late):
     second = current_app.test_client().as_user(factories.staff(), "staff")
     for path in ("/", "/dues/mine"):
         assert contact.get(path).text.count('href="/dues/restore"') == 1, path
-    assert "None" in text_in(contact.get("/"), "standing"), "its votes"
+    assert "265 days late" in text_in(contact.get("/"), "standing")
     assert leads_to(contact.get("/dues/restore"), "/dues/restore/plan")
     wrong = contact.post("/dues/restore/plan", data={"parts": "5", "first_on": "2026-12-01", "why": ""})
     assert wrong_fields(wrong) == ["parts", "why"]
@@ -195,7 +195,7 @@ def test_one_button_leads_from_the_lock_to_the_answer(late):
     assert need in second.get("/").text
     assert second.post(f"/dues/reliefs/{relief}/approve").status_code == 303
     assert "Nothing is overdue." in contact.get("/dues/restore").text
-    assert "None" not in text_in(contact.get("/"), "standing")
+    assert not has(contact.get("/"), "standing")
     waiver = {"percent": "50", "valid_to": "2027-03-31", "reason": "x"}
     refused = contact.post("/dues/restore/relief", data=waiver)
     assert refused.status_code == 422

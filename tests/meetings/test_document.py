@@ -286,7 +286,7 @@ def test_an_owner_or_date_that_cannot_be_read_is_asked_for(house, petra, meeting
     facts.send(**{f"{letter}-people": house.people["petra"], f"{stand}-due_on": "2027-04-05"})
     task = stored(Task)[1]
     assert (task.title, task.outsider, task.due_on) == ("Stant", "Zihao Y", date(2027, 4, 5))
-    assert "Zihao Y" in text_in(petra.get(f"/meetings/{meeting}"), "tasks")
+    assert "Zihao Y" in text_in(petra.get(f"/meetings/{meeting}"), "agreed")
 
 
 def test_a_member_without_a_delegate_attends_an_assembly(house, petra):

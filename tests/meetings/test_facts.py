@@ -73,7 +73,7 @@ def test_the_minutes_do_not_repeat_the_tasks_of_their_document(small_cluster):
     client = facts.client
     assert (stored(ActionItem), list_items(1)) == ([], [])
     assert {task.source_label for task in stored(Task)} == {"Sesión"}
-    assert "Cifras" in text_in(small_cluster.chair.client().get("/meetings/1"), "tasks")
+    assert "Cifras" in text_in(small_cluster.chair.client().get("/meetings/1"), "agreed")
     assert small_cluster.treasurer.client().get("/tasks/1").status_code == 200
     assert client.get("/meetings/items/1").location.startswith("/meetings/1/minutes")
     assert client.get("/meetings/items/1/conflicts").status_code == 404

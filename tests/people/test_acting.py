@@ -98,7 +98,7 @@ def test_an_office_is_never_taken_by_itself(lite_app, house, vote):
     factories.appointment(person, Capacity.OFFICE, Role.AUDITOR, title="Auditor")
     db.session.commit()
     page = lite_app.test_client().as_user(person).get("/").text
-    assert "Member M03" in page.partition("</h1>")[2][:60]
+    assert "Member M03" in page.partition("</h1>")[2].partition("</b>")[0]
 
 
 def test_home_lists_what_waits_under_every_role(lite_app, house, vote, both):
