@@ -177,7 +177,7 @@ GAPS = RareItems(_closes_gaps, exists(Gap.member_id), _list_gaps)
 
 def _returned_evidence(member_id: int, today: date) -> Iterator[PendingItem]:
     for evidence in fetch_rows(_select_returned(today), member_id=member_id):
-        headline = _("Your evidence has been returned: %(title)s", title=evidence.title)
+        headline = _("Evidence returned: %(title)s", title=evidence.title)
         yield PendingItem(EVIDENCE_RETURNED, headline, link_to("standards.evidence", evidence_id=evidence.id))
 
 

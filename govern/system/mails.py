@@ -50,10 +50,10 @@ def tell_new_key(actor: Actor, earlier: RecoveryKey | None) -> None:
 
 def tell_answer(actor: Actor, faults: Collection[str], reason: str, *, accepted: bool) -> None:
     if accepted:
-        subject = _("Errors in the record have been accepted")
+        subject = _("Errors in the record accepted")
         text = _("%(name)s has agreed to accept these errors in the record.", name=actor.signature)
     else:
-        subject = _("Errors in the record have not been accepted")
+        subject = _("Errors in the record not accepted")
         text = _("%(name)s has refused to accept these errors in the record.", name=actor.signature)
     readers = _holders((*OVERSEERS, Role.ADMIN))
     _tell(

@@ -109,7 +109,7 @@ def test_a_year_is_previewed_opened_and_invoiced(app, keys):
     assert run_chains() == 1
     assert "2 of 2 done" in client.get(started.location).text
     assert "2026-0004" in client.get("/dues/years/2027").text
-    assert "no fee scale" in client.get("/dues/years/2020").text
+    assert "No fee scale" in client.get("/dues/years/2020").text
 
 
 @pytest.mark.parametrize(("email", "then"), [("dues@example.org", "/dues/?year=2027"), ("", "/dues/years/2027")])

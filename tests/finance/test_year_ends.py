@@ -144,7 +144,7 @@ def test_only_the_annex_of_a_long_year_is_printed_in_the_background(app, books, 
     assert "a few minutes" in client.get("/ledger/years/2026/annex/pdf").text
     progress = client.post("/ledger/years/2026/annex/pdf").location
     run_chains()
-    assert "Done." in client.get(progress).text
+    assert ">Done<" in client.get(progress).text
     assert client.get(f"{progress}/file").data.startswith(b"%PDF")
 
 

@@ -105,7 +105,7 @@ def test_the_notice_reaches_every_member_with_what_will_be_voted(hall):
     assert hall.post(f"/bodies/{assembly}/notice", notice_days=14, demand_percent=20).status_code == 303
     asked = hall.get("~/call").text
     assert part(asked, "unreached") == "Clinic without mail"
-    assert ("30 required" in asked, part(asked, "too-early").startswith("Item 4, Article 4")) == (True, True)
+    assert ("30 needed" in asked, part(asked, "too-early").startswith("Item 4, Article 4")) == (True, True)
     assert hall.post("~/call", competition="y").status_code == 422
     assert (
         hall.post("~/call", competition="y", short_notice="Article 4 waits for the next assembly.").status_code == 303

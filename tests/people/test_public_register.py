@@ -18,7 +18,7 @@ def test_the_public_register_shows_members_of_today_and_never_persons(app, at_d)
     answer = app.test_client().get("/members/register")
     assert answer.status_code == 200
     assert answer.headers["Cache-Control"] == "no-store"
-    for said in ("North Hospital", "Hospitals", "North quay", "outside the territory"):
+    for said in ("North Hospital", "Hospitals", "North quay", "Outside the territory"):
         assert said in answer.text
     assert "Waiting Clinic" not in answer.text
     assert "Mira Secret" not in answer.text

@@ -66,7 +66,7 @@ def test_a_department_that_asks_and_objects(world):
         mail.says("Helena Voss", "Why EUR 18,000?")
     with on_day(21):
         remind_departments()
-        assert box.one("review-asked", to=petra).facts["Reply by"] == "Sun 15 Nov 2026"
+        assert box.one("review-asked", to=petra).facts["Answer due by"] == "Sun 15 Nov 2026"
         reply = LetterDraft(LetterKind.REPLIES, "Three fairs at 6,000.")
         add_letter(world["staff"], key, reply, [Upload("fairs.txt", b"Berlin, Madrid, Dubai")])
     with on_day(22):

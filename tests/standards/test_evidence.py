@@ -72,7 +72,7 @@ def test_the_other_member_says_yes_by_one_press_and_can_end_it(world):
     assert state(world, "lumen", "A-01") == "no_partner"
     sent = db.session.scalars(select(Mail).order_by(Mail.id)).all()
     assert [(mail.user_id, mail.subject) for mail in sent] == [
-        (world["people"]["sorriso"], "Lumen Eye Clinic has asked you to confirm an agreement"),
+        (world["people"]["sorriso"], "Confirm an agreement with Lumen Eye Clinic"),
         (world["people"]["lumen"], "Your agreement has been confirmed: Nights after surgery"),
         (world["people"]["lumen"], "Agreement ended: Nights after surgery"),
     ]

@@ -65,7 +65,7 @@ def test_a_proxy_for_a_vote_that_was_withdrawn_asks_for_no_answer(app):
     vote = opened(house)
     given(house, vote, "M01", "M02")
     holder = app.test_client().as_user(house.delegates["M02"].id, f"member:{house.members['M02'].id}")
-    asked = ("/", "has asked you to vote as its proxy"), ("/votes/proxies", 'value="accept"')
+    asked = ("/", "has asked you to vote on its behalf"), ("/votes/proxies", 'value="accept"')
     assert all(said in holder.get(page).text for page, said in asked)
     withdraw_vote(SYSTEM, db.session.merge(vote))
     db.session.commit()

@@ -382,10 +382,10 @@ DONE = {step: offer.done for step, offer in OFFERS.items()} | {
 STATES = {
     State.RECEIVED: _("Received"),
     State.TALKS: _("Between the parties"),
-    State.ANSWER: _("Awaiting answer"),
+    State.ANSWER: _("Waiting for an answer"),
     State.PANEL: _("With the panel"),
     State.RULED: _("Open to appeal"),
-    State.APPEAL: _("On appeal"),
+    State.APPEAL: _("Under appeal"),
     State.REMEDY: _("Being put right"),
     State.CLOSED: _("Closed"),
 }

@@ -35,7 +35,7 @@ def invoice_words(
     """
     whole = _money(invoice.amount_minor)
     open_minor = asked.figures.owed_minor
-    text: list[Part] = [_("%(member)s: %(text)s", member=billed, text=invoice.title)]
+    text: list[Part] = [_("%(label)s: %(text)s", label=billed, text=invoice.title)]
     if replaced:
         text += _replacement_parts(replaced)
     if invoice.kind == CHARGE and asks_refund_back(invoice):
@@ -130,7 +130,7 @@ def _invoice_subject(invoice: Invoice, to_pay_minor: int) -> str:
         return _("%(document)s: nothing to pay", document=invoice.document_name)
     if to_pay_minor < invoice.amount_minor:
         return _("%(document)s: %(amount)s to pay", document=invoice.document_name, amount=_money(to_pay_minor))
-    return _("%(document)s: %(amount)s", document=invoice.document_name, amount=_money(to_pay_minor))
+    return _("%(label)s: %(text)s", label=invoice.document_name, text=_money(to_pay_minor))
 
 
 def moved_invoice_words(invoice: Invoice) -> Words:
@@ -155,7 +155,7 @@ def cancelled_invoice_words(invoice: Invoice, replacement: Invoice | None) -> Wo
 
 
 def note_subject(note: Invoice) -> str:
-    return _("%(document)s: %(amount)s", document=note.document_name, amount=_money(abs(note.amount_minor)))
+    return _("%(label)s: %(text)s", label=note.document_name, text=_money(abs(note.amount_minor)))
 
 
 def receipt_words(payment: Payment) -> Words:

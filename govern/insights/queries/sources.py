@@ -147,7 +147,7 @@ def _by_action(action: Action | None) -> Mapping[str, Source]:
     name = action.value if action else OTHER
     title = ACTION_NAMES[action] if action else _("Not assigned")
     return {
-        f"money-{name}": Source(_("Budget: %(action)s", action=title), _PAID, _BUDGET, spent_on(action)),
+        f"money-{name}": Source(_("Budget: %(what)s", what=title), _PAID, _BUDGET, spent_on(action)),
         f"decisions-{name}": Source(
             _("Decisions: %(action)s", action=title), _COUNT, _YEAR, partial(list_decided_for, action)
         ),

@@ -75,7 +75,7 @@ def confirm_corrected(meeting: Meeting) -> Response:
 def sign(meeting: SigningCase) -> Response:
     """Sign the approved minutes. The loaded ``meeting`` is a pair of the meeting and whoever may sign them."""
     approval_actions.sign(actor(), meeting.meeting)
-    flash_message(_("You have signed the minutes."))
+    flash_message(_("Minutes signed"))
     return redirect(url_for(".minutes", meeting_id=meeting.meeting.id), code=303)
 
 
@@ -83,7 +83,7 @@ def sign(meeting: SigningCase) -> Response:
 @allow(approval.may_sign_as_writer, meeting=get_signing)
 def sign_as_writer(meeting: SigningCase) -> Response:
     approval_actions.sign_as_writer(actor(), meeting.meeting)
-    flash_message(_("You have signed the minutes."))
+    flash_message(_("Minutes signed"))
     return redirect(url_for(".minutes", meeting_id=meeting.meeting.id), code=303)
 
 

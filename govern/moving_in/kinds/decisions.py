@@ -46,7 +46,7 @@ COLUMNS = (
     Column("body", _("Decided by"), required=True, hint=_("The name or code of a body.")),
     Column("title", _("Title"), required=True, longest=LONGEST_TITLE),
     Column("text", _("Text"), Holds.LINES, longest=LONGEST_TEXT),
-    Column("outcome", _("Result"), hint=_("Adopted, rejected or elected.")),
+    Column("outcome", _("Result"), hint=_("Enter adopted, rejected or elected.")),
     Column("ended_on", _("No longer in force from"), Holds.DAY, hint=_("If it has been replaced or revoked.")),
     Column("confidential", _("Closed to others"), hint=_("Yes, if only the body that took the decision may read it.")),
     Column("votes_for", _("Votes for"), hint=_("The counts are added below the text."), rare=True),

@@ -8,6 +8,7 @@ from govern.finance.dunning.rules.exclusions import Exclusion
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
+from govern.kernel.messages import ngettext
 from govern.overview.handlers.deadline import WEEKS_TO_ACT
 from govern.people.members.queries.register import get_member
 from govern.people.members.rules.status import GONE
@@ -39,7 +40,7 @@ def propose_exclusions(actor: Actor, late: Sequence[Exclusion]) -> None:
         advice = _(
             "Give each member a hearing first. The board can agree instalments, propose relief, or move for exclusion."
         )
-        source_label = _("%(number)s members", number=len(members))
+        source_label = ngettext("%(num)s member", "%(num)s members", len(members))
     elif members:
         title = _("Put before the board: exclusion of %(name)s", name=first.name)
         advice = _(

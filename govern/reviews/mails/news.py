@@ -132,7 +132,7 @@ def _write_letter(review: Correspondence, letter: Letter, parts: Sequence[Letter
 
 
 def remind_to_reply(review: Correspondence, line: ReviewLine) -> None:
-    facts = Facts([Fact(_("Decision"), line.number), Fact(_("Reply by"), line.reply_by)])
+    facts = Facts([Fact(_("Decision"), line.number), Fact(_("Answer due by"), line.reply_by)])
     subject = _(
         "Reminder: reply to the %(department)s, decision %(number)s", department=line.department, number=line.number
     )

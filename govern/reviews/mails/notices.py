@@ -210,7 +210,7 @@ def _ask_for_answer(
     facts = Facts([Fact(_("Department"), first.department, wraps=True)])
     more: list[Part] = []
     if reads_words(reader, review):
-        more.append(Listing([Item(line.name, note=_say_share(line)) for line in lines], _("To be answered")))
+        more.append(Listing([Item(line.name, note=_say_share(line)) for line in lines], _("To answer")))
         address = link(path_of_brief(first.vote_id, review.department_id), reader.role)
         more.append(Listing([Item(_("The text and its documents as one PDF"), link=address)]))
     return Words(

@@ -131,7 +131,7 @@ def mail_about_agreement(
 
 def _write_request(name: str, title: str) -> MailText:
     text = _("%(name)s says that it has this agreement with you: %(title)s. Is that correct?", name=name, title=title)
-    return _("%(name)s has asked you to confirm an agreement", name=name), text, _("Confirm or refuse")
+    return _("Confirm an agreement with %(name)s", name=name), text, _("Confirm or refuse")
 
 
 def _write_request_to_invited() -> MailText:

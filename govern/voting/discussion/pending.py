@@ -51,7 +51,7 @@ CONSULTATION = PendingKind(
     name="consultation",
     menu_entry="votes",
     icon="message-square",
-    action=_("Read the text"),
+    action=_("Read the full text"),
     headline_for_many=lambda num: ngettext("%(num)s text to comment on", "%(num)s texts to comment on", num),
 )
 

@@ -265,9 +265,7 @@ def _amount_or_blank(minor: int, currency: str) -> str:
 
 
 def count_field(label: Any) -> IntegerField:
-    return IntegerField(
-        label, validators=[InputRequired(_l("Enter a number, or 0 for nobody.")), NumberRange(0, 10**6)]
-    )
+    return IntegerField(label, validators=[InputRequired(_l("Enter a number, or 0 for none.")), NumberRange(0, 10**6)])
 
 
 class CountForm(FlaskForm):

@@ -49,7 +49,7 @@ def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
     for proxy in fetch_rows(_select_offered(today), user_id=actor.user_id):
         yield PendingItem(
             PROXY_OFFERED,
-            headline=_("%(name)s has asked you to vote as its proxy", name=proxy.member_name),
+            headline=_("%(member)s has asked you to vote on its behalf", member=proxy.member_name),
             link=link_to("proxies.index"),
             due_at=proxy.needed_at,
         )

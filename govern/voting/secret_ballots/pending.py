@@ -22,7 +22,7 @@ PASSPHRASE = PendingKind(
     name="key",
     menu_entry="votes",
     icon="key-round",
-    action=_("Set passphrase"),
+    action=_("Set your passphrase"),
     headline_for_many=lambda num: ngettext("%(num)s passphrase to set", "%(num)s passphrases to set", num),
     personal=True,
 )

@@ -111,7 +111,7 @@ class Preview:
         for previewed in self.statements:
             for text in previewed.statement.warnings:
                 if previewed.file:
-                    warnings.append(_("%(file)s: %(warning)s", file=previewed.file, warning=text))
+                    warnings.append(_("%(label)s: %(text)s", label=previewed.file, text=text))
                 else:
                     warnings.append(text)
         return list(dict.fromkeys(warnings))

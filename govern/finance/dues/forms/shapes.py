@@ -143,7 +143,7 @@ COMPONENTS = {
     "table": Shape(
         (
             Spot("table", _l("By"), "names", hint=_l("An attribute such as country.")),
-            Spot("otherwise", _l("All others")),
+            Spot("otherwise", _l("Everybody else")),
         ),
         (
             Rows(
@@ -296,12 +296,14 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
                 Spot(
                     "vote_suspended_after",
                     _l("Days overdue before the vote is suspended"),
-                    hint=_l("Leave empty for 90."),
+                    hint=_l("Leave empty for %(days)s.", days=90),
                 ),
             ),
             more=(
                 Spot(
-                    "exclusion_after", _l("Days overdue before exclusion is proposed"), hint=_l("Leave empty for 180.")
+                    "exclusion_after",
+                    _l("Days overdue before exclusion is proposed"),
+                    hint=_l("Leave empty for %(days)s.", days=180),
                 ),
                 Spot("source", _l("Source")),
                 *ROUNDING,

@@ -132,7 +132,7 @@ def _invoices(members: Collection[int]) -> Iterator[StatementLine]:
     for invoice in invoices:
         text = invoice.number
         if invoice.kind not in NOTES:
-            text = _("%(number)s %(title)s", number=invoice.number, title=invoice.title)
+            text = _("%(first)s %(second)s", first=invoice.number, second=invoice.title)
         if invoice.known_date is None:
             text = _("%(text)s (bill date not known)", text=text)
         if invoice.id in void_ids:

@@ -57,7 +57,7 @@ def ask_rescue(actor: Actor, user: User, *, reason: str) -> Rescue:
     if user.totp_secret is None:
         raise RuleBrokenError(_("This person already signs in without two-step verification."))
     if not reason.strip():
-        raise RuleBrokenError(_("Say how you know that it is true."))
+        raise RuleBrokenError(_("Explain how you checked this."))
     if find_rescue(user.id) is not None:
         raise RuleBrokenError(_("This has already been requested."))
     made = Rescue(user_id=user.id, reason=reason.strip(), asked_by=actor.user_id, asked_at=clock.now())

@@ -25,7 +25,7 @@ def change_address(actor: Actor, person: User | Contact, email: str, *, with_mem
     if email.lower() == person.email.lower():
         return
     if not looks_like_email(email):
-        raise InputError(_("%(name)s needs one email address, like name@example.org.", name=person.name))
+        raise InputError(_("%(name)s: enter an email address such as name@example.org.", name=person.name))
     if with_members:
         # First, so that invoices which are sent again go to the new address.
         for member in list_members_sharing(person):

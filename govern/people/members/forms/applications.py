@@ -121,5 +121,5 @@ class CriterionForm(QuestionForm):
     category = SelectField(_l("Applies to"))
 
     def offer(self, categories: Iterable[Any]) -> "CriterionForm":
-        self.category.choices = category_choices(categories, blank=_("Every category"))
+        self.category.choices = category_choices(categories, blank=_("All categories"))
         return self

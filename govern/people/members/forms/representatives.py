@@ -49,7 +49,7 @@ class DeputyForm(WhoseForm):
     """A deputy for the days of an absence: a colleague's user id, or 0 with a typed name and address."""
 
     deputy = RadioField(
-        _l("Who will vote on your behalf?"), [InputRequired(_l("Choose who will vote on your behalf."))], coerce=int
+        _l("Who votes on your behalf"), [InputRequired(_l("Choose who will vote on your behalf."))], coerce=int
     )
     email = StringField(_l("Email address"))
     name = StringField(_l("Full name"), [Length(max=LONG)])

@@ -65,6 +65,5 @@ def by_laws() -> Response:
         crumbs=[(_("Members"), url_for("members.index"))],
         back=url_for("members.index"),
         title=_("Membership rules"),
-        lead=_("What the by-laws say about applications, resignations and representatives."),
         submit=_("Save"),
     )

@@ -72,7 +72,7 @@ def _write_warning(vote: Vote) -> Words | None:
     title = get_motion(vote.motion_id).shown_title
     facts = [
         Fact(_("Question"), title, wraps=True),
-        Fact(_("Turnout so far"), _("%(took)s of %(all)s", took=turnout.heads, all=turnout.heads_entitled)),
+        Fact(_("Turnout so far"), _("%(part)s of %(all)s", part=turnout.heads, all=turnout.heads_entitled)),
         Fact(_("Closes"), closing_of(vote)),
     ]
     return Words(

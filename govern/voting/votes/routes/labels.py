@@ -236,8 +236,8 @@ def headline(rule: Rule, result: MotionResult) -> str:
     figures = result.criteria[position]
     return str(
         _(
-            "%(word)s: %(share)s %(of)s, %(needed)s needed",
-            word=word,
+            "%(name)s: %(share)s %(of)s, %(needed)s needed",
+            name=word,
             share=percent(figures.value, figures.base),
             of=base_name(criterion, figures),
             needed=needed_share(criterion),
@@ -407,7 +407,7 @@ def seal_words(elector: Elector, ballot: object, *, named: object) -> str:
 
 def fill_words(elector: Elector, ballot: object) -> str:
     """The way to one of several ballots between options."""
-    wording = _("Change the ballot on behalf of %(name)s") if ballot else _("Fill in the ballot on behalf of %(name)s")
+    wording = _("Change the vote on behalf of %(name)s") if ballot else _("Fill in the ballot on behalf of %(name)s")
     return str(wording) % {"name": elector.label}
 
 
