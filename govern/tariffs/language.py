@@ -158,7 +158,7 @@ class _Parser:
             at = self.end
             if self.here < len(self.tokens):
                 at = self.tokens[self.here].at
-            raise FormulaError(_("%(text)s is missing", text=repr(text)), at)
+            raise FormulaError(_("%(key)s is missing", key=repr(text)), at)
 
     def either(self) -> Node:
         """Read terms joined by "or", the loosest level. Every bracket begins here, so their depth is counted here."""

@@ -168,7 +168,7 @@ class Facts:
             sentence = _("no count of %(units)s for %(year)s", units=self.unit(key).plural, year=self.year)
         if text.startswith("-9"):
             sentence = _("%(fault)s (%(text)s means unknown)", fault=sentence, text=text)
-        return _("%(fault)s. %(remedy)s", fault=sentence, remedy=WHERE)
+        return _("%(happened)s. %(todo)s", happened=sentence, todo=WHERE)
 
     def possible(self, key: str, number: Fraction) -> Fraction:
         """Return a declared number, or refuse it where nobody can have so many."""

@@ -48,7 +48,7 @@ def read_tariff(source: str | Mapping[str, Any], *, adopted: bool = False) -> Ta
     document = strict(load(source) if isinstance(source, str) else source, faults=faults)
     if document.get("format") != FORMAT:
         found = repr(document.get("format", ""))
-        faults.add("format", _("%(format)s is expected, not %(found)s", format=repr(FORMAT), found=found))
+        faults.add("format", _("%(wanted)s is expected, not %(value)s", wanted=repr(FORMAT), value=found))
     currency = str(document.get("currency", "EUR")).strip().upper()
     if len(currency) != LONGEST_CODE or not currency.isalpha():
         faults.add("currency", _("use a three-letter code such as EUR, not %(value)s", value=short(currency)))

@@ -104,4 +104,4 @@ def _day(cell: Cell, order: str, where: str) -> date | None:
     try:
         return rough_day(cell) or read_day(cell, order)
     except InputError as fault:
-        raise InputError(_("%(where)s: %(fault)s", where=where, fault=fault)) from None
+        raise InputError(_("%(label)s: %(text)s", label=where, text=fault)) from None

@@ -266,7 +266,7 @@ class FactsPage:
             flash_message(_("The decisions and tasks have been entered. The document has not been sent."))
         elif self.meeting.minutes_state is MinutesState.DRAFT:
             send_minutes(actor(), self.meeting, facts)
-            flash_message(_("The minutes have been circulated."))
+            flash_message(_("Minutes circulated"))
         else:
             revision = self.meeting.revision
             send_minutes(actor(), self.meeting, facts)

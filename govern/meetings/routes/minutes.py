@@ -166,7 +166,7 @@ def circulate(meeting: Meeting) -> Response:
     if submitted(
         form,
         lambda: minutes_actions.circulate(actor(), meeting),
-        _("The minutes have been circulated."),
+        _("Minutes circulated"),
     ):
         return redirect(url_for(".minutes", meeting_id=meeting.id), code=303)
     document = document_of(meeting)
