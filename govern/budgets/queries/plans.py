@@ -21,7 +21,8 @@ from govern.reviews.rules.effects import Effect, EffectState, SubjectEffect
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster
 from govern.voting.votes.models import Decision, Subject, SubjectShare, Vote
-from govern.voting.votes.queries.register import is_in_force
+from govern.voting.votes.queries.register import has_act_in_force, is_in_force, took_effect
+from govern.voting.votes.rules.decisions import ActKind
 from govern.voting.votes.rules.figures import BUDGET_LINE
 
 LAST_DECLARED_FIRST = (Decision.declared_at.desc(), Decision.id.desc())
@@ -223,6 +224,18 @@ def _select_versions(years: Sequence[int], day: date, before: int | None) -> Sel
         is_earlier = or_(its_id.is_(None), tuple_(Decision.declared_at, Decision.id) < tuple_(its_time, its_id))
         statement = statement.where(Subject.motion_id != before, is_earlier)
     return statement
+
+
+def list_suspended_numbers(year: int, day: date) -> Sequence[str]:
+    """Return the numbers of the decisions on the budget of a year that the register suspends on ``day``."""
+    statement = (
+        select(Decision.number)
+        .join(Vote, Decision.vote_id == Vote.id)
+        .join(Budget, Budget.motion_id == Vote.motion_id)
+        .where(Budget.year == year, took_effect(), has_act_in_force(ActKind.STAYED, day))
+        .order_by(Decision.id)
+    )
+    return db.session.scalars(statement).all()
 
 
 def list_later_numbers(motion_id: int, day: date) -> list[str]:

@@ -14,7 +14,7 @@ from govern.budgets.actions.drafts import confirm_income
 from govern.budgets.queries.income import cover_lines, find_adopted_income, list_unchecked_years
 from govern.budgets.queries.motions import find_last_advice, list_undecided
 from govern.budgets.queries.objections import reservations_on
-from govern.budgets.queries.plans import list_planned, list_years, paid_of, read_years
+from govern.budgets.queries.plans import list_planned, list_suspended_numbers, list_years, paid_of, read_years
 from govern.budgets.queries.spending import list_costs_without_line, list_usage
 from govern.budgets.routes.blueprint import YEAR, bp
 from govern.budgets.rules.access import may_manage_budgets, may_read_budgets
@@ -88,6 +88,7 @@ def _plan_page(year: int, years: Sequence[int]) -> Response:
         years=years,
         drafts=_years_to_draft(year, today, is_adopted=bool(lines)),
         lines=lines,
+        suspended=[] if lines else list_suspended_numbers(year, today),
         reservations=show_reservations(reservations_on(lines)),
         groups=group_lines(lines),
         before=match_lines(lines, lines_by_year[year - 1]),
