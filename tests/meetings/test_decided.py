@@ -33,6 +33,7 @@ from govern.people.bodies.queries import get_body_by_id
 from govern.people.members.rules.admission import SUBJECT
 from govern.reviews.models import Review
 from govern.services.audit.rules.checkpoints import read_checkpoint
+from govern.services.cluster.queries import today_here
 from govern.services.search.actions import index_pending
 from govern.standards.actions.editions import draft_edition, put_to_vote
 from govern.standards.actions.standards import found_standard
@@ -43,7 +44,9 @@ from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import announce_vote, prepare_vote
 from govern.voting.votes.actions.proposals import draft_with_motion, propose_tariff
+from govern.voting.votes.actions.register import enter_act
 from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.rules.decisions import ActKind
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories as make
 from tests.support.audit import seal_all
@@ -52,7 +55,7 @@ from tests.support.decided import WORDS, confirm, offered, rule_draft, write
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, found, hold, mails, minute, plan, vote_on
 from tests.support.moving_in import faults_of_check, stored
-from tests.support.pages import has, leads_to, refusal, text_in, to_do, wrong_fields
+from tests.support.pages import has, leads_to, refusal, tags, text_in, to_do, wrong_fields
 from tests.support.paper import undo
 from tests.support.seats import press
 from tests.support.spending import change
@@ -497,3 +500,19 @@ def test_the_page_of_a_meeting_sums_up_its_decisions_once_the_minutes_are_out(ho
     assert leads_to(confirmed, "/decisions/2026-001", "agreed")
     [warning] = db.session.scalars(db.select(Decision)).one().stated.warnings
     assert all(words in text_in(confirmed, "agreed") for words in (WORDS, warning))
+    assert tags(confirmed, "agreed") == []
+    decision = db.session.scalars(db.select(Decision)).one()
+    enter_act(house["staff"], decision, ActKind.STAYED, reason="Appeal", effective_on=today_here())
+    assert text_in(people.petra.get(page), "agreed").endswith("Suspended")
+
+
+def test_the_summary_of_a_meeting_marks_what_is_closed_to_others(house, people):
+    meeting, item = held(house)
+    get_item(item).confidential = True
+    write(people.petra, item)
+    write(people.petra, list_items(meeting)[1].id, text="We meet in May.")
+    circulate(house["staff"], get_meeting(meeting))
+    confirm(people.irene, meeting)
+    closed, _, open_to_all = text_in(people.petra.get(f"/meetings/{meeting}"), "agreed").partition(WORDS)
+    assert ["Closed to others" in part for part in (closed, open_to_all)] == [True, False]
+    assert "We meet in May." in open_to_all

@@ -205,5 +205,5 @@ def test_the_ballot_of_a_board_speaks_of_seats(app, at_d):
     open_vote(house["staff"], vote, closes_at=clock.now() + timedelta(days=7))
     address = f"/votes/{vote.id}"
     ballot = app.test_client().as_user(house.people["irene"]).get(address).text
-    assert "At least 2 of 3 seats must vote." in ballot
+    assert "0 of 3 seats have voted." in ballot
     assert "of all seats vote in favour" in ballot

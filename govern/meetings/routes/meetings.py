@@ -40,14 +40,16 @@ from govern.meetings.rules.access import (
     may_read_meeting,
     may_read_minutes,
 )
-from govern.meetings.rules.lifecycle import MeetingState
+from govern.meetings.rules.lifecycle import MeetingState, MinutesState
 from govern.meetings.rules.planning import may_be_cancelled, took_place
 from govern.meetings.rules.register import is_arrival_time
 from govern.services.cluster.queries import today_here
 from govern.services.notifications.rules.notices import Reach
 from govern.tasks import rules as task_rules
 from govern.voting.votes.queries.reach import describe_notice_counts
+from govern.voting.votes.queries.register import statuses_of
 from govern.voting.votes.rules.access import reads_rolls
+from govern.voting.votes.rules.decisions import ActKind
 from govern.web.access import actor, allow, any_role, reader
 from govern.web.pages import page
 from govern.web.paging import PAGE_SIZE, cut
@@ -103,6 +105,7 @@ def show(meeting: Meeting) -> Response:
         given_tasks=list_given_tasks(meeting.id, lines) if with_tasks else (),
         is_overdue=task_rules.is_overdue,
         today=today_here(),
+        later_acts=_find_later_acts(meeting, lines),
         open_tasks=list_tasks_for(actor(), meeting),
         steps=steps_of(meeting, lines, in_room=False),
         **describe_now(get_glance(meeting.id)) | {"meeting": meeting},
@@ -138,6 +141,20 @@ def show(meeting: Meeting) -> Response:
         may_read_tasks=task_rules.may_read_tasks_of_others(actor()),
         may_approve=oversees,
     )
+
+
+def _find_later_acts(meeting: Meeting, lines: Sequence[ItemLine]) -> dict[int, ActKind | None]:
+    """Return, by the id of each decision of a meeting whose minutes are out, what has suspended or ended it since."""
+    if meeting.minutes_state is MinutesState.DRAFT:
+        return {}
+    decisions = []
+    for line in lines:
+        decisions += [vote.detail.decision for vote in line.held]
+        decisions += [decided.decision for decided in line.decided]
+    decision_ids = [decision.id for decision in decisions if decision is not None]
+    if not decision_ids:
+        return {}
+    return {key: status.kind for key, status in statuses_of(decision_ids, today_here()).items()}
 
 
 @bp.get("/<int:meeting_id>/people")
