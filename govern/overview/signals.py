@@ -21,7 +21,7 @@ budget_spending: Slot[Callable[[Collection[int], date], Sequence[SpentOnLine]]] 
 grant_figures: Slot[Callable[[date], Sequence[GrantFigures]]] = Slot()
 """Returns what each payer has paid, was repaid and has used up to a day; payers with nothing are left out."""
 grant_summary: Slot[Callable[[int, date], GrantSummary | None]] = Slot()
-"""Returns the money of one payer (by key) up to a day, or None while nothing is agreed, paid or used."""
+"""Returns the money of one payer (by key) up to a day, or None while nothing is decided, paid or used."""
 promotion_spending: Slot[Callable[[Collection[int], date], Mapping[int, int]]] = Slot()
 """Returns the minor units spent on promotion, for those of these years in which the books have any."""
 consequences: Signal[[Decision], str] = Signal()

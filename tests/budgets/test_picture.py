@@ -1,14 +1,20 @@
 """The bar above a year's budget, and the picture on a budget's ballot."""
 
+from datetime import timedelta
+
 import lxml.html
 import pytest
 
 from govern.extensions import db
+from govern.services.cluster.queries import day_here
 from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.register import enter_act
+from govern.voting.votes.rules.decisions import ActKind
 from tests.support import budgets, factories
 from tests.support import votes as story
 from tests.support.budgets import line
-from tests.support.pages import figures, figures_in, notices
+from tests.support.dues import on_day
+from tests.support.pages import figures, figures_in, has, leads_to, notices, text_in
 
 house = budgets.house
 
@@ -97,3 +103,28 @@ def test_the_ballot_on_a_change_begins_with_the_changed_line_and_not_with_a_pict
     card = ballot_on(app, house, "Budget 2027", line("L2", 700))
     assert not card.find_class("largest")
     assert figures(card.find_class("changes")[0].text_content()) == ["700.00", "600.00"]
+
+
+def test_a_suspended_budget_leads_to_its_decision_until_it_is_back(app, house):
+    decision = budgets.adopt(house, "Budget 2027", line("L1", 400))
+    client = app.test_client().as_user(house.staff_user.id)
+    day, address = day_here(decision.declared_at), f"/decisions/{decision.number}"
+    with on_day(day):
+        enter_act(house.staff, decision, ActKind.STAYED, reason="Appeal", effective_on=day, ends_on=day)
+        assert leads_to(client.get("/budgets/2027"), address, "suspended")
+        assert not has(client.get("/budgets/2028"), "suspended")
+    with on_day(day + timedelta(days=1)):
+        assert figures_in(client.get("/budgets/2027"), "used") == ["400.00", "400.00"]
+
+
+def test_a_liaisons_home_names_the_shares_that_her_review_holds(app, house):
+    liaison, other = (app.test_client().as_user(factories.liaison(each)) for each in (house.tourism, house.health))
+    decision = budgets.adopt(house, "Budget 2027", line("L1", 400, {house.tourism.id: 250}))
+    day = day_here(decision.declared_at)
+    with on_day(day):
+        assert figures_in(liaison.get("/"), "held-shares") == ["250.00"]
+        assert not has(other.get("/"), "grant")
+    with on_day(day + timedelta(days=30)):
+        home = liaison.get("/")
+    assert "250.00" in text_in(home, "grant")
+    assert not has(home, "held-shares")

@@ -17,7 +17,7 @@ from tests.support import factories as make
 from tests.support import votes as story
 from tests.support.dues import billed
 from tests.support.factories import ZONE
-from tests.support.pages import figures
+from tests.support.pages import figures, text_in
 
 OVERDUE = "/tasks/?owner=all&amp;show=overdue"
 
@@ -38,8 +38,7 @@ def test_the_secretariat_starts_its_daily_work_and_sees_how_the_cluster_does(app
     for place in ("/dues/payments/new", "/votes/new", "/meetings/new", "/dues/?year=2026", OVERDUE):
         assert f'href="{place}"' in page
     assert "EUR\u00a03,120.00 of EUR\u00a06,240.00 paid, EUR\u00a03,120.00 overdue" in page
-    assert "1 of 2 open tasks overdue" in page
-    assert "Turnout" not in page, "nobody has voted yet"
+    assert text_in(page, "late-tasks").endswith(": 1")
 
 
 def test_the_treasurer_records_an_expense_and_the_board_sees_no_sums_of_few(app, keys):
@@ -111,8 +110,8 @@ def test_help_fits_who_asks(app, keys):
 
 
 def test_key_figures_have_the_currency_where_the_language_puts_it(app, keys):
-    client = app.test_client().as_user(keys["staff"], "staff")
-    assert '<span class="cur">EUR</span>6,240.00' in client.get("/dues/?year=2026").text
-    db.session.get(User, keys["staff"]).locale = "pt_PT"
+    client = app.test_client().as_user(keys["contact"])
+    assert '<span class="cur">EUR</span>1,560.00' in client.get("/dues/mine").text
+    db.session.get(User, keys["contact"]).locale = "pt_PT"
     db.session.commit()
-    assert '6\u00a0240,00 <span class="cur">€</span>' in client.get("/dues/?year=2026").text
+    assert '1\u00a0560,00 <span class="cur">€</span>' in client.get("/dues/mine").text

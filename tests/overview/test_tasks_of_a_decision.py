@@ -56,8 +56,8 @@ def test_they_name_the_person_and_never_call_a_missed_goal_done(app, at_d):
             assert line_of(page, "Book it").text_content().split()[-1] == "Open"
             assert line_of(page, "More guests").text_content().split()[-1] == "Missed"
         page = petra.get("/meetings/1")
-        assert "Owen" in text_in(page, "tasks")
-        assert html.fromstring(page.text).get_element_by_id("tasks").find_class("ok") == []
+        assert "Owen" in text_in(page, "agreed")
+        assert html.fromstring(page.text).get_element_by_id("agreed").find_class("ok") == []
 
 
 def test_the_bundle_says_that_a_goal_was_missed(demo_app):

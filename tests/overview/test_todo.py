@@ -26,7 +26,7 @@ from tests.support import factories as make
 from tests.support import votes as story
 from tests.support.client import counted_statements
 from tests.support.meetings import START, found, plan
-from tests.support.pages import figures, text_in, to_do
+from tests.support.pages import figures, to_do
 
 pytestmark = pytest.mark.usefixtures("menu_counts")
 MOST_STATEMENTS = 45
@@ -97,7 +97,7 @@ def test_the_menu_counts_what_the_lines_of_home_say(demo_app, at_d):
     home = petra.get("/")
     [to_match] = figures(to_do(home)["/bank/queue"])
     assert 1 < int(to_match) < db.session.scalar(select(db.func.count(BankLine.id)))
-    assert f"{sum(menu(home).values())} waiting" in text_in(home, "needs")
+    assert sum(menu(home).values()) == len(lxml.html.fromstring(home.text).xpath("//*[@id='needs']/ol/li"))
     queue = lxml.html.fromstring(petra.get("/bank/queue").text)
     assert len(queue.xpath("//*[@id='lines']//tbody/tr")) == int(to_match)
 

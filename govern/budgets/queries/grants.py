@@ -59,6 +59,12 @@ class Grant:
                 by_year[year] += line.agreed_share(self.department.id)
         return {year: minor for year, minor in sorted(by_year.items()) if minor > 0}
 
+    @property
+    def held(self) -> int:
+        """Return what is decided of its shares, and not agreed because of a review or an objection."""
+        payer = self.department.id
+        return sum(max(0, line.shares.get(payer, 0) - line.agreed_share(payer)) for line in self.lines.values())
+
     def share_by_line(self, day: date) -> dict[Place, int]:
         """Return what it bears of the costs booked up to a day."""
         shares = {}
@@ -115,12 +121,12 @@ def get_grant(department_id: int) -> Grant:
 
 
 def summarise_grant(department_id: int, day: date) -> GrantSummary | None:
-    """Return a payer's money up to a day, or None while nothing is agreed, paid or used."""
+    """Return a payer's money up to a day, or None while nothing is decided, paid or used."""
     grant = get_grant(department_id)
     figures = grant.figures_on(day)
-    if not (grant.agreed or figures.paid or figures.repaid or figures.used):
+    if not (grant.agreed or grant.held or figures.paid or figures.repaid or figures.used):
         return None
-    return GrantSummary(figures, grant.agreed)
+    return GrantSummary(figures, grant.agreed, grant.held)
 
 
 def list_shared_grants(days: Sequence[date]) -> list[SharedGrant]:

@@ -32,3 +32,5 @@ class GrantSummary:
 
     figures: GrantFigures
     agreed: Mapping[int, int]
+    held: int
+    """Its further shares, which a review or an objection holds."""

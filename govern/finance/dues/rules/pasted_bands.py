@@ -97,7 +97,7 @@ def _lines_of(text: str) -> dict[int, str]:
 
 
 def _in_row(number: int, line: str, fault: str) -> str:
-    return _("Row %(row)s, %(name)s: %(why)s", row=number, name=" ".join(line.split())[:60], why=fault)
+    return _("Row %(number)s (%(text)s): %(fault)s", number=number, text=" ".join(line.split())[:60], fault=fault)
 
 
 def _in_pairs(lines: dict[int, str]) -> dict[int, str]:
