@@ -6,6 +6,7 @@ import json
 import re
 from datetime import UTC, date, datetime
 
+import lxml.html
 import pytest
 from sqlalchemy import func, select
 
@@ -27,6 +28,7 @@ from govern.services.jobs.actions.queue import run_chains
 from tests.support import factories
 from tests.support.dues import TODAY, billed, browse
 from tests.support.pages import figures_in, has, is_empty, text_in, wrong_fields
+from tests.support.sheets import read_sheet
 from tests.support.todo import waiting_for
 
 
@@ -52,6 +54,13 @@ def test_the_ledger_shows_figures_ages_and_states(app, keys):
     assert "No results" in browse(app, keys["staff"]).get("/dues/?q=nobody").text
     assert is_empty(browse(app, keys["staff"]).get("/dues/?year=2020"), "invoices")
     assert browse(app, keys["staff"]).get("/dues/?before=nonsense&year=all").status_code == 200
+
+
+def test_a_list_that_is_filtered_in_place_brings_the_links_to_its_own_files(app, keys):
+    client = browse(app, keys["staff"])
+    fragment = client.get("/dues/?year=2026&show=paid", headers={"HX-Request": "true"})
+    files = lxml.html.fromstring(fragment.text).xpath("//a[contains(@href, '/export')]/@href")
+    assert [row["state"] for row in read_sheet(client, *files)] == ["paid"]
 
 
 def test_the_list_is_also_a_fragment_and_a_file(app, keys):
