@@ -45,11 +45,9 @@ def test_from_a_sheet_to_an_open_vote_in_seven_clicks(house, visitor):
     petra.press("Abrir a votação agora")
 
     ballot = miguel.goto(re.search(r"/votes/\d+", page.url)[0])
-    amount = ballot.locator("#proposal .total")
-    assert TOTAL.search(amount.inner_text())
-    assert amount.bounding_box()["y"] < min(700, ballot.get_by_role("radio").first.bounding_box()["y"])
-    groups = ballot.locator("#proposal .groups")
+    picture = ballot.locator("#proposal .largest")
+    assert TOTAL.search(picture.locator(".meta").inner_text())
+    groups = picture.locator(".bars")
     assert re.search(r"Promoção\s+60\s000,00.*Administração\s+40\s000,00", groups.inner_text(), re.DOTALL)
-    last_group, shown = groups.locator("li").last.bounding_box(), ballot.locator("#whole-text").bounding_box()
-    assert last_group["y"] + last_group["height"] < shown["y"] + shown["height"], "a phone cuts the text short"
-    assert TOTAL.search(ballot.locator("#proposal .cover").inner_text()), "the dues and the department's shares"
+    assert groups.bounding_box()["y"] + groups.bounding_box()["height"] < 700
+    assert TOTAL.search(picture.locator(".cover").inner_text()), "the dues and the department's shares"

@@ -82,13 +82,13 @@ def test_a_comment_and_a_reply_are_written_under_their_clause(visitor, discussio
     who.check()
     page.keyboard.type("Ten is too early.")
     page.get_by_role("button", name="Send the comment").click()
-    assert_answered_in_place(who, within="#clause-2 .remark", announced="published")
+    assert_answered_in_place(who, within="#clause-2 .remark", announced="Comment added")
     expect(page.locator("#standing dd").nth(2)).to_contain_text("1")
     page.get_by_role("link", name="Reply").click()
     page.locator(".remark textarea").fill("Eleven would do.")
     page.get_by_role("button", name="Reply").click()
     expect(page.locator("#clause-2 .remark .remark")).to_contain_text("Eleven would do.")
-    assert_answered_in_place(who, within="#clause-2 article", announced="published")
+    assert_answered_in_place(who, within="#clause-2 article", announced="Comment added")
 
 
 def test_all_three_work_without_a_script(visitor, discussion):

@@ -118,7 +118,7 @@ def test_an_outage_a_typo_low_turnout_an_extension_a_late_link_and_an_early_end(
         assert summary(provider.arrivals()) == {("Vote closes early", "Thu 17 Dec 2026, 10:00"): 13}
     with on(17):
         results = provider.arrivals()
-        readers = [*delegates, secretary, cluster.auditor, cluster.liaison]
+        readers = [*delegates, secretary, cluster.chair, cluster.auditor, cluster.liaison]
         assert sorted(mail.to for mail in results) == sorted(person.email for person in readers)
         results[0].says("11 for, 1 against, 0 abstained", "The decision is in force.")
         results[0].never_says("emailed")
