@@ -1,10 +1,14 @@
 """What the page of an open vote shows first, what it folds away, and where its receipt leads."""
 
+from urllib.parse import urlsplit
+
 import lxml.html
 import pytest
 
 from govern.voting.votes.actions.casting import cast_by_key
 from tests.support import votes as story
+from tests.support.mailbox import Mailbox
+from tests.support.online import work
 from tests.support.pages import has
 
 
@@ -41,6 +45,22 @@ def test_a_receipt_does_not_lead_to_a_vote_in_which_the_member_has_a_conflict(ap
     clients = [app.test_client().as_user(house.delegates[code]) for code in ("M01", "M02")]
     receipts = [each.post(f"/votes/{vote}/ballots", data={"choice": "no"}, follow_redirects=True) for each in clients]
     assert [next_ballot(page) for page in receipts] == [None, f"/votes/{other}"]
+
+
+def test_a_link_that_may_have_been_passed_on_neither_names_nor_opens_the_next_vote(app, house):
+    rule, address = story.adopt(house, story.simple()), house.delegates["M01"].email
+    first = story.open_now(house, story.prepare(house, rule, title="Logo")).id
+    work()
+    [call] = Mailbox().take(to=address)
+    second = story.open_now(house, story.prepare(house, rule, title="Zanzibar")).id
+    phone = app.test_client()
+    phone.post(urlsplit(call.button).path)
+    receipt = phone.post(f"/votes/{first}/ballots", data={"choice": "yes"}, follow_redirects=True)
+    assert next_ballot(receipt) == f"/votes/{second}"
+    assert "Zanzibar" not in receipt.text
+    way_on = phone.get(next_ballot(receipt), follow_redirects=True)
+    assert way_on.request.path == "/sign-in"
+    assert way_on.request.args["next"] == f"/votes/{second}"
 
 
 def test_the_secretariat_finds_the_turnout_first_and_a_voter_the_proposal(app, house):
