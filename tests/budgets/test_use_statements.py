@@ -132,8 +132,8 @@ def test_what_is_owed_is_what_was_used_less_what_was_paid(app, house):
     text = text.partition("<main")[2]
     assert re.findall(r"(Agreed|Promised|Used|Paid|Still owed)\W.*?([\d,]+\.\d\d)", text, re.S)[:4] == [
         ("Agreed", "26,000.00"),
-        ("Used", "50.00"),
         ("Paid", "30.00"),
+        ("Used", "50.00"),
         ("Still owed", "20.00"),
     ]
     assert re.search(r"Promised: <a[^>]*>EUR\s100.00", text)

@@ -124,7 +124,7 @@ def test_an_encrypted_backup_is_restored_with_its_key_and_the_link_signs_in_once
     browser, link = start()
     form = f"{link}/restore"
 
-    assert "Choose a file" in refusal(browser.submit(form))
+    assert "Choose the backup file" in refusal(browser.submit(form))
     assert "notes.txt is not a complete backup" in refusal(
         browser.submit(form, file=FileStorage(io.BytesIO(b"x"), "notes.txt"))
     )

@@ -1,4 +1,4 @@
-// Small comforts on top of plain links and forms. Everything works without this file.
+// Comforts only: every link and form works without this file.
 (() => {
   "use strict";
   const find = (selector, root = document) => root.querySelector(selector);
@@ -16,20 +16,12 @@
     setTimeout(() => { live.textContent = text.trim(); }, 60);
   };
 
-  // ---- a block that takes the room of a phone is open on wide screens, and stays as one has left it
+  // ---- a large block is open on wide screens, and stays as one has left it
   const folds = new Map();
   document.addEventListener("click", (event) => {
     const fold = event.target.closest("details[data-fold] > summary")?.parentElement;
     if (fold) folds.set(fold.id, !fold.open);
   });
-  // ---- a link to a closed card opens it, which not every browser does by itself
-  const openTarget = () => {
-    const card = document.getElementById(location.hash.slice(1))?.closest("details.closed");
-    if (!card || card.open) return;
-    card.open = true;
-    card.scrollIntoView();
-  };
-  addEventListener("hashchange", openTarget);
   // ---- a list that others change stays scrolled to where one has left it
   const scrolled = new Map();
   document.addEventListener("scroll", ({ target }) => {
@@ -165,6 +157,7 @@
     if (dismiss) { dismiss.closest(".note").remove(); find("#main")?.focus(); }
     const copy = event.target.closest("[data-copy]");
     if (copy) navigator.clipboard?.writeText(copy.dataset.copy).then(() => announce(copy.textContent));
+    if (event.target.hash === "#rules") find("#rules").parentElement.open = true; // not every browser does
     if (event.target.closest("[data-forget]")) forgetAll();
   });
 
@@ -289,7 +282,6 @@
 
   forgetSent();
   prepare(document);
-  openTarget();
   // A form that was sent to a part of the page, such as a ballot, comes back there, once the browser has gone there itself.
   const wrong = location.hash && find('[aria-invalid="true"]');
   if (wrong) whenReady(() => setTimeout(goTo, 0, wrong));
