@@ -16,9 +16,13 @@ from govern.finance.ledger.queries.periods import closed_through, newest_closing
 from govern.finance.ledger.queries.promises import list_promises
 from govern.finance.ledger.rules.chart import FundKind
 from govern.finance.ledger.rules.entries import LegDraft, Use
-from govern.kernel.actor import SYSTEM
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.overview.signals import grant_figures
+from govern.services.cluster.queries import today_here
+from govern.voting.votes.actions.register import enter_act
+from govern.voting.votes.models import Decision
+from govern.voting.votes.rules.decisions import ActKind
 from tests.support import factories as make
 from tests.support import spending as story
 from tests.support.pages import figures_in, has, text_in
@@ -235,3 +239,16 @@ def test_a_liaisons_home_shows_the_money_of_her_own_department_as_its_page_does(
     assert amounts(tourism.get("/")) == amounts(account) == [amounts(account)[0], "100.00", "30.00", "70.00"]
     assert amounts(health.get("/"))[1:] == ["0.00", "0.00", "0.00"]
     assert not has(member.get("/"), "grant")
+
+
+def test_figures_say_so_while_a_suspension_keeps_shares_out_of_them(app, house):
+    move("1000", "4200", 100_00)
+    spend(60_00)
+    liaison = app.test_client().as_user(*house["tourism"])
+    addresses = ("/", f"/budgets/departments/{house['departments']['tourism']}")
+    assert [has(liaison.get(address), "suspended-shares") for address in addresses] == [False, False]
+    secretary = make.actor_of(make.staff(), Capacity.STAFF, Role.SECRETARIAT)
+    decision = db.session.scalars(db.select(Decision)).one()
+    enter_act(secretary, decision, ActKind.STAYED, reason="Appeal", effective_on=today_here())
+    for address in addresses:
+        assert "2026-001" in text_in(liaison.get(address), "suspended-shares")

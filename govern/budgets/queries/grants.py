@@ -9,7 +9,7 @@ from typing import NamedTuple
 from sqlalchemy import func, select
 
 from govern.budgets.models import Booking, StatementBooking
-from govern.budgets.queries.plans import BudgetLine, list_years, read_versions
+from govern.budgets.queries.plans import BudgetLine, list_suspended_shares, list_years, read_versions
 from govern.extensions import db
 from govern.finance.ledger.queries.costs import COSTS
 from govern.finance.ledger.queries.grants import list_payments
@@ -126,7 +126,7 @@ def summarise_grant(department_id: int, day: date) -> GrantSummary | None:
     figures = grant.figures_on(day)
     if not (grant.agreed or grant.held or figures.paid or figures.repaid or figures.used):
         return None
-    return GrantSummary(figures, grant.agreed, grant.held)
+    return GrantSummary(figures, grant.agreed, grant.held, list_suspended_shares(department_id, day))
 
 
 def list_shared_grants(days: Sequence[date]) -> list[SharedGrant]:

@@ -228,14 +228,28 @@ def _select_versions(years: Sequence[int], day: date, before: int | None) -> Sel
 
 def list_suspended_numbers(year: int, day: date) -> Sequence[str]:
     """Return the numbers of the decisions on the budget of a year that the register suspends on ``day``."""
-    statement = (
+    return db.session.scalars(_select_suspended(day).where(Budget.year == year)).all()
+
+
+def list_suspended_shares(department_id: int, day: date) -> Sequence[str]:
+    """Return the numbers of the decisions with a share of this payer that the register suspends on ``day``."""
+    return db.session.scalars(_select_suspended_shares(department_id, day)).all()
+
+
+@build_once
+def _select_suspended_shares(department_id: int, day: date) -> Select[str]:
+    shared = select(Subject.motion_id).join(SubjectShare).where(SubjectShare.department_id == department_id)
+    return _select_suspended(day).where(Vote.motion_id.in_(shared))
+
+
+def _select_suspended(day: date) -> Select[str]:
+    return (
         select(Decision.number)
         .join(Vote, Decision.vote_id == Vote.id)
         .join(Budget, Budget.motion_id == Vote.motion_id)
-        .where(Budget.year == year, took_effect(), has_act_in_force(ActKind.STAYED, day))
+        .where(took_effect(), has_act_in_force(ActKind.STAYED, day))
         .order_by(Decision.id)
     )
-    return db.session.scalars(statement).all()
 
 
 def list_later_numbers(motion_id: int, day: date) -> list[str]:

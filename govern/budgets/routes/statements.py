@@ -12,6 +12,7 @@ from govern.budgets.actions.statements import send_statement
 from govern.budgets.forms.spending import PROOF_NAMES
 from govern.budgets.models import Statement
 from govern.budgets.queries.objections import reservations_on
+from govern.budgets.queries.plans import list_suspended_shares
 from govern.budgets.queries.statements import (
     Account,
     get_account,
@@ -51,6 +52,7 @@ def account(department: Account) -> Response:
         figures=department.grant.figures_on(today),
         years=department.grant.list_years(today),
         disputed=department.grant.find_disputed(today),
+        suspended=list_suspended_shares(department.department_id, today),
         manages=manages,
         currency=get_cluster().currency,
     )

@@ -1,6 +1,6 @@
 """What a payer has paid and used of its grants. Pure."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 
@@ -34,3 +34,5 @@ class GrantSummary:
     agreed: Mapping[int, int]
     held: int
     """Its further shares, which a review or an objection holds."""
+    suspended: Sequence[str]
+    """The numbers of the suspended decisions whose shares are in none of these figures."""
