@@ -236,7 +236,7 @@ class Revision(Model):
 
 
 class UndoPoint(Model):
-    """The text of a draft before its last correction. It counts only while the draft has the hash ``hash_after``."""
+    """A draft before it was last corrected or replaced. It counts only while the draft has the hash ``hash_after``."""
 
     __tablename__ = "standard_undo"
 

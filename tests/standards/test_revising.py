@@ -227,3 +227,18 @@ def test_the_next_edition_sets_no_deadline_in_the_past(story):
     work()
     [news] = [mail for mail in mailbox.take(to=story.delegate.email) if mail.subject.endswith("is in force")]
     news.says("has still not answered 4 clauses", "must answer 1 clause by")
+
+
+@pytest.mark.parametrize("stage", ["draft", "noticed", "next edition"])
+def test_a_pasted_text_shows_the_typed_words_that_it_replaces(story, stage):
+    if stage == "noticed":
+        story.announce()
+    elif stage == "next edition":
+        story.adopt()
+        story.begin_edition()
+    story.edit("2.1", text="Members must have two nurses on site at night.")
+    answer = submit(story.office, story.draft, "edition-form", text=FIRST.replace("500,000", "750,000"))
+    rows = rows_of(story.office.get(answer.location), "replaced")
+    assert "two nurses" in rows["2.1"]
+    # A change to what members have seen stands in the comparison with that.
+    assert list(rows) == (["2.1", "2.2"] if stage == "draft" else ["2.1"])

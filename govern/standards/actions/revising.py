@@ -35,7 +35,13 @@ from govern.standards.queries.amendments import (
 )
 from govern.standards.queries.documents import find_edition_paper, with_amendments
 from govern.standards.queries.editions import Course, Draft, find_earlier, list_courses
-from govern.standards.queries.revisions import annotate, find_last_seen, propose_origins, text_to_store
+from govern.standards.queries.revisions import (
+    annotate,
+    find_last_seen,
+    find_previous_text,
+    propose_origins,
+    text_to_store,
+)
 from govern.standards.queries.stated_numbers import StatedNumbers, follows_file, read_stated_numbers
 from govern.standards.rules.blocks import Block, read_blocks, without_asides, write_blocks
 from govern.standards.rules.clauses import read_clauses
@@ -113,7 +119,9 @@ def follow_reading(draft: Draft, reading: Reading) -> str:
 
 def replace_text(actor: Actor, draft: Draft, text: str, stated_edition: str) -> None:
     """Store a whole new text, with its own document or none. ``stated_edition`` is the number that it gives itself."""
-    _store(actor, draft, annotate(draft.edition, text, without_document(draft.text)))
+    previous = draft.text
+    _store(actor, draft, annotate(draft.edition, text, without_document(previous)))
+    _keep_previous_text(draft, previous)
     _erase_unused_files(actor, draft)
     confirmed = read_stated_numbers(draft.edition).confirmed if draft.motion else stated_edition
     note_stated_numbers(actor, draft.edition, StatedNumbers(confirmed, stated_edition))
@@ -132,6 +140,10 @@ def correct_draft(actor: Actor, draft: Draft, corrected: Corrected, decisions: D
     text = text_to_store(write_blocks(corrected.blocks, [*corrected.asides, *corrections]))
     text = annotate(draft.edition, text, previous)
     _store(actor, draft, _settle_amendments(draft, text, decisions))
+    _keep_previous_text(draft, previous)
+
+
+def _keep_previous_text(draft: Draft, previous: str) -> None:
     point = draft.edition.undo_point or UndoPoint()
     point.text_before = previous
     point.hash_after = sha256_hex(draft.text.encode())
@@ -141,11 +153,12 @@ def correct_draft(actor: Actor, draft: Draft, corrected: Corrected, decisions: D
 
 def undo_correction(actor: Actor, draft: Draft) -> None:
     """Put the draft back as it was before its last correction."""
-    point = draft.edition.undo_point
-    if point is None or point.hash_after != sha256_hex(draft.text.encode()):
+    previous = find_previous_text(draft)
+    # The file of a text that another document has replaced is not kept.
+    if previous is None or document_of(previous) != document_of(draft.text):
         raise RuleBrokenError(_("The draft has changed since this correction, so it cannot be undone here."))
     draft.edition.undo_point = None
-    _store(actor, draft, point.text_before)
+    _store(actor, draft, previous)
 
 
 def write_draft(actor: Actor, draft: Draft, blocks: Sequence[Block], decisions: Decisions | None = None) -> None:

@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from govern import texts
+from govern.kernel.canonical import sha256_hex
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.people.members.queries.categories import list_categories
@@ -14,6 +15,7 @@ from govern.standards.queries.documents import as_amendments
 from govern.standards.queries.editions import (
     AdoptedEdition,
     Course,
+    Draft,
     find_course,
     find_earlier,
     find_followed,
@@ -98,6 +100,14 @@ def annotate_amended(motion: Motion, words: str) -> str:
         return words
     course = find_course(list_courses(today_here()), motion.id)
     return annotate(course.edition, words, previous) if course else words
+
+
+def find_previous_text(draft: Draft) -> str | None:
+    """Return a draft's text before it was corrected or replaced, or None if it has changed again since."""
+    point = draft.edition.undo_point
+    if point is None or point.hash_after != sha256_hex(draft.text.encode()):
+        return None
+    return point.text_before
 
 
 def find_last_seen(motion: Motion) -> OfMotion | None:

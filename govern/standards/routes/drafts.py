@@ -129,6 +129,7 @@ def edition(draft: Draft) -> Response:
 def revise(draft: Draft) -> Response:
     """Replace the text of a draft. One that somebody else has changed meanwhile is replaced only when asked again."""
     form = guarded(EditionForm(), draft)
+    text_before = draft.text
 
     def act() -> None:
         reading = form.read(draft.text)
@@ -147,7 +148,7 @@ def revise(draft: Draft) -> Response:
             bring_text(actor(), draft, reading)
 
     if form.validate_on_submit() and accepted(form, act):
-        return redirect_to_draft(draft)
+        return redirect_to_draft(draft, is_replaced=draft.text != text_before)
     return draft_page(draft, form)
 
 
@@ -165,13 +166,15 @@ def discard(draft: Draft) -> Response:
     return redirect(_url_of(draft, None), code=303)
 
 
-def redirect_to_draft(draft: Draft, at: int | None = None) -> Response:
+def redirect_to_draft(draft: Draft, at: int | None = None, *, is_replaced: bool = False) -> Response:
     """Return to the draft after saving it, at the paragraph with index ``at`` if one was edited."""
     if draft.motion:
         # The top of the page says whether it waits to be confirmed, or needs notice again.
         at = None
     if at is None and not draft.is_waiting:
         flash_message(_("The draft has been saved."))
+    if is_replaced:
+        return redirect(url_for(".edition", draft_id=draft.edition.id, replaced="y"), code=303)
     return redirect(_url_of(draft, at), code=303)
 
 

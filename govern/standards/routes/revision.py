@@ -4,6 +4,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
+from flask import request
+
 from govern.services.cluster.queries import has_data, today_here
 from govern.services.cluster.rules.settings import Extra
 from govern.standards.forms.revision import read_correction
@@ -16,13 +18,19 @@ from govern.standards.queries.amendments import (
 )
 from govern.standards.queries.editions import Course, Draft, find_course, find_earlier
 from govern.standards.queries.questions import get_catalogue
-from govern.standards.queries.revisions import Comparison, find_last_seen, propose_origins, words_of_version
+from govern.standards.queries.revisions import (
+    Comparison,
+    find_last_seen,
+    find_previous_text,
+    propose_origins,
+    words_of_version,
+)
 from govern.standards.queries.stakes import count_stakes
 from govern.standards.queries.stated_numbers import read_stated_numbers
 from govern.standards.routes.notation import editor, wording
 from govern.standards.rules.access import may_manage_standards
 from govern.standards.rules.blocks import Block, read_blocks, write_blocks
-from govern.standards.rules.changes import compare_blocks, lost_references
+from govern.standards.rules.changes import Change, compare_blocks, lost_references
 from govern.standards.rules.clauses import Clause
 from govern.standards.rules.definitions import ChangedTerms
 from govern.standards.rules.document import is_checklist, is_whole
@@ -83,6 +91,7 @@ def describe_revision(
         "put_back": list_missing_from_checklist(courses, edition, text),
         "lapsing": list_lapsing(draft.motion, text) if draft.is_waiting else [],
         "confirmed_blocks": blocks,
+        "replaced": _list_replaced(draft, seen_text, earlier.text if earlier else ""),
     }
     if earlier:
         old_blocks = read_blocks(earlier.text)
@@ -97,6 +106,21 @@ def describe_revision(
             values["stakes"] = count_stakes(get_catalogue(today_here(), courses), earlier, heirs)
     lost = list(lost_references(comparison.changes or since_draft, blocks))
     return values | {"comparison": replace(comparison, lost=lost)}
+
+
+def _list_replaced(draft: Draft, *compared: str) -> list[Change]:
+    """Return the paragraphs whose words a new text has just replaced, because they may have been typed in Govern.
+
+    Those that stand in one of the ``compared`` texts are left out: the page shows these changes already.
+    """
+    previous = find_previous_text(draft) if "replaced" in request.args else None
+    if not previous or is_whole(previous):
+        return []
+    new_blocks = read_blocks(draft.text)
+    shown = {block.words for text in compared for block in read_blocks(text)}
+    shown.update(block.words for block in new_blocks)
+    changes = compare_blocks(read_blocks(previous), new_blocks)
+    return [change for change in changes if change.old and change.old.words not in shown]
 
 
 def _find_seen_text(courses: Sequence[Course], draft: Draft) -> str:
