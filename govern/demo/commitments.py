@@ -76,17 +76,17 @@ def plan(world: World) -> None:
     line.add_on(-22, 11, lambda: hand_in_evidence(world, WITH_EVIDENCE))
 
 
-def _lines() -> dict[str, list[CommitmentLine]]:
+def _lines(codes: Collection[str]) -> dict[str, list[CommitmentLine]]:
     """Code of a member -> the clauses that bind it at that time."""
-    members = list_parties(today_here())
+    members = [member for member in list_parties(today_here()) if member.code in codes]
     book = open_book(today_here(), *(member.id for member in members))
     return {member.code: book.lines_of(member) for member in members}
 
 
 def answer_standard(world: World, standard: str, silent: Collection[str]) -> None:
-    for code, lines in _lines().items():
+    for code, lines in _lines(world.members.keys() - set(silent)).items():
         asked = [line.question for line in lines if line.question.adopted.standard.code == standard]
-        if not asked or code in silent:
+        if not asked:
             continue
         who = world.delegate(code)
         member_id = world.members[code].id
@@ -101,7 +101,7 @@ def answer_standard(world: World, standard: str, silent: Collection[str]) -> Non
 
 def hand_in_agreements(world: World, members: Collection[str]) -> None:
     """Each agreement is handed in by the house that hands over, and confirmed by the one that takes over."""
-    lines = _lines()
+    lines = _lines(members)
     for (hands_over, takes_over), code in AGREEMENTS.items():
         if hands_over not in members:
             continue
@@ -118,9 +118,7 @@ def hand_in_agreements(world: World, members: Collection[str]) -> None:
 
 
 def hand_in_evidence(world: World, members: Collection[str]) -> None:
-    for code, lines in _lines().items():
-        if code not in members:
-            continue
+    for code, lines in _lines(members).items():
         left = [line for line in lines if line.state is State.UNPROVEN]
         shown = [line for line in left if line.clause.code not in UNPROVEN.get(code, ())]
         policy = [line for line in shown if (code, line.clause.code) == POLICY]

@@ -1,4 +1,4 @@
-"""The three standards of the cluster, the laws their duties come from, and a revision."""
+"""The standards of the cluster, the laws their duties come from, a revision, and a new one as a Word file."""
 
 from functools import partial
 from typing import NamedTuple
@@ -6,16 +6,20 @@ from typing import NamedTuple
 from govern.config import ROOT
 from govern.demo.founding import World
 from govern.demo.people import RECORDS
+from govern.demo.word import write_word_file
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
 from govern.paper_decisions.actions.confirming import confirm
 from govern.paper_decisions.actions.entering import enter_decision
 from govern.paper_decisions.rules import NewDecision
+from govern.standards.actions.documents import NewDocument, bring_document
 from govern.standards.actions.editions import draft_edition, move_edition
 from govern.standards.actions.laws import add_instrument
 from govern.standards.actions.standards import found_standard
 from govern.standards.models import Standard
+from govern.standards.queries.editions import Draft
 from govern.standards.rules.laws import Reach
+from govern.voting.votes.actions.main_document import read_main_document
 from govern.voting.votes.models import Motion
 
 INSTRUMENTS = {
@@ -70,6 +74,17 @@ def revise_care_standard(world: World) -> Motion:
     standard = db.session.scalars(db.select(Standard).filter_by(code=CARE.code)).one()
     edition = draft_edition(world.staff(RECORDS), standard, label="2.0", text=text)
     return move_edition(world.staff(RECORDS), standard, edition, mover="Standards committee")
+
+
+def move_welcome_code(world: World) -> Motion:
+    """Propose the committee's Word file as it is. Members will answer it once, not clause by clause."""
+    clerk = world.staff(RECORDS)
+    text = (ROOT / "demo" / "files" / "welcome.txt").read_text(encoding="utf-8")
+    document = read_main_document("Welcome Code.docx", write_word_file(text))
+    standard = add_standard(world, "WELCOME", "Welcome Code", "tourism")
+    edition = draft_edition(clerk, standard, label="1.0", text="")
+    bring_document(clerk, Draft(standard, edition), NewDocument(document))
+    return move_edition(clerk, standard, edition, mover="Standards committee")
 
 
 def add_laws(world: World) -> None:

@@ -2,8 +2,9 @@
 
 from collections.abc import Callable
 from datetime import date, datetime, time, timedelta
+from functools import cache
 
-from sqlalchemy import delete, select
+from sqlalchemy import Select, delete, select
 
 from govern.conduct.actions.changes import changing
 from govern.conduct.actions.notices import note_told
@@ -89,9 +90,15 @@ class Timeline:
         db.session.commit()
 
 
+@cache
+def _select_untold_cases() -> Select[Case]:
+    """Build the statement once, because it runs after each event."""
+    has_untold = Case.entries.any(CaseEntry.notices.any(CaseNotice.reach.in_(UNTOLD)))
+    return select(Case).where(has_untold)
+
+
 def _tell_parties() -> None:
     """Count the emails about cases as delivered, or their days would never run."""
-    has_untold = Case.entries.any(CaseEntry.notices.any(CaseNotice.reach.in_(UNTOLD)))
-    for case in db.session.scalars(select(Case).where(has_untold)).all():
+    for case in db.session.scalars(_select_untold_cases()).all():
         with changing(case):
             note_told(case, case.list_untold(), Reach.EMAIL)

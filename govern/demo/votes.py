@@ -1,4 +1,4 @@
-"""Two votes that are decided, the ministries' answers to them, and two that are open."""
+"""Two votes that are decided, the ministries' answers to them, and three that are open."""
 
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -8,6 +8,7 @@ from govern.demo import budget
 from govern.demo.bylaws import BYLAWS
 from govern.demo.people import HEALTH_LIAISON, ORGANISATIONS, RECORDS, TOURISM_DEPUTY, TOURISM_LIAISON
 from govern.demo.record import Record
+from govern.demo.standards import move_welcome_code
 from govern.overview.rules.setup import SetupStep
 from govern.reviews.actions.letters import add_letter
 from govern.reviews.actions.telling import note_letter_sent
@@ -19,7 +20,7 @@ from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
 from govern.voting.votes.actions.casting import cast_by_key
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.opening import open_vote
-from govern.voting.votes.actions.preparing import prepare_vote
+from govern.voting.votes.actions.preparing import announce_vote, prepare_vote
 from govern.voting.votes.models import Motion
 from govern.voting.votes.rules.lifecycle import Choice
 
@@ -29,6 +30,10 @@ OBJECTION_TO_FAIRS = LetterDraft(
     text="Award the visits and stands by an open call.",
     remark="Two members supply what this line buys.",
     ground=Ground.EQUAL_ACCESS,
+)
+QUESTION_ON_FAIRS = LetterDraft(LetterKind.ASKS, text="May suppliers that are not members answer the open call?")
+REPLY_ON_FAIRS = LetterDraft(
+    LetterKind.REPLIES, text="Yes. The call will be public, and a member that bids will not judge the bids."
 )
 CLOSING_HOUR = 17
 RESOLUTIONS = {"M20": "City council 2026/118"}
@@ -54,6 +59,7 @@ BALLOTS = {
     "fairs": all_but(absent="M09 M12 M23 M17 M18", no="M15 M02", abstain="M03"),
     "standard": ballots_of("M01 M02 M03 M05 M10 M13 M14 M17 M20 M21 M23", no="M07"),
     "next budget": ballots_of("M01 M03 M05 M10 M13 M14 M20 M23", no="M15"),
+    "welcome": ballots_of("M01 M13"),
 }
 
 
@@ -74,12 +80,17 @@ def plan(record: Record) -> None:
     title = "Trade fairs: choose the suppliers by open call"
     line.add_on(-18, 9, lambda: _prepare(record, "fairs", budget.replace_line_3(record, title)))
     _plan_vote(record, "fairs", opens=-18, closes=-4)
+    next_day = line.working((line.on(-4) - line.day).days + 1)
+    line.add(line.at(next_day, 11), lambda: _ask_about_fairs(record))
+    line.add(line.at(next_day, 15), lambda: _reply_about_fairs(record))
 
     _plan_vote(record, "standard", opens=-7, closes=7)
     line.add_on(
         -5, 9, lambda: _prepare(record, "next budget", budget.draft_budget(record, year + 1, budget.NEXT_LINES))
     )
     _plan_vote(record, "next budget", opens=-5, closes=9)
+    line.add_on(-75, 9, lambda: _announce_welcome_code(record))
+    _plan_vote(record, "welcome", opens=-2, closes=14)
 
 
 def _plan_vote(record: Record, name: str, *, opens: int, closes: int) -> None:
@@ -97,6 +108,12 @@ def _plan_vote(record: Record, name: str, *, opens: int, closes: int) -> None:
 
 def _prepare(record: Record, name: str, motion: Motion) -> None:
     record.votes[name] = prepare_vote(record.world.staff(RECORDS), motion, record.profiles["budget"])
+
+
+def _announce_welcome_code(record: Record) -> None:
+    clerk = record.world.staff(RECORDS)
+    record.votes["welcome"] = prepare_vote(clerk, move_welcome_code(record.world), record.profiles["standard"])
+    announce_vote(clerk, record.votes["welcome"], by_mail=False)
 
 
 def _open(record: Record, name: str, closes_at: datetime) -> None:
@@ -150,3 +167,14 @@ def _object_to_fairs(record: Record) -> None:
     fairs = record.review("budget", "tourism", "L3")
     liaison = record.world.liaison("tourism", TOURISM_LIAISON)
     add_letter(liaison, fairs.id, replace(OBJECTION_TO_FAIRS, line_ids=[fairs.id]))
+
+
+def _ask_about_fairs(record: Record) -> None:
+    review = record.review("fairs", "tourism", "L3")
+    add_letter(record.world.liaison("tourism", TOURISM_LIAISON), review.id, QUESTION_ON_FAIRS)
+
+
+def _reply_about_fairs(record: Record) -> None:
+    review = record.review("fairs", "tourism", "L3")
+    add_letter(record.world.staff(RECORDS), review.id, REPLY_ON_FAIRS)
+    write_to_departments(record, "fairs")

@@ -8,13 +8,14 @@ from govern import database
 from govern.cli.work import run_round
 from govern.demo.seed import seed_demo
 from govern.demo.timeline import HOLIDAYS, ZONE
+from govern.demo.votes import QUESTION_ON_FAIRS, REPLY_ON_FAIRS
 from govern.extensions import db
 from govern.kernel import clock
 from govern.meetings.models import Meeting
 from govern.meetings.queries.sample import sample_minutes_path
 from govern.services.audit.signals import checks
 from govern.texts.files import read_file
-from govern.voting.votes.models import Vote
+from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.decisions import list_decisions
 from tests.arch.conftest import appointment_of
 from tests.support.pages import text_in, to_do
@@ -41,6 +42,8 @@ def test_it_shows_the_main_jobs_on(lite_app, instant):
         check_office_hours()
         check_budget(instant.year)
         check_sample_minutes()
+        check_document(lite_app)
+        check_letters(lite_app)
         check_homes(lite_app, instant.year)
         db.session.rollback()
         for _round in range(3):
@@ -51,7 +54,7 @@ def test_it_shows_the_main_jobs_on(lite_app, instant):
 def check_office_hours():
     counted = db.select(Vote.opens_at, Vote.closes_at).where(Vote.closes_at > Vote.opens_at)
     periods = [*db.session.execute(counted), *db.session.execute(db.select(Meeting.starts_at, Meeting.ends_at))]
-    assert len(periods) == 7
+    assert len(periods) == 8
     for period in periods:
         for instant in period:
             local = instant.astimezone(clock.zone_of(ZONE))
@@ -72,6 +75,22 @@ def check_sample_minutes():
     assert "Miguel Sarmento" in text
 
 
+def check_document(app):
+    delegate = client_of(app, "delegate")
+    vote_id = db.session.scalars(db.select(Vote.id).join(Motion).where(Motion.title.contains("Welcome Code"))).one()
+    assert f"/votes/{vote_id}" in delegate.get("/").text
+    ballot = text_in(delegate.get(f"/votes/{vote_id}"), "main")
+    assert "Welcome Code.docx" in ballot
+    assert "It does not ask a child to interpret." in ballot
+
+
+def check_letters(app):
+    liaison = client_of(app, "liaison")
+    [address] = to_do(liaison.get("/"))
+    review = text_in(liaison.get(address), "main")
+    assert review.index(QUESTION_ON_FAIRS.text) < review.index(REPLY_ON_FAIRS.text)
+
+
 def check_homes(app, year):
     delegate = home_of(app, "delegate")
     assert "Care Standard 2.0" in text_in(delegate, "open-votes")
@@ -84,8 +103,12 @@ def check_homes(app, year):
 
 
 def home_of(app, role):
+    return client_of(app, role).get("/")
+
+
+def client_of(app, role):
     database.set_mode(database.WRITE)
-    return app.test_client().as_user(appointment_of(role).user_id).get("/")
+    return app.test_client().as_user(appointment_of(role).user_id)
 
 
 def areas_to_do(home):

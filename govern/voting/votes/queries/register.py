@@ -210,6 +210,7 @@ _ACT_AND_END = aliased(RegisterAct), aliased(RegisterAct)
 """Made once: a new alias costs more than the database's answer."""
 
 
+@lru_cache(maxsize=16)
 def _act_applies(kind: ActKind, day: date) -> ColumnElement[bool]:
     """Return the condition on Decision that an act of this kind has begun by ``day`` and has not ended."""
     act, end = _ACT_AND_END
