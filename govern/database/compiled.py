@@ -72,7 +72,7 @@ class Compiled:
         if plan is None:
             plan = self._plans[engine.dialect.name] = _Plan(self._statement, self._columns, engine.dialect)
         parameters = plan.bind(values)
-        cursor: Any = work.cursor()
+        cursor = _open_cursor(work, engine.dialect)
         try:
             for listener in engine.dispatch.before_cursor_execute:
                 listener(work, cursor, plan.sql, parameters, None, False)  # noqa: FBT003 - the event's signature
@@ -85,20 +85,36 @@ class Compiled:
             cursor.close()
 
 
+def _open_cursor(work: Any, dialect: Dialect) -> Any:
+    if dialect.name == "sqlite":
+        return work.cursor()
+    # Psycopg's usual cursor parses a statement of more than 4 KB anew each time, to number its parameters.
+    return dialect.loaded_dbapi.RawCursor(work.driver_connection)
+
+
 class _Plan:
     """A statement for one dialect: its text, and what its types do to values on their way in and out."""
 
     def __init__(self, statement: Any, columns: Sequence[str] | None, dialect: Dialect) -> None:
         compiled = statement.compile(dialect=dialect, column_keys=columns)
         self.sql = str(compiled)
-        self.order: Sequence[str] | None = compiled.positiontup
+        if compiled.positional:
+            self.order = list(compiled.positiontup)
+        else:
+            self.order = list(compiled.params)
+            self.sql %= {name: f"${number}" for number, name in enumerate(self.order, 1)}
         self.fixed = dict(compiled.params)
         self.read_each_time = {name: bind.callable for bind, name in compiled.bind_names.items() if bind.callable}
-        self.going_in = {
-            name: process
-            for bind, name in compiled.bind_names.items()
-            if (process := bind.type.dialect_impl(dialect).bind_processor(dialect)) is not None
-        }
+        self.going_in = {}
+        for bind, name in compiled.bind_names.items():
+            process = bind.type.dialect_impl(dialect).bind_processor(dialect)
+            if process is None:
+                continue
+            # A parameter that SQLAlchemy has named holds a constant of the statement.
+            if bind.unique and not bind.callable:
+                self.fixed[name] = process(bind.value)
+            else:
+                self.going_in[name] = process
         self.reads = columns is None
         found = list(statement.selected_columns) if self.reads else []
         self.coming_out = [
@@ -110,14 +126,14 @@ class _Plan:
         shape: Any = namedtuple("Found", names)  # type: ignore[misc]  # the names are those of the statement
         self.make = shape._make
 
-    def bind(self, values: Mapping[str, Any]) -> Any:
+    def bind(self, values: Mapping[str, Any]) -> list[Any]:
         """``values`` as the driver wants them."""
         bound = {**self.fixed, **values}
         for name, read in self.read_each_time.items():
             bound[name] = read()
         for name, process in self.going_in.items():
             bound[name] = process(bound[name])
-        return bound if self.order is None else [bound[name] for name in self.order]
+        return [bound[name] for name in self.order]
 
     def row(self, found: Sequence[Any]) -> Any:
         """What the driver gave, as a named tuple of Python values."""

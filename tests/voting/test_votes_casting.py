@@ -185,6 +185,23 @@ def test_the_route_casts_in_four_statements_and_shows_the_receipt(app):
     assert "You voted For" in page.text
 
 
+def test_a_ballot_needs_no_session_of_the_orm(app, monkeypatch):
+    house = story.found(members=["M01", "M02"], weights=False)
+    address, delegate = doors(house, opened(house), "M01")
+    client = app.test_client().as_user(*delegate)
+    had_session = []
+    view = app.view_functions["votes.cast"]
+
+    def cast_and_look(**arguments):
+        answer = view(**arguments)
+        had_session.append(db.session.registry.has())
+        return answer
+
+    monkeypatch.setitem(app.view_functions, "votes.cast", cast_and_look)
+    assert client.post(f"{address}/ballots", data={"choice": "yes"}).status_code == 303
+    assert had_session == [False]
+
+
 def test_without_a_choice_everything_stays_and_the_page_says_what_to_do(app):
     house = story.found(members=["M01", "M02"], weights=False)
     address, delegate = doors(house, opened(house), "M01")

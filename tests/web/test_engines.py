@@ -71,6 +71,16 @@ def test_a_connection_that_ends_within_a_statement_is_reported_as_any_error_and_
     assert Compiled(db.select(db.literal(1).label("one"))).all_at_once({}) == [(1,)]
 
 
+@pytest.mark.parametrize("engine_name", ["sqlite", "postgresql"])
+@pytest.mark.usefixtures("app")
+def test_a_compiled_statement_keeps_its_constants_and_takes_a_value_twice():
+    given = db.bindparam("given", type_=db.Integer)
+    constant = db.literal(date(2027, 1, 5))
+    statement = Compiled(db.select((given % 7).label("rest"), constant.label("day"), (given + 1).label("next")))
+    assert statement.all({"given": 9}) == [(2, date(2027, 1, 5), 10)]
+    assert statement.all({"given": 20}) == [(6, date(2027, 1, 5), 21)]
+
+
 @pytest.mark.slow
 def test_a_restarted_postgresql_costs_no_request_and_while_it_is_away_voters_are_told(own_server, tmp_path, at_d):
     url, restart, stop = own_server

@@ -208,8 +208,9 @@ def find_logo() -> bytes | None:
 def cluster_of(row: Row[*tuple[Any, ...]]) -> ClusterProfile:
     """Return the profile from a row with ``CLUSTER_COLUMNS``. In a reading request ``get_cluster`` is then free."""
     profile = ClusterProfile(*(getattr(row, _PREFIX + name) for name in ClusterProfile._fields))
-    remember_country(profile.country)
+    # A ballot does without a session, which would cost a tenth of its time to make, commit and close.
     if database.is_reading():
+        remember_country(profile.country)
         db.session.info[_PROFILE_KEY] = profile
     return profile
 
