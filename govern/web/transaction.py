@@ -13,6 +13,7 @@ from werkzeug.wrappers import Response
 
 from govern import database
 from govern.extensions import db
+from govern.web.first_requests import FirstRequests
 from govern.web.template_cache import TemplateCache
 from govern.web.template_loader import TemplateLoader
 from govern.web.typed import TypedRequest
@@ -37,13 +38,18 @@ class GovernApp(Flask):
     # Jinja would keep only 400 templates in memory, and Govern has more.
     jinja_options = {"cache_size": -1, "bytecode_cache": TemplateCache()}  # noqa: RUF012 - Flask's own attribute
 
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self._first_requests = FirstRequests()
+
     def create_global_jinja_loader(self) -> TemplateLoader:
         return TemplateLoader(self)
 
     def dispatch_request(self) -> Response:
         """Run the view in its transaction. If that fails, drop what the view has announced for the next page."""
         if request.method in SAFE:
-            return self._dispatch_and_end()
+            with self._first_requests.after_the_first(request.endpoint or ""):
+                return self._dispatch_and_end()
         earlier = list(session.get(FLASHES, ()))
         try:
             return self._dispatch_and_end()
