@@ -31,7 +31,7 @@ FOLDER = Path(__file__).resolve().parents[1] / "pictures"
 MANUAL = FOLDER.with_name("docs") / "pictures"
 # By role: the how-to page that a picture is for, and the address that it shows.
 HOW_TO = {
-    "liaison": {"be-a-liaison": "/reviews/"},
+    "liaison": {"be-a-liaison": "/reviews/8"},
     "secretariat": {
         "move-in": "/move-in/",
         "import-members": "/members/",
@@ -90,7 +90,7 @@ def renew_manual(address):
         save_for_manual(who, "home")
         who.page.locator("#open-votes a").first.click()
         who.page.wait_for_load_state()
-        who.page.set_viewport_size({"width": 390, "height": 1040})
+        who.page.set_viewport_size({"width": 390, "height": 1250})
         save_for_manual(who, "ballot")
         who.close()
         for role, paths in HOW_TO.items():
@@ -104,6 +104,7 @@ def renew_manual(address):
 
 def save_for_manual(who, name):
     """With a palette: every renewal stays in the repository's history."""
+    who.page.mouse.move(0, 0)  # the row under the pointer would look selected
     with Image.open(BytesIO(who.page.screenshot())) as picture:
         picture.convert("RGB").quantize(256, Image.Quantize.MAXCOVERAGE).save(MANUAL / f"{name}.png", optimize=True)
 
