@@ -28,6 +28,7 @@ from govern.finance.ledger.rules.chart import BANK, LATER_DUES, RECEIVABLES
 from govern.finance.ledger.rules.entries import LegDraft
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.messages import Message
+from govern.overview.queries.accounts import work_out_figures
 from govern.services.audit.signals import checks
 from tests.support import factories
 from tests.support.dues import on_day
@@ -83,6 +84,29 @@ def test_dues_billed_in_december_are_income_of_the_next_year_by_themselves(membe
     assert income(2026, 2027) == [0, 5700]
     assert standing_of(member.id, date(2026, 12, 22)).owed_minor == 0
     assert holds()
+
+
+@pytest.mark.parametrize(
+    ("paid", "is_cancelled", "sums"),
+    [
+        (0, False, (6000, 0, 6000)),
+        (4000, False, (2000, 0, 6000)),
+        (6500, False, (0, 500, 6000)),
+        (0, True, (6000, 0, 0)),
+    ],
+)
+def test_the_annual_accounts_count_no_bill_for_next_year_as_owed(member, paid, is_cancelled, sums):
+    bill(2026, date(2026, 3, 1))
+    early = bill(2027, ADVENT)
+    with on_day(date(2026, 12, 21)):
+        if paid:
+            record_payment(SYSTEM, member, received_on=date(2026, 12, 21), amount_minor=paid * 100)
+        if is_cancelled:
+            cancel_invoice(SYSTEM, early, reason="Left", on=date(2026, 12, 21))
+    figures = work_out_figures(date(2026, 12, 31), typed={})
+    assert (figures.members_owe / 100, figures.members_ahead / 100, figures.billed_ahead / 100) == sums
+    next_year = work_out_figures(date(2027, 12, 31), typed={})
+    assert (next_year.members_owe / 100, next_year.billed_ahead) == (6000 + sums[2] - paid, 0)
 
 
 @pytest.mark.parametrize("on", [date(2026, 12, 28), date(2027, 1, 1), date(2027, 4, 2), date(2028, 2, 3)])

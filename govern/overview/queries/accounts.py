@@ -23,6 +23,7 @@ from govern.finance.ledger.queries.reports import (
     owed_by_member,
     select_brought_entries,
     select_opening_entries,
+    sum_billed_ahead,
     year_balance,
 )
 from govern.finance.ledger.rules.chart import GRANTS_IN_ADVANCE, OTHER_RECEIVABLES, PAYABLES, AccountKind
@@ -65,6 +66,8 @@ class Figures:
     elsewhere: Sequence[IncomeElsewhere]
     members_owe: int
     members_ahead: int
+    billed_ahead: int
+    """The bills to members for later years, which those two sums leave out."""
     paid_ahead: int
     """What was paid for bills of later years."""
 
@@ -119,6 +122,7 @@ def _read_stored(stored: Mapping[str, Any]) -> Figures:
         elsewhere=[IncomeElsewhere(**row) for row in stored["elsewhere"]],
         members_owe=stored["members_owe"],
         members_ahead=stored["members_ahead"],
+        billed_ahead=stored.get("billed_ahead", 0),
         paid_ahead=stored["paid_ahead"],
     )
 
@@ -156,6 +160,7 @@ def work_out_figures(last: date, typed: Mapping[str, int]) -> Figures:
         elsewhere=elsewhere,
         members_owe=sum(minor for minor in owed if minor > 0),
         members_ahead=-sum(minor for minor in owed if minor < 0),
+        billed_ahead=sum_billed_ahead(last),
         paid_ahead=sum_paid_ahead(last) if any(balance.code == PAYABLES for balance in balances) else 0,
     )
 
