@@ -41,7 +41,7 @@ from tests.support import membership as shared
 from tests.support.factories import ZONE
 from tests.support.mailbox import send_all
 from tests.support.membership import TODAY, applied, brought_to_the_board, browse, decide, member, on_roll
-from tests.support.pages import flashed, text_in
+from tests.support.pages import flashed, has, text_in
 from tests.support.todo import waiting_for
 
 house = shared.house
@@ -141,6 +141,16 @@ def test_the_admission_page_shows_the_share_now_and_after(app, house):
     for code in ("M11", "M12", "M13"):
         factories.member(others, code)
     assert browse(app, house).get(f"/members/applications/{key}").text.count('/members/1"') == 1
+
+
+def test_a_member_without_a_site_is_not_counted_as_outside_the_territory(app, house):
+    applied(app, inside_territory="")
+    address = f"/members/applications/{db.session.scalar(select(Application.id))}"
+    assert not has(browse(app, house).get(address), "share")
+    assert not has(browse(app, house).get("/members/composition"), "share")
+    add_site(SYSTEM, member(house, "North"), name="North")
+    assert "1 of 1: 100.0%" in text_in(browse(app, house).get(address), "share")
+    assert has(browse(app, house).get("/members/composition"), "share")
 
 
 def test_a_guest_has_no_vote_and_a_restriction_ends(app, house):

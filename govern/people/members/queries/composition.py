@@ -145,7 +145,12 @@ def is_inside(day: date) -> ColumnElement[bool]:
 
 
 def share_inside(day: date) -> Share:
-    """Return how many of the members of ``day`` have at least one site inside the territory."""
-    statement = select(func.count(), func.count().filter(is_inside(day))).select_from(Member).where(on_the_roll(day))
+    """Return how many of the members of ``day`` have at least one site inside the territory.
+
+    Only those with a site on record are counted. An imported member has none, which does not put it outside.
+    """
+    has_site = exists().where(Site.member_id == Member.id)
+    statement = select(func.count(), func.count().filter(is_inside(day))).select_from(Member)
+    statement = statement.where(on_the_roll(day), has_site)
     members, inside = db.session.execute(statement).one()
     return Share(inside=int(inside), members=int(members))
