@@ -77,6 +77,17 @@ def test_people_are_named_to_their_own_body_once_the_third_vote_has_closed(house
     assert named(house, 16, vote.body_id + 1) == set()
 
 
+def test_a_refused_address_is_named_at_once_until_an_email_gets_through(app, house):
+    call(house, 0, is_sent=False)
+    user = house.delegates["M02"]
+    db.session.execute(db.update(Mail).where(Mail.to == user.email).values(given_up_at=clock.now(), last_error="550"))
+    assert named(house, 1) == {"M02"}
+    call(house, 2, is_sent=False)
+    with on_day(2):
+        db.session.execute(db.update(Mail).where(Mail.given_up_at.is_(None)).values(sent_at=clock.now()))
+    assert named(house, 3) == set()
+
+
 def test_the_votes_of_one_day_are_one_call_and_an_unsent_email_is_none(house):
     call(house, 0, 1, 1)
     call(house, 2, is_sent=False)

@@ -1,4 +1,4 @@
-"""Voters whom email may no longer reach. Returned email never comes to Govern, so their silence is the only sign.
+"""Voters whom email may no longer reach. Returned email never comes to Govern, so silence is often the only sign.
 
 The list is the same whoever takes part in a secret vote. It reads no sealed ballot, and no sign-in from a time when
 such a vote was open. So that this gap makes nobody look silent, the calls of that time do not count either.
@@ -25,7 +25,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.services.audit.models import AuditEntry
 from govern.services.cluster.queries import day_here, today_here
 from govern.services.notifications.models import Mail
-from govern.services.notifications.queries import was_taken
+from govern.services.notifications.queries import refused, was_taken
 from govern.voting.votes.models import Vote
 from govern.voting.votes.rules.reminders import MISSED_CALLS, ReminderStage
 
@@ -38,18 +38,32 @@ SIGNS = (SIGNED_IN, ADDRESS_CONFIRMED, "meeting.answered", "ballot.cast", "marks
 
 @dataclass(frozen=True, slots=True)
 class Unreached:
-    """Somebody who has not responded. ``since``: the day of the first call that they missed; None if uninvited."""
+    """Somebody who has not responded. ``since``: the day of the first call that they missed; None if none left."""
 
     user: User
     since: date | None
+    is_refused: bool = False
+    """The mail server has refused their address."""
 
 
 def list_unreached(body_id: int | None = None) -> list[Unreached]:
-    """Return the voters of a body, or of any, whom nobody has invited yet, and then those who stay silent."""
-    never_invited = _select_voters(body_id).where(Appointment.awaits == Awaits.INVITATION)
-    uninvited = db.session.scalars(select(User).where(User.id.in_(never_invited)).order_by(Folded(User.name))).all()
-    silent = [person for person in _list_silent(body_id) if person.user not in uninvited]
-    return [Unreached(user, since=None) for user in uninvited] + silent
+    """Return the voters of a body, or of any, to whom no email goes out, and then those who stay silent."""
+    voters = _select_voters(body_id)
+    is_uninvited = User.id.in_(voters.where(Appointment.awaits == Awaits.INVITATION))
+    is_refused = User.id.in_(voters) & User.email.in_(_select_refused_addresses())
+    statement = select(User, is_refused).where(is_uninvited | is_refused).order_by(Folded(User.name))
+    unsent = {user: Unreached(user, None, is_refused=bool(was)) for user, was in db.session.execute(statement)}
+    silent = [person for person in _list_silent(body_id) if person.user not in unsent]
+    return [*unsent.values(), *silent]
+
+
+def _select_refused_addresses() -> Select[str]:
+    """Select the addresses to which an email was given up, and no later one has left."""
+    last_refused = func.max(case((refused(), Mail.given_up_at)))
+    last_taken = func.max(case((was_taken(), Mail.sent_at)))
+    ever_refused = select(Mail.to).where(refused()).correlate(None)
+    statement = select(Mail.to).where(Mail.to.in_(ever_refused)).group_by(Mail.to)
+    return statement.having(or_(last_taken.is_(None), last_taken < last_refused))
 
 
 def _list_silent(body_id: int | None) -> list[Unreached]:
