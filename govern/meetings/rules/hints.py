@@ -21,6 +21,8 @@ _DAY_FIRST = r"\b(?P<D>\d{1,2})[./](?P<M>\d{1,2})[./](?P<Y>\d{4})\b"
 
 _NUMBERS = re.compile(f"{_YEAR_FIRST}|{_DAY_FIRST}")
 _WORDS = re.compile(r"\b(\d{1,2})\.?(?:st|nd|rd|th)?\s+(?:de\s+|of\s+)?([^\W\d_]{3,})\s+(?:de\s+)?(\d{4})\b")
+_MONTH_AND_YEAR = re.compile(r"\b(?=([^\W\d_]{3,})\s+(?:[^\W\d_]{2,4}\s+){0,3}(\d{4})\b)")
+"""As in "aos oito dias do mês de fevereiro do ano de 2027". It looks ahead, so that each word is tried as the month."""
 
 
 class Doubt(StrEnum):
@@ -109,7 +111,17 @@ def find_other_day(paragraphs: Sequence[str], held_on: date) -> date | None:
     days = [day for paragraph in opening for day in days_in(paragraph)]
     # 2/12/2027 may have its month first.
     is_named = any(day.year == held_on.year and {day.month, day.day} == {held_on.month, held_on.day} for day in days)
-    return days[0] if days and not is_named else None
+    if not days or is_named or any(_may_spell_out(paragraph, held_on) for paragraph in opening):
+        return None
+    return days[0]
+
+
+def _may_spell_out(text: str, day: date) -> bool:
+    """Return whether a text names the month and year of ``day`` with no figure before them, as formal minutes do."""
+    for month_name, year in _MONTH_AND_YEAR.findall(_WORDS.sub("", text)):
+        if (_month_numbers().get(fold(month_name)), int(year)) == (day.month, day.year):
+            return True
+    return False
 
 
 def days_in(text: str) -> Iterator[date]:
