@@ -31,6 +31,8 @@ LEVELS = (Level(15), Level(45), Level(75))
 TOLERANCE = 5_00
 # Who pays in two halves: the amount of each, and the day relative to D on which the second is due.
 HALVES = {GUIDE: (1020 * MINOR, 7), "M11": (510 * MINOR, -3), "M19": (225 * MINOR, -35)}
+PAYS_INTO_BANK = "M11"
+"""Its second half waits in the bank's list."""
 
 
 def plan(world: World) -> None:
@@ -78,7 +80,12 @@ def _record_payments(world: World, first_day: int) -> None:
             amount, _second_due = HALVES[code]
         else:
             amount = owed[member.id] + OVERPAID.get(code, 0)
-        received.append(Received(member.id, line.on(first_day + place // 2), amount, f"Dues {code}"))
+        day = line.on(first_day + place // 2)
+        if code == PAYS_INTO_BANK:
+            # Early in the year, one payment of the same amount would make the bank's line look like its repeat.
+            received.append(Received(member.id, day, 200 * MINOR, f"Dues {code}"))
+            amount -= 200 * MINOR
+        received.append(Received(member.id, day, amount, f"Dues {code}"))
     record_payments(world.staff(FINANCE), received)
 
 

@@ -10,6 +10,8 @@ from govern.demo.seed import seed_demo
 from govern.demo.timeline import HOLIDAYS, ZONE
 from govern.demo.votes import QUESTION_ON_FAIRS, REPLY_ON_FAIRS
 from govern.extensions import db
+from govern.finance.banking.queries.lines import list_open
+from govern.finance.banking.queries.proposals import propose_bookings
 from govern.kernel import clock
 from govern.meetings.models import Meeting
 from govern.meetings.queries.sample import sample_minutes_path
@@ -41,6 +43,7 @@ def test_it_shows_the_main_jobs_on(lite_app, instant):
         assert [fault for check in checks.receivers() for fault in check().faults] == []
         check_office_hours()
         check_budget(instant.year)
+        check_bank_payment()
         check_sample_minutes()
         check_document(lite_app)
         check_letters(lite_app)
@@ -66,6 +69,11 @@ def check_office_hours():
 def check_budget(year):
     [budget] = [row.Decision for row in list_decisions() if row.Decision.title == f"Budget {year}"]
     assert budget.outcome == "adopted"
+
+
+def check_bank_payment():
+    certain = [proposal for proposal in propose_bookings(list_open()).values() if proposal.certain]
+    assert len(certain) == 1
 
 
 def check_sample_minutes():
