@@ -21,7 +21,7 @@ TEXTS = (
         PLAIN_TEXT,
     ),
     (
-        _("Second reminder: {amount} of your dues is {days} days late"),
+        _("Second reminder: {amount} of your dues is late"),
         _(
             "To {member}\n\nPlease pay:\n\n{items}\n\n"
             "If you cannot pay now, ask for instalments: after {suspended_on} you cannot vote until you have paid "
@@ -42,7 +42,7 @@ TEXTS = (
 SUSPENDED = _("Your vote is suspended until you have paid or agreed on instalments.")
 TEXTS_WHEN_SUSPENDED = (
     (
-        _("Second reminder: {amount} of your dues is {days} days late"),
+        _("Second reminder: {amount} of your dues is late"),
         PLAIN_TEXT,
     ),
     (
@@ -96,7 +96,7 @@ def default_text(level: int, *, is_suspended: bool = False, may_vote: bool = Tru
     if not may_vote:
         # It has left, or has no vote whatever it pays.
         second, (_subject, last) = TEXTS_WHEN_SUSPENDED
-        texts[1:] = [second, (_("Last reminder: {amount} of your dues is {days} days late"), last)]
+        texts[1:] = [second, (_("Last reminder: {amount} of your dues is late"), last)]
     elif is_suspended:
         # The later levels warn of the day on which the vote is lost, and that has passed.
         texts[1:] = TEXTS_WHEN_SUSPENDED
