@@ -1,4 +1,4 @@
-"""A tick pays what the list shows: of monthly dues, what is late or else the next instalment."""
+"""A tick pays what the list shows: of monthly dues, what is due or else the next instalment."""
 
 from datetime import date
 from decimal import Decimal
@@ -84,12 +84,19 @@ def test_a_list_of_last_month_is_refused_although_the_amount_is_the_same(hotels)
 
 
 def test_a_list_that_was_left_open_overnight_records_what_it_showed(hotels, go_to):
-    go_to(date(2026, 3, 15))
+    go_to(date(2026, 3, 14))
     office = secretariat()
     old = office.get(LIST)
-    go_to(date(2026, 3, 16))
+    go_to(date(2026, 3, 15))
     press(office, old, invoice=2)
     assert paid() == [(2, 80)]
+
+
+def test_money_that_came_on_a_due_day_pays_that_instalment_with_the_late_ones(hotels, go_to):
+    go_to(date(2026, 3, 25))
+    office = secretariat()
+    press(office, office.get(LIST), invoice=[1, 2], received_on="2026-03-15")
+    assert paid() == [(1, 40), (2, 120)]
 
 
 def test_a_date_that_changes_an_amount_records_nothing_until_that_amount_was_shown(hotels, go_to):
@@ -176,7 +183,7 @@ def test_the_list_of_an_earlier_day_selects_and_proposes_for_that_day(hotels, go
     (select_all,) = listed.xpath("//a[contains(@class, 'select-all')]/@href")
     assert shown_values(office.get(select_all)).getlist("invoice") == ["2"]
     form = office.get(listed.xpath("//td[@class='act']/a/@href")[0])
-    assert (shown_values(form)["amount"], shown_values(form)["received_on"]) == ("40.00", "2026-02-15")
+    assert (shown_values(form)["amount"], shown_values(form)["received_on"]) == ("80.00", "2026-02-15")
     # Four months are late by now, yet one is not short.
     assert save(office, form).status_code == 303
     assert paid() == [(2, 40)]

@@ -198,10 +198,13 @@ class _Accounts:
         if payment is not None:
             minor = payment.minor
             due_on = payment.due_on
+            if payment.is_late:
+                # Money that comes on a due day is for that day's instalment too, although it is not late yet.
+                minor += sum(item.to_pay_minor for item in items if item.due_on == self.on)
         else:
             # All is deferred or being collected, so nothing is asked for. Money that comes anyway is for what is due.
             due_on = first.due_on
-            minor = sum(item.open_minor for item in items if item.due_on < self.on or item.due_on == due_on)
+            minor = sum(item.open_minor for item in items if item.due_on <= self.on or item.due_on == due_on)
         is_due_after_this_month = due_on.replace(day=1) > self.on
         return Expected(
             minor=minor,
