@@ -1,7 +1,7 @@
 """Planned, ordered and spent: three figures that never stand for each other."""
 
 import re
-from datetime import timedelta
+from datetime import date, timedelta
 from decimal import Decimal
 
 import lxml.html
@@ -24,6 +24,7 @@ from tests.support.budgets import line, sent_back
 from tests.support.pages import figures_in, has, leads_to, refusal, tags, text_in
 from tests.support.reviews import on_day
 from tests.support.spending import FREE, HELD, booked
+from tests.support.two_years import TwoYears, on
 
 
 @pytest.fixture
@@ -327,3 +328,12 @@ def test_what_is_left_of_the_lines_adds_up_to_the_headline_also_after_an_overrun
     left = [Decimal(cell.replace(",", "").replace("\N{MINUS SIGN}", "-")) for cell in column]
     assert min(left) == -1500
     assert f"{sum(left):,}" == figures_in(page, "used")[0]
+
+
+def test_next_years_lines_are_offered_last(app):
+    books = TwoYears()
+    with on(date(2027, 12, 15)):
+        books.adopt(2028)
+        assert [key for key, _label in offer_lines() if key.endswith("L1")] == ["line:2027-L1", "line:2028-L1"]
+    with on(date(2028, 1, 15)):
+        assert [key for key, _label in offer_lines() if key.endswith("L1")] == ["line:2028-L1", "line:2027-L1"]

@@ -222,7 +222,9 @@ def offer_lines(only_years: Collection[int] | None = None) -> list[tuple[str, st
     choices = []
     # The bank's list, which names its years, has no room for what departments have said.
     is_flagged = only_years is None
-    by_year = read_years(sorted(years, reverse=True), today, reviewed=is_flagged)
+    # Two years often have the same lines, and whoever looks for one takes the first.
+    in_order = sorted(years, key=lambda year: (year > today.year, -year))
+    by_year = read_years(in_order, today, reviewed=is_flagged)
     reservations = reservations_on(chain.from_iterable(by_year.values())) if is_flagged else []
     for year, lines in by_year.items():
         for line in lines:
