@@ -9,6 +9,7 @@ from govern.extensions import db
 from govern.meetings.actions.conflicts import set_conflicts
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.conflicts import InterestedParty
+from govern.meetings.queries.decided import list_decided
 from govern.meetings.queries.minutes import list_corrections
 from govern.meetings.queries.seal import facts_of, read_whole
 from govern.people.accounts.queries.people import get_user
@@ -362,3 +363,10 @@ def test_the_same_sheet_gives_the_same_quorum_and_result_live_and_afterwards(hal
 
     assert hall.quorum() == (counted, 8, 0 if on_second_call else 5)
     assert get_any_vote_detail(hall.votes(3)[0].id).decision.outcome == ("adopted" if yes > no else "rejected")
+
+
+def test_whoever_confirms_a_change_of_the_statutes_is_told_that_no_rule_in_govern_changes(written_up):
+    hall = written_up
+    hall.write(text="The statutes now ask for two thirds.", outcome="adopted", yes=4, no=1, abstain=1)
+    [decided] = list_decided(hall.key)
+    assert f'id="changes-no-rule-{decided.id}"' in hall.get("~/decisions", hall.chair()).text
