@@ -152,7 +152,7 @@ def test_a_document_of_another_day_gets_a_warning(small_cluster):
     assert "2024" in text_in(facts.page(), "other-day")
     upload(facts.client, facts.meeting, "Convocada el 2/11/2026.\n\nActa del 16 de noviembre de 2026")
     assert not has(facts.page(), "other-day")
-    spelled_out = "A los dieciséis días del mes de {month} del año 2026.\n\nPlazo: 30 de noviembre de 2026"
+    spelled_out = "A los dieciséis días del mes de {month} de dos mil veintiséis.\n\nPlazo: 30 de noviembre de 2026"
     for month, is_other in (("noviembre", False), ("octubre", True)):
         upload(facts.client, facts.meeting, spelled_out.format(month=month))
         assert has(facts.page(), "other-day") == is_other

@@ -21,8 +21,6 @@ _DAY_FIRST = r"\b(?P<D>\d{1,2})[./](?P<M>\d{1,2})[./](?P<Y>\d{4})\b"
 
 _NUMBERS = re.compile(f"{_YEAR_FIRST}|{_DAY_FIRST}")
 _WORDS = re.compile(r"\b(\d{1,2})\.?(?:st|nd|rd|th)?\s+(?:de\s+|of\s+)?([^\W\d_]{3,})\s+(?:de\s+)?(\d{4})\b")
-_MONTH_AND_YEAR = re.compile(r"\b(?=([^\W\d_]{3,})\s+(?:[^\W\d_]{2,4}\s+){0,3}(\d{4})\b)")
-"""As in "aos oito dias do mês de fevereiro do ano de 2027". It looks ahead, so that each word is tried as the month."""
 
 
 class Doubt(StrEnum):
@@ -117,11 +115,12 @@ def find_other_day(paragraphs: Sequence[str], held_on: date) -> date | None:
 
 
 def _may_spell_out(text: str, day: date) -> bool:
-    """Return whether a text names the month and year of ``day`` with no figure before them, as formal minutes do."""
-    for month_name, year in _MONTH_AND_YEAR.findall(_WORDS.sub("", text)):
-        if (_month_numbers().get(fold(month_name)), int(year)) == (day.month, day.year):
-            return True
-    return False
+    """Return whether a text names the month of ``day`` outside any date in figures.
+
+    Formal minutes begin "aos oito dias do mês de fevereiro de dois mil e vinte e sete".
+    """
+    words = re.findall(r"\w+", fold(_WORDS.sub("", text)))
+    return any(_month_numbers().get(word) == day.month for word in words)
 
 
 def days_in(text: str) -> Iterator[date]:
