@@ -7,6 +7,7 @@ from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
+from govern.config import address
 from govern.kernel.actor import Actor
 from govern.people.members.actions import applications as actions
 from govern.people.members.forms.applications import (
@@ -51,6 +52,7 @@ def applications() -> Response:
         rows=list_applications(open_only=not everything),
         state_of=state_of,
         everything=everything,
+        public_form=address("/members/apply") if get_by_laws().open_to_public else "",
         states=STATE_NAMES,
         today=today_here(),
     )
