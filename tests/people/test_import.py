@@ -394,6 +394,12 @@ def test_the_counts_of_a_list_are_those_a_tariff_reads(cluster, heading, read):
     assert [payer.facts.get(read) for payer in list_assessable(2026)] == ["120", None]
 
 
+@pytest.mark.parametrize("heading", ["Nº de trabalhadores", "N.º de trabalhadores"])
+def test_a_count_is_found_however_its_heading_shortens_the_word_number(cluster, heading):
+    _run, plan = put(f"name;category;{heading}\nAlpha;Clinic;120\n")
+    assert [change.units for change in plan.created] == [(2026, 120)]
+
+
 def test_a_column_that_counts_the_rows_is_no_code(cluster):
     put("No.;name;type\n1;Alpha;Hotel\n2;Beta;Hotel\n")
     _run, plan = put("No.;name;type\n1;Aachen;Hotel\n2;Alpha;Hotel\n3;Beta;Hotel\n")
