@@ -21,7 +21,7 @@ def in_portuguese(who):
     return who
 
 
-def test_from_a_word_file_of_forty_clauses_to_an_open_vote_in_ten_clicks(house, visitor):
+def test_from_a_word_file_of_forty_clauses_to_a_vote_on_its_checklist_in_eleven_clicks(house, visitor):
     petra = in_portuguese(visitor().sign_in("Petra Lund"))
     petra.context.add_init_script(COUNT)
     page = petra.goto("/standards/")
@@ -29,7 +29,8 @@ def test_from_a_word_file_of_forty_clauses_to_an_open_vote_in_ten_clicks(house, 
     with page.expect_file_chooser() as chooser:
         page.get_by_label("Ficheiro").click()
     chooser.value.set_files(WORD)
-    petra.press("Mostrar as cláusulas")
+    petra.press("Continuar")
+    petra.press("Responder cláusula a cláusula")
     assert page.locator("[data-open]").count() == 40
     assert BAN in page.locator("[data-open]").nth(1).inner_text()
     petra.check_on_a_phone()
@@ -48,7 +49,7 @@ def test_from_a_word_file_of_forty_clauses_to_an_open_vote_in_ten_clicks(house, 
     petra.press("Verificar antes de abrir")
     page.locator("[name=competition]").check()
     petra.press("Abrir a votação agora")
-    assert clicks + page.evaluate("Number(localStorage.clicks)") + 1 <= 10  # one more to choose "No law asks for it"
+    assert clicks + page.evaluate("Number(localStorage.clicks)") + 1 <= 11  # one more to choose "No law asks for it"
 
     miguel = visitor(width=390).sign_in("Miguel Sarmento")
     ballot = miguel.goto(f"/votes/{vote}").locator("#proposal").text_content()

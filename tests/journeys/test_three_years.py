@@ -3,38 +3,57 @@
 Every expected figure is worked out here from the story. Amounts are in pesos.
 """
 
-import re
 import socket
 from collections import Counter
-from io import BytesIO
+from urllib.parse import urlsplit
 
 import pytest
 
-from govern.budgets.queries.plans import list_lines
 from govern.cli.http_server import HttpServer, serving_in_thread
-from govern.finance.dues.queries.accounts import list_open_items
-from govern.finance.invoices.models import Invoice
+from govern.extensions import db
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import get_meeting
-from govern.services.cluster.queries import today_here
-from govern.tasks.models import Task
+from govern.people.members.models import Application, Member
+from govern.people.members.rules.status import MemberStatus
 from govern.voting.votes.models import Decision
 from govern.voting.votes.queries.votes import get_vote
 from tests.journeys.years import Years, send_form
-from tests.support.bills import fill, submit
-from tests.support.budgets import sent_back
+from tests.journeys.years_steps import (
+    RULE,
+    STANDARD,
+    adopt_fee,
+    amounts,
+    bill,
+    billed,
+    board,
+    budgeted,
+    call_the_board,
+    hours_in_force,
+    mark_as_paid,
+    move_edition,
+    open_vote,
+    outcome,
+    owed,
+    owners_of_open_tasks,
+    paste_edition,
+    pay,
+    result_mail,
+    send_sheet,
+)
+from tests.support.bills import submit
+from tests.support.documents import as_upload, pdf
 from tests.support.facts_page import Facts, upload, written_up
 from tests.support.moving_in import faults_of_check, stored
 from tests.support.online import key_in, press, vote_yes
-from tests.support.pages import refusal, text_in, to_do
+from tests.support.pages import has, text_in, to_do
 from tests.support.payers import without_printing
-from tests.support.seats import can_chair, holders_shown, leave
+from tests.support.seats import can_chair, leave
 
 FEE = 12_000
 RAISED_FEE = 13_200
-SHORT_PAYER, DEBTOR, JOINER = 11, 12, 13
-"""The ids of three members."""
-RULE = "ordinary-ga"
+MONTHLY_FEE = 1_200
+LETTER_WRITER, SHORT_PAYER, DEBTOR, JOINER, APPLICANT = 10, 11, 12, 13, 14
+"""The ids of five members."""
 MINUTES = """1. Feria
 
 Acuerdo, por unanimidad: asistir a la feria de Houston.
@@ -46,11 +65,6 @@ El saldo en el banco es de 80,000 pesos.
 Tarea: Vicente Ávila reserva el estand.
 
 Tarea: Andrés Ibáñez actualiza el directorio."""
-STANDARD = """# Norma de altas
-
-1. El asociado debe enviar el informe de alta en {hours} horas.
-
-2. El asociado debe tener un seguro."""
 
 
 @pytest.fixture
@@ -79,7 +93,12 @@ def test_three_years(years):
     # 2029
     dues_go_up_and_the_debtor_pays_a_part(years)
     the_third_budget_is_adopted(years)
+    a_pdf_is_amended_and_a_ministry_and_a_member_answer_by_letter(years)
+    an_assembly_on_paper_raises_the_majority(years)
+    an_applicant_is_admitted_and_pays(years)
+    monthly_dues_for_next_year_are_billed_in_december(years)
     the_records_add_up(years)
+    the_year_is_closed(years)
 
 
 def the_terms_of_the_board_are_entered(years):
@@ -279,13 +298,99 @@ def the_third_budget_is_adopted(years):
     result_mail(years).says("a favor: 8, en contra: 1")
 
 
+def a_pdf_is_amended_and_a_ministry_and_a_member_answer_by_letter(years):
+    cluster = years.cluster
+    file = as_upload(pdf(["1. Se atiende en el idioma del paciente.", "2. Se responde en 48 horas."]))
+    draft = submit(years.office, "/standards/new", "standard-form", file=file, code="TRATO", title="Trato").location
+    vote = move_edition(years, draft, reviewers=cluster.ministry_id)
+    years.confirm(f"/votes/{vote}/notice")
+    years.go_to("2029-01-29")
+    wish = {"where": "Punto 2", "what": "Se responde en 24 horas.", "reason": "Los pacientes esperan"}
+    amendment = years.send(f"/votes/{vote}/amendments/new", by=cluster.delegates[1], **wish).location
+    press(cluster.secretary, f"{amendment}/accept")
+    open_vote(years, vote, "2029-02-12").says("Se responde en 24 horas.")
+    vote_yes(cluster.delegates[:8], vote)
+
+    years.go_to("2029-02-13")
+    years.send("/reviews/1", how="A la directora, por correo")
+    years.go_to("2029-04-02")
+    years.send("/reviews/1/letters/new", kind="conditions", dated_on="2029-03-28", text="El intérprete es gratuito.")
+    standard = text_in(cluster.delegates[1].client().get("/standards/TRATO"), "main")
+    assert "Se responde en 24 horas." in standard
+    assert "El intérprete es gratuito." in standard
+
+    commitments = f"/standards/commitments/{LETTER_WRITER}"
+    years.send(commitments, dated_on="2029-04-01", scan=as_upload(pdf(["Cumplimos."])))
+    assert not has(years.office.get(commitments), "enter-letter")
+
+
+def an_assembly_on_paper_raises_the_majority(years):
+    cluster = years.cluster
+    years.go_to("2029-04-20")
+    held = {"title": "Asamblea", "day": "2029-04-18", "starts": "9:00", "ends": "11:00"}
+    minutes = "1. Reforma\n\nAcuerdo: los estatutos piden desde hoy una mayoría de dos tercios."
+    meeting = key_in(years.send("/meetings/record", body=cluster.assembly_id, text=minutes, **held))
+    years.send(f"/meetings/{meeting}/attendance", action=f"/meetings/{meeting}/attendance", rest="present")
+    facts = Facts(years.office, meeting)
+    facts.mark("Resolución", "tercios", yes=10, no=2, abstain=0)
+    facts.send()
+    confirming = f"/meetings/{meeting}/decisions"
+    chair = cluster.vice_chair
+    # Words alone change no rule, and whoever confirms them is told so.
+    assert "changes-no-rule" in chair.client().get(confirming).text
+    years.confirm(confirming, by=chair)
+
+    rule = {"criteria-0-threshold": "2/3", "criteria-0-comparison": "at_least", "adoption": "recorded"}
+    entering = years.send(f"/votes/rules/new?code={RULE}", **rule).location
+    scan = as_upload(pdf(["Acta de la asamblea"]))
+    entry = years.send(entering, body=cluster.assembly_id, decided_on="2029-04-18", document=scan, competition="y")
+    years.send(entry.location, action=f"{entry.location}/confirm", by=chair, competition="y")
+
+    vote = key_in(years.send("/votes/new", title="Revista", text="Se edita una revista.", profile=RULE))
+    open_vote(years, vote, "2029-05-04")
+    vote_yes(cluster.delegates[:5], vote)
+    for delegate in cluster.delegates[5:8]:
+        press(delegate, f"/votes/{vote}/ballots", choice="no")
+    years.go_to("2029-05-05")
+    assert outcome(vote) == "rejected"
+
+
+def an_applicant_is_admitted_and_pays(years):
+    cluster = years.cluster
+    applicant = {"name": "Clínica Olivo", "contact": "Olga Ramos", "email": "olga@example.org"}
+    address = {"street": "Calle Ocho 8", "postcode": "37000", "town": "León", "country": "MX"}
+    public_form = text_in(years.office.get("/members/applications"), "public-form").split()[-1]
+    stranger = years.app.test_client()
+    form = stranger.get(urlsplit(public_form).path, query_string={"category": "SOC"})
+    assert send_form(stranger, form, **applicant, **address).status_code == 303
+    application = "/members/applications/1"
+    years.send(application, action=f"{application}/complete")
+    years.send(application, action=f"{application}/propose")
+    vote = db.session.get_one(Application, 1).vote_id
+    press(cluster.secretary, f"/votes/{vote}/open", competition="y", closes_on="2029-05-19")
+    for director in (cluster.vice_chair, cluster.substitute):
+        press(director, f"/votes/{vote}/ballots", choice="yes")
+    years.go_to("2029-05-21")
+    assert [mail.to for mail in bill(years, 2029)] == ["olga@example.org"]
+    pay(years, APPLICANT, RAISED_FEE)
+    assert db.session.get_one(Member, APPLICANT).status is MemberStatus.ACTIVE
+
+
+def monthly_dues_for_next_year_are_billed_in_december(years):
+    years.go_to("2029-12-15")
+    adopt_fee(years, MONTHLY_FEE, period="month", due="10")
+    assert len(bill(years, 2030)) == 14
+    pay(years, SHORT_PAYER, MONTHLY_FEE)
+
+
 def the_records_add_up(years):
     years.go_to("2029-12-31")
-    assert [billed(year) for year in (2027, 2028, 2029)] == [156_000, 156_000, 171_600]
-    assert owed() == {DEBTOR: 25_200}
+    assert [billed(year) for year in (2027, 2028, 2029)] == [156_000, 156_000, 184_800]
+    assert billed(2030) == 14 * 12 * MONTHLY_FEE
+    assert owed()[DEBTOR] == 25_200 + 12 * MONTHLY_FEE
     assert [budgeted(year) for year in (2027, 2028, 2029)] == [120_000, 135_000, 150_000]
-    # The fair, the office, two editions and three budgets.
-    assert Counter(decision.outcome for decision in stored(Decision)) == {"adopted": 7, "no_quorum": 1}
+    # The fair, the office, three editions, three budgets, the statutes with their rule, and the admission.
+    assert Counter(decision.outcome for decision in stored(Decision)) == {"adopted": 11, "no_quorum": 1, "rejected": 1}
     assert hours_in_force(years) == {"24"}
     assert owners_of_open_tasks() == [years.cluster.seated_delegate.id]
     chairs = [board(years, day).get("Presidenta") for day in ("2027-02-28", "2027-03-02", "2030-03-11", "2030-03-12")]
@@ -293,100 +398,14 @@ def the_records_add_up(years):
     assert faults_of_check() == []
 
 
-def board(years, day=""):
-    return holders_shown(years.office, years.cluster.board_id, day)
-
-
-def adopt_fee(years, pesos):
-    draft = years.send("/dues/tariffs/drafts/new", **{"rules-1-fixed": pesos})
-    years.send(draft.location, adopted_by="Asamblea General")
-
-
-def bill(years, year):
-    """Return the emails with the bills."""
-    years.send(f"/dues/years/{year}?earlier=no", action=f"/dues/years/{year}/bill")
-    return years.mails("invoice-sending")
-
-
-def mark_as_paid(years, year, *, but):
-    paid = [bill.id for bill in stored(Invoice) if bill.fiscal_year == year and bill.member_id not in but]
-    with years.at_her_desk(f"/dues/?year={year}") as secretary:
-        for bill_id in paid:
-            secretary.page.check(f"[name=invoice][value='{bill_id}']")
-        secretary.press("Marcar como")
-
-
-def pay(years, member_id, pesos):
-    years.send("/dues/payments/new", member=f"M{member_id}", amount=pesos)
-
-
-def billed(year):
-    return sum(bill.amount_minor for bill in stored(Invoice) if bill.fiscal_year == year) / 100
-
-
-def owed():
-    by_member = Counter()
-    for item in list_open_items(today_here()):
-        by_member[item.member_id] += item.open_minor / 100
-    return by_member
-
-
-def call_the_board(years, day, agenda):
-    plan = {"title": "Sesión del consejo", "day": day, "starts": "10:00", "ends": "12:00", "place": "Oficina"}
-    meeting = key_in(years.send("/meetings/new", **plan, body=years.cluster.board_id, agenda=agenda))
-    years.send(f"/meetings/{meeting}/call", competition="y")
-    return meeting
-
-
-def owners_of_open_tasks():
-    return [task.person_id for task in stored(Task) if task.state == "open" and task.person_id]
-
-
-def open_vote(years, vote, last_day):
-    """Return the email to the delegate who votes on her phone."""
-    years.mails()
+def the_year_is_closed(years):
+    years.go_to("2030-01-10")
     office = years.office
-    check = send_form(office, office.get(f"/votes/{vote}/opening"), closes_on=last_day)
-    answer = send_form(office, check, competition="y")
-    assert answer.status_code == 303, refusal(answer)
-    [call] = years.mails(to=years.cluster.delegates[9].email)
-    return call
-
-
-def outcome(vote):
-    return next(decision.outcome for decision in stored(Decision) if decision.vote_id == vote)
-
-
-def result_mail(years):
-    return years.mails("results", to=years.cluster.delegates[9].email)[0]
-
-
-def paste_edition(years, draft, *, hours):
-    submit(years.office, draft, "edition-form", text=STANDARD.format(hours=hours))
-
-
-def move_edition(years, draft):
-    _action, answers = fill(years.office.get(draft), "source-form")
-    return key_in(press(years.cluster.secretary, f"{draft}/vote", **answers.to_dict(flat=False)))
-
-
-def hours_in_force(years):
-    """What a member reads in the standard."""
-    page = years.cluster.delegates[1].client().get("/standards/ALTAS")
-    return set(re.findall(r"alta en (\d+) horas", text_in(page, "main")))
-
-
-def send_sheet(years, address, year, *, fairs):
-    income = "INGRESOS,\nCuotas,156000"
-    sheet = f"Concepto,Presupuesto {year}\n{income}\nEGRESOS,\nOficina,90000\nFerias,{fairs}\n"
-    office = years.office
-    preview = sent_back(office, office.get(address), file=(BytesIO(sheet.encode()), "presupuesto.csv"))
-    if preview.location:
-        preview = office.get(preview.location)
-    answer = sent_back(office, preview, propose="y", profile=RULE)
-    assert answer.status_code == 303, refusal(answer)
-    return answer
-
-
-def budgeted(year):
-    return sum(line.minor for line in list_lines(year, today_here())) / 100
+    # This cluster has entered no opening balances, so it is asked once more.
+    warned = send_form(office, office.get("/ledger/closings?last_on=2029-12-31"), remarks="Sin saldo inicial")
+    assert send_form(office, warned, remarks="Sin saldo inicial").status_code == 303
+    accounts = office.get("/ledger/years/2029")
+    # The debtor's arrears, and the January that was paid ahead. The other bills for 2030 are owed by nobody yet.
+    assert amounts(accounts, "members-owe") == [25_200, MONTHLY_FEE]
+    assert amounts(accounts, "billed-ahead") == [14 * 12 * MONTHLY_FEE]
+    assert faults_of_check() == []
