@@ -370,3 +370,12 @@ def test_whoever_confirms_a_change_of_the_statutes_is_told_that_no_rule_in_gover
     hall.write(text="The statutes now ask for two thirds.", outcome="adopted", yes=4, no=1, abstain=1)
     [decided] = list_decided(hall.key)
     assert f'id="changes-no-rule-{decided.id}"' in hall.get("~/decisions", hall.chair()).text
+
+
+def test_a_decision_under_an_earlier_item_brings_the_chair_no_second_email(written_up):
+    hall = written_up
+    box = Mailbox()
+    for position in (3, 2):
+        assert hall.write(position, outcome="adopted", yes=4, no=1, abstain=1).status_code == 303
+    with hall.at():
+        assert len(box.take("decisions-to-confirm")) == 1

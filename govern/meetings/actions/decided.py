@@ -157,7 +157,8 @@ def close_item(actor: Actor, item: AgendaItem, *, closed: bool) -> None:
 def ask_to_confirm(meeting: Meeting) -> None:
     """Ask those who can confirm decisions now: on Home and, once the meeting is over, by email."""
     emailed = set()
-    for waiting in list_waiting_decisions(meeting):
+    # The oldest names the email, so that a decision which is added to an earlier item brings no second one.
+    for waiting in sorted(list_waiting_decisions(meeting), key=lambda each: each.checked.decided.id):
         decided = waiting.checked.decided
         confirmers = [] if waiting.obstacle else waiting.confirmers
         decided.asked = canonical_text([confirmer.user.id for confirmer in confirmers])
