@@ -45,7 +45,7 @@ from tests.support.documents import as_upload, pdf
 from tests.support.facts_page import Facts, upload, written_up
 from tests.support.moving_in import faults_of_check, stored
 from tests.support.online import key_in, press, vote_yes
-from tests.support.pages import has, text_in, to_do
+from tests.support.pages import has, leads_to, text_in, to_do
 from tests.support.payers import without_printing
 from tests.support.seats import can_chair, leave
 
@@ -333,6 +333,7 @@ def an_assembly_on_paper_raises_the_majority(years):
     years.send(f"/meetings/{meeting}/attendance", action=f"/meetings/{meeting}/attendance", rest="present")
     facts = Facts(years.office, meeting)
     facts.mark("Resolución", "tercios", yes=10, no=2, abstain=0)
+    assert leads_to(facts.page(), "/votes/rules", "preview")
     facts.send()
     confirming = f"/meetings/{meeting}/decisions"
     chair = cluster.vice_chair
@@ -374,6 +375,9 @@ def an_applicant_is_admitted_and_pays(years):
     assert [mail.to for mail in bill(years, 2029)] == ["olga@example.org"]
     pay(years, APPLICANT, RAISED_FEE)
     assert db.session.get_one(Member, APPLICANT).status is MemberStatus.ACTIVE
+    years.mails()
+    years.send(f"/members/{APPLICANT}/representatives/new", document="Solicitud")
+    assert years.mails(to="olga@example.org")
 
 
 def monthly_dues_for_next_year_are_billed_in_december(years):

@@ -45,6 +45,11 @@ def find_application(number: str) -> Application | None:
     return db.session.scalar(select(Application).where(Application.number == number))
 
 
+def find_application_of(member_id: int) -> Application | None:
+    """Return the application by which a member was admitted."""
+    return db.session.scalar(select(Application).filter_by(member_id=member_id).order_by(Application.id.desc()))
+
+
 def get_application(application_id: int) -> Application:
     return fetch(Application, application_id)
 

@@ -11,9 +11,11 @@ from govern.people.accounts.actions.people import add_user
 from govern.people.accounts.forms import knows_whose
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.mailboxes import find_person
+from govern.people.accounts.queries.people import list_representatives
 from govern.people.members.actions.representatives import appoint_representative
 from govern.people.members.forms.representatives import ROLE_MEANINGS, RepresentativeForm
 from govern.people.members.models import Member
+from govern.people.members.queries.applications import find_application_of
 from govern.people.members.queries.contacts import list_contacts
 from govern.people.members.queries.register import get_member
 from govern.people.members.routes.blueprint import bp
@@ -64,8 +66,15 @@ def new_representative(member: Member) -> Response:
 
 
 def _fill_from_address(form: RepresentativeForm, member: Member) -> None:
-    """Fill in the role that ``?role=`` names, or the member's contact that ``?contact=`` names."""
+    """Fill in the role that ``?role=`` names, or the member's contact that ``?contact=`` names.
+
+    For a member that nobody acts for yet, whoever applied for it is proposed.
+    """
     form.role.data = request.args.get("role", Role.DELEGATE.value)
+    application = find_application_of(member.id)
+    if application and not list_representatives(member.id, today_here(), awaited=True):
+        form.name.data = application.contact
+        form.email.data = application.email
     for contact in list_contacts(member.id):
         if str(contact.id) == request.args.get("contact"):
             form.name.data = contact.name
