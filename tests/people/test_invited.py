@@ -205,7 +205,7 @@ def test_opening_counts_the_invited_and_its_mail_keeps_the_lines(lite_app, house
     answer = staff.post(
         f"/votes/{key}/open", data={"competition": "y", "closes_on": "2026-12-04"}, follow_redirects=True
     )
-    assert "3 members are being notified" in answer.text
+    assert "3 voters are being notified" in answer.text
     remind_due()
     text = db.session.scalars(db.select(Mail.text).filter_by(to=delegate)).one()
     assert re.search(r"3\. It costs at most EUR 90,000\.\n\W*4\. It", text)

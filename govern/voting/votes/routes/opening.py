@@ -160,8 +160,8 @@ def _say_who_is_mailed(opened: Opening) -> str:
         return str(_("The vote is open. People can vote once they have accepted their invitation."))
     return str(
         ngettext(
-            "The vote is open. %(num)s member is being notified by email.",
-            "The vote is open. %(num)s members are being notified by email.",
+            "The vote is open. %(num)s voter is being notified by email.",
+            "The vote is open. %(num)s voters are being notified by email.",
             with_voter + _count_invited(without_voter),
         )
     )
