@@ -60,12 +60,16 @@ def is_replaced_by_vote(vote: Vote, paper: Attachment) -> bool:
     """Return whether a paper is the file of the edition with which the ballot compares its document."""
     if paper.on_kind != EDITION_PLACE:
         return False
-    courses = list_courses(today_here())
-    course = find_course(courses, vote.motion_id)
-    if course is None:
-        return False
-    earlier = find_followed(list_adopted(courses), course.edition, vote.text) or find_earlier(courses, course.edition)
+    earlier = find_compared_edition(list_courses(today_here()), vote.motion_id, vote.text)
     return earlier is not None and earlier.edition.id == paper.on_id
+
+
+def find_compared_edition(courses: Sequence[Course], motion_id: int, text: str) -> AdoptedEdition | None:
+    """Return the edition with which the text of a motion is compared: the one that it names, or else replaces."""
+    course = find_course(courses, motion_id)
+    if course is None:
+        return None
+    return find_followed(list_adopted(courses), course.edition, text) or find_earlier(courses, course.edition)
 
 
 def as_amendments(changes: Iterable[Change], sha256: str = "") -> list[DocumentAmendment]:

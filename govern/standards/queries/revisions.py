@@ -11,15 +11,13 @@ from govern.people.members.queries.categories import list_categories
 from govern.services.cluster.queries import today_here
 from govern.standards.models import Edition
 from govern.standards.queries.amendments import AdoptedAmendment, list_undone
-from govern.standards.queries.documents import as_amendments
+from govern.standards.queries.documents import as_amendments, find_compared_edition
 from govern.standards.queries.editions import (
     AdoptedEdition,
     Course,
     Draft,
     find_course,
     find_earlier,
-    find_followed,
-    list_adopted,
     list_attempts,
     list_courses,
 )
@@ -179,7 +177,7 @@ def compare_motion(courses: Sequence[Course], motion_id: int, text: str) -> Comp
     edition = course.edition
     words = split(text).words
     replaced = find_earlier(courses, edition)
-    earlier = find_followed(list_adopted(courses), edition, words) or replaced
+    earlier = find_compared_edition(courses, motion_id, words)
     changes = list_answered_changes(earlier.text, words, earlier.edition.label) if earlier else ()
     seen_text = _find_seen_words(courses, course, motion_id, words)
     since_draft = list_answered_changes(seen_text, words) if seen_text else ()

@@ -15,7 +15,7 @@ from govern.services.cluster.queries import list_departments, today_here
 from govern.services.notifications.rules.shape import Part
 from govern.standards.forms.amendments import build_amendment_form
 from govern.standards.forms.paragraphs import ParagraphForm
-from govern.standards.queries.documents import compare_with_edition
+from govern.standards.queries.documents import compare_with_edition, find_compared_edition
 from govern.standards.queries.editions import Course, find_course, list_courses
 from govern.standards.queries.laws import list_instruments
 from govern.standards.queries.revisions import annotate_amended, compare_motion
@@ -279,10 +279,10 @@ def compare_file(text: str, motion_id: int) -> FileComparison | None:
     """Compare the document of a motion with the edition that it replaces."""
     if document_of(text) is None or not _is_standard(text):
         return None
-    comparison = compare_motion(wording().courses, motion_id, text)
-    if comparison is None or comparison.earlier is None:
+    earlier = find_compared_edition(wording().courses, motion_id, text)
+    if earlier is None:
         return None
-    return compare_with_edition(comparison.earlier, text, find_main_paper(motion_id, text))
+    return compare_with_edition(earlier, text, find_main_paper(motion_id, text))
 
 
 def _parts(blocks: Sequence[Block]) -> list[Clause | str]:
