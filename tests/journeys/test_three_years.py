@@ -412,4 +412,5 @@ def the_year_is_closed(years):
     # The debtor's arrears, and the January that was paid ahead. The other bills for 2030 are owed by nobody yet.
     assert amounts(accounts, "members-owe") == [25_200, MONTHLY_FEE]
     assert amounts(accounts, "billed-ahead") == [14 * 12 * MONTHLY_FEE]
+    assert amounts(office.get("/ledger/years/2029/annex"), "billed-ahead") == [14 * 12 * MONTHLY_FEE]
     assert faults_of_check() == []

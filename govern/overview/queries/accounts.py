@@ -23,7 +23,6 @@ from govern.finance.ledger.queries.reports import (
     owed_by_member,
     select_brought_entries,
     select_opening_entries,
-    sum_billed_ahead,
     year_balance,
 )
 from govern.finance.ledger.rules.chart import GRANTS_IN_ADVANCE, OTHER_RECEIVABLES, PAYABLES, AccountKind
@@ -145,7 +144,8 @@ def work_out_figures(last: date, typed: Mapping[str, int]) -> Figures:
     cash, opened_later = _read_cash(balances, span)
     budget, spent_before = _read_budget(last)
     list_grants = signals.grant_figures.find()
-    owed = [int(minor) for _name, minor in owed_by_member(last)]
+    members = owed_by_member(last)
+    owed = [int(member.minor) for member in members]
     elsewhere = []
     for row in income_of_other_years(span):
         elsewhere.append(IncomeElsewhere(int(row.year), int(row.booked), int(row.result), row.currency))
@@ -160,7 +160,7 @@ def work_out_figures(last: date, typed: Mapping[str, int]) -> Figures:
         elsewhere=elsewhere,
         members_owe=sum(minor for minor in owed if minor > 0),
         members_ahead=-sum(minor for minor in owed if minor < 0),
-        billed_ahead=sum_billed_ahead(last),
+        billed_ahead=sum(int(member.billed_ahead) for member in members),
         paid_ahead=sum_paid_ahead(last) if any(balance.code == PAYABLES for balance in balances) else 0,
     )
 

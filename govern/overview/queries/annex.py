@@ -9,14 +9,7 @@ from typing import Any
 from govern.extensions import db
 from govern.finance.dues.queries.reductions import list_forgiven_alone
 from govern.finance.ledger.queries.balances import Balance
-from govern.finance.ledger.queries.reports import (
-    Span,
-    list_lines,
-    owed_by_member,
-    select_brought_entries,
-    sum_billed_ahead,
-    year_balance,
-)
+from govern.finance.ledger.queries.reports import Span, list_lines, owed_by_member, select_brought_entries, year_balance
 from govern.finance.ledger.rules.chart import AccountKind
 from govern.overview.queries.accounts import Heading
 
@@ -55,4 +48,6 @@ def read_annex(heading: Heading) -> Annex:
         if balance.code and balance.currency == heading.currency:
             grows_by_debits = balance.kind in {AccountKind.ASSET, AccountKind.EXPENSE}
             booked.append(AccountLines(balance, 1 if grows_by_debits else -1, lines_by_account[balance.code]))
-    return Annex(owed_by_member(heading.last), sum_billed_ahead(heading.last), list_forgiven_alone(year), booked)
+    members = owed_by_member(heading.last)
+    billed_ahead = sum(int(member.billed_ahead) for member in members)
+    return Annex(members, billed_ahead, list_forgiven_alone(year), booked)

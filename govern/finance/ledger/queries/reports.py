@@ -247,36 +247,24 @@ def count_lines(year: int) -> int:
     return db.session.scalars(select(func.count(Leg.id)).join(Entry, Entry.id == Leg.entry_id).where(inside)).one()
 
 
-def _select_entries_of_later_dues(on: date) -> Select[int]:
-    """Select the ids of the entries that bill or credit dues of a year that has not begun on that day."""
+def owed_by_member(on: date) -> Sequence[Row[str, int, int]]:
+    """Return (name, minor, billed_ahead) of every member that has a debt, a credit or a later year's bill, by name.
+
+    ``minor`` is what it owes on that day. It leaves out ``billed_ahead``, the bills for later years, so what was paid
+    towards those is credit (below 0).
+    """
     select_income_years = signals.income_years.get()
     belongs = select_income_years().subquery()
-    return select(belongs.c.entry_id).where(belongs.c.year > on.year, belongs.c.entry_id.is_not(None))
-
-
-def sum_billed_ahead(on: date) -> int:
-    """Return what members have been billed, up to a day, for later years."""
+    is_for_later = Entry.id.in_(select(belongs.c.entry_id).where(belongs.c.year > on.year))
+    owed = func.sum(case((is_for_later, 0), else_=Leg.minor))
+    billed_ahead = func.sum(case((is_for_later, Leg.minor), else_=0))
     statement = (
-        select(func.coalesce(func.sum(Leg.minor), 0))
-        .join(Entry, posted(on))
-        .where(Leg.account_code.in_([RECEIVABLES, PREPAYMENTS]), Entry.id.in_(_select_entries_of_later_dues(on)))
-    )
-    return int(db.session.scalars(statement).one())
-
-
-def owed_by_member(on: date) -> Sequence[Row[str, int]]:
-    """Return (name, minor) of every member that owes something on a day, or has credit (below 0), by name.
-
-    Bills for a later year are left out, so what was paid towards them is credit.
-    """
-    owed = func.sum(Leg.minor).label("minor")
-    statement = (
-        select(Member.name, owed)
+        select(Member.name, owed.label("minor"), billed_ahead.label("billed_ahead"))
         .join(Leg, Leg.member_id == Member.id)
         .join(Entry, posted(on))
-        .where(Leg.account_code.in_([RECEIVABLES, PREPAYMENTS]), Entry.id.not_in(_select_entries_of_later_dues(on)))
+        .where(Leg.account_code.in_([RECEIVABLES, PREPAYMENTS]))
         .group_by(Member.id, Member.name)
-        .having(owed != 0)
+        .having((owed != 0) | (billed_ahead != 0))
         .order_by(Folded(Member.name))
     )
     return db.session.execute(statement).all()
