@@ -119,7 +119,8 @@ def _may_spell_out(text: str, day: date) -> bool:
 
     Formal minutes begin "aos oito dias do mês de fevereiro de dois mil e vinte e sete".
     """
-    words = re.findall(r"\w+", fold(_WORDS.sub("", text)))
+    # Short names such as "mar" and "set" are ordinary words too.
+    words = re.findall(r"\w{4,}", fold(_WORDS.sub("", text)))
     return any(_month_numbers().get(word) == day.month for word in words)
 
 
