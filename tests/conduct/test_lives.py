@@ -261,7 +261,7 @@ class Life:
 
 @pytest.mark.slow
 # These lives reach every kind of event that the last lines ask for.
-@pytest.mark.parametrize("seed", [6, pytest.param(7, marks=pytest.mark.sweep)])
+@pytest.mark.parametrize("seed", [6, pytest.param(10, marks=pytest.mark.sweep)])
 def test_no_ruling_is_by_somebody_with_a_conflict_or_against_somebody_without_a_turn(cluster, seed):
     life = Life(cluster, seed)
     life.live()

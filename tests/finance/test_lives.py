@@ -718,7 +718,7 @@ def compare_pages(app, life):
         ("sqlite", MonthlyLife, 0),
         pytest.param("sqlite", Life, 1, marks=pytest.mark.sweep),
         pytest.param("postgresql", Life, 2, marks=pytest.mark.sweep),
-        pytest.param("postgresql", MonthlyLife, 1, marks=pytest.mark.sweep),
+        pytest.param("postgresql", MonthlyLife, 3, marks=pytest.mark.sweep),
     ],
 )
 @pytest.mark.slow

@@ -184,9 +184,9 @@ def test_the_list_of_an_earlier_day_selects_and_proposes_for_that_day(hotels, go
     assert shown_values(office.get(select_all)).getlist("invoice") == ["2"]
     form = office.get(listed.xpath("//td[@class='act']/a/@href")[0])
     assert (shown_values(form)["amount"], shown_values(form)["received_on"]) == ("80.00", "2026-02-15")
-    # Four months are late by now, yet one is not short.
+    # Four months are late by now, yet two are not short.
     assert save(office, form).status_code == 303
-    assert paid() == [(2, 40)]
+    assert paid() == [(2, 80)]
 
 
 def test_a_date_that_earns_a_discount_shows_it_first(hotels):
