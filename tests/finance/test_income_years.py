@@ -22,16 +22,17 @@ from govern.finance.ledger.actions.posting import post_dues, post_entry
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries.balances import trial_balance
 from govern.finance.ledger.queries.invariants import check_books
-from govern.finance.ledger.queries.reports import Span, income_by_fund
+from govern.finance.ledger.queries.reports import Span, income_by_fund, owed_by_member
 from govern.finance.ledger.rules.booking_texts import read_text
 from govern.finance.ledger.rules.chart import BANK, LATER_DUES, RECEIVABLES
 from govern.finance.ledger.rules.entries import LegDraft
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.messages import Message
 from govern.overview.queries.accounts import work_out_figures
+from govern.people.members.actions.mergers import merge_member
 from govern.services.audit.signals import checks
 from tests.support import factories
-from tests.support.dues import on_day
+from tests.support.dues import on_day, write_off
 
 TARIFF = {
     "format": "govern-tariff/1",
@@ -107,6 +108,35 @@ def test_the_annual_accounts_count_no_bill_for_next_year_as_owed(member, paid, i
     assert (figures.members_owe / 100, figures.members_ahead / 100, figures.billed_ahead / 100) == sums
     next_year = work_out_figures(date(2027, 12, 31), typed={})
     assert (next_year.members_owe / 100, next_year.billed_ahead) == (6000 + sums[2] - paid, 0)
+
+
+def owed_at_the_end_of(year):
+    return [(row.name, row.minor / 100, row.billed_ahead / 100) for row in owed_by_member(date(year, 12, 31))]
+
+
+def test_a_bill_for_next_year_that_is_written_off_is_no_payment_in_advance(member):
+    bill(2026, date(2026, 3, 1))
+    bill(2027, ADVENT)
+    with on_day(date(2026, 12, 21)):
+        write_off(member, 10000_00)
+    assert owed_at_the_end_of(2026) == [("Clinic Aurora", 0, 2000)]
+
+
+@pytest.mark.slow
+def test_a_bill_for_next_year_goes_with_a_merger_and_is_still_not_owed(member):
+    second = factories.member(member.category, "M002", "Clinic Boreal")
+    open_year(SYSTEM, 2027)
+    issue_invoices(SYSTEM, 2027, issued_on=ADVENT)
+    third = factories.member(member.category, "M003", "Clinic Cedar")
+    with on_day(date(2026, 12, 21)):
+        record_payment(SYSTEM, member, received_on=date(2026, 12, 21), amount_minor=500_00)
+        merge_member(SYSTEM, member, second, on=date(2026, 12, 21), reason="Bought", document="Deed")
+    assert owed_at_the_end_of(2026) == [("Clinic Boreal", -500, 12000)]
+    with on_day(date(2026, 12, 22)):
+        merge_member(SYSTEM, second, third, on=date(2026, 12, 22), reason="Bought", document="Deed")
+    assert owed_at_the_end_of(2026) == [("Clinic Cedar", -500, 12000)]
+    assert owed_at_the_end_of(2027) == [("Clinic Cedar", 11500, 0)]
+    assert [row.name for row in owed_by_member(date(2026, 12, 20))] == ["Clinic Aurora", "Clinic Boreal"]
 
 
 @pytest.mark.parametrize("on", [date(2026, 12, 28), date(2027, 1, 1), date(2027, 4, 2), date(2028, 2, 3)])

@@ -68,7 +68,7 @@ shared_grants: Slot[Callable[[Sequence[date]], Sequence[SharedGrant]]] = Slot()
 period_closed: Signal[[Closing, Sequence[ClosingPoint]], None] = Signal()
 """A period has just been closed, with this checklist."""
 income_years: Slot[Callable[[], CompoundSelect[*tuple[Any, ...]]]] = Slot()
-"""Selects (entry_id, year) of what is income of a certain year, such as dues."""
+"""Selects (entry_id, year) of what belongs to a certain year, such as dues and their write-offs."""
 cost_uses: Slot[Uses] = Slot()
 """Knows what costs were for. The books also work where nobody fills it."""
 entry_proof: Slot[Callable[[int], str | None]] = Slot()

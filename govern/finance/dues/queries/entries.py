@@ -21,8 +21,12 @@ def find_proof(entry_id: int) -> Row[str, int] | None:
 
 
 def years_of_entries() -> CompoundSelect[*tuple[Any, ...]]:
-    """Select (entry_id, year) of every entry that bills dues or credits a discount, or takes either back."""
+    """Select (entry_id, year) of every entry that bills dues, writes them off or credits a discount, or undoes that."""
     billed = select(Invoice.entry_id.label("entry_id"), Invoice.fiscal_year.label("year"))
+    # Only a write-off and its recovery name an invoice.
+    written_off = select(AccountMovement.entry_id, Invoice.fiscal_year).join(
+        Invoice, Invoice.id == AccountMovement.invoice_id
+    )
     credited, taken_back = (
         select(entry_id, Invoice.fiscal_year)
         .join(EarlyDiscount, EarlyDiscount.payment_id == Payment.id)
@@ -31,4 +35,4 @@ def years_of_entries() -> CompoundSelect[*tuple[Any, ...]]:
         .where(entry_id.is_not(None))
         for entry_id in (Payment.entry_id, Payment.reversal_entry_id)
     )
-    return union_all(billed, credited, taken_back)
+    return union_all(billed, written_off, credited, taken_back)

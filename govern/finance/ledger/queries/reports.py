@@ -16,6 +16,7 @@ from govern.finance.ledger.queries.balances import Balance, posted
 from govern.finance.ledger.rules.chart import OPENING_BALANCES, PREPAYMENTS, RECEIVABLES, RESULT, AccountKind
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
+from govern.people.members.queries.mergers import select_heirs
 
 
 @dataclass(frozen=True, slots=True)
@@ -251,17 +252,20 @@ def owed_by_member(on: date) -> Sequence[Row[str, int, int]]:
     """Return (name, minor, billed_ahead) of every member that has a debt, a credit or a later year's bill, by name.
 
     ``minor`` is what it owes on that day. It leaves out ``billed_ahead``, the bills for later years, so what was paid
-    towards those is credit (below 0).
+    towards those is credit (below 0). A merged member's bills count as its heir's, because its balance went there.
     """
     select_income_years = signals.income_years.get()
     belongs = select_income_years().subquery()
     is_for_later = Entry.id.in_(select(belongs.c.entry_id).where(belongs.c.year > on.year))
     owed = func.sum(case((is_for_later, 0), else_=Leg.minor))
     billed_ahead = func.sum(case((is_for_later, Leg.minor), else_=0))
+    heirs = select_heirs(on).subquery()
     statement = (
         select(Member.name, owed.label("minor"), billed_ahead.label("billed_ahead"))
-        .join(Leg, Leg.member_id == Member.id)
+        .select_from(Leg)
         .join(Entry, posted(on))
+        .outerjoin(heirs, heirs.c.member_id == Leg.member_id)
+        .join(Member, Member.id == func.coalesce(heirs.c.heir_id, Leg.member_id))
         .where(Leg.account_code.in_([RECEIVABLES, PREPAYMENTS]))
         .group_by(Member.id, Member.name)
         .having((owed != 0) | (billed_ahead != 0))
