@@ -88,6 +88,17 @@ def test_a_refused_address_is_named_at_once_until_an_email_gets_through(app, hou
     assert named(house, 3) == set()
 
 
+def test_the_list_says_whose_email_was_refused_and_leads_to_the_person(app, house):
+    call(house, 0, is_sent=False)
+    user = house.delegates["M02"]
+    address = f"/people/{user.id}"
+    db.session.execute(db.update(Mail).where(Mail.to == user.email).values(given_up_at=clock.now(), last_error="550"))
+    with on_day(1):
+        page = app.test_client().as_user(house.staff.user_id).get("/votes/unreached")
+    assert "Email not delivered" in page.text
+    assert leads_to(page, address)
+
+
 def test_the_votes_of_one_day_are_one_call_and_an_unsent_email_is_none(house):
     call(house, 0, 1, 1)
     call(house, 2, is_sent=False)
