@@ -134,7 +134,7 @@ def do_main_job(secretary: Visitor, people: People, today: date) -> None:
             delegate.send(vote, f"{vote}/ballots", choice="yes")
     wait_until(lambda: count_rows(Decision) > 1, "the decisions")
     liaison = Visitor(secretary.address, people.liaison)
-    liaison.send("/reviews/1", "/reviews/1/answer", answer="no_objection")
+    liaison.send("/reviews/1", "/reviews/1/letters/new", kind="agrees")
 
     secretary.send("/meetings/1/attendance", rest="present")
     secretary.send("/meetings/1/minutes/edit", "/meetings/items/1/minute", **{"minute1-minute": "Offer A was chosen."})
