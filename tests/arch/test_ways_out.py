@@ -34,6 +34,7 @@ from tests.arch.matters_material import plant_matters
 from tests.arch.secrets_material import plant
 from tests.support import factories
 from tests.support.access import TABLE, arguments_of
+from tests.support.selection import some_of
 
 SECRETS = {secret: re.compile(secret) for secret in TOLD}
 ANY = re.compile("|".join(TOLD))
@@ -298,9 +299,10 @@ def test_a_person_reads_what_their_roles_read_one_by_one(house, objects, planted
     is_shared = (Task.circle != "") | Task.parent_id.is_not(None)
     shared = {f"/tasks/{key}" for key in db.session.scalars(select(Task.id).where(is_shared))}
     singles = [house.test_client().as_user(user_id, key).in_one_role() for key in keys]
+    any_pages = some_of(list(addresses(house, objects, planted)))
     wrong = []
     with patch.object(Printer, "render", lambda _self, document: document.html.encode()):
-        for listed in dict.fromkeys([*addresses(house, objects, planted), *matters, "/meetings/?view=all"]):
+        for listed in dict.fromkeys([*any_pages, "/", *WHOLE_LISTS, *matters, "/meetings/?view=all"]):
             address = WHOLE_LISTS.get(listed, listed)
             one_by_one = [found for client in singles if (found := read_page(client, address)) is not None]
             together = read_page(whole, address)

@@ -169,7 +169,8 @@ def test_its_answers_still_count_and_its_evidence_waits_to_be_accepted(folder, t
 
 
 @pytest.mark.usefixtures("folder")
-@pytest.mark.parametrize("version", ["376f59b", "5bb051b", "1de8ad2", "d4cdd02", "e42e6a0"])
+@pytest.mark.parametrize("version", ["e42e6a0", "d4cdd02", "1de8ad2", "5bb051b", "376f59b"])
+@pytest.mark.repeats("version")  # all backups have one format, and each release's database is upgraded above
 @pytest.mark.slow
 def test_its_backup_is_restored(version):
     assert "every check holds" in run("restore", SAMPLES / version / "backup.zip")

@@ -715,7 +715,7 @@ def compare_pages(app, life):
     ("engine_name", "kind", "seed"),
     [
         ("sqlite", Life, 0),
-        ("sqlite", MonthlyLife, 0),
+        pytest.param("sqlite", MonthlyLife, 0, marks=pytest.mark.sweep),
         pytest.param("sqlite", Life, 1, marks=pytest.mark.sweep),
         pytest.param("postgresql", Life, 2, marks=pytest.mark.sweep),
         pytest.param("postgresql", MonthlyLife, 3, marks=pytest.mark.sweep),

@@ -125,7 +125,6 @@ def test_a_months_payments_of_30_members_with_two_missing_take_6_presses(founded
         assert sorted(db.session.execute(of_march)) == [(key, 40_00) for key in range(1, 30) if key not in (7, 19)]
 
 
-@pytest.mark.ci
 def test_the_list_of_monthly_dues_fits_a_desktop_in_spanish(founded, ada):
     house, _invitation = founded
     at(house, date(2027, 4, 17))
