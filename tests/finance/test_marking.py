@@ -5,13 +5,14 @@ from decimal import Decimal
 
 import lxml.html
 import pytest
-from sqlalchemy import select
+from sqlalchemy import event, select
 
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.queries.proposals import propose_bookings
-from govern.finance.dues.models import Payment
+from govern.finance.dues.actions.invoicing import charge_costs
+from govern.finance.dues.models import OpenItem, Payment
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.invoices.models import EarlyOffer
 from govern.finance.invoices.rules.references import reference_of
@@ -274,3 +275,21 @@ def test_one_month_on_a_bank_statement_is_certain(hotels):
     bring_in(camt(transaction("40.00", reference_of("2026-0001"), day="2026-03-09", name="Hotel Aurora")))
     (proposal,) = propose_bookings(list_open()).values()
     assert (proposal.parts, proposal.short_minor, proposal.certain) == (((1, 40_00),), 0, True)
+
+
+def test_the_list_does_not_load_what_its_members_owe_on_other_bills(hotels):
+    aurora, _borealis = hotels
+    charge_costs(SYSTEM, aurora.member, amount_minor=30_00, text="Costs", issued_on=date(2026, 3, 10))
+    office = secretariat()
+    loaded = set()
+
+    def note(item, _context):
+        loaded.add(item.invoice_id)
+
+    event.listen(OpenItem, "load", note)
+    try:
+        listed = office.get(f"{LIST}&q=2026-0001")
+    finally:
+        event.remove(OpenItem, "load", note)
+    assert first_amount(listed, "list") == "40.00"
+    assert loaded == {1}

@@ -6,7 +6,8 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Protocol
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, exists, func, select, tuple_
+from sqlalchemy.orm import aliased
 
 from govern.extensions import db
 from govern.finance.dues import signals
@@ -119,7 +120,7 @@ def payer_of(member_id: int, on: date) -> int:
 
 def ask_account(member_id: int, on: date) -> PaymentRequest:
     """Return what a member is asked for on a day, over all its invoices."""
-    accounts = _Accounts([member_id], on)
+    accounts = _Accounts(OpenItem.member_id == member_id, on)
     return accounts.ask(member_id, accounts.items[member_id])
 
 
@@ -139,25 +140,39 @@ def ask_invoices(invoices: Sequence[Billed], today: date, received_on: date | No
     for day, of_day in by_day.items():
         heirs = list_heirs(day)
         payers = {invoice.id: heirs.get(invoice.member_id, invoice.member_id) for invoice in of_day}
-        accounts = _Accounts(set(payers.values()), day, received_on)
+        # Only these invoices' items are loaded, so a page of a list costs the same however much else its members owe.
+        accounts = _Accounts(OpenItem.invoice_id.in_(payers), day, received_on)
+        in_all = _sum_to_pay(set(payers.values()), day)
         for invoice_id, payer_id in payers.items():
             own = [item for item in accounts.items[payer_id] if item.invoice_id == invoice_id]
-            found[invoice_id] = accounts.ask(payer_id, own)
+            asked = accounts.ask(payer_id, own)
+            found[invoice_id] = replace(asked, others_minor=in_all.get(payer_id, 0) - asked.to_pay_minor)
     return found
 
 
-class _Accounts:
-    """The open items of some members on a day, and all else that a request needs; in a fixed number of statements."""
+def _sum_to_pay(members: Collection[int], on: date) -> dict[int, int]:
+    """Return by member what all its invoices ask for."""
+    statement = (
+        select(OpenItem.member_id, func.sum(OpenItem.to_pay_minor))
+        .where(open_on(on), OpenItem.member_id.in_(members))
+        .group_by(OpenItem.member_id)
+    )
+    # PostgreSQL returns sums as decimals.
+    return {member_id: int(minor) for member_id, minor in db.session.execute(statement)}
 
-    def __init__(self, members: Collection[int], on: date, received_on: date | None = None) -> None:
-        """Load the open items of these members on a day, with the discounts and direct debits that bear on paying.
+
+class _Accounts:
+    """Some open items on a day, by member, and all else that a request needs; in a fixed number of statements."""
+
+    def __init__(self, wanted: ColumnElement[bool], on: date, received_on: date | None = None) -> None:
+        """Load the wanted items that are open on a day, with the discounts and direct debits that bear on paying.
 
         ``received_on`` decides instead what is late and which discount runs. The items stay those of ``on``, so that
         nothing is asked for that has been paid since.
         """
         self.on = received_on or on
         self.items: dict[int, list[OpenItem]] = defaultdict(list)
-        statement = select(OpenItem).where(open_on(on), OpenItem.member_id.in_(members))
+        statement = select(OpenItem).where(open_on(on), wanted)
         everything = db.session.scalars(statement.order_by(OpenItem.due_on, OpenItem.instalment_id)).all()
         for item in everything:
             self.items[item.member_id].append(item)
@@ -167,11 +182,11 @@ class _Accounts:
         if not any(item.to_pay_minor for item in everything):
             return
         self.sender = sender_on(on)
-        self.offers = _running_offers({item.invoice_id for item in everything}, self.on)
+        self.offers = _running_offers({item.invoice_id for item in everything}, self.on, items_on=on)
         # Direct debits are optional, and need the cluster's creditor identifier.
         find_mandates = signals.collecting_mandates.find()
         if find_mandates is not None and self.sender.creditor_id:
-            self.mandates = find_mandates(members, on)
+            self.mandates = find_mandates(list(self.items), on)
 
     def ask(self, member_id: int, items: Sequence[OpenItem]) -> PaymentRequest:
         """Return what the member is asked to pay for these of its open items: all of them, or those of one invoice."""
@@ -180,7 +195,6 @@ class _Accounts:
         for item in items:
             if item.to_pay_minor:
                 by_day[item.due_on] += item.to_pay_minor
-        in_all = sum(item.to_pay_minor for item in self.items[member_id])
         payment = self._next_payment(member_id, items, figures)
         return PaymentRequest(
             member_id=member_id,
@@ -188,7 +202,6 @@ class _Accounts:
             parts=sorted(by_day.items()),
             payment=payment,
             expected=self._expected(items, payment),
-            others_minor=in_all - by_day.total(),
         )
 
     def _expected(self, items: Sequence[OpenItem], payment: NextPayment | None) -> Expected | None:
@@ -242,26 +255,33 @@ class _Accounts:
         offer = self.offers.get(first.invoice_id)
         open_minor = sum(item.open_minor for item in own)
         # The discount is earned only by paying the whole invoice, so all of it is asked for at once.
-        if offer is not None and offer.minor < open_minor and self._earns_discount(member_id, first.invoice):
+        if offer is not None and offer.minor < open_minor and _earns_discount(member_id, first.invoice, own):
             return replace(payment, minor=open_minor - offer.minor, offer=offer, covers_several=False)
         return payment
 
-    def _earns_discount(self, member_id: int, invoice: Invoice) -> bool:
-        """Return whether paying only this invoice earns its discount: all older ones must be paid first."""
-        # The invoice was taken over in a merger.
-        if invoice.member_id != member_id:
-            return False
-        for item in self.items[member_id]:
-            if (item.invoice.issued_on, item.invoice_id) < (invoice.issued_on, invoice.id):
-                return False
-            # A part of it is deferred or being collected, so the transfer would not pay all of it.
-            if item.invoice_id == invoice.id and item.to_pay_minor < item.open_minor:
-                return False
-        return True
+
+def _earns_discount(member_id: int, invoice: Invoice, items: Sequence[OpenItem]) -> bool:
+    """Return whether one transfer by this member can earn the discount of an invoice with these open items."""
+    # The invoice was taken over in a merger.
+    if invoice.member_id != member_id:
+        return False
+    # If a part of it is deferred or being collected, the transfer would not pay all of it.
+    return all(item.to_pay_minor == item.open_minor for item in items)
 
 
-def _running_offers(invoice_ids: Collection[int], on: date) -> dict[int, EarlyOffer]:
-    """Return by invoice the first offer that has not lapsed; none where a discount is credited already."""
+def _running_offers(invoice_ids: Collection[int], on: date, *, items_on: date) -> dict[int, EarlyOffer]:
+    """Return by invoice the first offer that has not lapsed on ``on``.
+
+    There is none where a discount is credited already, or where the member has an older invoice open on ``items_on``:
+    that must be paid first.
+    """
+    older = aliased(Invoice)
+    has_older = exists().where(
+        OpenItem.member_id == Invoice.member_id,
+        open_on(items_on),
+        older.id == OpenItem.invoice_id,
+        tuple_(older.issued_on, older.id) < tuple_(Invoice.issued_on, Invoice.id),
+    )
     credited = (
         select(EarlyOffer.invoice_id)
         .join(EarlyDiscount, EarlyDiscount.offer_id == EarlyOffer.id)
@@ -269,8 +289,11 @@ def _running_offers(invoice_ids: Collection[int], on: date) -> dict[int, EarlyOf
         .where(EarlyOffer.invoice_id.in_(invoice_ids), Payment.reversed_on.is_(None))
         .correlate(None)
     )
-    statement = select(EarlyOffer).where(
-        EarlyOffer.invoice_id.in_(invoice_ids), EarlyOffer.until_on >= on, EarlyOffer.invoice_id.not_in(credited)
+    statement = (
+        select(EarlyOffer)
+        .join(Invoice, Invoice.id == EarlyOffer.invoice_id)
+        .where(EarlyOffer.invoice_id.in_(invoice_ids), EarlyOffer.until_on >= on)
+        .where(EarlyOffer.invoice_id.not_in(credited), ~has_older)
     )
     found: dict[int, EarlyOffer] = {}
     for offer in db.session.scalars(statement.order_by(EarlyOffer.until_on)):
