@@ -15,10 +15,11 @@ from govern.people.accounts.models import User
 from govern.people.members.models import Category
 from govern.people.members.rules.status import MemberStatus
 from govern.services.audit.models import AuditEntry
-from govern.web import access
+from govern.web import access, errors
+from govern.web.shell import Shell
 from tests.arch.access_table import audit as log_table
 from tests.arch.conftest import file_of, kept_of
-from tests.support import factories
+from tests.support import factories, selection
 from tests.support.access import TABLE, arguments_of
 
 SIGNED_OUT = {302, 303, 401}
@@ -36,6 +37,13 @@ def _as_before(house):
     shutil.copy(kept_of(house), file_of(house))
 
 
+@pytest.fixture
+def bare_refusals(monkeypatch):
+    """Without ``--all``, draw no menu around the thousands of refusals. It costs more than trying the door."""
+    if selection.current is not selection.Run.ALL:
+        monkeypatch.setattr(errors, "build_shell", Shell)
+
+
 def test_the_table_is_complete(house):
     actual = {rule.endpoint: access.declared(house, rule.endpoint) for rule in house.url_map.iter_rules()}
     assert actual == {endpoint: row[0] for endpoint, row in TABLE.items()}
@@ -43,7 +51,7 @@ def test_the_table_is_complete(house):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("endpoint", sorted(TABLE))
-@pytest.mark.usefixtures("printed_once")
+@pytest.mark.usefixtures("printed_once", "bare_refusals")
 def test_doors(house, personas, objects, endpoint):
     allowed = TABLE[endpoint][1]
     for rule in house.url_map.iter_rules(endpoint):
