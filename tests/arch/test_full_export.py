@@ -104,9 +104,8 @@ def test_the_treasurers_year_holds_money_and_nothing_closed(planted, personas):
     assert [path for path in year_before if path.startswith(("attachments/", "invoices/"))] == []
 
 
-@pytest.mark.slow
+@pytest.mark.sweep  # the secretary's export above follows the same rules
 @pytest.mark.parametrize("role", ["seat", "dues_contact"])
-@pytest.mark.repeats("role")
 def test_the_rules_of_the_pages_would_hold_for_those_who_have_no_button(planted, role, tmp_path):
     """The seat is recused from an item, and the contact is outside the board."""
     appointment = appointment_of(role)

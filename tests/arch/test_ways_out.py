@@ -32,12 +32,11 @@ from tests.arch.access_table._told import KEEPS, PROMISED, TOLD, WAYS
 from tests.arch.conftest import PERSONAS, appointment_of
 from tests.arch.matters_material import plant_matters
 from tests.arch.secrets_material import plant
-from tests.support import factories
+from tests.support import factories, selection
 from tests.support.access import TABLE, arguments_of
 from tests.support.selection import some_of
 
 SECRETS = {secret: re.compile(secret) for secret in TOLD}
-ANY = re.compile("|".join(TOLD))
 LINK = re.compile(r'(?:href|src|value)="(?:http://127.0.0.1:8000)?(/[^"#]*)')
 EACH = 2
 """So many pages of a kind are opened, and all those about what was planted."""
@@ -62,6 +61,8 @@ WHEN_NEEDED = {
 }
 """Pages that are not always offered, and to whom they are."""
 NO_PLACE = {"static", "accounts.sign_out"}
+WALKERS = [role for role in PERSONAS if role != "alternate" or selection.current is selection.Run.ALL]
+"""An alternate opens a delegate's pages and is told what a dues contact is told, so its walk is a repetition."""
 
 
 @pytest.fixture(scope="module")
@@ -163,7 +164,7 @@ def text_of(answer):
 
 
 def secrets_in(text):
-    return [secret for secret, pattern in SECRETS.items() if pattern.search(text)] if ANY.search(text) else []
+    return [secret for secret, pattern in SECRETS.items() if pattern.search(text)]
 
 
 def addresses(app, made, keys):
@@ -188,7 +189,7 @@ def addresses(app, made, keys):
 @pytest.fixture(scope="module")
 def walks(house, objects, personas, planted, matters):
     """persona -> where it went and what it read; a PDF says what the page says that it is made from."""
-    people = personas | {"nobody": house.test_client()}
+    people = {name: personas[name] for name in WALKERS} | {"nobody": house.test_client()}
     for client in personas.values():
         client.post("/reminders/calendar")  # its page tells the address then
     with patch.object(Printer, "render", lambda _self, document: document.html.encode()):
@@ -196,13 +197,13 @@ def walks(house, objects, personas, planted, matters):
             name: Walk(house, name, client, planted).go(["/", *addresses(house, objects, planted), *matters])
             for name, client in people.items()
         }
-    for name in personas:
+    for name in WALKERS:
         found[name].read_mails()
     return found
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("role", [*PERSONAS, "nobody"])
+@pytest.mark.parametrize("role", [*WALKERS, "nobody"])
 def test_each_role_reads_of_others_what_it_may_and_nothing_else(walks, role):
     may = {(secret, way) for secret, row in TOLD.items() for way in WAYS if role in getattr(row, way)}
     wrong = {found: at for found, at in walks[role].told.items() if found not in may}
@@ -223,13 +224,13 @@ def test_each_sentence_that_promises_who_reads_something_is_true(house, walks):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("role", [*PERSONAS, "nobody"])
+@pytest.mark.parametrize("role", [*WALKERS, "nobody"])
 def test_no_page_offers_what_it_refuses(walks, role):
     assert walks[role].refused == {}
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("role", PERSONAS)
+@pytest.mark.parametrize("role", WALKERS)
 def test_links_lead_from_home_to_every_page(walks, role):
     lost = walks[role].out_of_reach() - WHEN_NEEDED.keys()
     assert not lost, " ".join(sorted(lost))

@@ -271,8 +271,8 @@ def test_no_ruling_is_by_somebody_with_a_conflict_or_against_somebody_without_a_
     assert set(life.named.values()) == {None, "Clinic House"}
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.sweep) for seed in range(1, 6))])
+@pytest.mark.sweep  # the same lives again, by post; test_letters.py proves each rule about letters once
+@pytest.mark.parametrize("seed", range(6))
 def test_no_ruling_is_against_a_member_whose_days_have_not_run_from_a_letter(cluster, seed):
     for name in cluster.members:
         cluster.refuse(name)

@@ -101,7 +101,6 @@ def bill_monthly(**terms):
     return issue_invoices(SYSTEM, 2027, issued_on=date(2027, 1, 12))
 
 
-@pytest.mark.ci
 def test_a_months_payments_of_30_members_with_two_missing_take_6_presses(founded, ada):
     house, _invitation = founded
     at(house, date(2027, 3, 17))

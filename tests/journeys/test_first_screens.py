@@ -5,7 +5,6 @@ from playwright.sync_api import expect
 
 from tests.support.browsing import BUTTONS
 
-pytestmark = pytest.mark.ci
 STANDARD, BUDGET = "#open-vote-1", "#open-vote-2"
 # By role: a page, the link to follow on it (if any), and what must then be in sight.
 ANSWERS = {

@@ -23,7 +23,6 @@ from tests.support import factories
 from tests.support.elected_board import DAY, Board
 from tests.support.moving_in import mails_after_work
 from tests.support.seats import agree_to_seat, correct_seat, count_voters, holders_shown, leave, listed, press, write_up
-from tests.support.selection import some_of
 
 START = date(2026, 11, 21)
 END = date(2029, 11, 21)
@@ -216,21 +215,14 @@ class Years:
         assert (count_came(meeting, lines).quorums[0].here, count_voters(meeting.id)) == (voters, voters), day
         db.session.rollback()
 
-    def days_of_change(self):
-        changes = {day for term in self.terms + self.never_held for day in (term.first, term.until)}
-        changes |= {first for _seat, first, _votes in self.vote_changes}
-        return sorted({day - back for day in changes - {date.max} for back in (0 * DAY, DAY)})
-
 
 def morning_of(day):
     return clock.frozen_at(clock.at_local(day, time(10), factories.ZONE))
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("seed", "every_day"), [(1, False), *(pytest.param(seed, True, marks=pytest.mark.sweep) for seed in (1, 2, 3))]
-)
-def test_pages_lists_and_quorums_agree_with_a_list_of_terms(lite_app, at_d, seed, every_day):
+@pytest.mark.sweep  # the folder's other tests prove each of these moves once
+@pytest.mark.parametrize("seed", [1, 2, 3])
+def test_pages_lists_and_quorums_agree_with_a_list_of_terms(lite_app, at_d, seed):
     years = Years(lite_app, seed)
     made = set()
     while years.today < END:
@@ -239,9 +231,7 @@ def test_pages_lists_and_quorums_agree_with_a_list_of_terms(lite_app, at_d, seed
         years.today += years.random.randint(12, 36) * DAY
     assert made >= {"appoint", "elect", "replace", "end", "correct_dates", "correct_vote"}
 
-    days = some_of(years.days_of_change())
-    if every_day:
-        days = [START + number * DAY for number in range((END - START).days)]
+    days = [START + number * DAY for number in range((END - START).days)]
     with morning_of(years.today):
         secretary = years.secretary
         for day in days:

@@ -205,8 +205,7 @@ class Machine:
 
 
 @pytest.mark.parametrize("seed", range(2))
-@pytest.mark.slow
-@pytest.mark.repeats("seed")
+@pytest.mark.sweep  # test_revising.py proves each of these steps once
 def test_nothing_is_lost_on_the_way(lite_app, at_d, seed):
     with ExitStack() as stack:
         machine = Machine(stack, seed)
