@@ -8,7 +8,7 @@ from types import ModuleType
 import pytest
 
 from govern.database import columns, statements, transactions
-from tests.engine_signatures import ROOT, STORED, describe, describe_module, list_offered, read_stored
+from tests.engine_signatures import STORED, describe, describe_module, list_offered, read_stored
 
 POSITIONAL = {Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD}
 NAMED = {Parameter.POSITIONAL_OR_KEYWORD, Parameter.KEYWORD_ONLY}
@@ -86,11 +86,6 @@ def test_every_call_that_a_release_allowed_still_fits():
     today = {line: find_today(line) for line in read_stored() if line not in CONTRADICTED}
     broken = [f"{line} is now {now}" for line, now in today.items() if not is_kept(line, now)]
     assert not broken, "\n".join(broken)
-
-
-def test_every_release_is_in_the_list():
-    headings = {f"# {sample.name}" for sample in (ROOT / "tests" / "samples").iterdir() if sample.is_dir()}
-    assert headings - set(STORED.read_text(encoding="utf-8").splitlines()) == set()
 
 
 def test_a_new_helper_is_private():

@@ -5,11 +5,12 @@ minutes, papers, a secret election, an approved relief and a merger. That of 5bb
 12 December 2026: a complaint, a deferral, a write-off, two mandates, an assembly with an election, and an extract of
 its minutes. Its closed_case.zip is another cluster, with a reprimand upheld on appeal and published.
 That of 1de8ad2 is seven members in Auckland's time zone on 19 November 2026, and that of d4cdd02 four members in
-Mexico City's on the same day. That of e42e6a0 is three members in Auckland's, on that day too.
-The tests with ``kauri``, ``sierra`` and ``rimu`` say what they hold. The keys of each were made for it alone.
+Mexico City's on the same day. Those of e42e6a0 and b6f4971 are three and five members in Auckland's, on that day too.
+The tests with ``kauri``, ``sierra``, ``rimu`` and ``totara`` say what they hold. Each has keys made for it alone.
 """
 
 import csv
+import json
 import re
 import shutil
 import sqlite3
@@ -30,7 +31,7 @@ from govern.conduct.models import Case
 from govern.conduct.queries.reports import list_reports
 from govern.conduct.queries.verification import fingerprint
 from govern.extensions import db
-from govern.finance.banking.models import LineBooking
+from govern.finance.banking.models import BankLine, LineBooking
 from govern.finance.dues.actions.payments import account_into
 from govern.finance.dues.models import OpenItem, Payment, Relief
 from govern.finance.dues.queries.accounts import list_open_items, list_outdated, list_standing, load_facts, standing_of
@@ -50,7 +51,7 @@ from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import list_holders
 from govern.people.bodies.models import Seat
 from govern.people.bodies.queries import list_seat_doubts
-from govern.people.members.models import Member
+from govern.people.members.models import Application, Member
 from govern.people.members.queries.mergers import list_heirs
 from govern.reviews.models import LateReaction, Review, ReviewPause
 from govern.reviews.queries.checks import check_record
@@ -65,7 +66,7 @@ from govern.tasks.models import Task
 from govern.voting.bylaws.queries.doubts import list_doubts
 from govern.voting.bylaws.queries.profiles import find_assembly_profile, terms_of
 from govern.voting.discussion.models import Amendment, Comment
-from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.models import Decision, RegisterAct, Vote
 from tests.conftest import running_app
 from tests.support.commands import invoke
 from tests.support.dues import billed
@@ -100,7 +101,8 @@ def folder(tmp_path, monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("version", "decisions"), [("376f59b", 6), ("5bb051b", 2), ("1de8ad2", 1), ("d4cdd02", 2), ("e42e6a0", 4)]
+    ("version", "decisions"),
+    [("376f59b", 6), ("5bb051b", 2), ("1de8ad2", 1), ("d4cdd02", 2), ("e42e6a0", 4), ("b6f4971", 6)],
 )
 @pytest.mark.slow
 def test_its_database_is_upgraded_checked_and_exported(folder, tmp_path_factory, tmp_path, version, decisions):
@@ -169,7 +171,7 @@ def test_its_answers_still_count_and_its_evidence_waits_to_be_accepted(folder, t
 
 
 @pytest.mark.usefixtures("folder")
-@pytest.mark.parametrize("version", ["e42e6a0", "d4cdd02", "1de8ad2", "5bb051b", "376f59b"])
+@pytest.mark.parametrize("version", ["b6f4971", "e42e6a0", "d4cdd02", "1de8ad2", "5bb051b", "376f59b"])
 @pytest.mark.repeats("version")  # all backups have one format, and each release's database is upgraded above
 @pytest.mark.slow
 def test_its_backup_is_restored(version):
@@ -185,6 +187,7 @@ def test_its_backup_is_restored(version):
         "1de8ad2/bundle.zip",
         "d4cdd02/bundle.zip",
         "e42e6a0/bundle.zip",
+        "b6f4971/bundle.zip",
     ],
 )
 def test_its_bundle_is_verified(file):
@@ -201,7 +204,7 @@ def shape(address):
     return re.sub(r"<(?:(\w+)[^>]*:)?\w+>", lambda part: f"<{part[1] or 'string'}>", address)
 
 
-@pytest.mark.parametrize("version", RELEASES)
+@pytest.mark.parametrize("version", [file.parent.name for file in sorted(SAMPLES.glob("*/addresses.txt"))])
 def test_every_address_is_still_there(lite_app, version):
     today = {shape(f"{method} {rule}") for rule in lite_app.url_map.iter_rules() for method in rule.methods}
     then = (SAMPLES / version / "addresses.txt").read_text().splitlines()
@@ -629,3 +632,51 @@ def test_its_instalments_stay_and_its_waiting_write_off_can_be_approved(rimu):
     assert "The annex has closed." in read(treasurer, "/dues/reliefs")
     assert treasurer.post("/dues/reliefs/3/approve").status_code == 303
     assert standing_of(2, TODAY).balance_minor == 400_00
+
+
+@pytest.fixture
+def totara(tmp_path, tmp_path_factory, at_d):
+    """An application on a copy of the cluster of b6f4971, after the upgrade."""
+    folder = copy_upgraded("b6f4971", tmp_path / "instance", tmp_path_factory)
+    with running_app(folder, f"sqlite:///{folder / 'govern.db'}") as app:
+        yield app
+
+
+@pytest.mark.usefixtures("totara")
+def test_its_monthly_dues_keep_their_ticks_bank_lines_and_corrected_figure():
+    # Member 2 grew from 20 to 25 beds in July. Member 4 has paid nothing since February.
+    assert list_open_items(TODAY, 2)[-1].open_minor == 90_00
+    assert not standing_of(4, TODAY).good
+    assert [booking.kind for booking in stored(LineBooking)] == ["known", "payment"]
+    assert (len(stored(BankLine)), len(stored(Payment))) == (4, 15)
+
+
+def test_its_decisions_of_each_kind_and_what_waits_are_still_there(totara):
+    assert [(decision.title, decision.outcome) for decision in stored(Decision)] == [
+        ("Adoption of Monthly dues", "adopted"),  # on paper
+        ("Budget 2026", "adopted"),
+        ("Adoption of Care Standard 1", "adopted"),
+        ("Trade fair", "adopted"),
+        ("New office", "rejected"),
+        ("Insurance", "adopted"),  # in minutes
+        ("By-laws: Ordinary decisions: General assembly", "adopted"),
+        ("Election to the board", "elected"),
+        ("The seat moves to Wellington", "adopted"),  # from before set-up
+    ]
+    assert only(RegisterAct).reason == "The fair is postponed."
+    assert (only(Application).vote_id, only(Application).outcome) == (10, "")
+
+    secretary = totara.test_client().as_user("petra.lund@example.org", "staff")
+    assert "Report of the board" in read(secretary, "/meetings/2")
+    assert secretary.post("/members/imports/1/undo").status_code == 303
+    assert len(stored(Member)) == 4
+
+
+@pytest.mark.parametrize(("position", "vote_id"), [(-2, 11), (-1, 12)])
+def test_its_emailed_links_still_cast_a_ballot(totara, position, vote_id):
+    sent = map(json.loads, (SAMPLES / "b6f4971" / "links.jsonl").read_text(encoding="utf-8").splitlines())
+    own = [mail["link"] for mail in sent if mail["to"] == "dana.cedar@example.org"]
+    links = [link for link in own if link.startswith("/ballot-link/")]
+    browser = totara.test_client()
+    assert browser.post(links[position]).location.startswith(f"/votes/{vote_id}")
+    assert browser.post(f"/votes/{vote_id}/ballots", data={"choice": "yes"}).status_code == 303

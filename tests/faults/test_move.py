@@ -72,7 +72,7 @@ def ask(target, statement):
         return cursor.fetchall() if cursor.description else None
 
 
-@pytest.mark.parametrize("version", ["15ee3b4", "376f59b", "5bb051b", "1de8ad2", "d4cdd02", "e42e6a0"])
+@pytest.mark.parametrize("version", ["15ee3b4", "376f59b", "5bb051b", "1de8ad2", "d4cdd02", "e42e6a0", "b6f4971"])
 def test_a_released_installation_moves_with_the_same_head_and_goes_on(version, target, tmp_path):
     folder = released(version, tmp_path)
     head, searchable = head_and_search(folder)

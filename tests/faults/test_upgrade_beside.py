@@ -70,7 +70,7 @@ def listens(port):
         return probe.connect_ex(("127.0.0.1", port)) == 0
 
 
-@pytest.mark.parametrize("release", ["15ee3b4", "376f59b", "5bb051b", "1de8ad2", "d4cdd02", "e42e6a0"])
+@pytest.mark.parametrize("release", ["15ee3b4", "376f59b", "5bb051b", "1de8ad2", "d4cdd02", "e42e6a0", "b6f4971"])
 def test_nothing_is_upgraded_until_the_server_of_the_release_has_stopped(release, tmp_path, monkeypatch):
     monkeypatch.setenv("GOVERN_SECRET_KEY", SECRET)
     instance = shutil.copytree(ROOT / "tests" / "samples" / release / "instance", tmp_path / "instance")
