@@ -3,4 +3,4 @@
 This file imports nothing, so that rules and engines load without Flask or a database.
 """
 
-__version__ = "0.6.0"
+__version__ = "0.7.0"
