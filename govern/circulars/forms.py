@@ -1,12 +1,12 @@
 """What is typed into a circular."""
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from flask_wtf.file import MultipleFileField
 from wtforms import SelectField, StringField, TextAreaField
 from wtforms.validators import Length
 
 from govern.circulars.rules import LONGEST_SUBJECT, LONGEST_TEXT
+from govern.web.base_form import FlaskForm
 from govern.web.forms import CheckboxList, Required
 
 

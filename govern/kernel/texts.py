@@ -4,9 +4,11 @@ import re
 from collections.abc import Iterable
 from unicodedata import bidirectional, normalize
 
-_SOFT_BREAK = re.compile(r" *[\x0b\x0c\x85\u2028\u2029]+ *")
+_SOFT_BREAK = re.compile(r"(?:(?<! ) ++)?[\x0b\x0c\x85\u2028\u2029]+ *")
 """What word processors put where a line ends but no paragraph does."""
 _UNSEEN = re.compile(r"[\x00-\x08\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
+_DIRECTION_SIGNS = re.compile(r"[\u202a-\u202e\u2066-\u2069]")
+"""Embeddings, overrides and isolates. One that is left open turns whatever is written after it."""
 _ACCENT = re.compile(r"[\u0300-\u036f\u05b0-\u05bd\u064b-\u065f\u0670]")
 """Marks that people leave out when they type. Those of Thai and Indian scripts are parts of their letters."""
 _PLAIN = str.maketrans(
@@ -47,6 +49,11 @@ def as_file_name(title: str) -> str:
 def printable(text: str, line_break: str = " ") -> str:
     """``text`` without control characters; a soft line break becomes ``line_break``."""
     return _UNSEEN.sub("", _SOFT_BREAK.sub(line_break, text))
+
+
+def without_direction_signs(text: str) -> str:
+    """``text`` as a name may be: Arabic and Hebrew letters need none of these signs to run their way."""
+    return _DIRECTION_SIGNS.sub("", text)
 
 
 def direction(text: str) -> str:

@@ -4,13 +4,13 @@ from collections.abc import Sequence
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import BooleanField, Field, SelectField
 from wtforms.validators import ValidationError
 
 from govern.meetings.forms.old_minutes import a_past_day, readers_field
 from govern.moving_in.rules.file_names import propose_body, propose_day
 from govern.people.bodies.models import Body
+from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import Required, prefilled
 

@@ -5,7 +5,6 @@ from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import IntegerField, RadioField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange, Optional, ValidationError
@@ -13,6 +12,7 @@ from wtforms.validators import InputRequired, Length, NumberRange, Optional, Val
 from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.rules.settings import HIGHEST_NUMBER
 from govern.voting.votes.rules.decisions import ActKind
+from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required
 

@@ -5,7 +5,6 @@ from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import BooleanField, Field, HiddenField, IntegerField, StringField, TextAreaField
 from wtforms.validators import Length, ValidationError
 
@@ -15,6 +14,7 @@ from govern.patients.queries.answers import Duty
 from govern.patients.rules.figures import Figures, read_count
 from govern.patients.rules.pasting import TOTAL_NAMES, name_market
 from govern.patients.rules.rounds import Question
+from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, EditForm, Required, date_value, text_value
 

@@ -2,7 +2,6 @@
 
 from flask_babel import LazyString
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from flask_wtf.file import FileField
 from werkzeug.datastructures import MultiDict
 from wtforms import BooleanField, IntegerField, RadioField, SelectField, StringField, TextAreaField
@@ -18,6 +17,7 @@ from govern.reviews.rules.clock import Ground
 from govern.reviews.rules.letters import ANSWERS, LetterDraft, LetterKind
 from govern.services.cluster.forms import DayToCome
 from govern.services.notifications.forms import EnteredLetterForm
+from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, Required, text_value
 from govern.web.years import asked_year

@@ -1,10 +1,10 @@
 """The recovery key typed back, and findings with the reason to accept them."""
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import HiddenField, TextAreaField
 from wtforms.validators import InputRequired, Length
 
+from govern.web.base_form import FlaskForm
 from govern.web.forms import CheckboxList, Required
 
 

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.kernel.texts import fold, printable
+from govern.kernel.texts import fold, printable, without_direction_signs
 from govern.tables.days import day_parts
 from govern.tables.decoding import list_legacy_lines, readings, two_bytes
 from govern.tables.doubts import Doubt, find_doubt
@@ -482,7 +482,7 @@ class _SeveralLines(str):
 
 
 def _clean(text: str) -> str:
-    text = unicodedata.normalize("NFC", text)
+    text = unicodedata.normalize("NFC", without_direction_signs(text))
     one_line = " ".join(text.split())
     if "\n" not in text and "\r" not in text:
         return one_line

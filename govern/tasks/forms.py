@@ -6,7 +6,6 @@ from typing import NamedTuple, cast
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from werkzeug.datastructures import MultiDict
 from wtforms import BooleanField, Field, RadioField, SelectField, SelectMultipleField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
@@ -36,6 +35,7 @@ from govern.tasks.rules import (
     may_give_tasks,
 )
 from govern.web.access import LARGEST_KEY
+from govern.web.base_form import FlaskForm
 from govern.web.forms import EditForm, Required, text_value
 from govern.web.paging import read_cursor
 from govern.web.years import asked_year

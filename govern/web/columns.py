@@ -5,12 +5,12 @@ from typing import Any
 
 from flask import Response, request
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 
 from govern.bankfiles.cells import decimal_of, figure_of
 from govern.kernel.errors import InputError
 from govern.tables.days import WHICH_ORDER, order_in
 from govern.tables.sheet import Sheet
+from govern.web.base_form import FlaskForm
 from govern.web.encodings import ENCODINGS, answers_encoding, encoding_page, save_chosen_encoding
 from govern.web.forms import accepted
 from govern.web.pages import page

@@ -8,7 +8,6 @@ from typing import Any, Self, TypeVar
 from flask import flash, request, url_for
 from flask_babel import get_locale
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from wtforms import BooleanField, Field, FieldList, FileField, HiddenField, SelectField, SelectMultipleField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.form import BaseForm
@@ -18,6 +17,7 @@ from wtforms.widgets import CheckboxInput, ListWidget
 from govern.kernel.canonical import digest
 from govern.kernel.countries import country_names
 from govern.kernel.errors import InputError, QuestionError, RuleBrokenError, StepMissingError
+from govern.web.base_form import FlaskForm
 from govern.web.shell import is_own_mail_waiting
 from govern.web.transaction import release
 

@@ -6,11 +6,11 @@ from typing import Any
 
 from flask import Flask, Response, make_response, render_template
 from flask_login import current_user
-from flask_wtf import FlaskForm
 from jinja2_fragments.flask import render_block
 
 from govern.config import address
 from govern.web import acting, years
+from govern.web.base_form import FlaskForm
 from govern.web.pdf import can_make_pdf
 from govern.web.shell import build_shell, take_flashes, wants_fragment, with_mail_warning
 

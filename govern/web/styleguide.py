@@ -4,7 +4,6 @@ from typing import Any
 
 from flask import Blueprint, redirect, url_for
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from werkzeug.datastructures import MultiDict
 from werkzeug.wrappers import Response
 from wtforms import BooleanField, RadioField, SelectField, StringField, SubmitField, TextAreaField
@@ -14,6 +13,7 @@ from wtforms.validators import InputRequired
 from govern.kernel import clock
 from govern.kernel.local_time import time_here
 from govern.web.access import public
+from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import flash_message
 from govern.web.pages import page

@@ -1,11 +1,11 @@
 """The forms for orders and costs."""
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import SelectField, StringField
 from wtforms.validators import Length
 
 from govern.finance.ledger.forms.books import LONG
+from govern.web.base_form import FlaskForm
 from govern.web.forms import EditForm, Required
 
 PROOF_NAMES = {"invoice": _l("Invoice"), "payment": _l("Proof of payment"), "advert": _l("The advert itself")}

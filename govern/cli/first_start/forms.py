@@ -1,7 +1,6 @@
 """What is typed at the first start."""
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from flask_wtf.file import FileField, FileRequired
 from wtforms import BooleanField, Field, PasswordField, RadioField, SelectField, StringField
 from wtforms.validators import Length, ValidationError
@@ -13,6 +12,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.forms import LONGEST_NAME, an_email, secret
 from govern.people.accounts.rules.sign_in import check_password
 from govern.services.cluster.forms import LONG, CountryField, a_currency, a_zone
+from govern.web.base_form import FlaskForm
 from govern.web.forms import Required, text_value
 
 

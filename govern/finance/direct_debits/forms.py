@@ -1,7 +1,6 @@
 """Shapes of what is typed on the pages of direct debits."""
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import BooleanField, RadioField, StringField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, Optional
@@ -9,6 +8,7 @@ from wtforms.validators import InputRequired, Length, Optional
 from govern.finance.direct_debits.rules.bank_file import VERSIONS
 from govern.finance.dues.forms.fields import LONG
 from govern.services.cluster.forms import DayToCome
+from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required
 

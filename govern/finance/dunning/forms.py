@@ -4,7 +4,6 @@ import re
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import BooleanField, IntegerField, StringField, TextAreaField
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
@@ -13,6 +12,7 @@ from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.services.cluster.forms import DayToCome
 from govern.web.amounts import minor_typed
+from govern.web.base_form import FlaskForm
 from govern.web.forms import EditForm, Required, text_value
 
 LINE = re.compile(r"(\d{1,4})(?:\s+(\S+))?")

@@ -5,13 +5,13 @@ from fractions import Fraction
 from typing import Any
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import RadioField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, Optional, Regexp
 
 from govern.finance.invoices.rules.sender import INVOICES, NOTICES, Sender
 from govern.finance.invoices.rules.tax import EXEMPT, OUTSIDE, TAXED, rate_text
+from govern.web.base_form import FlaskForm
 from govern.web.forms import EditForm, Required, countries, text_value
 
 LONG = 300

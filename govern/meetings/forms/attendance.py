@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from typing import Any
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import BooleanField, RadioField, SelectField, SelectMultipleField, StringField, TimeField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, NumberRange, Optional, ValidationError
@@ -15,6 +14,7 @@ from govern.meetings.models import Attendance
 from govern.meetings.queries.member_rows import MemberRow
 from govern.meetings.rules.lifecycle import PRESENCES, Presence
 from govern.people.accounts.models import User
+from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required, text_value
 

@@ -3,7 +3,6 @@
 from typing import Any
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from flask_wtf.file import FileField
 from wtforms import BooleanField, TextAreaField
 from wtforms.validators import Length
@@ -11,6 +10,7 @@ from wtforms.validators import Length
 from govern.meetings.actions.document import ReadDocument, read_document
 from govern.meetings.forms.limits import LONGEST_TEXT
 from govern.services.attachments.forms import uploads
+from govern.web.base_form import FlaskForm
 from govern.web.forms import CheckboxList, EditForm, text_value
 
 

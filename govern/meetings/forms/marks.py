@@ -8,7 +8,6 @@ from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from sqlalchemy import Row
 from werkzeug.datastructures import MultiDict
 from wtforms import BooleanField, HiddenField, SelectField, StringField
@@ -37,6 +36,7 @@ from govern.texts.layout import Piece
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import purpose_of
 from govern.voting.votes.signals import WaitingDraft
+from govern.web.base_form import FlaskForm
 from govern.web.forms import Required, text_value
 
 LONGEST_PROPOSED_HEADING = 80

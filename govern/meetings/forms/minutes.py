@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import HiddenField, RadioField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, Optional
@@ -13,6 +12,7 @@ from govern.meetings.models import Attendance
 from govern.meetings.rules.corrections import ListChange
 from govern.meetings.rules.lifecycle import PRESENCES, Presence
 from govern.meetings.rules.minutes import text_mark
+from govern.web.base_form import FlaskForm
 from govern.web.forms import EditForm, Required, text_value
 
 

@@ -5,7 +5,6 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from flask_wtf.file import MultipleFileField
 from wtforms import (
     BooleanField,
@@ -28,6 +27,7 @@ from govern.meetings.rules.lifecycle import ItemKind, Mode
 from govern.meetings.rules.planning import PostedNotice
 from govern.services.cluster.forms import MeetingDay
 from govern.voting.votes.forms.competition import CompetitionForm
+from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required
 

@@ -4,7 +4,6 @@ from typing import Any
 
 from flask import redirect, url_for
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.database import start_writing
@@ -31,6 +30,7 @@ from govern.meetings.rules.access import may_check_decisions, may_manage_meeting
 from govern.meetings.rules.lifecycle import MeetingState
 from govern.voting.votes.forms.recusals import ContestForm, RulingForm
 from govern.web.access import actor, allow
+from govern.web.base_form import FlaskForm
 from govern.web.forms import flash_message, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first

@@ -4,7 +4,6 @@ from typing import Any
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.meetings.actions import voting
@@ -26,6 +25,7 @@ from govern.voting.votes.queries.room import Voice, list_voices, list_without_ba
 from govern.voting.votes.rules.lifecycle import Room, VoteKind
 from govern.voting.votes.rules.room import counts_heads
 from govern.web.access import actor
+from govern.web.base_form import FlaskForm
 from govern.web.forms import PlainForm, attempt
 from govern.web.shell import wants_fragment
 

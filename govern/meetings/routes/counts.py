@@ -6,7 +6,6 @@ from typing import Any
 
 from flask import request
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.kernel.errors import RuleBrokenError
@@ -28,6 +27,7 @@ from govern.voting.votes.queries.room import Voice
 from govern.voting.votes.queries.typed_counts import list_typed_hands
 from govern.voting.votes.rules.lifecycle import Room, VoteKind
 from govern.web.access import actor, allow
+from govern.web.base_form import FlaskForm
 from govern.web.forms import prefilled, sent_or, submitted, text_value
 from govern.web.pages import page
 

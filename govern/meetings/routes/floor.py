@@ -2,7 +2,6 @@
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.kernel.errors import NotAllowedError, NotFoundError, RuleBrokenError
@@ -22,6 +21,7 @@ from govern.voting.votes.actions.preparing import set_secret
 from govern.voting.votes.rules.access import may_answer_nomination
 from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.web.access import actor, allow
+from govern.web.base_form import FlaskForm
 from govern.web.forms import PlainForm, accepted, flash_message
 from govern.web.pages import page
 from govern.web.shell import wants_fragment

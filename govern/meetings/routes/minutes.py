@@ -4,7 +4,6 @@ from typing import Any
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.kernel.errors import RuleBrokenError
@@ -38,6 +37,7 @@ from govern.services.documents.rules.signatures import is_installed
 from govern.tasks import rules as task_rules
 from govern.texts.differences import list_differences
 from govern.web.access import actor, allow
+from govern.web.base_form import FlaskForm
 from govern.web.forms import submitted
 from govern.web.pages import page
 

@@ -4,7 +4,6 @@ from typing import Any
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.kernel.actor import Actor
@@ -23,6 +22,7 @@ from govern.meetings.rules.lifecycle import Answer, MeetingState, Mode
 from govern.people.accounts.queries.people import get_user
 from govern.web import formats
 from govern.web.access import any_role, find_actor, public
+from govern.web.base_form import FlaskForm
 from govern.web.forms import accepted, flash_message
 from govern.web.pages import page
 from govern.web.shell import wants_fragment

@@ -3,7 +3,6 @@
 from typing import Any
 
 from flask import request
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.kernel.errors import RuleBrokenError
@@ -18,6 +17,7 @@ from govern.voting.elections.queries.contests import get_contest
 from govern.voting.elections.rules.contests import OptionKind
 from govern.voting.votes.rules.lifecycle import VoteKind, VoteState
 from govern.web.access import actor
+from govern.web.base_form import FlaskForm
 from govern.web.forms import flash_message
 from govern.web.pages import page
 from govern.web.shell import wants_fragment

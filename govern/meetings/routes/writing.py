@@ -4,7 +4,6 @@ from typing import Any, NamedTuple
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.kernel import clock
@@ -28,6 +27,7 @@ from govern.meetings.rules.minutes import join_texts, text_mark
 from govern.meetings.rules.register import check_room
 from govern.tasks.forms import GivingForm, Offer, offer_in_meeting
 from govern.web.access import actor, allow
+from govern.web.base_form import FlaskForm
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
 from govern.web.shell import wants_fragment

@@ -2,7 +2,6 @@
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.extensions import db
@@ -26,6 +25,7 @@ from govern.paper_decisions.routes.confirming import go_on_in_office
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.reach import describe_notice_counts
 from govern.web.access import actor, allow
+from govern.web.base_form import FlaskForm
 from govern.web.forms import submitted
 from govern.web.pages import page
 

@@ -5,7 +5,6 @@ from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import BooleanField, Field, HiddenField, PasswordField, RadioField, SelectField, StringField
 from wtforms.validators import InputRequired, Length, Optional, Regexp, ValidationError
 
@@ -18,6 +17,7 @@ from govern.people.accounts.rules.leaving import Departure, Successor
 from govern.people.accounts.rules.names import looks_like_email
 from govern.services.cluster.forms import DayToCome
 from govern.services.cluster.queries import today_here
+from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, EditForm, Required, date_value, text_value
 

@@ -3,12 +3,12 @@
 from collections.abc import Sequence
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import BooleanField, HiddenField, IntegerField, RadioField, SelectField, StringField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from govern.people.bodies.rules import SEAT_KINDS, BodyKind
+from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, EditForm, Required
 

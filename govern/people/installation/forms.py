@@ -4,7 +4,6 @@ from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import IntegerField, PasswordField, RadioField, StringField, ValidationError
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange, Optional, Regexp
@@ -12,6 +11,7 @@ from wtforms.validators import InputRequired, Length, NumberRange, Optional, Reg
 from govern.kernel.errors import InputError
 from govern.people.installation.rules.restoring import SERIES, LastNumbers, Series
 from govern.services.cluster.queries import last_number
+from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required, text_value
 

@@ -1,10 +1,10 @@
 """A witness to name, and a mail to check."""
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import StringField, TextAreaField
 from wtforms.validators import Length
 
+from govern.web.base_form import FlaskForm
 from govern.web.forms import Required
 
 

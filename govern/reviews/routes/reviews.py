@@ -5,7 +5,6 @@ from typing import Any
 
 from flask import request, url_for
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.extensions import db
@@ -47,6 +46,7 @@ from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail
 from govern.voting.votes.queries.wording import readable
 from govern.voting.votes.routes.drafting import find_objection_editor
 from govern.web.access import actor, allow, reader
+from govern.web.base_form import FlaskForm
 from govern.web.pages import page
 from govern.web.paging import cut, keyset
 

@@ -1,12 +1,12 @@
 """Forms of papers: shape of the input only."""
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from flask_wtf.file import FileField, FileRequired, MultipleFileField
 from werkzeug.datastructures import FileStorage
 from wtforms import StringField, TextAreaField
 
 from govern.services.attachments.actions import Upload
+from govern.web.base_form import FlaskForm
 
 
 class PapersForm(FlaskForm):

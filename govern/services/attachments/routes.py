@@ -5,7 +5,6 @@ from typing import Any
 from flask import Blueprint, redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.database import start_writing
@@ -27,6 +26,7 @@ from govern.services.files.routes import send_file
 from govern.services.viewer.models import Rendering
 from govern.services.viewer.queries import count_pictures, find_picture, layout_of
 from govern.web.access import actor, allow
+from govern.web.base_form import FlaskForm
 from govern.web.forms import attempt, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first, take_files

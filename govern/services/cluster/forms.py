@@ -7,7 +7,6 @@ from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from flask_wtf.file import FileField
 from wtforms import BooleanField, Field, RadioField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
@@ -16,6 +15,7 @@ from wtforms.validators import DataRequired, Length, Optional, Regexp, StopValid
 from govern.kernel.clock import is_zone
 from govern.services.cluster.queries import today_here
 from govern.services.cluster.rules.settings import Extra
+from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, EditForm, Required, countries, text_value
 

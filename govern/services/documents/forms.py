@@ -1,10 +1,11 @@
 """The forms for the cluster's seal and for a signed file."""
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from flask_wtf.file import FileField, FileRequired
 from wtforms import PasswordField, StringField
 from wtforms.validators import Length, Optional
+
+from govern.web.base_form import FlaskForm
 
 
 class SealForm(FlaskForm):

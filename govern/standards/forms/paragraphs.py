@@ -6,7 +6,6 @@ from typing import Any, Self
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import (
     BooleanField,
     Field,
@@ -34,6 +33,7 @@ from govern.standards.rules.rewording import needs_level, propose_label, sounds_
 from govern.standards.rules.suggestions import signs_of_level, suggest_label, suggest_level
 from govern.texts.markers import read_marker
 from govern.voting.votes.forms.motions import PassageForm
+from govern.web.base_form import FlaskForm
 from govern.web.forms import CheckboxList, EditForm, text_value
 
 LONGEST_PARAGRAPH = 20_000

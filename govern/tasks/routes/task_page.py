@@ -7,7 +7,6 @@ from typing import Any
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from sqlalchemy import Row
 from werkzeug.wrappers import Response
 
@@ -33,6 +32,7 @@ from govern.tasks.routes.blueprint import bp
 from govern.tasks.routes.rows import answer_in_row, is_from_row
 from govern.tasks.rules import TaskAction, TaskState
 from govern.web.access import actor, allow
+from govern.web.base_form import FlaskForm
 from govern.web.forms import accepted, date_value, flash_message
 from govern.web.pages import page
 from govern.web.shell import wants_fragment

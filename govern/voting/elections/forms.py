@@ -5,7 +5,6 @@ from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import (
     BooleanField,
     FieldList,
@@ -29,6 +28,7 @@ from govern.voting.elections.rules.room_counts import RoomCount
 from govern.voting.votes.forms.motions import LONGEST_TEXT, LONGEST_TITLE
 from govern.voting.votes.rules.ballots import ContentKind
 from govern.web.amounts import minor_typed
+from govern.web.base_form import FlaskForm
 from govern.web.forms import EditForm, Required, choices_to_pick, sent_or
 
 SPARE_ROWS = 3

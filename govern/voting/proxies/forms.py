@@ -4,13 +4,13 @@ from collections.abc import Sequence
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
-from flask_wtf import FlaskForm
 from wtforms import BooleanField, RadioField, SelectField, StringField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length
 
 from govern.voting.bylaws.rules.roll import LONGEST_RESOLUTION
 from govern.voting.votes.forms.ballots import CHOICES
+from govern.web.base_form import FlaskForm
 from govern.web.forms import Required
 
 

@@ -4,9 +4,9 @@ from collections.abc import Sequence
 from typing import Any
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import IntegerField, PasswordField, SelectField
 
+from govern.web.base_form import FlaskForm
 from govern.web.forms import EditForm, Required
 
 

@@ -6,7 +6,6 @@ from collections.abc import Mapping, Sequence
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.bankfiles.headings import enough
@@ -34,6 +33,7 @@ from govern.kernel.errors import InputError
 from govern.kernel.messages import unpacked
 from govern.tables.sheet import Sheet
 from govern.web.access import actor, allow
+from govern.web.base_form import FlaskForm
 from govern.web.columns import columns_page, save_chosen_columns
 from govern.web.forms import PlainForm, accepted, attempt, flash_message, submitted
 from govern.web.pages import page

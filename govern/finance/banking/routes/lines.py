@@ -5,7 +5,6 @@ from functools import partial
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.database import start_writing
@@ -40,6 +39,7 @@ from govern.services.cluster.queries import in_cluster_language
 from govern.services.files.actions.storage import put_file
 from govern.services.files.rules.uploads import CheckedUpload, check_upload
 from govern.web.access import actor, allow
+from govern.web.base_form import FlaskForm
 from govern.web.forms import attempt, flash_message, submitted, text_value
 from govern.web.pages import page
 from govern.web.shell import wants_fragment

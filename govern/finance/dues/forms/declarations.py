@@ -1,11 +1,11 @@
 """The forms on which the figures that dues depend on are declared and queried."""
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import IntegerField, SelectField, StringField, TextAreaField
 from wtforms.validators import InputRequired, Length, NumberRange
 
 from govern.finance.dues.forms.fields import LONG
+from govern.web.base_form import FlaskForm
 from govern.web.forms import Required
 
 

@@ -1,12 +1,12 @@
 """The forms that save the text of a drafted tariff and put it in force."""
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import IntegerField, StringField, TextAreaField
 from wtforms.validators import InputRequired, Length, NumberRange
 
 from govern.finance.dues.forms.fields import LONG
 from govern.finance.dues.forms.small_amount import small_amount_field
+from govern.web.base_form import FlaskForm
 from govern.web.forms import EditForm, Required
 
 

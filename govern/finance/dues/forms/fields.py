@@ -1,11 +1,11 @@
 """Limits and validators that the forms of dues share."""
 
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from wtforms import Field
 from wtforms.validators import ValidationError
 
 from govern.services.cluster.queries import today_here
+from govern.web.base_form import FlaskForm
 
 LONG = 300
 

@@ -4,7 +4,6 @@ from datetime import date
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import IntegerField, RadioField, StringField, TextAreaField
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
@@ -16,6 +15,7 @@ from govern.people.members.forms.billing import BillingFields
 from govern.services.cluster.rules.settings import HIGHEST_NUMBER
 from govern.tables.days import read_day
 from govern.web.amounts import minor_typed
+from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import Required, text_value
 

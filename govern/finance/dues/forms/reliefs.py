@@ -4,7 +4,6 @@ from datetime import date, timedelta
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import IntegerField, RadioField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
@@ -14,6 +13,7 @@ from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.standing import Standing
 from govern.services.cluster.forms import DayToCome
 from govern.web import formats
+from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import Required
 

@@ -3,10 +3,10 @@
 from typing import Any
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import StringField
 from wtforms.validators import Length
 
+from govern.web.base_form import FlaskForm
 from govern.web.forms import Required
 
 MEANING = _l(

@@ -3,7 +3,6 @@
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.extensions import db
@@ -20,6 +19,7 @@ from govern.finance.dues.rules.access import may_manage_dues
 from govern.people.members.rules.units import FIRST_YEAR, LAST_YEAR
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
+from govern.web.base_form import FlaskForm
 from govern.web.forms import PlainForm, attempt, flash_message
 from govern.web.pages import page
 

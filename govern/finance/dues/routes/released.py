@@ -5,7 +5,6 @@ from functools import partial
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 from wtforms import StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
@@ -54,6 +53,7 @@ from govern.services.files.actions.exports import start_export
 from govern.services.files.models import ExportJob
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed, read_amount
+from govern.web.base_form import FlaskForm
 from govern.web.forms import PlainForm, Required, attempt, date_value, int_value, submitted, text_value
 
 

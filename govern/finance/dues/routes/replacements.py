@@ -2,7 +2,6 @@
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from werkzeug import Response
 
 from govern import tariffs as engine
@@ -29,6 +28,7 @@ from govern.people.members.actions.register import change_member
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
+from govern.web.base_form import FlaskForm
 from govern.web.forms import attempt, flash_message, text_value
 from govern.web.pages import page
 

@@ -2,7 +2,6 @@
 
 from flask import redirect, url_for
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from werkzeug import Response
 
 from govern.finance.dues.actions import tariff_corrections as actions
@@ -28,6 +27,7 @@ from govern.second_person import describe_ending
 from govern.services.cluster.queries import get_cluster
 from govern.services.notifications.rules.shape import Fact
 from govern.web.access import actor, allow
+from govern.web.base_form import FlaskForm
 from govern.web.forms import run_and_flash, submitted, text_value
 from govern.web.pages import page
 

@@ -7,7 +7,6 @@ from typing import Any
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.finance.dues.actions import assessing
@@ -46,6 +45,7 @@ from govern.services.cluster.queries import country_here, get_cluster, today_her
 from govern.services.files.actions.exports import start_export
 from govern.services.files.models import ExportJob
 from govern.web.access import actor, allow
+from govern.web.base_form import FlaskForm
 from govern.web.forms import PlainForm, attempt, date_value, flash_message
 from govern.web.pages import page
 from govern.web.pdf import list_unprintable

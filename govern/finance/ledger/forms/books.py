@@ -7,7 +7,6 @@ from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from flask_wtf.file import FileField, FileRequired
 from wtforms import BooleanField, FieldList, Form, FormField, HiddenField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
@@ -28,6 +27,7 @@ from govern.services.jobs.actions.submissions import find_made
 from govern.services.jobs.rules import submission_key
 from govern.tables.days import read_day
 from govern.web.amounts import minor_typed
+from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required, text_value
 

@@ -2,7 +2,6 @@
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.kernel.actor import under
@@ -31,6 +30,7 @@ from govern.people.accounts.rules.limits import NEW_BALLOT_LINK, NEW_BALLOT_LINK
 from govern.people.accounts.rules.sign_in import BALLOT, vote_in
 from govern.people.accounts.signals import vote_links
 from govern.web.access import public
+from govern.web.base_form import FlaskForm
 from govern.web.pages import page
 from govern.web.transaction import release
 

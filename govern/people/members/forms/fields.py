@@ -4,7 +4,6 @@ from collections.abc import Iterable
 from typing import Any
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import Field, IntegerField
 from wtforms.validators import InputRequired, NumberRange, ValidationError
 
@@ -12,6 +11,7 @@ from govern.people.accounts.rules.names import looks_like_email
 from govern.people.members.models import Category
 from govern.people.members.rules.exemptions import is_reason
 from govern.people.members.rules.persons import mailboxes
+from govern.web.base_form import FlaskForm
 from govern.web.forms import text_value
 
 SHORT = 40

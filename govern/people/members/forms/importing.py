@@ -2,11 +2,11 @@
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from flask_wtf.file import FileField, FileRequired
 from wtforms import BooleanField
 
 from govern.people.members.rules.import_plan import Plan
+from govern.web.base_form import FlaskForm
 from govern.web.forms import CheckboxList
 
 FIELD_NAMES = {

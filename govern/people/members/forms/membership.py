@@ -6,13 +6,13 @@ from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import BooleanField, SelectField, StringField, TextAreaField
 from wtforms.validators import InputRequired, Length, Optional
 
 from govern.people.members.forms.fields import LONG, SHORT, texts_of, whole_number_field
 from govern.people.members.rules.by_laws import ByLaws
 from govern.people.members.rules.status import MemberStatus
+from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, EditForm, Required
 

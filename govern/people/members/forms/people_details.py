@@ -3,13 +3,13 @@
 from collections.abc import Sequence
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import BooleanField, HiddenField, StringField
 from wtforms.validators import Length, Optional
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.forms import LONGEST_CODE, LONGEST_NAME, an_email
+from govern.web.base_form import FlaskForm
 from govern.web.forms import EditForm, Required
 
 

@@ -4,7 +4,6 @@ from collections.abc import Mapping
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import Field, IntegerField, RadioField, SelectField, StringField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange, Optional, ValidationError
@@ -12,6 +11,7 @@ from wtforms.validators import InputRequired, Length, NumberRange, Optional, Val
 from govern.kernel.actor import Role
 from govern.people.accounts.forms import WhoseForm
 from govern.people.members.forms.fields import LONG, an_email
+from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import Required, text_value
 

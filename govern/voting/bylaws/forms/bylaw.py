@@ -9,7 +9,6 @@ from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import FieldList, IntegerField, SelectField, SelectMultipleField, StringField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, NumberRange, Optional
@@ -31,6 +30,7 @@ from govern.voting.bylaws.forms.parameters import (
 from govern.voting.bylaws.forms.shares import ShareField
 from govern.voting.bylaws.rules.sentences import COURSE, Bylaw
 from govern.voting.bylaws.rules.terms import Terms
+from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required
 

@@ -4,7 +4,6 @@ from typing import Any
 
 from flask import redirect, url_for
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.people.bodies.models import Body
@@ -16,6 +15,7 @@ from govern.voting.bylaws.queries.profiles import find_profile_for, sentences_fo
 from govern.voting.bylaws.routes.blueprint import bp
 from govern.voting.bylaws.rules.access import may_write_bylaws
 from govern.web.access import actor, allow
+from govern.web.base_form import FlaskForm
 from govern.web.forms import submitted
 from govern.web.pages import page
 

@@ -5,12 +5,12 @@ from typing import Self
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import BooleanField, Field, HiddenField
 from wtforms.form import BaseForm
 from wtforms.validators import DataRequired, ValidationError
 
 from govern.kernel.canonical import digest
+from govern.web.base_form import FlaskForm
 
 
 class RequiredIfAsked(DataRequired):

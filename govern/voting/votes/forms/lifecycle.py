@@ -4,7 +4,6 @@ from datetime import datetime
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import BooleanField, TextAreaField, TimeField
 from wtforms.validators import Length, Optional
 
@@ -13,6 +12,7 @@ from govern.kernel.errors import InputError
 from govern.services.cluster.forms import DayToCome
 from govern.voting.votes.forms.competition import CompetitionForm
 from govern.voting.votes.forms.recusals import RecusingForm
+from govern.web.base_form import FlaskForm
 from govern.web.forms import Required
 
 

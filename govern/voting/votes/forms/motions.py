@@ -5,7 +5,6 @@ from typing import Any, Protocol
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from flask_wtf.file import FileField
 from wtforms import (
     BooleanField,
@@ -29,6 +28,7 @@ from govern.voting.votes.rules.figures import BUDGET_LINE
 from govern.voting.votes.rules.main_document import MainDocument
 from govern.voting.votes.rules.subjects import SubjectDraft
 from govern.web.amounts import minor_typed
+from govern.web.base_form import FlaskForm
 from govern.web.forms import EditForm, Required, choices_to_pick, sent_or, text_value
 
 SPARE_ROWS = 2

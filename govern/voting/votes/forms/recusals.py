@@ -2,12 +2,12 @@
 
 from flask_babel import lazy_gettext as _l
 from flask_babel import lazy_gettext as lazy
-from flask_wtf import FlaskForm
 from wtforms import HiddenField, RadioField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length
 
 from govern.voting.votes.forms.motions import LONGEST_TEXT
+from govern.web.base_form import FlaskForm
 from govern.web.forms import Required
 
 

@@ -2,7 +2,6 @@
 
 from flask import redirect, url_for
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.services.cluster.rules.stages import Stage
@@ -17,6 +16,7 @@ from govern.voting.votes.routes.blueprint import bp
 from govern.voting.votes.routes.remarks import Remark
 from govern.voting.votes.rules.decisions import ONLY_ADVICE, may_manage_register
 from govern.web.access import actor, allow
+from govern.web.base_form import FlaskForm
 from govern.web.forms import submitted
 from govern.web.pages import page
 

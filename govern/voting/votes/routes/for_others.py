@@ -8,7 +8,6 @@ from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple, Protocol
 
 from flask import request
-from flask_wtf import FlaskForm
 
 from govern.kernel.actor import Role
 from govern.kernel.errors import NotAllowedError
@@ -18,6 +17,7 @@ from govern.voting.votes.queries.ballots import OwnElector, find_own_elector
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
 from govern.voting.votes.rules.ballots import Content
 from govern.web.access import actor
+from govern.web.base_form import FlaskForm
 
 OWN_BALLOT = "ballot"
 """Where the own ballot stands on the page."""

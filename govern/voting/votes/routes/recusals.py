@@ -2,7 +2,6 @@
 
 from flask import redirect, url_for
 from flask_babel import gettext as _
-from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.voting.votes.actions.recusals import contest, rule_on
@@ -11,6 +10,7 @@ from govern.voting.votes.queries.recusals import Recusals, get_recusals
 from govern.voting.votes.routes.blueprint import bp
 from govern.voting.votes.rules import recusals
 from govern.web.access import actor, allow
+from govern.web.base_form import FlaskForm
 from govern.web.forms import submitted
 from govern.web.pages import page
 
