@@ -200,9 +200,9 @@ def _currency(text: str) -> str:
 
 
 def _email(text: str) -> str:
-    from govern.people.accounts.rules.names import looks_like_email
+    from govern.kernel.emails import is_email
 
-    if not looks_like_email(text):
+    if not is_email(text):
         raise click.UsageError(f"{text} is no email address. Use one like name@example.org.")
     return text.strip().lower()
 

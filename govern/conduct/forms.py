@@ -25,12 +25,11 @@ from govern.conduct.rules.letters import LetterKind
 from govern.conduct.rules.metadata import strip_metadata
 from govern.conduct.rules.terms import PARTIES
 from govern.kernel.errors import InputError
-from govern.people.members.forms.fields import an_email
 from govern.services.attachments.forms import uploads
 from govern.services.files.rules.uploads import LARGEST, CheckedUpload, check_upload
 from govern.services.notifications.forms import EnteredLetterForm, LetterSentForm
 from govern.web.dates import DateField
-from govern.web.forms import CheckboxList, EditForm
+from govern.web.forms import CheckboxList, EditForm, an_email
 
 LONGEST = 20_000
 LONGEST_LINE = 200

@@ -9,7 +9,7 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length, Optional
 
 from govern.kernel.actor import Actor
-from govern.people.accounts.forms import LONGEST_NAME, WhoseForm, an_email
+from govern.people.accounts.forms import LONGEST_NAME, WhoseForm, a_usable_address
 from govern.reviews.queries.register import ReviewFilter, Show
 from govern.reviews.queries.wording import GROUNDS, KINDS
 from govern.reviews.rules.access import acts_as_liaison
@@ -86,7 +86,7 @@ def review_filter(args: "MultiDict[str, str]", actor: Actor) -> ReviewFilter:
 
 class DeputyForm(WhoseForm):
     name = StringField(_l("Full name"), [Required(), Length(max=LONGEST_NAME)])
-    email = StringField(_l("Email address"), [Required(), an_email])
+    email = StringField(_l("Email address"), [Required(), a_usable_address])
     document = StringField(_l("Appointment document"), [Required(), Length(max=300)])
     valid_from = DayToCome(_l("First day"), [Required()])
     valid_to = DayToCome(_l("Last day"), [Optional()])

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import date, time
 from json import dumps
+from types import MappingProxyType
 from typing import Any, Self, TypeVar
 
 from flask import flash, request, url_for
@@ -11,11 +12,12 @@ from flask_babel import gettext as _
 from wtforms import BooleanField, Field, FieldList, FileField, HiddenField, SelectField, SelectMultipleField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.form import BaseForm
-from wtforms.validators import InputRequired, StopValidation
+from wtforms.validators import InputRequired, StopValidation, ValidationError
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from govern.kernel.canonical import digest
 from govern.kernel.countries import country_names
+from govern.kernel.emails import is_email
 from govern.kernel.errors import InputError, QuestionError, RuleBrokenError, StepMissingError
 from govern.web.base_form import FlaskForm
 from govern.web.shell import is_own_mail_waiting
@@ -42,6 +44,17 @@ class Required(InputRequired):
         raise StopValidation(_("%(label)s: fill this in.", label=label))
 
 
+def an_email(form: BaseForm, field: Field) -> None:
+    """Refuse anything but one email address."""
+    if not is_email(text_value(field)) and not is_unchanged(form, field):
+        raise ValidationError(_("Enter an email address like name@example.org."))
+
+
+def is_unchanged(form: BaseForm, field: Field) -> bool:
+    """Return whether a field holds what is stored. What an earlier release took must not stop other changes."""
+    return isinstance(form, EditForm) and form.stored_values.get(field.name) == _value(field)
+
+
 class PlainForm(FlaskForm):
     """A form of one button: only the token."""
 
@@ -55,6 +68,7 @@ class EditForm(FlaskForm):
 
     mark_name = "seen"
     mark = ""
+    stored_values: Mapping[str, str] = MappingProxyType({})
     _unseen: Sequence[tuple[str, Field]] = ()
     _unseen_texts: Sequence[tuple[str, str]] = ()
 
@@ -64,6 +78,7 @@ class EditForm(FlaskForm):
         ``texts``: by label, what the form replaces as well and has no field for.
         """
         stored_fields = list(_inputs(stored))
+        self.stored_values = {field.name: _value(field) for _label, field in stored_fields}
         texts = texts or {}
         field_marks = [_fingerprint(field.name, _value(field)) for _label, field in stored_fields]
         text_marks = [_fingerprint("", text) for text in texts.values()]

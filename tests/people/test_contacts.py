@@ -224,3 +224,25 @@ def test_somebody_named_who_replaces_the_delegate_is_a_contact_no_more(client):
     assert "Eva Lind" in keys()
     assert client.post(f"/members/{key}/representatives/{post}/replace", data=sent).status_code == 303
     assert "Eva Lind" not in keys()
+
+
+def test_an_address_is_kept_whole_or_named_as_faulty(client):
+    text = (
+        "Name,Category,Email,Delegate,Delegate email\n"
+        "Sul Tours,Gold,l'atelier@sul.example,Sean O'Brien,sean.o'brien@sul.example\n"
+        "Pico Tours,Gold,,Paulo Pico,paulo pico@pico.example\n"
+        "Mar Tours,Gold,,José Mar; Eva Mar,josé@mar.example; eva@mar.example\n"
+        "Horta Tours,Gold,,Tó Horta,to@horta\n"
+    )
+    preview = client.get(upload(client, text)).text
+    for faulty in ("paulo pico@pico.example", "josé@mar.example", "to@horta"):
+        assert f"&#39;{faulty}&#39; is not an email address" in preview
+    written(client, text)
+    assert dict(db.session.execute(select(Contact.name, Contact.email)).all()) == {
+        "Sean O'Brien": "sean.o'brien@sul.example",
+        "Paulo Pico": "",
+        "José Mar": "",
+        "Eva Mar": "eva@mar.example",
+        "Tó Horta": "",
+    }
+    assert db.session.scalar(select(Member.email).filter_by(name="Sul Tours")) == "l'atelier@sul.example"

@@ -20,7 +20,13 @@ DELEGATE, ALTERNATE, PAYS = Role.DELEGATE, Role.ALTERNATE, Role.DUES_CONTACT
         ("Ana Reis, Managing Director", [("Ana Reis, Managing Director", "")]),
         ("Ana Reis / Rui Costa", [("Ana Reis", ""), ("Rui Costa", "")]),
         ("not-an-address", [("not-an-address", "")]),
-        ("ana@localhost", [("ana@localhost", "")]),
+        ("ana@localhost", [("", "ana@localhost")]),
+        ("'o'brien@a.example'", [("", "o'brien@a.example")]),
+        ("a@x.example,b@x.example or c@x.example.", [("", "a@x.example"), ("", "b@x.example"), ("or", "c@x.example")]),
+        ("Ana Reis ana@a.example", [("Ana Reis", "ana@a.example")]),
+        ("Ana - ana@a.example", [("Ana", "ana@a.example")]),
+        ("a@x.example, ana reis@a.example", [("", "a@x.example"), ("", "ana reis@a.example")]),
+        ("ana,reis@a.example", [("", "ana,reis@a.example")]),
     ],
 )
 def test_a_cell_names_people_and_addresses(cell, meant):

@@ -190,7 +190,7 @@ def test_an_address_with_other_letters_before_the_at_does_not_stop_the_others(ap
     assert send_due(settings(app, address, certificate)) == 2
     assert [got[2] for got in inbox.got] == [["rep@example.org"], ["rep@xn--jrg-sna.example"]]
     refused, *_sent = rows()
-    assert "non-ASCII" in refused.last_error
+    assert refused.last_error.startswith("jörg@example.org is not an email address.")
     assert refused.given_up_at is not None
 
 

@@ -1,13 +1,21 @@
 """What browsers and people do at the edges: NUL characters, reloaded addresses, files others must not read."""
 
+from io import BytesIO
+
 import pytest
+from sqlalchemy import select
 
 from govern.cli.application import make_app
 from govern.cli.archives import write_private
 from govern.cli.migrating import migrate_database
+from govern.database import WRITE, set_mode
 from govern.extensions import db
+from govern.people.accounts.actions.login import mail_sign_in_link
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.edits import opened, save
+from tests.support.mailbox import Mailbox
+from tests.support.pages import refusal, wrong_fields
 
 TOLD = "A field contains a character that cannot be saved"
 
@@ -37,6 +45,43 @@ def test_what_is_typed_holds_no_control_characters(petra):
     assert petra.post(f"/members/{key}/edit", data=typed).status_code == 303
     member = db.session.get(factories.Member, key)
     assert (member.name, member.address) == ("Grand Promenade Hotel", "Rua do Farol 12\r\n8000 Faro\r\nAlgarve")
+
+
+def test_a_name_cannot_turn_the_words_after_it(petra):
+    category = factories.category()
+    key = factories.member(category, "M01").id
+    typed = {"name": "Grand\u202e Hotel", "code": "M01", "category": category.code}
+    assert petra.post(f"/members/{key}/edit", data=typed).status_code == 303
+    table = "Name,Category\nQuay\u2067 Clinic,Hospitals\n".encode()
+    run = petra.post("/members/imports", data={"file": (BytesIO(table), "members.csv"), "mapping": ""}).location
+    assert petra.post(f"{run}/apply").status_code == 303
+    assert set(db.session.scalars(select(factories.Member.name))) == {"Grand Hotel", "Quay Clinic"}
+
+
+def test_a_line_that_is_far_too_long_is_refused_before_it_is_read(app):
+    factories.cluster()
+    refused = app.test_client().post("/sign-in", data={"email": " " * 20_000 + "a@example.org", "password": "x"})
+    assert refusal(refused) == "Email address: use 2000 characters or fewer."
+
+
+@pytest.mark.parametrize("address", ["josé@mar.example", "to@horta", "ana..reis@mar.example", "ana reis@mar.example"])
+def test_forms_refuse_the_addresses_that_imports_leave_out(petra, address):
+    category = factories.category()
+    member = {"name": "Mar Tours", "code": "M01", "category": category.code, "email": address}
+    assert "email" in wrong_fields(petra.post("/members/new", data=member))
+    invitation = {"name": "Ana Reis", "role": "auditor", "email": address}
+    assert "email" in wrong_fields(petra.post("/people/invite", data=invitation))
+
+
+def test_an_address_of_an_earlier_release_still_signs_in_and_stops_no_other_change(app, petra):
+    member = factories.member(factories.category(), "M01", email="office@mail.local")
+    factories.delegate(member).email = "ana@intranet"
+    db.session.commit()
+    assert save(petra, opened(petra, f"/members/{member.id}/edit"), name="Mar Tours").status_code == 303
+    assert app.test_client().post("/sign-in/link", data={"email": "ana@intranet"}).status_code == 303
+    set_mode(WRITE)
+    mail_sign_in_link({"email": "ana@intranet", "address": "http://localhost/sign-in/link/", "next": ""})
+    assert len(Mailbox().take(to="ana@intranet")) == 1
 
 
 def test_blanks_alone_are_no_name(petra):

@@ -9,11 +9,11 @@ from govern.kernel import clock
 from govern.kernel.conventions import currency_of
 from govern.kernel.countries import country_of_zone
 from govern.kernel.errors import RuleBrokenError
-from govern.people.accounts.forms import LONGEST_NAME, an_email, secret
+from govern.people.accounts.forms import LONGEST_NAME, secret
 from govern.people.accounts.rules.sign_in import check_password
 from govern.services.cluster.forms import LONG, CountryField, a_currency, a_zone
 from govern.web.base_form import FlaskForm
-from govern.web.forms import Required, text_value
+from govern.web.forms import Required, an_email, text_value
 
 
 class FoundingForm(FlaskForm):

@@ -13,7 +13,7 @@ from govern.meetings.actions.elected import ElectionDraft, Newcomer
 from govern.meetings.forms.decided import StatedFiguresForm
 from govern.meetings.forms.limits import LONGEST_TEXT, LONGEST_TITLE
 from govern.people.accounts.forms import LONGEST_NAME
-from govern.people.accounts.rules.names import looks_like_email
+from govern.people.accounts.queries.mailboxes import is_usable_address
 from govern.people.bodies.models import Seat
 from govern.people.bodies.queries import SeatLine
 from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult
@@ -58,7 +58,7 @@ class ElectionForm(StatedFiguresForm):
                 row.name.errors = [_("%(seat)s: choose a person or enter a new one, not both.", seat=row.seat.label)]
             elif not name:
                 row.name.errors = [_("%(label)s: fill this in.", label=row.name.label.text)]
-            elif not looks_like_email(email):
+            elif not is_usable_address(email):
                 row.email.errors = [_("Enter the email address of %(name)s, who has no account yet.", name=name)]
         return not self.errors
 

@@ -28,12 +28,12 @@ from govern.people.accounts.actions.mails import ROLE_NAMES
 from govern.people.accounts.actions.people import check_seat_owner
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.leaving import list_belongings
-from govern.people.accounts.queries.mailboxes import choose_person
+from govern.people.accounts.queries.mailboxes import choose_person, is_usable_address
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.queries.terms import Term, list_terms
 from govern.people.accounts.queries.validity import stands_on
 from govern.people.accounts.rules.appointments import check_other
-from govern.people.accounts.rules.names import NO_ADDRESS, looks_like_email
+from govern.people.accounts.rules.names import NO_ADDRESS
 from govern.people.bodies.models import Seat
 from govern.people.bodies.queries import list_bodies, list_seats
 from govern.people.bodies.rules import BodyKind, check_share
@@ -166,7 +166,7 @@ class _Planner:
                 self.acts_for[appointment.user_id].add(appointment.member_id)
         self.emails_of: dict[str, set[str]] = defaultdict(set)
         for row in rows:
-            if looks_like_email(row["email"]):
+            if is_usable_address(row["email"]):
                 self.emails_of[key_of(row["name"])].add(row["email"].lower())
         self.without_body = {key_of(row["name"]) for row in rows if not row["body"] and not self.has_ended(row)}
         self.with_chair_row = {key_of(row["body"]) for row in rows if names_chair(row)}
@@ -234,7 +234,7 @@ class _Planner:
         if not email and self.has_ended(row):
             namesakes = [user for user in self.people_at[NO_ADDRESS] if key_of(user.name) == key_of(row["name"])]
             return "", namesakes[0] if namesakes else None
-        if not looks_like_email(email):
+        if not is_usable_address(email):
             raise CellError("email", _("Enter an email address like name@example.org."))
         user = choose_person(self.people_at[email], row["name"])
         others = [other.name for other in self.people_at[email] if other.active]

@@ -10,16 +10,15 @@ from wtforms.validators import InputRequired, Length, Optional, Regexp, Validati
 
 from govern.kernel.actor import Actor
 from govern.people.accounts.models import User
-from govern.people.accounts.queries.mailboxes import find_person, list_people_at
+from govern.people.accounts.queries.mailboxes import find_person, is_usable_address, list_people_at
 from govern.people.accounts.queries.people import acts_for, list_held
 from govern.people.accounts.rules.appointments import ENDINGS
 from govern.people.accounts.rules.leaving import Departure, Successor
-from govern.people.accounts.rules.names import looks_like_email
 from govern.services.cluster.forms import DayToCome
 from govern.services.cluster.queries import today_here
 from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
-from govern.web.forms import CheckboxList, EditForm, Required, date_value, text_value
+from govern.web.forms import CheckboxList, EditForm, Required, an_email, date_value, text_value
 
 NEW = "new"
 LONGEST_NAME = 120
@@ -32,13 +31,20 @@ def secret(field: Field) -> str:
     return str(field.data or "")
 
 
-def an_email(_form: FlaskForm, field: Field) -> None:
-    if not looks_like_email(field.data or ""):
+def a_usable_address(_form: FlaskForm, field: Field) -> None:
+    """Refuse what is neither an email address nor that of a known person. Only for those who may see all people."""
+    if not is_usable_address(text_value(field)):
+        raise ValidationError(_l("Enter an email address like name@example.org."))
+
+
+def _an_account_name(_form: FlaskForm, field: Field) -> None:
+    """Ask only for an @: whatever address an earlier release stored still signs in."""
+    if "@" not in text_value(field):
         raise ValidationError(_l("Enter an email address like name@example.org."))
 
 
 class SignInForm(FlaskForm):
-    email = StringField(_l("Email address"), [Required(), an_email])
+    email = StringField(_l("Email address"), [Required(), _an_account_name])
     password = PasswordField(_l("Password"), [InputRequired(_l("Enter your password, or ask for a link instead."))])
     next = HiddenField()
 
@@ -46,7 +52,7 @@ class SignInForm(FlaskForm):
 class LinkForm(FlaskForm):
     """Where to send a link; the password field of the same page is not read."""
 
-    email = StringField(_l("Email address"), [Required(), an_email])
+    email = StringField(_l("Email address"), [Required(), _an_account_name])
     next = HiddenField()
 
 
@@ -112,7 +118,7 @@ class WhoseForm(FlaskForm):
 
 
 class InvitationForm(WhoseForm):
-    email = StringField(_l("Email address"), [Required(), an_email])
+    email = StringField(_l("Email address"), [Required(), a_usable_address])
     name = StringField(_l("Full name"), [Required(), Length(max=LONGEST_NAME)])
     role = SelectField(_l("Role"), [Required()])
     target = SelectField(_l("Acts for"))
@@ -141,7 +147,7 @@ class LeavingForm(WhoseForm):
 
     def validate_email(self, field: Field) -> None:
         if text_value(field) or text_value(self.name):
-            an_email(self, field)
+            a_usable_address(self, field)
 
     @property
     def departure(self) -> Departure:

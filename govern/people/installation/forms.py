@@ -13,16 +13,13 @@ from govern.people.installation.rules.restoring import SERIES, LastNumbers, Seri
 from govern.services.cluster.queries import last_number
 from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
-from govern.web.forms import EditForm, Required, text_value
+from govern.web.forms import EditForm, Required, an_email, text_value
 
 LONG = 300
 LARGEST_PORT = 65535
-ADDRESS = (
-    InputRequired(_l("Enter an email address like name@example.org.")),
-    Regexp(
-        r"^\s*[^@\s<>,;]+@[^@\s<>,;]+\.[^@\s<>,;]+\s*$", message=_l("Enter an email address like name@example.org.")
-    ),
-)
+ENTER_ADDRESS = _l("Enter an email address like name@example.org.")
+SENDER = (InputRequired(ENTER_ADDRESS), Regexp(r"^\s*[^@\s<>,;]+@[^@\s<>,;.]+\.[^@\s<>,;]+\s*$", message=ENTER_ADDRESS))
+"""Less strict than a recipient's address: a relay within a hospital may want a sender such as govern@mail.local."""
 COPY_ID = _l("Copy this ID from the application's page.")
 IDENTIFIER = (InputRequired(COPY_ID), Regexp(r"^\s*[A-Za-z0-9.-]{1,300}\s*$", message=COPY_ID))
 
@@ -46,7 +43,7 @@ class MailForm(EditForm):
     )
     user = StringField(_l("User name"), [Length(max=LONG)])
     password = PasswordField(_l("Password"), [Length(max=LONG)])
-    sender = StringField(_l("Sender"), ADDRESS)
+    sender = StringField(_l("Sender"), SENDER)
 
 
 class MicrosoftForm(EditForm):
@@ -56,13 +53,13 @@ class MicrosoftForm(EditForm):
     client = StringField(_l("Application (client) ID"), IDENTIFIER)
     secret = PasswordField(_l("Client secret"), [Length(max=LONG)])
     expires_on = DateField(_l("The secret expires on"), [Optional()])
-    mailbox = StringField(_l("Mailbox"), ADDRESS)
+    mailbox = StringField(_l("Mailbox"), SENDER)
 
 
 class TrialForm(FlaskForm):
     """Where a test mail goes. Without an address it goes to whoever asks."""
 
-    to = StringField(_l("Email address"), [Optional(), Length(max=LONG), *ADDRESS])
+    to = StringField(_l("Email address"), [Optional(), an_email])
 
 
 class LastNumberField(StringField):

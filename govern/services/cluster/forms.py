@@ -17,7 +17,7 @@ from govern.services.cluster.queries import today_here
 from govern.services.cluster.rules.settings import Extra
 from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
-from govern.web.forms import CheckboxList, EditForm, Required, countries, text_value
+from govern.web.forms import CheckboxList, EditForm, Required, an_email, countries, text_value
 
 LONG = 300
 
@@ -137,15 +137,7 @@ class ProfileForm(EditForm):
         _l("Currency"), [DataRequired(_l("Enter the three-letter currency code, such as EUR.")), a_currency]
     )
     locale = SelectField(_l("Language"))
-    help_email = StringField(
-        _l("Support email address"),
-        [
-            Optional(),
-            Regexp(
-                r"^[^@\s<>,;]+@[^@\s<>,;]+\.[^@\s<>,;]+$", message=_l("Enter an email address like name@example.org.")
-            ),
-        ],
-    )
+    help_email = StringField(_l("Support email address"), [Optional(), an_email])
 
     competition_statement = TextAreaField(_l("Competition statement"), [Length(max=LONGEST_STATEMENT)])
 

@@ -84,7 +84,7 @@ def directions_form(questions: Sequence[Question], **options: Any) -> FlaskForm:
             choices=choices,
             default=str(question.answer),
         )
-    form_class = type("DirectionsForm", (FlaskForm,), fields)
+    form_class: type[FlaskForm] = type("DirectionsForm", (FlaskForm,), fields)
     return form_class(**options)
 
 

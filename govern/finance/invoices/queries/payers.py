@@ -97,5 +97,5 @@ def contacts_of(members: Iterable[int], on: date, *, with_delegates: bool = Fals
 
 
 def addresses_in(written: str) -> list[str]:
-    """Lists of members often have several addresses in the one field."""
-    return [one for one in re.split(r"[\s,;]+", written) if re.fullmatch(r"[^@]+@[^@]+\.[^@]+", one)]
+    """Return the addresses in a member's field, which often holds several. Sending names one that is faulty."""
+    return [word for word in re.split(r"[\s,;<>()]+", written) if "@" in word]

@@ -8,9 +8,10 @@ from sqlalchemy.orm import aliased
 
 from govern.database import Folded
 from govern.extensions import db
+from govern.kernel.emails import is_email
 from govern.kernel.texts import plain_words
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.rules.names import same_name
+from govern.people.accounts.rules.names import NO_ADDRESS, same_name
 from govern.services.audit.models import AuditEntry
 from govern.services.notifications.models import Mail
 
@@ -18,6 +19,13 @@ from govern.services.notifications.models import Mail
 def list_people_at(email: str) -> Sequence[User]:
     """Return everybody with this address, whatever its case, by id."""
     return db.session.scalars(select(User).where(User.email == email.strip().lower()).order_by(User.id)).all()
+
+
+def is_usable_address(email: str) -> bool:
+    """Return whether it is an email address, or one that somebody has from an earlier release, such as ana@intranet."""
+    if is_email(email):
+        return True
+    return email.strip().lower() != NO_ADDRESS and bool(list_people_at(email))
 
 
 def find_person(email: str, name: str) -> User | None:

@@ -4,7 +4,6 @@ import re
 
 from govern.kernel.texts import plain_words
 
-LONGEST_EMAIL = 254
 NO_ADDRESS = "none@no-account.invalid"
 """That of an earlier holder of an office who never had an account. Nobody can own it (RFC 2606)."""
 
@@ -16,20 +15,6 @@ def same_name(known: str, typed: str) -> bool:
     if not known_words or not typed_words:
         return False
     return known_words <= typed_words or typed_words <= known_words
-
-
-def looks_like_email(text: str) -> bool:
-    """Return whether mail can be sent to this: one @, something on both sides, nothing that could break a header."""
-    if len(text) > LONGEST_EMAIL:
-        return False
-    address = text.strip()
-    for character in address:
-        if character.isspace() or character < " " or character in '<>,;:"\\':
-            return False
-    if address.count("@") != 1:
-        return False
-    local, domain = address.split("@")
-    return bool(local and domain.strip("."))
 
 
 def seat_label(label: str, *, belongs: str, sits: str) -> str:

@@ -11,9 +11,8 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.accounts.actions.announcements import tell_others
 from govern.people.accounts.actions.people import invite
 from govern.people.accounts.models import Appointment
-from govern.people.accounts.queries.mailboxes import find_person, list_people_at
+from govern.people.accounts.queries.mailboxes import find_person, is_usable_address, list_people_at
 from govern.people.accounts.rules.appointments import AGREED_FIRST
-from govern.people.accounts.rules.names import looks_like_email
 from govern.people.members.models import Contact
 from govern.people.members.queries.contacts import Invitee, list_invitees
 from govern.services.cluster.queries import today_here
@@ -29,7 +28,7 @@ def invite_people(actor: Actor, chosen: Mapping[int, str], *, document: str) -> 
     faults = []
     for invitee in invitees:
         typed = chosen[invitee.id]
-        if typed and not looks_like_email(typed):
+        if typed and not is_usable_address(typed):
             faults.append(_("%(name)s: %(text)s is not an email address.", name=invitee.person.name, text=typed))
     if faults:
         raise InputError(faults)

@@ -2,11 +2,11 @@
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
+from govern.kernel.emails import is_email
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.actions.corrections import correct_address, edit_person
 from govern.people.accounts.models import User
-from govern.people.accounts.rules.names import looks_like_email
 from govern.people.members.actions.register import change_member
 from govern.people.members.models import Contact
 from govern.people.members.queries.shared_addresses import list_members_sharing
@@ -24,7 +24,7 @@ def change_address(actor: Actor, person: User | Contact, email: str, *, with_mem
     """Give the person another address and, ``with_members``, also those of their members that had the same one."""
     if email.lower() == person.email.lower():
         return
-    if not looks_like_email(email):
+    if not is_email(email):
         raise InputError(_("%(name)s: enter an email address such as name@example.org.", name=person.name))
     if with_members:
         # First, so that invoices which are sent again go to the new address.

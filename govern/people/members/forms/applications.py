@@ -8,11 +8,11 @@ from flask_babel import lazy_gettext as _l
 from wtforms import BooleanField, RadioField, SelectField, StringField, TextAreaField
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
-from govern.people.members.forms.fields import LONG, SHORT, an_email, category_choices, texts_of
+from govern.people.members.forms.fields import LONG, SHORT, category_choices, texts_of
 from govern.people.members.forms.figures import FigureField
 from govern.people.members.rules.admission import ApplicationState, Finding
 from govern.web.base_form import FlaskForm
-from govern.web.forms import EditForm, Required, countries, text_value
+from govern.web.forms import EditForm, Required, an_email, countries, text_value
 
 MOST_TEXT = 5000
 STATE_NAMES = {

@@ -7,28 +7,22 @@ from flask_babel import lazy_gettext as _l
 from wtforms import Field, IntegerField
 from wtforms.validators import InputRequired, NumberRange, ValidationError
 
-from govern.people.accounts.rules.names import looks_like_email
+from govern.kernel.emails import is_email
 from govern.people.members.models import Category
 from govern.people.members.rules.exemptions import is_reason
 from govern.people.members.rules.persons import mailboxes
 from govern.web.base_form import FlaskForm
-from govern.web.forms import text_value
+from govern.web.forms import is_unchanged, text_value
 
 SHORT = 40
 LONG = 300
 
 
-def an_email(_form: FlaskForm, field: Field) -> None:
-    """Refuse anything but one e-mail address with a dot in its domain."""
-    address = text_value(field)
-    _local_part, _at, domain = address.rpartition("@")
-    if not looks_like_email(address) or "." not in domain:
-        raise ValidationError(_l("Enter an email address like name@example.org."))
-
-
-def only_emails(_form: FlaskForm, field: Field) -> None:
+def only_emails(form: FlaskForm, field: Field) -> None:
     """Refuse text that is no e-mail address. Several are allowed, because imported member lists often have several."""
-    if not all(address for _name, address in mailboxes(text_value(field))):
+    if is_unchanged(form, field):
+        return
+    if not all(is_email(address) for _name, address in mailboxes(text_value(field))):
         raise ValidationError(_l("Enter an email address like name@example.org."))
 
 

@@ -8,9 +8,9 @@ from wtforms.validators import Length, Optional
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.forms import LONGEST_CODE, LONGEST_NAME, an_email
+from govern.people.accounts.forms import LONGEST_CODE, LONGEST_NAME
 from govern.web.base_form import FlaskForm
-from govern.web.forms import EditForm, Required
+from govern.web.forms import EditForm, Required, an_email
 
 
 class SharedMailboxForm(FlaskForm):

@@ -9,8 +9,8 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length, NumberRange, Optional, ValidationError
 
 from govern.kernel.actor import Role
-from govern.people.accounts.forms import WhoseForm
-from govern.people.members.forms.fields import LONG, an_email
+from govern.people.accounts.forms import WhoseForm, a_usable_address
+from govern.people.members.forms.fields import LONG
 from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
 from govern.web.forms import Required, text_value
@@ -30,7 +30,7 @@ ROLE_MEANINGS = {
 
 
 class RepresentativeForm(WhoseForm):
-    email = StringField(_l("Email address"), [Required(), an_email])
+    email = StringField(_l("Email address"), [Required(), a_usable_address])
     name = StringField(_l("Full name"), [Length(max=LONG)])
     role = SelectField(
         _l("Role"), [Required()], choices=[SelectChoice(role.value, name) for role, name in ROLE_NAMES.items()]
@@ -62,7 +62,7 @@ class DeputyForm(WhoseForm):
 
     def validate_email(self, field: Field) -> None:
         if self.deputy.data == 0:
-            an_email(self, field)
+            a_usable_address(self, field)
 
     def validate_name(self, field: Field) -> None:
         if self.deputy.data == 0 and not text_value(field):

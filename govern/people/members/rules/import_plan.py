@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
 
+from govern.kernel.emails import is_email
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import fold
 from govern.people.members.rules.addresses import PostalAddress
@@ -37,6 +38,7 @@ from govern.people.members.rules.persons import (
     Person,
     PersonCells,
     known_at_other_address,
+    list_faulty_addresses,
     mailboxes,
     new_people,
     people_in,
@@ -394,7 +396,7 @@ class _Planner:
 
     def plan_row(self, row: int, values: dict[str, Any], people_cells: Sequence[PersonCells]) -> None:
         """Add one member's row to the plan, as a creation, a change or a refusal."""
-        self._add_email(row, values, people_cells)
+        self._add_email(values, people_cells)
         try:
             self._check_identity(values)
             self._check_joined(values)
@@ -410,13 +412,14 @@ class _Planner:
             if name in values:
                 self.planned_rows[name, key_of(values[name])] = row
         self._warn_of_namesake(row, values)
+        self._warn_of_faulty_addresses(row, values, people_cells, known)
         people = self._people_to_add(row, values, people_cells, known)
         if known is None:
             self._plan_creation(row, values, people)
         else:
             self._plan_change(row, values, people, known)
 
-    def _add_email(self, row: int, values: dict[str, Any], people_cells: Sequence[PersonCells]) -> None:
+    def _add_email(self, values: dict[str, Any], people_cells: Sequence[PersonCells]) -> None:
         """Put the member's own e-mail addresses into ``values``, without the names and signs around them."""
         found: list[Mailbox] = []
         for cells in people_cells:
@@ -427,12 +430,21 @@ class _Planner:
         if len(people_cells) > 1:
             # The addresses in further rows are those of the people named there.
             addresses = addresses[:1]
+        addresses = [address for address in addresses if is_email(address)]
         if addresses:
             values[EMAIL] = ", ".join(addresses)
-        for text, address in found:
-            if not address:
+
+    def _warn_of_faulty_addresses(
+        self, row: int, values: dict[str, Any], people_cells: Sequence[PersonCells], known: KnownMember | None
+    ) -> None:
+        """Name what is no address. One that an earlier release stored for the member stays in the register."""
+        stored = known.values.get(EMAIL, "") if known else ""
+        for cells in people_cells:
+            for column, text in list_faulty_addresses(cells):
+                if column == EMAIL and "@" in text and text in stored:
+                    values.pop(EMAIL, None)
                 why = _("'%(text)s' is not an email address; it will be left out", text=text)
-                self.plan.warned.append(RowFault(row, EMAIL, why))
+                self.plan.warned.append(RowFault(row, column, why))
 
     def _check_identity(self, values: Mapping[str, Any]) -> None:
         """Refuse a row that names no member, or one that an earlier row has named."""

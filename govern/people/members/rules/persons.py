@@ -4,11 +4,12 @@ A cell may hold several, as ``Ana Reis <ana@a.example>; Rui Costa``; it may say 
 """
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import chain
 
 from govern.kernel.actor import Role
+from govern.kernel.emails import is_email
 from govern.kernel.texts import fold, plain_words
 from govern.people.accounts.rules.names import same_name
 from govern.words import words_of
@@ -24,9 +25,9 @@ PERSON_FIELDS = frozenset({*ADDRESSES, *ADDRESSES.values(), PHONE})
 """What several columns of one file may hold."""
 YES = words_of("yes_or_no")["yes"]
 NO = words_of("yes_or_no")["no"]
-_ADDRESS = re.compile(
-    r"(?:mailto:)?([^\s<>()\[\],;:\"'@]+@[^\s<>()\[\],;:\"'@]+\.[^\s<>()\[\],;:\"'@.]+)(\s*\([^)]*\))?"
-)
+_WORD = re.compile(r'[^\s<>()\[\]:"]+')
+_BETWEEN_ADDRESSES = re.compile(r"[^,/]+")
+_NAME_IN_BRACKETS = re.compile(r"\s*\([^()@]*\)")
 _OFFICES = words_of("member_lists")["office"]
 """What a mailbox that is nobody's own is called."""
 _EDGES = " \t<>()[]\"',:/&-"
@@ -51,18 +52,73 @@ class Person:
 
 
 def mailboxes(text: str) -> list[Mailbox]:
-    """Return (name, address) of everybody whom a cell names, in its order."""
+    """Return (name, address) of everybody whom a cell names, in its order. A faulty address is returned whole."""
     found: list[Mailbox] = []
-    for part in re.split(r"[;|\r\n]+", text):
+    for part in re.split(r"[;|\r\n]+", text.replace("mailto:", "")):
         position = 0
-        for match in _ADDRESS.finditer(part):
+        for start, end in _find_addresses(part):
+            name = part[position:start]
+            address = _without_edges(part[start:end])
+            if _may_begin_address(name, address, follows_address=position > 0):
+                address = name.lstrip(_EDGES) + address
+                name = ""
+            position = end
             # The name follows in brackets, as in "ana@a.example (Ana Reis)", or else comes before the address.
-            address, name_in_brackets = match.groups()
-            name = name_in_brackets or part[position : match.start()]
+            if in_brackets := _NAME_IN_BRACKETS.match(part, end):
+                name = in_brackets[0]
+                position = in_brackets.end()
             found.append((_tidy_name(name), address))
-            position = match.end()
         found += [(name, "") for name in _split_names(part[position:])]
     return found
+
+
+def _find_addresses(text: str) -> Iterator[tuple[int, int]]:
+    """Yield the start and end of each word with an @."""
+    for word in _WORD.finditer(text):
+        # Only between two addresses is a comma a separator. In "ana,reis@a.example" it is a slip.
+        pieces = _BETWEEN_ADDRESSES.finditer(text, *word.span())
+        spans = [piece.span() for piece in pieces]
+        if spans and all("@" in text[start:end] for start, end in spans):
+            yield from spans
+        elif "@" in word[0]:
+            yield word.span()
+
+
+def _without_edges(word: str) -> str:
+    """Return an address without the full stop after it, or the quotes that Outlook puts around it."""
+    address = word.strip(",").rstrip(".")
+    if address.endswith("'"):
+        return address.removeprefix("'").removesuffix("'")
+    return address
+
+
+def _may_begin_address(before: str, address: str, *, follows_address: bool) -> bool:
+    """Return whether the words before an address may belong to it, as in "paulo pico@a.example".
+
+    Without them, it would be somebody else's mailbox.
+    """
+    words = before.split()
+    if not words or not before[-1].isspace() or not words[-1].strip(_EDGES) or words[-1][-1] in ",:)]>\"'":
+        return False
+    if follows_address and len(words) == 1 and before[0].isspace():
+        return False  # "a@x.example or b@x.example"
+    names = before.strip(_EDGES).split()
+    is_full_name = len(names) > 1 and not names[0].islower() and not names[-1].islower()
+    return not (is_full_name and address.islower())
+
+
+def list_faulty_addresses(cells: PersonCells) -> list[tuple[str, str]]:
+    """Return the field and the text of all that stands where an address should, and is none."""
+    faulty = []
+    for field, text in cells:
+        if field == PHONE:
+            continue
+        for name, address in mailboxes(text):
+            if address and not is_email(address):
+                faulty.append((field, address))
+            elif not address and field in ADDRESSES.values():
+                faulty.append((field, name))
+    return faulty
 
 
 def _tidy_name(text: str) -> str:
@@ -120,7 +176,8 @@ def people_in(cells: PersonCells) -> list[Person]:
         people[0] = replace(people[0], phone=", ".join(phones))
     elif phones:
         people.append(Person("", phone=", ".join(phones)))
-    return people
+    # A faulty address has kept its place until now, so that the next one did not slip to its owner.
+    return [person if is_email(person.email) else replace(person, email="") for person in people]
 
 
 def cells_of_holders(people: Sequence[Person]) -> dict[str, str]:

@@ -2,6 +2,7 @@
 
 import hashlib
 from collections.abc import Sequence
+from contextlib import suppress
 from email.errors import MessageError
 from email.header import Header
 from email.headerregistry import Address
@@ -16,6 +17,7 @@ from govern import database
 from govern.config import SettingsError
 from govern.kernel import clock
 from govern.kernel.canonical import instant_text
+from govern.kernel.emails import to_ascii_email
 from govern.services.audit.models import AuditEntry
 from govern.services.audit.rules.gaps import RENAMED
 from govern.services.cluster.models import Cluster, Logo
@@ -42,6 +44,8 @@ class _Whole(EmailPolicy):
 
 # Other letters are written in ASCII, which every server passes on unharmed.
 SAFE = _Whole(linesep=SMTP.linesep, cte_type="7bit")
+UNREADABLE_ADDRESS = (MessageError, ValueError, IndexError)
+"""The last is Python's answer to an address that ends too soon."""
 LOGO = "logo"
 """The name of the part of the message that the HTML shows."""
 
@@ -63,12 +67,16 @@ class SenderError(SettingsError):
     """No mail can come from the address that is set."""
 
 
+class RecipientError(ValueError):
+    """No mail can go to the address that is stored."""
+
+
 def read_sender(sender: str) -> Address:
     """Return the sender in a form that every server accepts; SenderError where there is none."""
     name, address = parseaddr(sender)
     try:
         return _read_address(address, name)
-    except (MessageError, ValueError, IndexError):  # the last is Python's answer to an address that ends too soon
+    except UNREADABLE_ADDRESS:
         raise SenderError(
             f"GOVERN_MAIL_FROM: {sender!r} is no address that mail servers take. Use one without accents before the @."
         ) from None
@@ -82,10 +90,13 @@ def compose(mail: DueMail, sender: str, head: Letterhead, files: Sequence[Enclos
     from_address = read_sender(sender)
     message = EmailMessage(policy=SAFE)
     message["From"] = Address(from_address.display_name or head.name, from_address.username, from_address.domain)
-    message["To"] = _read_address(mail.to)
-    user, _at, host = _with_ascii_domain(head.answers_to).rpartition("@")
-    if head.answers_to and user.isascii():  # no header can carry an accent before the @
-        message["Reply-To"] = Address(head.name, user, host)
+    try:
+        message["To"] = _read_address(mail.to)
+    except UNREADABLE_ADDRESS as error:
+        raise RecipientError(f"{mail.to} is not an email address. {error}") from None
+    if head.answers_to:
+        with suppress(*UNREADABLE_ADDRESS):  # the mail is worth more than its Reply-To
+            message["Reply-To"] = _read_address(head.answers_to, head.name)
     message["Subject"] = mail.subject
     message["Date"] = format_datetime(clock.now())  # it may have waited for days, and is read as proof of notice
     message["Message-ID"] = f"<{message_id(mail.key, head)}@{from_address.domain}>"
@@ -127,18 +138,8 @@ def _attach(message: EmailMessage, file: Enclosure) -> None:
 
 
 def _read_address(address: str, name: str = "") -> Address:
-    """Parse an address; ValueError for an accent before the @, which Python itself refuses only up to 3.14."""
-    plain = _with_ascii_domain(address)
-    if not plain.isascii():
-        raise ValueError("the address has non-ASCII characters before the @")
-    return Address(name, addr_spec=plain)
-
-
-def _with_ascii_domain(address: str) -> str:
-    """Write a domain such as müller.example as xn--mller-kva.example; UnicodeError for an invalid one."""
-    name, at, domain = address.rpartition("@")
-    if domain.isascii() or not name.isascii():
-        return address
-    from idna import encode  # noqa: PLC0415 - large tables for few addresses
-
-    return f"{name}{at}{encode(domain, uts46=True).decode()}"
+    """Parse an address; ValueError says why no header can carry it."""
+    # Earlier releases stored addresses such as ana@intranet. Whether those arrive is for the mail server to say.
+    if not address.isascii():
+        address = to_ascii_email(address)
+    return Address(name, addr_spec=address)

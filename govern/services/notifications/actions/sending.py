@@ -32,7 +32,13 @@ from govern.services.notifications.actions.claiming import (
     pause,
     postpone,
 )
-from govern.services.notifications.actions.composing import SenderError, compose, read_letterhead, read_sender
+from govern.services.notifications.actions.composing import (
+    RecipientError,
+    SenderError,
+    compose,
+    read_letterhead,
+    read_sender,
+)
 from govern.services.notifications.actions.enclosing import add_files
 from govern.services.notifications.actions.server_url import DOCKER_HOST, PLAIN, STARTTLS, TLS, read_server
 from govern.services.notifications.actions.smtp_login import sign_in
@@ -248,6 +254,8 @@ def _cause_of(error: BaseException) -> Cause | None:
 
 def describe_failure(error: BaseException) -> str:
     """Describe a failure in one line that is short enough to store: in the server's own words if it said any."""
+    if isinstance(error, RecipientError):
+        return one_line(str(error))[:LONGEST_ERROR]
     replies = []
     for code, reply in _replies(error):
         text = reply.decode(errors="replace") if isinstance(reply, bytes) else reply

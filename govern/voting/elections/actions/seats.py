@@ -12,11 +12,10 @@ from govern.people.accounts.actions.announcements import tell_chairs, tell_ended
 from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.actions.people import add_user, appoint, ask_or_tell
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.mailboxes import find_person
+from govern.people.accounts.queries.mailboxes import find_person, is_usable_address
 from govern.people.accounts.queries.people import get_appointment_label
 from govern.people.accounts.queries.questions import has_accepted_nothing
 from govern.people.accounts.rules.appointments import Awaits, Ending
-from govern.people.accounts.rules.names import looks_like_email
 from govern.people.bodies.models import Seat
 from govern.people.bodies.queries import get_body_by_id
 from govern.services.audit.actions import record
@@ -78,7 +77,7 @@ def seat_one(actor: Actor, decision: Decision, label: str, *, seat_id: int | Non
     if place.sits_already:
         _unseat(actor, decision, place, document=_("Takes the seat earlier"))
     elif find_account(place.option) is None:
-        if not looks_like_email(email):
+        if not is_usable_address(email):
             raise InputError(_("Enter the email address of %(name)s, who has no account yet.", name=label))
         place.option.email = email.strip()
     bench = get_bench(detail.contest.body_id or 0, today)

@@ -2,10 +2,10 @@
 
 from collections.abc import Collection, Sequence
 
+from govern.kernel.emails import is_email
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.people.accounts.rules.names import looks_like_email
 from govern.voting.bylaws.rules.choices import METHODS
 from govern.voting.bylaws.rules.terms import Terms, further_faults, method_faults
 from govern.voting.elections.rules.contests import ContestDraft, Method, OptionKind, Standing, plain_label
@@ -53,7 +53,7 @@ def _option_faults(draft: ContestDraft, colleges: Collection[str]) -> list[str]:
     for option in draft.options:
         if option.college and option.college not in colleges:
             faults.append(_("%(name)s: there is no college %(college)s.", name=option.label, college=option.college))
-        if option.email and not looks_like_email(option.email):
+        if option.email and not is_email(option.email):
             faults.append(_("%(name)s: enter an email address such as name@example.org.", name=option.label))
     if draft.asked is OptionKind.PROJECTS:
         for option in draft.options:
