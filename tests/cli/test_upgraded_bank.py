@@ -63,7 +63,9 @@ def test_the_money_of_each_release_stays_as_it_was(folder, tmp_path, tmp_path_fa
     copy_upgraded(version, folder, tmp_path_factory)
     assert read_money(folder) == read_money(before)
     with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
-        assert not any(one.unconfirmed or one.brought_minor for one in list_comparisons())
+        assert not any(one.brought_minor for one in list_comparisons())
+        # Only that cluster has ticks which no statement has confirmed yet.
+        assert any(one.unconfirmed for one in list_comparisons()) == (version == "b6f4971")
 
 
 def test_what_is_left_over_is_listed_or_brought_forward(folder):
