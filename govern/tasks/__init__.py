@@ -15,8 +15,11 @@ can share it, or the secretariat holds it for an *outsider*. It is *unannounced*
 
 A task is open and then done; it can also be declined or cancelled. ``rules.TRANSITIONS`` has every move.
 
-Everybody inside the cluster may read tasks, and liaisons those of their department. Of other goals, liaisons read the
-aim and the result. The delegates, deputies and administrators of a member, the holders of a body's seats, and liaisons
+Everybody inside the cluster may read goals, and the tasks of a source that they may open. A task without a source is
+private, and so is what a member attaches to its task or reports on it. Liaisons read the tasks of their department,
+and of other goals the aim and the result.
+
+The delegates, deputies and administrators of a member, the holders of a body's seats, and liaisons
 answer for theirs and may ask for more time. The secretariat *manages* all tasks: it edits, hands on and cancels them.
 A chair manages those of her own body. Only the secretariat, the auditor and a chair who gave the task *follow* it, and
 read all that is said about it.

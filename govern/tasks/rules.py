@@ -54,7 +54,7 @@ ENDING_EVENTS = ("done", "cancelled", "met", "missed")
 GOAL_EDITED = "goal_edited"
 PROGRESS = "progress"
 """A comment that the judge of a goal reads too. Those stored as "comment" were promised to fewer readers."""
-RESULT_EVENTS = frozenset({"done", "met", "missed", "closed", GOAL_EDITED})
+RESULT_EVENTS = frozenset({"met", "missed", "closed", GOAL_EDITED})
 """Events whose note whoever may open the task reads."""
 NEEDS_REASON = frozenset({TaskAction.DECLINE, TaskAction.CANCEL, TaskAction.REOPEN})
 OWNER_ACTIONS = frozenset({TaskAction.ACCEPT, TaskAction.DECLINE, TaskAction.COMPLETE, TaskAction.REOPEN})
@@ -284,7 +284,8 @@ def check_title(title: str) -> None:
 
 
 def may_read_tasks(actor: Actor, *_: object) -> bool:
-    """Everybody but observers may read tasks (liaisons those of their department, and goals with their results)."""
+    """Everybody but observers may read their own tasks, goals, and the tasks of meetings and decisions that they may
+    read (liaisons only those of their department, and goals with their results)."""
     return actor.capacity is not Capacity.NONE and not actor.has(Role.OBSERVER)
 
 
@@ -304,7 +305,8 @@ def readable_notes(
     """Return, for each event of a task's history (oldest first), whether the actor may read its note.
 
     The secretariat, the auditor and the chair who gave the task read all, and everybody what they wrote. Anybody who
-    may open the task reads its result. The owner also reads comments, and the judge of a goal its progress.
+    may open the task reads its result, unless a member reported it. The owner also reads comments, and the judge of a
+    goal its progress and its result.
     """
     if may_follow_task(actor, task):
         return [True] * len(history)
@@ -314,14 +316,17 @@ def readable_notes(
     assignments = [index for index, event in enumerate(history) if _may_have_changed_hands(task, event)]
     owned_since = max(assignments, default=0)
     open_events = RESULT_EVENTS | {PROGRESS} if is_judge else RESULT_EVENTS
+    reads_report = task.member_id is None or is_judge
     readable = []
     for index, event in enumerate(history):
-        had_task = is_owner and index >= owned_since
+        is_current = index >= owned_since
+        had_task = is_owner and is_current
+        is_open = event.what in open_events or (event.what == "done" and reads_report and is_current)
         wrote_it = event.by_id == actor.user_id
         if event.by_id is None:
             # Anybody can change their name, so a signature counts only among the owner's people.
             wrote_it = had_task and event.by == actor.signature
-        readable.append(wrote_it or event.what in open_events or (had_task and event.what not in REASONS))
+        readable.append(wrote_it or is_open or (had_task and event.what not in REASONS))
     return readable
 
 

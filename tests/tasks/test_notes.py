@@ -85,7 +85,7 @@ def test_another_person_reads_nothing_that_was_written_before(small_cluster, peo
         typed = {"title": "Llamar al banco", "owner": owner, "due_on": "2027-06-01"}
         assert people["chair"].client().post(f"{address}/edit", data=typed).status_code == 303
         for readers in list_readers(people, address, ["Zarzacomment", "Zarzareason"]).values():
-            assert readers == {"treasurer", "secretary", "auditor"}
+            assert readers == {"secretary", "auditor"} | ({"treasurer"} if owner == board else set())
 
 
 def test_the_reason_of_a_chair_who_declines_for_her_board_is_not_sent_to_it(small_cluster, people):

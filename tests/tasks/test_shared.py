@@ -13,7 +13,6 @@ from govern.people.accounts.actions.forgetting import forget_name
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import get_user
 from govern.people.bodies.rules import BodyKind
-from govern.services.attachments.queries import find_place
 from govern.services.notifications.models import Mail
 from govern.tasks.actions.reminders import repeat_tasks
 from govern.tasks.actions.tasks import cancel_task, complete_task, decline_task, reopen_task
@@ -209,16 +208,6 @@ def test_a_row_says_how_late_a_repeating_task_is_and_how_many_are_reminded(world
     key = task.id
     row = text_in(app.test_client().as_user(world["petra"]).get("/tasks/"), f"task-row-{key}")
     assert [words in row for words in ("4 days", "Every month", "email to 1 owner")] == [True, True, True]
-
-
-def test_the_forms_say_who_can_open_the_files(world, app):
-    single, part = assign(world).id, part_ids(share(world).id)[0]
-    places = [find_place("task", key) for key in (single, part)]
-    assert [place.holder.readers(place.thing) for place in places] == ["task_files", "task_part"]
-    petra, hana, sofia = (app.test_client().as_user(world[name]) for name in ("petra", "hana", "sofia"))
-    assert has(petra.get("/tasks/new"), "who-reads")
-    assert has(hana.get(f"/papers/on/task-{single}"), "papers-form")
-    assert [sofia.get(f"/papers/on/task-{key}").status_code for key in (single, part)] == [200, 403]
 
 
 def test_the_giver_sees_whose_part_was_declined_and_is_not_sent_to_find_another_owner(world):

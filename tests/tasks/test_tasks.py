@@ -74,7 +74,7 @@ def test_lists_are_cut_by_owner_state_words_and_cursor(world):
 
     assert titles("owner") == ["Task due in -3", "Task due in 2", "Task due in 2", "Task due in 9"]
     assert titles("other") == []
-    assert titles("other", mine=False)[-1] == "Task due in 9"
+    assert titles("other", mine=False) == []
     assert titles("staff") == ["File the minutes"]
     assert titles("owner", show=Show.OVERDUE) == ["Task due in -3"]
     assert titles("owner", show=Show.DONE) == ["Old business"]
@@ -136,7 +136,7 @@ def test_pages(world, app):
     assert answered.status_code == 303
     assert "We hold no such data" in client.get(f"/tasks/{task}").text
     other = app.test_client().as_user(world["sofia"])
-    assert other.get(f"/tasks/{task}").status_code == 200
+    assert other.get(f"/tasks/{task}").status_code == 403
     assert other.post(f"/tasks/{task}/reopen", data={"reopen-note": "x"}).status_code == 403
     assert other.post(f"/tasks/{task}/cancel").status_code == 403
 

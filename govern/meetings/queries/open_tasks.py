@@ -29,7 +29,7 @@ from govern.tasks.rules import ENDING_EVENTS, NAMED_PEOPLE, UNFINISHED, TaskStat
 class ListedTask(NamedTuple):
     """A task as it stands today, ``age`` days after it was given.
 
-    ``is_guarded``: it came from a matter that somebody may not read. ``is_from_elsewhere``: from one of another body.
+    ``is_guarded``: it came from a matter that somebody may not read. ``is_from_elsewhere``: this body did not give it.
     """
 
     task: Task
@@ -137,7 +137,7 @@ def _select_listed(_today: date) -> Select[*tuple[Any, ...]]:
     meeting_of_task = select(Meeting.starts_at).join(AgendaItem, AgendaItem.meeting_id == Meeting.id)
     meeting_of_task = meeting_of_task.where(Task.source_kind == SOURCE, AgendaItem.id == Task.source_id)
     is_open = Task.state.in_(UNFINISHED)
-    is_from_elsewhere = and_(Task.source_kind != "", ~was_given_in(Meeting.body_id == body_id))
+    is_from_elsewhere = ~was_given_in(Meeting.body_id == body_id)
     return (
         select_rows()
         .add_columns(guarded_tasks().label("is_guarded"), is_from_elsewhere.label("is_from_elsewhere"))

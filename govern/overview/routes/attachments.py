@@ -15,7 +15,7 @@ from govern.reviews.rules.letters import LETTER_PLACE
 from govern.services.attachments.rules.places import Holder
 from govern.tasks import rules as tasks
 from govern.tasks.models import Task
-from govern.tasks.queries.access import is_readable
+from govern.tasks.queries.access import describe_readers, is_readable, may_read_files
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.rules import TaskState
 from govern.voting.votes.actions.notice import changing_documents
@@ -81,17 +81,14 @@ def _amendments_of_motion(details: Sequence[VoteDetail]) -> Sequence[tuple[str, 
     return document.listed if document else ()
 
 
+def _reads_task(actor: Actor, task: Task) -> bool:
+    return tasks.may_read_tasks(actor) and is_readable(actor, task) and may_read_files(actor, task)
+
+
 def _why_task_fixed(task: Task) -> str:
     if task.state in {TaskState.CANCELLED, TaskState.DECLINED}:
         return _("This task is no longer open. Reopen it to add documents.")
     return ""
-
-
-def _task_readers(task: Task) -> str:
-    """Return who reads the papers of a task. Those of one owner's part are hidden from the other owners."""
-    if task.parent_id is not None:
-        return "task_part"
-    return "task" if task.source_kind else "task_files"
 
 
 def _lock_review(review_id: int) -> ReviewLine:
@@ -132,12 +129,12 @@ HOLDERS = {
     "task": Holder(
         find=get_task,
         lock=get_task,
-        may_read=lambda actor, task: tasks.may_read_tasks(actor) and is_readable(actor, task),
+        may_read=_reads_task,
         may_add=lambda actor, task: bool(tasks.actions_for(actor, task)),
         why_fixed=_why_task_fixed,
         name=lambda task: str(task.title),
         href=lambda task: url_for("tasks.show", task_id=task.id),
-        readers=_task_readers,
+        readers=describe_readers,
     ),
     LETTER_PLACE: Holder(
         find=_find_line_of_letter,

@@ -6,6 +6,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.services.attachments.queries import list_versions
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 from govern.tasks.actions.giving import check_share
@@ -61,6 +62,11 @@ def _check_reassigning(actor: Actor, task: Task, share: Share) -> None:
     check_giving(actor, share.owner, ONCE)
     if not may_change_hands(task, share):
         raise RuleBrokenError(_("A shared task cannot change hands. Cancel it and assign a new one."))
+    leaves_member = task.member_id is not None and share.owner != owner_of(task)
+    if leaves_member and list_versions("task", task.id):
+        raise RuleBrokenError(
+            _("This task has documents that another owner must not read. Cancel it and assign a new one.")
+        )
     if share.person_id is not None:
         check_share(task, share)
     if goal := find_goal(task.id):

@@ -26,6 +26,7 @@ from govern.tasks.rules import (
     Owner,
     answers_for,
     chaired_body_id,
+    may_follow_task,
     may_read_all_tasks,
     may_read_tasks,
     may_read_tasks_of_others,
@@ -111,9 +112,9 @@ def is_followed_by(actor: Actor) -> ColumnElement[bool]:
 
 
 def readable_tasks(actor: Actor, sources: Sources) -> Select[int]:
-    """Select the ids of the tasks that the actor may open: its own, those of no source, and those of ``sources``.
+    """Select the ids of the tasks that the actor may open: its own, those of ``sources``, and goals.
 
-    The part of a shared task opens only to its owner and to those who follow it.
+    A task without a source, and the part of a shared one, open only to their owner and to those who manage them.
     """
     if _reads_every_task(actor):
         return select(Task.id)
@@ -128,7 +129,8 @@ def readable_tasks(actor: Actor, sources: Sources) -> Select[int]:
     # A conflict of interest keeps a person from a task of its body, but never from one that its member has to do.
     if stands_for(actor).body_id is not None:
         is_own &= ~came_from(sources.conflicts)
-    is_open = and_(Task.parent_id.is_(None), or_(Task.source_kind == "", came_from(sources.open)))
+    is_open_goal = and_(Task.source_kind == "", Task.id.in_(select(Goal.task_id).correlate(None)))
+    is_open = and_(Task.parent_id.is_(None), or_(is_open_goal, came_from(sources.open)))
     return select(Task.id).where(or_(is_own, is_open))
 
 
@@ -170,6 +172,25 @@ def check_not_barred(actor: Actor, task: Task) -> None:
 
 def is_readable(actor: Actor, task: Task) -> bool:
     return db.session.scalar(select(Task.id).where(Task.id == task.id, is_readable_by(actor))) is not None
+
+
+def may_read_files(actor: Actor, task: Task) -> bool:
+    """Return whether somebody who may open a task may open its files too. A member's are hidden from competitors."""
+    if task.member_id is None or task.member_id == stands_for(actor).member_id:
+        return True
+    return may_follow_task(actor, task) or is_judge_of(actor, task)
+
+
+def describe_readers(task: Task) -> str:
+    """Return who reads the files and the result of a task, as a circle of ``ui.read_by``."""
+    if task.parent_id is not None:
+        return "task_part"
+    is_goal = db.session.get(Goal, task.id) is not None
+    if task.member_id is not None:
+        return "goal_progress" if is_goal else "task_note"
+    if task.source_kind:
+        return "task"
+    return "task_open" if is_goal else "task_private"
 
 
 def is_readable_by(actor: Actor, sources: Sources | None = None) -> ColumnElement[bool]:

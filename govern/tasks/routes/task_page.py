@@ -17,7 +17,14 @@ from govern.tasks.actions.messages import answer_request_for_time, ask_for_time,
 from govern.tasks.actions.tasks import cancel_task, complete_task, decline_task, reopen_task
 from govern.tasks.forms import CancelForm, LongerForm, NoteForm
 from govern.tasks.models import Task, TaskEvent
-from govern.tasks.queries.access import check_not_barred, find_reach, may_judge_goal, represents_owner
+from govern.tasks.queries.access import (
+    check_not_barred,
+    describe_readers,
+    find_reach,
+    may_judge_goal,
+    may_read_files,
+    represents_owner,
+)
 from govern.tasks.queries.goals import describe_aim, describe_findings, find_goal, is_goal_shown, list_measurements
 from govern.tasks.queries.lists import get_row, list_part_rows
 from govern.tasks.queries.shared import (
@@ -52,6 +59,8 @@ def show(task: Row[*tuple[Any, ...]]) -> Response:
             return _goal_summary(task)
         if task.Task.parent_id is not None:
             raise NotAllowedError(_("This is another owner's part of a shared task."))
+        if not task.Task.source_kind:
+            raise NotAllowedError(_("This is somebody else's task."))
         raise NotAllowedError(_("You cannot open this task because you do not have access to its source."))
     # The minutes link to a shared task. Each owner arrives at its own part.
     is_outside = task.Task.circle and not rules.may_follow_task(actor(), task.Task)
@@ -170,6 +179,8 @@ def _task_page(
         opens = find_reach(me, task).opens_source
     allowed = rules.allowed_actions(me, task, task.state)
     history, papers = read_task(task)
+    if papers and not may_read_files(me, task):
+        papers = ()
     goal = _describe_goal(task, history)
     # Once a goal has been judged, only its judge can correct it.
     is_judged = goal is not None and goal["found"].met is not None
@@ -208,6 +219,7 @@ def _task_page(
         goal=goal,
         history=list(zip(history, shows_note, strict=True)),
         papers=papers,
+        readers=describe_readers(task),
         allowed=allowed,
         may_ask=rules.may_answer_task(me, task) and not manages and task.state in rules.TO_DO,
         may_report=rules.may_report_on_task(me, task),

@@ -47,11 +47,11 @@ TOLD = {
     "Alderreason": Told("why he declined it", KEEPS, KEEPS, exports=STAFF, mails=STAFF),
     "Birchcomment": Told("what he says about the second", UNTOUCHED, KEEPS, exports={"chair"}, mails={"chair"}),
     "Birchreason": Told("why he declined that", UNTOUCHED, KEEPS, exports={"chair"}, mails={"chair"}),
-    "Tansydetail": Told("what they are about", INSIDERS),
+    "Tansydetail": Told("what they are about", UNTOUCHED),
     # Its goal.
     "Tansymeasure": Told("how it is measured", WITH_LIAISON, KEEPS, exports=STAFF, mails=STAFF),
     "Tansyprogress": Told("how far it has got", KEEPS, KEEPS, exports=STAFF, mails=STAFF),
-    "Tansyfile": Told("the file that it adds", INSIDERS, KEEPS, exports=INSIDERS),
+    "Tansyfile": Told("the file that it adds", KEEPS, KEEPS, exports=KEEPS),
     # A review.
     "Quincedoor": Told("what a department asks", WITH_LIAISON, exports=WITH_LIAISON, mails=STAFF),
     # Its part of a task for all members.
@@ -140,13 +140,13 @@ PROMISED = {
     "ground": (MEMBERS, "Rushground"),
     "review": (WITH_LIAISON, "Quincedoor"),
     "task": (INSIDERS - RECUSED, "Reedtask"),
-    "task_open": (INSIDERS, "Tansydetail"),
-    "task_files": (INSIDERS, "Tansyfile"),
+    "task_open": (WITH_LIAISON, "Tansymeasure"),
+    "task_private": (UNTOUCHED, "Tansydetail"),
     "task_part": (KEEPS, "Sloefile"),
     "task_note": (KEEPS, "Aldercomment", "Sloecomment"),
     "task_note_of_chair": (KEEPS | {"chair"}, "Birchcomment"),
     "task_reason": (KEEPS | {"chair"}, "Birchreason"),
     "goal": (WITH_LIAISON, "Tansymeasure"),
-    "goal_progress": (KEEPS, "Tansyprogress"),
+    "goal_progress": (KEEPS, "Tansyprogress", "Tansyfile"),
 }
 """Each circle of ``ui.read_by`` -> the roles of others that its sentence allows, and what was written under it."""
