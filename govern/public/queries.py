@@ -40,10 +40,6 @@ def is_published(kind: Published, object_id: int = 0) -> bool:
     return db.session.get(Publication, (kind, object_id)) is not None
 
 
-def has_public_pages() -> bool:
-    return is_published(Published.FACE)
-
-
 def _keys(kind: Published) -> Select[int]:
     return select(Publication.object_id).where(Publication.kind == kind)
 

@@ -67,9 +67,11 @@ def _page(template: str, **context: Any) -> Response:
 
 
 @bp.get("/register")
-@public("Anybody may read which organisations belong to the cluster, but nothing about any person")
+@public("Anybody may read which organisations belong to the cluster, once the public pages are switched on")
 def register() -> Response:
-    """The short address of the register, which answers also with the public face off."""
+    """The short address of the register."""
+    if not is_published(Published.FACE):
+        raise NotFoundError
     return redirect(url_for("members.public_register"))
 
 
@@ -198,8 +200,8 @@ def _switch(kind: Published, object_id: int, **words: Any) -> Response:
 @allow(may_publish)
 def switch_face() -> Response:
     lead = _(
-        "Anybody can see the standards in force, the members, and the decisions and reports that "
-        "you publish. Nothing about people, ballots or dues is shown. The complaints form works "
+        "Anybody can see the standards in force, the members, who has declared an office held elsewhere, and the "
+        "decisions and reports that you publish. Nothing about ballots or dues is shown. The complaints form works "
         "either way."
     )
     back = url_for("conduct.index")

@@ -4,15 +4,17 @@ from typing import Any
 
 from flask import Flask, has_request_context, request
 
-from govern.public.queries import has_public_pages
+from govern.public.queries import is_published
 from govern.public.routes import bp
+from govern.public.rules import Published
+from govern.services.cluster.signals import public_pages_on
 
 FOR_VISITORS = ("public.", "conduct.complain", "conduct.follow")
 
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
-    app.add_template_global(has_public_pages)
+    public_pages_on.fill(app, lambda: is_published(Published.FACE))
 
     @app.url_defaults
     def keep_language(endpoint: str, values: dict[str, Any]) -> None:

@@ -7,12 +7,14 @@ import pytest
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Capacity, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError
 from govern.people.interests import actions, queries, rules
 from govern.people.interests.models import Interest, InterestConfirmation
 from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.people.interests.ties import list_ties
+from govern.public.actions import set_public
+from govern.public.rules import Published
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.models import Ballot
 from tests.support import factories
@@ -166,6 +168,7 @@ def test_the_public_reads_the_offices_alone(app):
     office = InterestDraft(InterestKind.OFFICE, Counterparty.OTHER, "Port authority, board", date(2026, 1, 1))
     for draft in (LINE, office):
         actions.declare(house.delegate("M01"), draft, member_id=house.members["M01"].id)
+    set_public(SYSTEM, Published.FACE, 0, public=True)
     page = app.test_client().get("/interests/offices")
     assert "Port authority, board" in page.text
     assert "Fairs" not in page.text

@@ -64,12 +64,7 @@ def test_what_is_not_published_is_not_found_in_any_form(demo_app, staff):
     staff.post("/publishing", data={"public": "no"})
     assert found("members") | found("standards/CARE") | found("reports/C-2026-001") == {404}
     others = ("/public/", "/public/openapi.json", "/register", "/complain")
-    assert [demo_app.test_client().get(path, follow_redirects=True).status_code for path in others] == [
-        404,
-        404,
-        200,
-        200,
-    ]
+    assert [demo_app.test_client().get(path).status_code for path in others] == [404, 404, 404, 200]
 
 
 def test_a_standard_is_shown_with_accepted_evidence_and_consent(demo_app):

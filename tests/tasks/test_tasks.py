@@ -83,7 +83,7 @@ def test_lists_are_cut_by_owner_state_words_and_cursor(world):
     second = list_tasks(world["owner"], TaskFilter(), today=TODAY)[1].Task
     rest = list_tasks(world["owner"], TaskFilter(after=(second.due_on, second.id), past_needs=True), today=TODAY)
     assert [row.Task.title for row in rest] == ["Task due in 2", "Task due in 9"]
-    assert count_tasks(world["owner"], is_readable_by(world["owner"])) == (4, 5)
+    assert count_tasks(world["owner"], is_readable_by(world["owner"])) == (4, 4)
 
 
 def test_after_years_the_latest_task_stands_first(world, app):

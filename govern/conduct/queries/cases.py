@@ -10,10 +10,13 @@ from govern.conduct.models import Case, CaseEntry, LaterReport
 from govern.conduct.queries.people import side_of
 from govern.conduct.rules.terms import Outcome, Side, Source, State
 from govern.database import fetch
+from govern.database.statements import has_rows
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import NotFoundError
+from govern.services.cluster.queries import today_here
+from govern.standards.queries.editions import in_force
 
 NO_HANDLER = "nobody"
 """In ``Case.waits_for``: it is the office's turn, and all of its people have a conflict of interest."""
@@ -124,3 +127,8 @@ def list_linkable(actor: Actor, case: Case) -> Sequence[Case]:
     """Return the other cases that the actor handles and whose papers are still kept, the newest first."""
     others = select_cases(actor).where(Case.id != case.id, Case.erased_on.is_(None))
     return db.session.scalars(others.order_by(Case.id.desc())).all()
+
+
+def takes_public_complaints() -> bool:
+    """Return whether the form for visitors is open. It names the members, so it waits until it is needed."""
+    return has_rows(select(Case.id).where(Case.source != Source.SANCTION)) or bool(in_force(today_here()))

@@ -14,7 +14,7 @@ from govern.conduct.actions.changes import Author
 from govern.conduct.actions.complaints import Complaint
 from govern.conduct.forms import ComplaintByLetterForm, ComplaintForm, PublicComplaintForm, offer
 from govern.conduct.models import Case
-from govern.conduct.queries.cases import may_read_case
+from govern.conduct.queries.cases import may_read_case, takes_public_complaints
 from govern.conduct.queries.days import get_by_laws
 from govern.conduct.queries.parties import list_lately_absorbed
 from govern.conduct.routes.blueprint import bp
@@ -63,10 +63,12 @@ def count_step(token: str) -> None:
 
 @bp.route("/complain", methods=["GET", "POST"])
 @csrf.exempt  # type: ignore[untyped-decorator]  # it acts for nobody, and no cookie is needed
-@public("Anybody may complain about a member, with or without a name")
+@public("Anybody may complain about a member, even without a name, once there is a standard or a complaint")
 @reads_first
 def complain() -> Response:
     """Take a complaint from anybody. It is not linked to an account, even if somebody is signed in."""
+    if not takes_public_complaints():
+        return page("conduct/not_open.html")
     if request.method == "POST":
         # Nobody is signed in, so the number of complaints is limited by network and in all.
         try:

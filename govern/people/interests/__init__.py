@@ -7,7 +7,8 @@ secretariat asks for it, everybody who votes, sits in a body, answers for a depa
 *confirms* the own declarations once a year; a year after the last confirmation the next ballot or review waits for it.
 
 Everybody declares for itself, representatives for their member, the secretariat for all on paper. Members, bodies,
-auditors and observers read the register; a liaison and the treasurer their own part; the public the offices alone.
+auditors and observers read the register; a liaison and the treasurer their own part; the public the offices alone,
+while the public pages are on.
 
 *Common ownership* names a member's owner. Members that such entries connect are *sisters*, and make a *group*. An entry
 makes a group once the secretariat has entered or *accepted* it. From then on only the secretariat *ends* it after a

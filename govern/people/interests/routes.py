@@ -12,6 +12,7 @@ from werkzeug.wrappers import Response
 
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.errors import NotFoundError
 from govern.people.accounts.rules.browsers import local_path
 from govern.people.interests import actions, ownership, queries, rules
 from govern.people.interests.forms import (
@@ -27,7 +28,7 @@ from govern.people.interests.forms import (
 from govern.people.interests.models import Interest
 from govern.people.interests.rules import InterestKind
 from govern.people.members.queries.register import list_roll
-from govern.services.cluster.queries import list_departments, today_here
+from govern.services.cluster.queries import has_public_pages, list_departments, today_here
 from govern.web.access import actor, allow, public
 from govern.web.forms import date_value, editing, flash_message, prefilled, submitted
 from govern.web.pages import page
@@ -174,8 +175,10 @@ def yearly() -> Response:
 
 
 @bp.get("/offices")
-@public("Anybody may read who holds which office elsewhere")
+@public("Anybody may read who holds which office elsewhere, once the public pages are switched on")
 def offices() -> Response:
+    if not has_public_pages():
+        raise NotFoundError
     return page("interests/offices.html", lines=queries.list_offices(today_here()))
 
 

@@ -310,3 +310,9 @@ def get_set_up_day() -> date:
 
 def select_set_up_time() -> Select[datetime]:
     return select(AuditEntry.at).order_by(AuditEntry.id).limit(1)
+
+
+def has_public_pages() -> bool:
+    """Return whether visitors may read who the members are. An installation without public pages never says so."""
+    is_on = signals.public_pages_on.find()
+    return is_on is not None and is_on()

@@ -30,3 +30,5 @@ founded: Signal[[Actor], object] = Signal()
 """The cluster has its profile, and the log says so."""
 silence_changed: Signal[[Actor, Department], None] = Signal()
 """The silence of a department has another meaning from now on."""
+public_pages_on: Slot[Callable[[], bool]] = Slot()
+"""Tells whether the secretariat has switched the public pages on."""

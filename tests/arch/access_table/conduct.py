@@ -14,11 +14,14 @@ TABLE = {
     "conduct.copy": ("may_print_copy", OFFICE, {"party": "member"}),
     "conduct.show": ("may_read_case", OFFICE),
     "conduct.file": ("may_read_case", OFFICE),
-    "conduct.complain": ("public: Anybody may complain about a member, with or without a name", None),
+    "conduct.complain": (
+        "public: Anybody may complain about a member, even without a name, once there is a standard or a complaint",
+        None,
+    ),
     "conduct.follow": (LINK, None),
     "conduct.linked_file": (LINK, None),
     "public.register": (
-        "public: Anybody may read which organisations belong to the cluster, but nothing about any person",
+        "public: Anybody may read which organisations belong to the cluster, once the public pages are switched on",
         None,
     ),
     "public.index": (FACE, None),

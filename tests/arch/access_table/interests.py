@@ -22,5 +22,8 @@ TABLE = {
     "interests.correct": ("may_settle_ownership", STAFF),
     "interests.withdraw": ("may_settle_ownership", STAFF),
     "interests.yearly": ("may_manage_interests", STAFF),
-    "interests.offices": ("public: Anybody may read who holds which office elsewhere", None),
+    "interests.offices": (
+        "public: Anybody may read who holds which office elsewhere, once the public pages are switched on",
+        None,
+    ),
 }

@@ -82,7 +82,7 @@ TABLE = {
     "members.history": ("may_read_members", EVERYBODY),
     "members.composition": ("may_read_members", EVERYBODY),
     "members.public_register": (
-        "public: Anybody may read which organisations belong to the cluster, but nothing about any person",
+        "public: Anybody may read which organisations belong to the cluster, once the public pages are switched on",
         None,
     ),
     "members.apply_form": (APPLY, None),

@@ -9,6 +9,7 @@ from flask_babel import lazy_gettext as _l
 from werkzeug.wrappers import Response
 
 from govern.kernel import clock
+from govern.kernel.errors import NotFoundError
 from govern.people.accounts.queries.people import list_delegate_names
 from govern.people.accounts.routes.terms import day_asked
 from govern.people.members import signals
@@ -33,7 +34,7 @@ from govern.people.members.rules.import_cells import FLAGS
 from govern.people.members.rules.persons import cells_of_holders
 from govern.people.members.rules.status import MemberStatus
 from govern.people.members.rules.voting_rights import why_no_vote
-from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.cluster.queries import get_cluster, has_public_pages, today_here
 from govern.services.files.routes import send_table
 from govern.web.access import actor, allow, public
 from govern.web.pages import page
@@ -219,9 +220,11 @@ def _vote(late: Any, *, suspended: bool, voteless: bool) -> str:
 
 
 @bp.get("/register")
-@public("Anybody may read which organisations belong to the cluster, but nothing about any person")
+@public("Anybody may read which organisations belong to the cluster, once the public pages are switched on")
 def public_register() -> Response:
     """List today's members for the public, with category, class, day of joining and sites."""
+    if not has_public_pages():
+        raise NotFoundError
     cluster = get_cluster()
     today = clock.today(cluster.zone)
     return page("members/public_register.html", lines=list_public(today), day=today, cluster=cluster)
