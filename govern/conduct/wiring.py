@@ -30,7 +30,7 @@ from govern.people.members.signals import merger_changed, sanctioned, standing_c
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs
 from govern.standards.signals import edition_cited
-from govern.voting.votes.signals import annulled, needs_count, settled, undeclared_ties
+from govern.voting.votes.signals import annulled, fixes_words, needs_count, settled, undeclared_ties
 
 
 def register(app: Flask) -> None:
@@ -51,5 +51,6 @@ def register(app: Flask) -> None:
     edition_cited.connect(app, is_cited)
     settled.connect(app, follow_decision)
     needs_count.connect(app, is_exclusion)
+    fixes_words.connect(app, is_exclusion)
     annulled.connect(app, follow_annulment)
     rare_items.fill(app, {"case": WAITING_CASES})

@@ -19,6 +19,7 @@ from govern.conduct.routes.complaining import COMPLAINTS_AN_HOUR
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
+from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import get_user
@@ -37,7 +38,7 @@ from govern.voting.bylaws.actions.versions import adopt_ordinary, set_outside_me
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.actions.casting import cast_by_key
 from govern.voting.votes.actions.declaring import declare_due
-from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.motions import draft_motion, revise_motion
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.actions.preparing import announce_vote, prepare_vote
 from govern.voting.votes.models import Elector
@@ -305,6 +306,8 @@ def test_an_exclusion_is_moved_from_the_report_and_the_member_is_heard_without_a
     case.do("clinic", "plead", text="We have a new manager.").do("office", "propose")
     sheet = get_vote_detail(case.row.vote_id)
     assert [each in sheet.text for each in ("A cure was promised.", "new manager", "Zebrafish")] == [True, True, False]
+    with pytest.raises(RuleBrokenError, match="cannot be changed"):
+        revise_motion(staff, sheet.motion, title="A warning", text="The clinic is warned.", mover="", subjects=[])
     key = _open(staff, sheet.vote)
     assert _roll(key) == {member: name != "clinic" for name, member in cluster.members.items()}
     for name in ("rival", "third", "hotel"):

@@ -56,6 +56,8 @@ undeclared_ties: Signal[[Sequence[SubjectDraft]], Sequence[Tie]] = Signal()
 """Asks who has a conflict of interest in these subjects without having declared it."""
 needs_count: Signal[[Sequence[SubjectDraft]], bool] = Signal()
 """Asks whether a motion on these subjects must be counted by Govern, so that minutes alone cannot settle it."""
+fixes_words: Signal[[Sequence[SubjectDraft]], bool] = Signal()
+"""Asks whether adopting a motion on these subjects has an effect that its words cannot change."""
 
 announced: Signal[[Vote, bool], None] = Signal()
 """Notice of a vote is given, and whether by mail."""

@@ -33,9 +33,9 @@ from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.actions.recusals import mail_proposed_recusals
 from govern.voting.votes.models import Decision, Motion, Vote
 from govern.voting.votes.queries.motions import count_versions
-from govern.voting.votes.queries.proposals import check_free_words
+from govern.voting.votes.queries.proposals import check_free_words, is_reworded
 from govern.voting.votes.queries.subjects import subjects_of
-from govern.voting.votes.queries.votes import lock_motion, lock_vote, votes_of
+from govern.voting.votes.queries.votes import get_motion, lock_motion, lock_vote, votes_of
 from govern.voting.votes.queries.wording import check_amended, check_subjects_allowed, read_text, readable, tidy_amounts
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
@@ -205,7 +205,8 @@ def settle_by_vote(decision: Decision, vote: Vote) -> None:
     amendment = find_amendment_of(vote.id)
     if amendment is None or amendment.state is not AmendmentState.VOTING:
         return
-    if decision.outcome == NO_QUORUM:
+    # A vote on other words than the amendment's has not decided it.
+    if decision.outcome == NO_QUORUM or is_reworded(get_motion(vote.motion_id)):
         reopen_amendment(vote)
         return
     if decision.outcome != "adopted":

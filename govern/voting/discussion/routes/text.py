@@ -24,7 +24,7 @@ from govern.voting.discussion.rules.access import (
 )
 from govern.voting.discussion.rules.comments import is_late
 from govern.voting.votes.queries.motions import count_versions
-from govern.voting.votes.queries.proposals import find_proposed
+from govern.voting.votes.queries.proposals import has_fixed_words
 from govern.voting.votes.routes import labels as vote_labels
 from govern.voting.votes.routes.notice_links import show_lapsed_notice
 from govern.voting.votes.rules.lifecycle import VoteState
@@ -79,7 +79,7 @@ def index(vote: Forum) -> Response:
         version=count_versions(vote.motion),
         may_comment=may_comment_on_motion(me, vote),
         # A motion whose words are written from a proposal has no free words to amend.
-        may_amend=may_amend_motion(me, vote) and find_proposed(vote.motion) is None,
+        may_amend=may_amend_motion(me, vote) and not has_fixed_words(vote.motion),
         may_settle=may_manage_discussion(me, vote),
         prepared=vote.state is VoteState.PREPARED,
         **common_values(vote),

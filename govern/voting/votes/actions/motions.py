@@ -75,7 +75,6 @@ def adopt_text(  # noqa: PLR0913 - a text with its figures
     Unlike a revision, this needs no new notice of the vote: amending is what the notice was given for.
     """
     motion = lock_motion(motion.id)
-    # A motion whose words are generated from a rule, a tariff or an application cannot be reworded.
     check_free_words(motion)
     before = sha256_hex(motion.text.encode())
     successors = texts.follow(texts.split(motion.text), texts.split(text), rewritten)
@@ -179,7 +178,6 @@ def revise_motion(  # noqa: PLR0913 - the fields of a motion
     new_title = " ".join(title.split())
     new_text = write_text(_normalise_line_ends(text), subjects, motion)
     if new_text != motion.text or new_title != motion.title or list(subjects) != stored_subjects:
-        # A motion whose words are generated from a rule, a tariff or an application cannot be reworded.
         check_free_words(motion)
     if new_text != motion.text:
         followed = {**texts.follow(texts.split(motion.text), texts.split(new_text)), **(successors or {})}

@@ -115,6 +115,8 @@ def change_profile(actor: Actor, vote: Vote, profile: RuleProfile) -> None:
         raise RuleBrokenError(_("This vote has opened. Its rule can no longer be changed."))
     if vote.profile_id == profile.id:
         return
+    if vote.amends_id is not None and profile.body_id != vote.body_id:
+        raise RuleBrokenError(_("An amendment is decided by the body that decides its motion."))
     question = hash_question(vote)
     before = {"rule": vote.profile_id}
     vote.profile_id = profile.id

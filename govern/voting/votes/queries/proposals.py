@@ -1,4 +1,4 @@
-"""Motions that bring something into force by themselves: a version of a rule, a tariff, a membership."""
+"""Motions that have an effect by themselves: a version of a rule, a tariff, a membership, an amendment."""
 
 from collections.abc import Collection, Sequence
 from datetime import date
@@ -23,6 +23,7 @@ from govern.voting.bylaws.queries.profiles import (
     sentences_of_version,
 )
 from govern.voting.bylaws.rules.choices import ProfileStatus
+from govern.voting.votes import signals
 from govern.voting.votes.models import Decision, Motion, Subject, Vote
 from govern.voting.votes.queries.motions import count_versions
 from govern.voting.votes.queries.subjects import subjects_of
@@ -30,8 +31,8 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 
 Proposed = RuleProfile | TariffDraft | Application
 FIXED_WORDING = _(
-    "This wording comes from the rule, fee scale or application being voted on, so it cannot be changed. To propose "
-    "something else, withdraw this vote and start again from there."
+    "This wording says exactly what will take effect, so it cannot be changed here. To propose something else, "
+    "withdraw this vote and start again from the amendment, rule, fee scale, application or complaint."
 )
 
 
@@ -75,10 +76,27 @@ def has_brought_into_force(motion: Motion) -> bool:
     return proposed and find_proposed(motion) is None
 
 
+def has_fixed_words(motion: Motion, subjects: Sequence[SubjectDraft] | None = None) -> bool:
+    """Return whether Govern wrote the motion from something else, which takes effect whatever the motion says.
+
+    ``subjects``: the motion's own, where they have been read already.
+    """
+    if subjects is None:
+        subjects = subjects_of(motion.id)
+    if find_proposed(motion, subjects) is not None or any(signals.fixes_words.send(subjects)):
+        return True
+    on_amendment = select(Vote.id).where(Vote.motion_id == motion.id, Vote.amends_id.is_not(None))
+    return db.session.scalar(on_amendment.limit(1)) is not None
+
+
 def check_free_words(motion: Motion) -> None:
-    """Raise RuleBrokenError where the words of the motion come from what it proposes."""
-    if find_proposed(motion) is not None:
+    if has_fixed_words(motion):
         raise RuleBrokenError(FIXED_WORDING)
+
+
+def is_reworded(motion: Motion) -> bool:
+    """Return whether a motion with fixed words no longer says what Govern wrote, which earlier releases allowed."""
+    return count_versions(motion) > 1
 
 
 def rule_for_bylaws(code: str, day: date) -> RuleProfile:
@@ -93,11 +111,10 @@ def rule_for_bylaws(code: str, day: date) -> RuleProfile:
 
 def check_proposal(motion: Motion, subjects: Sequence[SubjectDraft], rule: RuleProfile, day: date) -> None:
     """Raise RuleBrokenError unless the motion says what it would bring into force, under the rule that is meant."""
-    proposed = find_proposed(motion, subjects)
-    if proposed is None:
+    if not has_fixed_words(motion, subjects):
         return
-    # The first version was written from what is proposed, so any later one says something else.
-    has_drifted = count_versions(motion) > 1
+    proposed = find_proposed(motion, subjects)
+    has_drifted = is_reworded(motion)
     if isinstance(proposed, RuleProfile):
         # The first day is not compared: a miscounted adoption has moved it, and the vote is repeated on the same words.
         _first_day, _gap, says = motion.text.partition("\n\n")

@@ -28,7 +28,13 @@ from govern.voting.votes.actions.motions import draft_motion, revise_motion, set
 from govern.voting.votes.actions.preparing import change_profile, prepare_vote, set_confidential
 from govern.voting.votes.forms.motions import KINDS, MotionForm, motion_form, subject_data
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.proposals import FIXED_WORDING, find_proposed, has_brought_into_force, rule_for_bylaws
+from govern.voting.votes.queries.proposals import (
+    FIXED_WORDING,
+    find_proposed,
+    has_brought_into_force,
+    has_fixed_words,
+    rule_for_bylaws,
+)
 from govern.voting.votes.queries.roll import days_proposed
 from govern.voting.votes.queries.rule_choice import keeps_its_rule, list_rules_for, purposes_of
 from govern.voting.votes.queries.subjects import list_reviewers, subjects_of
@@ -173,7 +179,7 @@ def edit(vote: VoteDetail) -> Response:
             text = _write_words(form, document_of(motion.text), read)
             subjects = _subjects(form, vote)
         else:
-            # The words come from a rule, a tariff or another editor, and the form has no fields for them.
+            # The words are generated or come from another editor, and the form has no fields for them.
             title = motion.title
             text = motion.text
             subjects = subjects_of(motion.id)
@@ -255,8 +261,8 @@ def _make_form(source: VoteDetail | None, data: dict[str, object] | None = None)
         needed = rule_for_bylaws(proposed.code, today_here()).code
         offered = [(code, name) for code, name in offered if code == needed]
     form = motion_form(list_departments(), offered, data, reviewers=list_reviewers("standard"))
-    # Words that are generated from a rule, tariff or application, or written in another editor, cannot be typed here.
-    if proposed is not None or (source and (_find_feature_editor(source) or _has_notation(source))):
+    # Words that Govern generates, or that are written in another editor, cannot be typed here.
+    if source and (has_fixed_words(source.motion) or _find_feature_editor(source) or _has_notation(source)):
         del form["title"], form["file"], form["text"], form["subjects"]
     elif source and not request.values.get("part"):
         form.document = document_of(source.motion.text)
@@ -291,6 +297,8 @@ def offered_rules(
     Those for elections come only where asked for, and then first.
     """
     rules = list(list_rules_for(purposes, today_here()))
+    if vote and vote.vote.amends_id is not None:
+        rules = [rule for rule in rules if rule.body_id == vote.vote.body_id]
     if vote and vote.profile.code not in {rule.code for rule in rules} and _is_announced(vote):
         rules.append(vote.profile)
     for_elections = [rule for rule in rules if _is_election_rule(rule)]
@@ -365,6 +373,8 @@ def _has_decided_nothing(vote: VoteDetail) -> bool:
 
 def _subjects(form: MotionForm, source: VoteDetail | None) -> list[SubjectDraft]:
     typed = form.drafts(current_user.cluster.currency)
+    if any(signals.fixes_words.send(typed)):
+        raise InputError(_("To vote on an exclusion, start from its complaint."))
     if any(subject.kind == figures.BUDGET_LINE for subject in typed):
         # A form from before 0.2.0 sends every line that it keeps, so none is carried over.
         return typed

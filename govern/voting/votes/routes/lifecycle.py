@@ -22,7 +22,7 @@ from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.advice import is_advice
 from govern.voting.votes.queries.certificates import hash_verdict
 from govern.voting.votes.queries.counting import verdict_of
-from govern.voting.votes.queries.proposals import find_proposed
+from govern.voting.votes.queries.proposals import has_fixed_words
 from govern.voting.votes.queries.room import check_not_left_open
 from govern.voting.votes.queries.unreached import list_unreached
 from govern.voting.votes.queries.votes import VoteDetail, get_motion, get_vote_detail, list_appeal_bodies, terms_of_vote
@@ -169,10 +169,10 @@ def withdraw(vote: VoteDetail) -> Response:
 
 def _has_words_to_correct(vote: VoteDetail) -> bool:
     """Return whether only a copy can be corrected: the motion is fixed by its opening, and its words were typed."""
-    is_plain_motion = vote.vote.kind is VoteKind.MOTION and vote.vote.amends_id is None
+    is_motion = vote.vote.kind is VoteKind.MOTION
     # A vote in a meeting is held again from its agenda item.
     is_open_online = vote.opened and vote.vote.room is None
-    return is_plain_motion and is_open_online and find_proposed(vote.motion) is None
+    return is_motion and is_open_online and not has_fixed_words(vote.motion)
 
 
 @bp.post("/<int:vote_id>/declare")
