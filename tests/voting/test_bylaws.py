@@ -140,7 +140,8 @@ def test_a_usual_rule_is_adopted_as_it_is_offered(client, house, purpose):
     db.session.commit()
     offered = lxml.html.fromstring(client.get(f"/votes/rules/new?like={purpose}").text)
     form = next(form for form in offered.forms if form.get("id") == "rule-form")
-    assert client.post("/votes/rules/new", data=dict(form.form_values()) | {"source": "Statutes"}).status_code == 303
+    typed = {"source": "Statutes", "name": form.fields["name"] or "Other matters"}
+    assert client.post("/votes/rules/new", data=dict(form.form_values()) | typed).status_code == 303
     profile = db.session.scalars(db.select(RuleProfile)).one()
     pattern = PATTERNS[purpose]
     assert terms_of(profile) == pattern.terms

@@ -23,6 +23,7 @@ from tests.support.motions import attached
 from tests.support.pages import leads_to, refusal, text_in
 
 NEW = "/votes/rules/new"
+RENEW = f"{NEW}?code=ordinary-ga"
 
 
 @pytest.fixture
@@ -63,12 +64,32 @@ def ordinary():
 
 def test_an_entered_rule_replaces_the_default_and_holds_only_what_was_typed(client):
     assert "ends a day after all have voted" in text_in(client.get("/bodies/1"), "ordinary-rule")
-    send(client, NEW, name="Ours", ends_early="y", in_force_from="2019-05-01", **{"quorum-0-share": "2/3"})
-    assert in_force() == {"ours"}
+    assert client.get(f"{NEW}?like=ordinary&body=1").location == RENEW
+    send(client, RENEW, name="Ours", ends_early="y", in_force_from="2019-05-01", **{"quorum-0-share": "2/3"})
+    assert (in_force(), ordinary().name) == ({"ordinary-ga"}, "Ours")
     assert terms_of(ordinary()) == Terms(ends_early=True, may_change=False)
     assert "two thirds" in text_in(client.get("/bodies/1"), "ordinary-rule")
-    send(client, NEW, name="Loans", purpose="other")
-    assert (in_force(), ordinary().code) == ({"ours", "loans"}, "ours")
+
+
+def test_a_new_rule_stands_beside_the_ordinary_one(client):
+    send(client, NEW, name="Dissolving", **{"criteria-0-threshold": "3/4"})
+    assert (in_force(), ordinary().code) == ({"ordinary-ga", "dissolving"}, "ordinary-ga")
+
+
+@pytest.mark.parametrize("purpose", ["ordinary", "statutes"])
+def test_only_its_own_new_version_takes_the_place_of_a_rule(client, purpose):
+    send(client, f"{NEW}?like=statutes")
+    send(client, NEW, name="Loans")
+    for address in (NEW, f"{NEW}?code=loans"):
+        assert "is already the rule for this" in refusal(send(client, address, name="Dissolving", purpose=purpose))
+    assert find_profile_for(purpose, date.max).code.startswith(purpose)
+
+
+def test_a_special_majority_that_had_taken_the_place_of_the_default_gives_it_back(client, house):
+    story.adopt(house, RULE, code="dissolving", replaces_default=True)
+    assert in_force() == {"dissolving"}
+    assert send(client, f"{NEW}?code=dissolving", purpose="other").status_code == 303
+    assert (in_force(), ordinary().code) == ({"ordinary-ga", "dissolving"}, "ordinary-ga")
 
 
 @pytest.mark.parametrize("purpose", PATTERNS)
@@ -82,7 +103,7 @@ def test_only_an_announced_vote_keeps_the_default(client, house):
     default_id = ordinary().id
     announce_vote(house.staff, story.prepare(house, ordinary()))
     story.prepare(house, ordinary())
-    send(client, NEW, name="Ours")
+    story.adopt(house, RULE, code="ours", name="Ours", replaces_default=True)
     assert send(client, "/votes/1/edit", mover="Somebody else").status_code == 303
     attached(house)
     assert story.open_now(house, get_vote(1)).profile_id == default_id
@@ -90,15 +111,13 @@ def test_only_an_announced_vote_keeps_the_default(client, house):
         announce_vote(house.staff, get_vote(2))
 
 
-@pytest.mark.slow
-def test_an_ordinary_rule_ends_only_after_another_has_taken_its_place(client):
-    send(client, NEW, name="Ours")
-    for answer in (retire(client, "ours"), send(client, f"{NEW}?code=ours", purpose="budget")):
-        assert "needs a rule for ordinary decisions" in refusal(answer)
-    send(client, NEW, name="Newer")
-    retire(client, "ours", in_force_from="2027-01-01")
-    assert in_force(date(2026, 12, 31)) == {"ours", "newer"}
-    assert in_force(date(2027, 1, 1)) == {"newer"}
+def test_a_body_keeps_its_ordinary_rule_and_another_ends_on_its_day(client):
+    for answer in (retire(client, "ordinary-ga"), send(client, RENEW, purpose="budget")):
+        assert "needs this rule for its ordinary decisions" in refusal(answer)
+    send(client, NEW, name="Loans")
+    retire(client, "loans", in_force_from="2027-01-01")
+    assert in_force(date(2026, 12, 31)) == {"ordinary-ga", "loans"}
+    assert in_force(date(2027, 1, 1)) == {"ordinary-ga"}
 
 
 @pytest.mark.slow

@@ -9,6 +9,7 @@ from io import BytesIO
 import lxml.html
 import pytest
 
+from govern import texts
 from govern.counting.rule import Quorum
 from govern.extensions import db
 from govern.finance.dues.actions.tariffs import save_draft
@@ -21,6 +22,7 @@ from govern.overview.queries.dossier import load_dossier
 from govern.overview.queries.register import states_on
 from govern.overview.rules.decision_state import DecisionState
 from govern.people.accounts.actions.erasure import confirm_erasure, request_erasure
+from govern.people.bodies.rules import BodyKind
 from govern.people.members.actions.applications import complete, propose
 from govern.people.members.models import Application, Member
 from govern.services.attachments.models import Attachment
@@ -29,7 +31,8 @@ from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.queries.profiles import find_profile_in_force, rule_data
 from govern.voting.bylaws.rules.choices import ProfileStatus
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
-from govern.voting.discussion.actions.amendments import propose_amendment
+from govern.voting.discussion.actions.amendments import propose_amendment, put_amendment_to_vote
+from govern.voting.discussion.models import Amendment
 from govern.voting.discussion.queries.forum import get_forum
 from govern.voting.secret_ballots.queries.boxes import get_box
 from govern.voting.votes.actions.closing import withdraw_vote
@@ -44,9 +47,10 @@ from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_vote, get_vote_detail, list_recused
 from govern.voting.votes.rules.decisions import ActKind
 from tests.support import contests as elections
+from tests.support import factories, motions
 from tests.support import secrecy as secrets
 from tests.support import votes as story
-from tests.support.motions import fields_of
+from tests.support.motions import announced, fields_of
 from tests.support.votes import YES
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
@@ -132,6 +136,44 @@ def test_a_vote_prepared_by_an_earlier_version_does_not_open_where_it_has_drifte
         story.open_now(house, sheet.vote)
 
 
+@pytest.fixture
+def amendment_vote(house):
+    forum = announced(house, "Members answer within 10 working days.")
+    [clause] = texts.split(forum.motion.text)
+    amendment = motions.propose(house, forum, "Members answer within 20 working days.", key=clause.key)
+    return put_amendment_to_vote(house.staff, forum, amendment)
+
+
+def test_the_vote_on_an_amendment_keeps_its_words_and_its_body(house, amendment_vote, clerk):
+    reread(house)
+    board = factories.body("BOARD", "Board", BodyKind.BOARD)
+    story.adopt(house, story.simple(), code="board", body=board)
+    address = f"/votes/{newest(Vote).id}/edit"
+    other = {"title": "Amendment 1", "text": "Members answer within 15 working days."}
+    assert clerk.post(address, data=other | {"profile": "board"}).status_code == 422
+    assert clerk.post(address, data=other | {"profile": "ordinary"}).status_code == 303
+    vote = newest(Vote)
+    adopted(house, vote)
+    assert "within 20 working days" in vote.text
+    assert get_vote_detail(vote.amends_id).motion.text == "Members answer within 20 working days."
+
+
+@pytest.mark.parametrize("is_open", [False, True])
+def test_a_vote_that_an_earlier_release_reworded_adopts_no_amendment(house, amendment_vote, is_open):
+    motion = get_vote_detail(amendment_vote.id).motion
+    if is_open:
+        story.cast_all(house, story.open_now(house, amendment_vote), YES)
+    keep_version(house.staff, motion, "Members answer within 15 working days.", reason="Edited", successors={})
+    if is_open:
+        with story.after_closing(amendment_vote):
+            declare(house.staff, amendment_vote)
+        assert newest(Amendment).state == "proposed"
+    else:
+        with pytest.raises(RuleBrokenError, match="does not match"):
+            story.open_now(house, amendment_vote)
+    assert get_vote_detail(amendment_vote.amends_id).motion.text == "Members answer within 10 working days."
+
+
 def test_a_withdrawn_vote_on_a_rule_is_repeated_once_with_the_same_words(house, clerk):
     send_rule(clerk, "2/3", "motion")
     first = newest(Vote).id
@@ -191,9 +233,19 @@ def test_a_vote_on_paper_that_is_taken_back_changes_nothing(clerk, second):
 
 
 @pytest.mark.usefixtures("voted_rule")
-def test_a_second_rule_for_the_same_purpose_is_no_way_round(clerk):
-    send_rule(clerk, "1/10", "paper", code="ordinary-2")
-    assert find_profile_in_force("ordinary-2", LATER) is None
+@pytest.mark.parametrize(("purpose", "of_board"), [("standard", False), ("other", False), ("budget", True)])
+def test_a_rule_for_a_matter_that_the_voted_one_covered_is_no_way_round(clerk, purpose, of_board):
+    body_id = factories.body("BOARD", "Board", BodyKind.BOARD).id if of_board else 1
+    assert "/on-paper/" in send_rule(clerk, "1/10", "paper", code="easy", purpose=purpose, body=body_id).location
+    assert find_profile_in_force("easy", LATER) is None
+
+
+@pytest.mark.usefixtures("voted_rule")
+def test_one_person_still_corrects_a_rule_whose_matter_the_voted_one_never_had(house, clerk):
+    reread(house)
+    story.adopt(house, story.simple(), code="budget", terms=Terms(purpose="budget"))
+    send_rule(clerk, "3/5", "paper", code="budget", purpose="budget")
+    assert majority("budget") == "3/5"
 
 
 @pytest.mark.usefixtures("voted_rule")

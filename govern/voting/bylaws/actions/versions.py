@@ -19,17 +19,19 @@ from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.voting.bylaws.models import RuleDraft, RuleProfile
 from govern.voting.bylaws.queries.paper_votes import find_voted_rule
 from govern.voting.bylaws.queries.profiles import (
+    find_displaced_rule,
     find_draft,
     find_newest_profile,
     find_profile_for,
     find_profile_in_force,
     list_adopted_by,
     list_profiles,
+    purpose_of,
     rule_data,
     terms_of,
 )
 from govern.voting.bylaws.queries.roll import check_shares
-from govern.voting.bylaws.rules.choices import OutsideMeeting, ProfileStatus
+from govern.voting.bylaws.rules.choices import WITH_SEVERAL_RULES, OutsideMeeting, ProfileStatus
 from govern.voting.bylaws.rules.patterns import NAMED, ORDINARY
 from govern.voting.bylaws.rules.roll import BY_HEADS, BY_WEIGHT
 from govern.voting.bylaws.rules.terms import Terms, check_body, check_method, check_terms
@@ -135,20 +137,53 @@ def adopt_on_paper(actor: Actor, draft: ProfileDraft) -> RuleProfile:
 
 
 def _check_draft(draft: ProfileDraft) -> None:
-    """Refuse a version that today's roll would break, or that would take a body's ordinary rule away."""
-    if not draft.retires:
-        check_shares(draft.body, draft.rule, draft.counting, draft.terms)
+    """Refuse a version that today's roll would break, that displaces another rule, or that leaves a body none."""
     day = max(draft.in_force_from, today_here())
     current = find_profile_in_force(draft.code, day)
-    if current is None or current is not find_profile_for("ordinary", day, body_id=current.body_id):
+    if not draft.retires:
+        check_shares(draft.body, draft.rule, draft.counting, draft.terms)
+        _check_purpose_is_free(draft, current, day)
+    if current is not None:
+        _check_ordinary_rule_stays(draft, current, day)
+
+
+def _check_purpose_is_free(draft: ProfileDraft, current: RuleProfile | None, day: date) -> None:
+    """Refuse a version that Govern would choose in the place of another rule. ``current``: the one that it renews."""
+    purpose = draft.terms.purpose
+    if purpose in WITH_SEVERAL_RULES or draft.terms.method != "motion":
         return
-    if draft.retires or draft.body.id != current.body_id or not draft.terms.is_ordinary:
-        raise RuleBrokenError(
-            _(
-                "%(body)s needs a rule for ordinary decisions. Enter the rule that replaces this one first.",
-                body=current.body.name,
-            )
+    # Every rule is changed under the one rule for statutes, whichever body has it.
+    body_id = None if purpose == "statutes" else draft.body.id
+    holder = find_profile_for(purpose, day, body_id=body_id)
+    if holder is None or holder.code == draft.code:
+        return
+    # Earlier releases let two rules have one purpose, and each can still be renewed.
+    keeps_purpose = current is not None and current.body_id == draft.body.id and purpose_of(current) == purpose
+    if keeps_purpose and (purpose != "ordinary" or holder.is_default):
+        return
+    raise RuleBrokenError(
+        _(
+            "“%(name)s” is already the rule for this. To replace it, select “New version” on that rule. To keep "
+            "both, use this one for “Other matters”.",
+            name=holder.shown_name,
         )
+    )
+
+
+def _check_ordinary_rule_stays(draft: ProfileDraft, current: RuleProfile, day: date) -> None:
+    if current is not find_profile_for("ordinary", day, body_id=current.body_id):
+        return
+    if not draft.retires and draft.body.id == current.body_id and draft.terms.is_ordinary:
+        return
+    # A special majority that took the place of the ordinary rule, as earlier releases allowed, can give it back.
+    if not draft.retires and find_displaced_rule(current, day) is not None:
+        return
+    raise RuleBrokenError(
+        _(
+            "%(body)s needs this rule for its ordinary decisions. You can only change what it says.",
+            body=current.body.name,
+        )
+    )
 
 
 def keep_rules(actor: Actor, body: Body) -> None:

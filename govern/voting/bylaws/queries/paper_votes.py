@@ -9,10 +9,12 @@ from govern.database import fetch
 from govern.extensions import db
 from govern.people.accounts.queries.acting import list_voting_appointments
 from govern.people.accounts.queries.invited import list_invited_voters
+from govern.people.bodies.rules import BodyKind
 from govern.people.members.queries.register import list_roll
+from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.models import PaperVote, RuleDraft, RuleProfile
-from govern.voting.bylaws.queries.profiles import purpose_of, terms_of
-from govern.voting.bylaws.rules.choices import ProfileStatus
+from govern.voting.bylaws.queries.profiles import find_profile_in_force, purpose_of, terms_of
+from govern.voting.bylaws.rules.choices import OF_WHOLE_CLUSTER, ProfileStatus
 
 
 def get_paper_vote(paper_vote_id: int) -> PaperVote:
@@ -38,16 +40,34 @@ def find_voted_rule(code: str, body_id: int, purpose: str) -> RuleProfile | None
 
 
 def list_voted_rules(code: str, body_id: int, purpose: str) -> Iterator[RuleProfile]:
-    """Yield the versions that a vote adopted and that this rule would replace.
-
-    Another rule of the same body for the same purpose replaces it too: votes would be prepared under the newer one.
-    A rule for statutes says how all others are changed, so it touches each of them.
-    """
+    """Yield the versions that a vote adopted, and from which this rule would take any matter."""
+    current = find_profile_in_force(code, today_here())
+    has_purpose = current is not None and current.body_id == body_id and purpose_of(current) == purpose
+    # A rule for other matters can be chosen for any vote, so it has no matter of its own.
+    keeps_own_matter = has_purpose and purpose != "other"
     voted = select(RuleProfile).join(RuleDraft, RuleDraft.profile_id == RuleProfile.id)
     for profile in db.session.scalars(voted.where(RuleProfile.status == ProfileStatus.ADOPTED)):
-        same_use = profile.body_id == body_id and purpose in {terms_of(profile).purpose, purpose_of(profile)}
-        if profile.code == code or same_use or purpose == "statutes":
+        # A rule for statutes says how all others are changed, so it touches each of them.
+        if profile.code == code or purpose == "statutes":
             yield profile
+        elif _has_same_purpose(profile, body_id, purpose):
+            yield profile
+        elif not keeps_own_matter and _covers_as_ordinary(profile, body_id, purpose):
+            yield profile
+
+
+def _has_same_purpose(profile: RuleProfile, body_id: int, purpose: str) -> bool:
+    is_rival = profile.body_id == body_id or purpose in OF_WHOLE_CLUSTER
+    return is_rival and purpose in {terms_of(profile).purpose, purpose_of(profile)}
+
+
+def _covers_as_ordinary(profile: RuleProfile, body_id: int, purpose: str) -> bool:
+    """Return whether it is an ordinary rule that decides these matters for as long as they have none of their own."""
+    if not terms_of(profile).is_ordinary:
+        return False
+    if profile.body_id == body_id:
+        return True
+    return profile.body.kind is BodyKind.ASSEMBLY and purpose in OF_WHOLE_CLUSTER
 
 
 def list_unreached_members(day: date) -> list[str]:

@@ -44,13 +44,14 @@ def find_profile_in_force(code: str, day: date) -> RuleProfile | None:
 
 
 def find_latest_version(code: str, day: date) -> RuleProfile | None:
-    """Return the last adopted version that has begun by ``day``, even if the rule is no longer in force."""
+    """Return the last entered version that has begun by ``day``, even if the rule is no longer in force."""
     statement = (
         select(RuleProfile)
         .where(
             RuleProfile.code == code,
             RuleProfile.in_force_from <= day,
             RuleProfile.status == ProfileStatus.ADOPTED,
+            ~RuleProfile.is_default,
         )
         .order_by(RuleProfile.in_force_from.desc(), RuleProfile.version.desc())
         .limit(1)
@@ -140,7 +141,10 @@ def filter_in_force(adopted: Sequence[RuleProfile], day: date) -> list[RuleProfi
     latest: dict[str, RuleProfile] = {}
     retired: dict[str, bool] = {}
     for version in sorted(adopted, key=lambda version: (version.in_force_from, version.version)):
-        if version.in_force_from <= day:
+        earlier = latest.get(version.code)
+        # Statutes of 2019 must not lose to the default, which dates from the day of setting up.
+        gives_way = version.is_default and earlier is not None and earlier.replaces_default
+        if version.in_force_from <= day and not gives_way:
             retired[version.code] = version.retires
             if not version.retires:
                 latest[version.code] = version
@@ -153,6 +157,14 @@ def filter_in_force(adopted: Sequence[RuleProfile], day: date) -> list[RuleProfi
         if version.body_id not in with_ordinary and _is_for(version, "ordinary"):
             in_force.add(version)
     return [version for version in adopted if version in in_force]
+
+
+def find_displaced_rule(ordinary: RuleProfile, day: date) -> RuleProfile | None:
+    """Return the rule that would be its body's ordinary one on ``day`` without this one, unless it was retired."""
+    of_body = [version for version in list_adopted() if version.body_id == ordinary.body_id]
+    left_out = {ordinary.code} | {version.code for version in of_body if version.retires}
+    others = [version for version in of_body if version.code not in left_out]
+    return choose_for("ordinary", filter_in_force(others, day))
 
 
 def find_last_wording(code: str, day: date) -> RuleProfile | None:

@@ -45,7 +45,7 @@ from govern.voting.bylaws.queries.profiles import (
 from govern.voting.bylaws.queries.roll import simulate_today
 from govern.voting.bylaws.routes.blueprint import bp
 from govern.voting.bylaws.rules.access import may_read_bylaws, may_write_bylaws
-from govern.voting.bylaws.rules.choices import PURPOSES, ProfileStatus
+from govern.voting.bylaws.rules.choices import PURPOSES, WITH_SEVERAL_RULES, ProfileStatus
 from govern.voting.bylaws.rules.patterns import PATTERNS, pattern_for
 from govern.voting.bylaws.rules.sentences import Bylaw, compare, sentences_alone
 from govern.voting.bylaws.rules.terms import check_method, check_terms
@@ -56,6 +56,7 @@ from govern.web.shell import wants_fragment
 from govern.web.transaction import release
 
 USUAL = "ordinary"
+SPECIAL = "other"
 
 
 @bp.get("")
@@ -112,25 +113,45 @@ def show(profile: RuleProfile) -> Response:
 def new() -> Response:
     """Record a version adopted on paper, or draft one with its motion.
 
-    The form begins as a copy of ``?code=``, or for a new rule as the usual one for ``?like=``.
+    The form begins as a copy of ``?code=``, or for a new rule as the usual one for ``?like=``. Where the body has a
+    rule for that purpose already, it is a new version of that rule.
     """
     if request.method == "POST":
         form = _make_form(list_bodies())
         if form.validate_on_submit() and (next_url := attempt(form, lambda: _store_version(form))):
             return redirect(next_url, code=303)
         return _form_page(form, _preview(form))
-    like = request.args.get("like", "")
     newest = _find_version_to_copy(request.args.get("code", ""))
     bodies = list_bodies()
+    like = ""
     if newest is None:
-        data = _data_of_pattern(like if like in PATTERNS else USUAL, bodies)
+        like = _choose_pattern(bodies)
+        data = _data_of_pattern(like, bodies)
         data["body"] = request.args.get("body", data["body"], type=int)
+        holder = find_profile_for(like, today_here(), body_id=data["body"])
+        if holder is not None and like not in WITH_SEVERAL_RULES:
+            return redirect(url_for("bylaws.new", code=holder.code))
         data["outside_meeting"] = _propose_outside(data["body"], data["purpose"])
+        data["adoption"] = "motion" if find_voted_rule("", data["body"], like) else "paper"
     else:
         data = _data_of_version(newest)
         data["adoption"] = _usual_adoption(newest)
     form = _make_form(bodies, data)
-    return _form_page(form, _preview(form, on_roll=False), like=like or USUAL)
+    return _form_page(form, _preview(form, on_roll=False), like=like)
+
+
+def _choose_pattern(bodies: Sequence[Body]) -> str:
+    """Return the purpose with which a new rule begins. Unasked, it is one that takes nothing from another rule."""
+    like = request.args.get("like", "")
+    if like in PATTERNS:
+        return like
+    body_id = request.args.get("body", _find_first_body(bodies, BodyKind.ASSEMBLY), type=int)
+    has_ordinary = find_profile_for(USUAL, today_here(), body_id=body_id) is not None
+    return SPECIAL if has_ordinary else USUAL
+
+
+def _find_first_body(bodies: Sequence[Body], kind: BodyKind) -> int | None:
+    return next((body.id for body in bodies if body.kind is kind), None)
 
 
 @bp.route("/<int:profile_id>/retire", methods=["GET", "POST"])
@@ -260,8 +281,9 @@ def _data_of_pattern(purpose: str, bodies: Sequence[Body]) -> dict[str, Any]:
     kind = BodyKind.BOARD if pattern.by_board else BodyKind.ASSEMBLY
     start = start_data(parse_rule(dict(pattern.rule)), pattern.terms, today_here())
     kept = {name: getattr(pattern, name) for name in ("counting", "opening_days", "review_days")}
-    body = next((body.id for body in bodies if body.kind is kind), None)
-    return start | kept | {"name": in_cluster_language(PURPOSES[purpose]), "body": body}
+    # Only its name tells what a special rule is for.
+    name = "" if purpose == SPECIAL else in_cluster_language(PURPOSES[purpose])
+    return start | kept | {"name": name, "body": _find_first_body(bodies, kind)}
 
 
 def _preview(form: BylawForm, *, on_roll: bool = True) -> dict[str, Any]:
@@ -283,11 +305,7 @@ def _preview(form: BylawForm, *, on_roll: bool = True) -> dict[str, Any]:
         if on_roll:
             simulation = simulate_today(body, rule, bylaw.counting, terms)
             category_names = {category.code: category.name for category in list_categories()}
-        replaces = _find_ordinary(body.id) if terms.is_ordinary else None
-        if replaces is not None and replaces.code == form.code.data:
-            replaces = None
         return {
-            "replaces": replaces,
             "sentences": sentences_alone(as_shown(bylaw)),
             "simulation": simulation,
             "category_names": category_names,
@@ -335,7 +353,7 @@ def _adopt(draft: ProfileDraft, adoption: str) -> str:
     if find_voted_rule(draft.code, draft.body.id, draft.terms.purpose):
         return url_for("paper_votes.show", paper_vote_id=enter_rule(actor(), draft).id)
     profile = adopt_on_paper(actor(), draft)
-    # Statutes of 2019 would otherwise lose, without a word, to the default rule from the day of setting up.
+    # It would otherwise lose, without a word, to a version that begins later.
     check_latest(profile, max(today_here(), profile.in_force_from))
     if draft.retires:
         flash_message(_("Saved."))

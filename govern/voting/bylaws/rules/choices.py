@@ -30,6 +30,10 @@ PURPOSES = {
     "standard": _("Standards"),
     "other": _("Other matters"),
 }
+OF_WHOLE_CLUSTER = frozenset({"standard", "budget", "sanction"})
+"""A rule for one of these purposes takes the matter from every other body."""
+WITH_SEVERAL_RULES = frozenset({"election", "other"})
+"""For any other purpose Govern picks the rule itself, so a body has only one."""
 COUNTING = {"heads": _("One each"), "weight": _("Weighted by the year's dues")}
 WEIGHED = {
     "heads": _("Each has one vote."),

@@ -37,6 +37,7 @@ ORDINARY = _majority("1/2", "more_than", quorum="1/2")
 NAMED = Terms(ends_day_after=True)
 """The terms that named votes begin with: nobody waits for the closing day once all have voted."""
 PATTERNS: Mapping[str, Pattern] = {
+    "other": Pattern(replace(NAMED, purpose="other"), ORDINARY, review_days=15),
     "ordinary": Pattern(NAMED, ORDINARY, review_days=15),
     "budget": Pattern(
         replace(NAMED, purpose="budget", notice_days=14),
