@@ -10,9 +10,11 @@ from govern.kernel.actor import Capacity, Role
 from govern.meetings.actions import approval
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.item_votes import attach_vote
+from govern.meetings.actions.minutes import write_minute
 from govern.meetings.models import ItemDecision
 from govern.meetings.queries.approval import revision_mark
 from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.queries.confirmers import list_waiting_decisions
 from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.seal import facts_of, parts_of, read_whole
 from govern.meetings.rules.differences import carry_over, follow_passage
@@ -32,7 +34,7 @@ from tests.support.facts_page import Facts, send_form, upload, written_up
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, circulated, found, hold, minute, plan
 from tests.support.moving_in import faults_of_check, stored
-from tests.support.pages import has, leads_to, notices, refusal, text_in, wrong_fields
+from tests.support.pages import flashed, has, leads_to, notices, refusal, text_in, wrong_fields
 from tests.support.seats import press
 from tests.support.votes import simple
 
@@ -271,6 +273,69 @@ def test_typed_minutes_are_corrected_in_the_same_way(house, client_of, first):
     assert standing() == {"2026-002": "The rent is 9.900 a year."}
 
 
+APART = "Owen proposed a stand for at most EUR 4,800.\n\nHana asked about the hotel.\n\nThe proposal was approved."
+
+
+@pytest.mark.parametrize("is_removed_first", [False, True])
+def test_a_figure_is_followed_outside_the_marked_paragraph_and_in_any_spelling(house, client_of, is_removed_first):
+    petra, irene = client_of("petra"), client_of("irene")
+    facts = written_up(petra, hold(house).id, APART)
+    facts.mark("Decision", "approved", item=1, text="We rent a stand for EUR 4800.")
+    facts.send()
+    confirm(irene, 1)
+    if is_removed_first:
+        petra.post("/meetings/documents/1/remove")
+    send_version(petra, APART.replace("4,800", "8,400"))
+    assert "confirmed first" in refusal(approve_by_silence(client_of))
+    same = send_form(irene, "/meetings/1/decisions", "confirm-decisions", same="2026-001")
+    assert "another amount" in refusal(same)
+    confirm(irene, 1)
+    assert standing() == {"2026-002": "We rent a stand for EUR 8,400."}
+    assert approve_by_silence(client_of).status_code == 303
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "stops"),
+    [("approved", "rejected", True), ("Vine", "Oakley", True), ("long", "short", False)],
+)
+def test_typed_minutes_that_say_something_else_are_not_sealed(house, client_of, old, new, stops):
+    circulated(house)
+    petra = client_of("petra")
+    text = "The talk was long.\nVine made an offer.\nIt was approved."
+    petra.post("/meetings/items/1/correction", data={"minute": text})
+    write(petra, 1, text="Vine keeps our books.")
+    confirm(client_of("irene"), 1)
+    petra.post("/meetings/items/1/correction", data={"minute": text.replace(old, new)})
+    petra.post("/meetings/1/corrections/sending")
+    assert approve_by_silence(client_of).status_code == (422 if stops else 303)
+
+
+def test_a_figure_that_changes_before_typed_minutes_go_out_is_followed_too(house, client_of):
+    minute(house, hold(house))
+    write_minute(house["staff"], list_items(1)[0], "We take it for 9.000.")
+    write(client_of("petra"), 1, text="The rent is 9.000 a year.")
+    confirm(client_of("irene"), 1)
+    write_minute(house["staff"], list_items(1)[0], "We take it for 9.900.")
+    client_of("petra").post("/meetings/1/circulate")
+    confirm(client_of("irene"), 1)
+    assert standing() == {"2026-002": "The rent is 9.900 a year."}
+
+
+def test_the_confirmer_is_told_of_a_decision_that_still_waits(house, client_of):
+    petra, irene = client_of("petra"), client_of("irene")
+    text = f"{WRONG}\n\nThe new logo was approved by all."
+    facts = written_up(petra, hold(house).id, text)
+    facts.mark("Decision", "stand", item=1)
+    facts.mark("Decision", "logo", item=1, text="We take the blue design.")
+    facts.send()
+    confirm(irene, 1)
+    send_version(petra, text.replace("48,000", "84,000").replace("new logo", "second logo"))
+    marks = [waiting.checked.mark for waiting in list_waiting_decisions(get_meeting(1))]
+    answer = confirm(irene, 1, " ".join(marks))
+    assert "2026-002" in flashed(irene.get(answer.location), "warn")
+    assert list(standing()) == ["2026-002", "2026-003"]
+
+
 def test_words_that_a_department_reviews_never_change(house, client_of):
     with clock.frozen_at(START - timedelta(days=10)):
         subjects = [line("L1", 100, {make.department().id: 50})]
@@ -291,6 +356,9 @@ def test_words_that_a_department_reviews_never_change(house, client_of):
     )
 
     send_version(petra, RIGHT)
+    assert offered(irene, 1) == ""
+    assert "another amount" in petra.get("/meetings/1/decisions").text
+    send_version(petra, WRONG.replace("rent", "hire"))
     assert confirm(irene, 1).status_code == 422
     assert "confirmed first" in refusal(approve_by_silence(client_of))
     send_form(irene, "/meetings/1/decisions", "confirm-decisions", same="2026-001")
@@ -305,6 +373,7 @@ def test_words_that_a_department_reviews_never_change(house, client_of):
         ("Agreed: we pay 5.", "Agreed: if asked, we pay 5.", "We pay 5.", "If asked, we pay 5."),
         ("We pay 5.", "We pay 5 a month. It ends in May.", "We pay 5.", "We pay 5 a month. It ends in May."),
         ("We pay 5 and 5.", "We pay 5 and 7.", "We pay 5 and 5.", "We pay 5 and 7."),
+        ("We pay 2 000,00 €.", "We pay 3 000,00 €.", "We pay 2000 €.", "We pay 3 000,00 €."),
         ("Ana spoke. We pay 5.", "Eva spoke. We pay 5.", "We pay 5.", "We pay 5."),
     ],
 )

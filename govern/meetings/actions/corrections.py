@@ -15,10 +15,10 @@ from govern.meetings.actions.attendance import (
     remove_attendee,
     rename_attendee,
 )
+from govern.meetings.actions.paragraph_ties import tie_to_typed_text
 from govern.meetings.actions.revisions import announce_change
-from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, ItemDecision, Meeting
+from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting
 from govern.meetings.queries.attendance import list_attendance
-from govern.meetings.queries.decided import list_decided
 from govern.meetings.queries.document import list_minutes_documents
 from govern.meetings.queries.item_lines import agreed_by_item
 from govern.meetings.rules.access import check_may_ask_correction
@@ -31,8 +31,8 @@ from govern.meetings.rules.corrections import (
     check_list_change,
     check_unchanged,
 )
-from govern.meetings.rules.differences import list_lines_with_lost_figures
 from govern.meetings.rules.lifecycle import PRESENCES, MinutesState, Presence
+from govern.meetings.rules.text_change import TextChange
 from govern.people.accounts.queries.people import get_user
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
@@ -148,15 +148,12 @@ def correct_minute(actor: Actor, item: AgendaItem, text: str) -> None:
 
 
 def _replace_text(item: AgendaItem, text: str) -> None:
-    """Change typed minutes. A decision or task with a figure that goes is tied to its old line, so that pages warn."""
-    stated: dict[ItemDecision | ActionItem, str] = {}
-    for decided in list_decided(item.meeting_id, ItemDecision.item_id == item.id):
-        stated[decided] = decided.text
+    """Change typed minutes. A task with a figure that goes is tied to its old line, so that pages warn."""
+    tie_to_typed_text(item, text)
+    change = TextChange(item.minute.splitlines(), text.splitlines())
     for agreed in agreed_by_item([item.id]).get(item.id, ()):
-        stated[agreed] = agreed.title
-    for entry, words in stated.items():
-        if text and not entry.paragraphs:
-            entry.paragraphs = "\n".join(list_lines_with_lost_figures(item.minute, text, words))
+        if text and not agreed.paragraphs:
+            agreed.paragraphs = "\n".join(change.list_losing_figures(agreed.title))
     item.minute = text
 
 

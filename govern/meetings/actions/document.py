@@ -16,6 +16,7 @@ from govern.kernel.writing import MEGABYTE
 from govern.meetings.actions.corrections import add_own_correction
 from govern.meetings.actions.locks import lock_unapproved
 from govern.meetings.actions.minutes import forget_upload
+from govern.meetings.actions.paragraph_ties import tie_to_document
 from govern.meetings.actions.recording import list_body_for_ticks
 from govern.meetings.actions.revisions import announce_change, erase_announcement, name_entry
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting, MinutesDocument, MinutesNotes, MinutesPage
@@ -98,6 +99,7 @@ def add_document(actor: Actor, meeting: Meeting, read: ReadDocument, item: Agend
     sent = [document for document in earlier if document.sent_at]
     if sent and sent[-1].file.sha256 == sha256_hex(read.file.content):
         raise InputError(_("This is the file that was sent. Choose the corrected one."))
+    tie_to_document(meeting, item_id, [piece.words for piece in read.layout.pieces])
     for document in earlier:
         if document.sent_at is None:
             _erase(actor, document)
@@ -172,6 +174,8 @@ def remove_document(actor: Actor, document: MinutesDocument) -> None:
         notes = get_notes(meeting.id)
         notes.marks = [mark for mark in notes.marks if mark.item_id != document.item_id]
         store_notes(meeting, notes)
+    if not any(other.item_id == document.item_id for other in others):
+        tie_to_document(meeting, document.item_id, [])
 
     # Its words are quoted in the emails that announced it and the version after it.
     for version in (document, *later[:1]):

@@ -14,6 +14,7 @@ from govern.meetings.actions.agreed import announce_tasks
 from govern.meetings.actions.corrections import add_own_correction
 from govern.meetings.actions.decided import ask_to_confirm
 from govern.meetings.actions.locks import lock_minutable
+from govern.meetings.actions.paragraph_ties import tie_to_typed_text
 from govern.meetings.models import AgendaItem, Meeting, MinutesUpload, MinuteVersion
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.document import check_documents_sent
@@ -43,6 +44,7 @@ def write_minute(actor: Actor, item: AgendaItem, text: str, *, seen: str | None 
         )
     # The text that is about to be replaced must not be lost, even if no version holds it.
     _keep_present_text(item)
+    tie_to_typed_text(item, text)
     before = item.minute
     item.minute = text
     db.session.flush()

@@ -334,6 +334,8 @@ class DecisionChecker:
                 _("The minutes do not have the paragraph that this was written from. Send them, or edit the decision.")
             )
         if checked.correction:
+            if checked.correction.keeps_words and checked.correction.replaces_amount:
+                raise RuleBrokenError(describe_other_amount(checked.correction))
             if checked.correction.keeps_words and checked.correction.has_new_paragraph:
                 # Nothing would go into the register.
                 return
@@ -404,6 +406,13 @@ class DecisionChecker:
         decisions = select(Decision).join(Vote).join(Subject, Subject.motion_id == Vote.motion_id)
         newest = decisions.where(same_subject, took_effect()).order_by(Decision.decided_at.desc()).limit(1)
         check_not_older(self.day, db.session.scalar(newest))
+
+
+def describe_other_amount(correction: DecisionCorrection) -> str:
+    return _(
+        "The minutes now give another amount than decision %(number)s. Correct the minutes or the decision.",
+        number=correction.number,
+    )
 
 
 def _check_correction(correction: DecisionCorrection) -> None:

@@ -15,6 +15,7 @@ from govern.meetings.queries.decided import list_decided, mark_of
 from govern.meetings.queries.document import follow_paragraphs
 from govern.meetings.rules.differences import carry_over, follow_figures
 from govern.meetings.rules.document_cues import SuggestedDecision, suggest_decision
+from govern.meetings.rules.figures import list_replaced_amounts
 from govern.texts.differences import Difference, list_differences
 from govern.voting.votes.models import Motion, RegisterAct, Subject
 from govern.voting.votes.rules.main_document import document_of
@@ -40,6 +41,12 @@ class DecisionCorrection:
     @property
     def has_new_paragraph(self) -> bool:
         return self.earlier.paragraphs not in {"", self.draft.paragraphs}
+
+    @property
+    def replaces_amount(self) -> bool:
+        """Whether the minutes now have another amount than the decision, which cannot mean the same."""
+        earlier = self.earlier
+        return bool(list_replaced_amounts(earlier.paragraphs, self.draft.paragraphs, earlier.text))
 
     @property
     def differences(self) -> list[Difference]:

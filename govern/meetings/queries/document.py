@@ -25,7 +25,7 @@ from govern.meetings.queries.access import readable_items, readable_meetings, wh
 from govern.meetings.queries.hidden_items import hidden_items
 from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.rules.access import may_oversee_meeting, may_read_minutes
-from govern.meetings.rules.differences import follow_passage
+from govern.meetings.rules.differences import follow_passage, join_passages, split_passages
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.marks import Notes
 from govern.services.files.models import StoredFile
@@ -194,9 +194,13 @@ def list_touched_entries(
 
 def has_lost_paragraph(entry: ItemDecision | ActionItem, latest: Iterable[MinutesDocument]) -> bool:
     """Return whether it was made from paragraphs that are no longer in these documents or the typed text."""
-    paragraphs = entry.paragraphs.splitlines()
-    is_typed = set(paragraphs).issubset(entry.item.minute.splitlines())
-    return not is_typed and not _has_passage(latest, paragraphs)
+    documents = list(latest)
+    return any(_is_lost(passage, entry, documents) for passage in split_passages(entry.paragraphs))
+
+
+def _is_lost(passage: Sequence[str], entry: ItemDecision | ActionItem, documents: Iterable[MinutesDocument]) -> bool:
+    is_typed = set(passage).issubset(entry.item.minute.splitlines())
+    return not is_typed and not _has_passage(documents, passage)
 
 
 def is_decision_reworded(decided: ItemDecision) -> bool:
@@ -225,7 +229,11 @@ def follow_paragraphs(
     texts = [document.paragraphs for document in documents if document.item_id in {None, entry.item_id}]
     if isinstance(entry, ItemDecision):
         texts.append([line for line in entry.item.minute.splitlines() if line.strip()])
-    return "\n".join(follow_passage(entry.paragraphs.splitlines(), texts, taken))
+    followed = []
+    for passage in split_passages(entry.paragraphs):
+        is_lost = _is_lost(passage, entry, documents)
+        followed.append(follow_passage(passage, texts, taken) if is_lost else passage)
+    return join_passages(followed)
 
 
 def _has_passage(documents: Iterable[MinutesDocument], paragraphs: Sequence[str]) -> bool:

@@ -11,6 +11,7 @@ from govern.meetings.queries.decided_corrections import list_unprinted, propose_
 from govern.meetings.queries.document import list_marked_entries, list_touched_entries
 from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.routes.blueprint import bp
+from govern.meetings.rules.differences import split_passages
 from govern.texts.differences import Difference, list_differences
 from govern.voting.votes.rules.main_document import document_of
 from govern.web.access import actor
@@ -43,7 +44,8 @@ def link_entries(entries: Iterable[ItemDecision | ActionItem]) -> dict[str, list
     """Return the decisions and tasks by their longest paragraph: a bare "Approved" may stand in many places."""
     links: dict[str, list[EntryLink]] = {}
     for entry in entries:
-        links.setdefault(max(entry.paragraphs.splitlines(), key=len), []).append(_describe_entry(entry))
+        marked = split_passages(entry.paragraphs)[0]
+        links.setdefault(max(marked, key=len), []).append(_describe_entry(entry))
     return links
 
 

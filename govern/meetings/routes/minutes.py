@@ -9,6 +9,7 @@ from werkzeug.wrappers import Response
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions import minutes as minutes_actions
 from govern.meetings.actions.decided import MOST_ASKED
+from govern.meetings.actions.decided_corrections import follow_minutes
 from govern.meetings.forms.minutes import THE_DOCUMENT, AddendumForm, CorrectionForm
 from govern.meetings.models import Correction, Meeting
 from govern.meetings.queries.approval import SigningCase, find_signatory, revision_mark
@@ -163,11 +164,12 @@ def circulate(meeting: Meeting) -> Response:
     if meeting.has_document and request.method == "GET":
         return redirect(url_for(".preview_minutes", meeting_id=meeting.id, _anchor="send"), code=303)
     form = FlaskForm()
-    if submitted(
-        form,
-        lambda: minutes_actions.circulate(actor(), meeting),
-        _("Minutes circulated"),
-    ):
+
+    def act() -> None:
+        follow_minutes(actor(), meeting)
+        minutes_actions.circulate(actor(), meeting)
+
+    if submitted(form, act, _("Minutes circulated")):
         return redirect(url_for(".minutes", meeting_id=meeting.id), code=303)
     document = document_of(meeting)
     found = document["minutes"]

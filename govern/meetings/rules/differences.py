@@ -4,13 +4,23 @@ import re
 from collections.abc import Collection, Iterable, Sequence
 from difflib import SequenceMatcher
 
-_FIGURE = re.compile(r"\d+(?:[.,]\d+)*")
-_TOKEN = re.compile(rf"\s*(?:{_FIGURE.pattern}|\w+|\S)")
+from govern.meetings.rules.figures import FIGURE, plain_figure, read_figures
+
+_TOKEN = re.compile(rf"(?<!\s)\s*(?:{FIGURE.pattern}|\w+|\S)")
 """A figure, a word or a sign, with the space before it."""
 SAME_PARAGRAPH = 0.5
 """The share of its words that a paragraph keeps at least, to be known again in the next version."""
 MOST_INSERTED = 2
 """So many paragraphs may have come between two of a passage."""
+
+
+def split_passages(paragraphs: str) -> list[list[str]]:
+    """Return the stored paragraphs of a decision or task as runs of neighbours. An empty line stands between runs."""
+    return [passage.splitlines() for passage in paragraphs.split("\n\n") if passage]
+
+
+def join_passages(passages: Iterable[Sequence[str]]) -> str:
+    return "\n\n".join("\n".join(passage) for passage in passages if passage)
 
 
 def follow_paragraph(paragraph: str, new_paragraphs: Collection[str]) -> str:
@@ -82,9 +92,12 @@ def carry_over(old: str, new: str, words: str) -> str:
 
 
 def _compare(tokens: Sequence[str], others: Sequence[str]) -> SequenceMatcher[str]:
-    return SequenceMatcher(
-        None, [each.strip().lower() for each in tokens], [each.strip().lower() for each in others], autojunk=False
-    )
+    return SequenceMatcher(None, list(map(_plain_token, tokens)), list(map(_plain_token, others)), autojunk=False)
+
+
+def _plain_token(token: str) -> str:
+    token = token.strip()
+    return plain_figure(token) if FIGURE.fullmatch(token) else token.lower()
 
 
 def _find_span(places: dict[int, int], start: int, end: int, length: int) -> slice | None:
@@ -104,23 +117,17 @@ def _find_span(places: dict[int, int], start: int, end: int, length: int) -> sli
     return None
 
 
-def list_lines_with_lost_figures(old: str, new: str, words: str) -> list[str]:
-    """Return the lines of ``old`` with a figure that ``words`` state too, and that ``new`` no longer has."""
-    lost = set(_FIGURE.findall(words)) - set(_FIGURE.findall(new))
-    return [line for line in old.splitlines() if not lost.isdisjoint(_FIGURE.findall(line))]
-
-
 def follow_figures(old: str, new: str, title: str) -> str:
     """Return the title with the changes from ``old`` to ``new`` if it has a figure that goes, or else as it is."""
-    if not list_lines_with_lost_figures(old, new, title):
+    if read_figures(title).isdisjoint(read_figures(old) - read_figures(new)):
         return title
     return " ".join(carry_over(old, new, title).split())
 
 
 def keeps_old_figure(text: str, old: str, new: str) -> bool:
     """Return whether ``text`` has a figure that was changed from ``old`` to ``new``, and none that took its place."""
-    figures = set(_FIGURE.findall(text))
-    old_figures = set(_FIGURE.findall(old))
-    new_figures = set(_FIGURE.findall(new))
+    figures = read_figures(text)
+    old_figures = read_figures(old)
+    new_figures = read_figures(new)
     gained = new_figures - old_figures
     return bool(gained) and figures.isdisjoint(gained) and not figures.isdisjoint(old_figures - new_figures)

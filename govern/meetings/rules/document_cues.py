@@ -60,13 +60,24 @@ def suggest_decision(words: str) -> SuggestedDecision:
         figures = Numbers(int(label["yes"]), int(label["no"]), 0)
 
     # "Decision: the rise was not approved" has the label too, so the writer must choose the outcome.
-    may_have_failed = _MAY_HAVE_FAILED.search(_COUNTS["no"].sub("", folded))
+    may_have_failed = _may_have_failed(text)
     says_carried = _CARRIED.search(folded) and not _STILL_OPEN.search(folded)
     if may_have_failed or not (label or says_carried):
         return SuggestedDecision(text, None, figures)
     if figures is None and re.search(_UNANIMOUS, words, re.IGNORECASE):
         return SuggestedDecision(text, StatedOutcome.UNANIMOUS, None)
     return SuggestedDecision(text, StatedOutcome.ADOPTED, figures)
+
+
+def states_other_outcome(old: str, new: str) -> bool:
+    """Return whether one text plainly says that a motion was adopted, and the other may say that it was not."""
+    if suggest_decision(old).outcome:
+        return _may_have_failed(new)
+    return _may_have_failed(old) and suggest_decision(new).outcome is not None
+
+
+def _may_have_failed(words: str) -> bool:
+    return _MAY_HAVE_FAILED.search(_COUNTS["no"].sub("", fold(words))) is not None
 
 
 def _read_counts(folded: str) -> Numbers | None:

@@ -19,7 +19,7 @@ from govern.meetings.actions.minuted_elections import note_election
 from govern.meetings.models import ItemDecision, Meeting
 from govern.meetings.queries.confirmers import list_waiting_decisions
 from govern.meetings.queries.decided import IS_DRAFT, list_decided
-from govern.meetings.queries.decided_checks import CheckedDecision, DecisionChecker
+from govern.meetings.queries.decided_checks import CheckedDecision, DecisionChecker, describe_other_amount
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.papers import may_read_papers
 from govern.paper_decisions.actions.entering import lock_numbers
@@ -43,11 +43,12 @@ from govern.voting.votes.rules.lifecycle import decision_number
 
 def confirm_decisions(
     actor: Actor, meeting: Meeting, seen: Collection[str], same: Collection[str] = (), seen_lists: Collection[str] = ()
-) -> None:
+) -> list[str]:
     """Confirm the decisions whose marks are in ``seen``, or none if one of them no longer reads as it was shown.
 
     ``same``: the numbers of decisions that stay as they are, because their new paragraph means the same.
     ``seen_lists``: the marks of the attendance as it was shown. Pages that show only corrections send none.
+    Return the numbers of the decisions that still wait, because nobody has said that they mean the same.
     """
     lock_numbers()
     db.session.refresh(meeting, with_for_update=True)
@@ -60,6 +61,7 @@ def confirm_decisions(
         raise RuleBrokenError(
             _("The decisions or the attendance have changed since you opened this page. Read them again.")
         )
+    unanswered = [each.checked.decided.replaces_number or "" for each in chosen if not _is_answered(each.checked, same)]
     chosen = [waiting for waiting in chosen if _is_answered(waiting.checked, same)]
     if not chosen:
         raise InputError(_("Tick the box if the meaning is the same. If it is not, tell the secretariat."))
@@ -76,6 +78,8 @@ def confirm_decisions(
         if correction and not may_read_papers(actor, correction.earlier.item):
             raise RuleBrokenError(_("Somebody else must confirm this decision."))
         if correction and correction.has_new_paragraph and correction.number in same:
+            if correction.replaces_amount:
+                raise RuleBrokenError(describe_other_amount(correction))
             keep_decision(actor, correction)
             continue
         decided.attended = canonical_text([line.id for line in checker.came])
@@ -90,6 +94,7 @@ def confirm_decisions(
         seat_elected(actor, election)
     if elections:
         ask_to_confirm(meeting)
+    return unanswered
 
 
 def _is_answered(checked: CheckedDecision, same: Collection[str]) -> bool:

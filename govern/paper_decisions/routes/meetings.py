@@ -26,7 +26,7 @@ from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.reach import describe_notice_counts
 from govern.web.access import actor, allow
 from govern.web.base_form import FlaskForm
-from govern.web.forms import submitted
+from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
 
 
@@ -39,22 +39,23 @@ def confirm(meeting: Meeting) -> Response:
     if request.method == "GET" and _confirms_with_minutes(meeting):
         return redirect(minutes_href, code=303)
 
-    def act() -> None:
+    def act() -> Response:
         seen = request.form.get("seen", "").split()
         seen_lists = request.form.get("seen_lists", "").split()
-        confirm_decisions(actor(), meeting, seen, request.form.getlist("same"), seen_lists)
+        unanswered = confirm_decisions(actor(), meeting, seen, request.form.getlist("same"), seen_lists)
         if "minutes" in request.form:
             confirm_corrected(actor(), meeting, request.form["minutes"])
         ask_to_confirm_minutes(actor(), meeting)
-
-    if "minutes" in request.form:
-        done = _("The minutes have been approved and can no longer be changed.")
-    elif "same" in request.form:
-        done = _("Saved.")
-    else:
-        done = _("Confirmed and added to the register.")
-    if submitted(form, act, done):
+        if unanswered:
+            listed = ", ".join(unanswered)
+            said = _("Still waiting for your answer: %(numbers)s. The others are confirmed.", numbers=listed)
+            flash_message(said, kind="warn")
+            return go_on_in_office(url_for(".confirm", meeting_id=meeting.id))
+        flash_message(_describe_confirmation())
         return go_on_in_office(minutes_href if meeting.corrected_for_id else url_for("overview.decisions"))
+
+    if form.validate_on_submit() and (answer := attempt(form, act)):
+        return answer
 
     items = readable_items(actor(), barred_for(actor())).where(AgendaItem.meeting_id == meeting.id)
     readable = set(db.session.scalars(items))
@@ -89,3 +90,12 @@ def _confirms_with_minutes(meeting: Meeting) -> bool:
     written = list_decided(meeting.id)
     own = list_own_corrections(actor(), written)
     return 0 < len(own) == sum(decided.decision is None for decided in written)
+
+
+def _describe_confirmation() -> str:
+    message: str = _("Confirmed and added to the register.")
+    if "minutes" in request.form:
+        message = _("The minutes have been approved and can no longer be changed.")
+    elif "same" in request.form:
+        message = _("Saved.")
+    return message
