@@ -5,6 +5,8 @@ from datetime import date
 
 import pytest
 
+from govern.budgets.queries.grants import get_grant
+from govern.budgets.queries.plans import list_lines
 from govern.extensions import db
 from govern.finance.ledger.actions.chart import add_fund, close_fund
 from govern.finance.ledger.actions.manual_entries import book_by_hand, correct_by_hand, reverse_by_hand
@@ -16,17 +18,18 @@ from govern.finance.ledger.queries.periods import closed_through, newest_closing
 from govern.finance.ledger.queries.promises import list_promises
 from govern.finance.ledger.rules.chart import FundKind
 from govern.finance.ledger.rules.entries import LegDraft, Use
+from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.overview.signals import grant_figures
 from govern.services.cluster.queries import today_here
 from govern.voting.votes.actions.register import enter_act
-from govern.voting.votes.models import Decision
+from govern.voting.votes.models import Decision, RegisterAct
 from govern.voting.votes.rules.decisions import ActKind
 from tests.support import factories as make
 from tests.support import spending as story
 from tests.support.pages import figures_in, has, text_in
-from tests.support.reviews import on_day
+from tests.support.reviews import decide, on_day
 from tests.support.sheets import read_sheet
 
 NOVEMBER, END = date(2026, 11, 5), date(2026, 12, 31)
@@ -249,6 +252,33 @@ def test_figures_say_so_while_a_suspension_keeps_shares_out_of_them(app, house):
     assert [has(liaison.get(address), "suspended-shares") for address in addresses] == [False, False]
     secretary = make.actor_of(make.staff(), Capacity.STAFF, Role.SECRETARIAT)
     decision = db.session.scalars(db.select(Decision)).one()
-    enter_act(secretary, decision, ActKind.STAYED, reason="Appeal", effective_on=today_here())
+    enter_act(secretary, decision, ActKind.STAYED, reason="Appeal", effective_on=END)
     for address in addresses:
         assert "2026-001" in text_in(liaison.get(address), "suspended-shares")
+
+
+def enter(kind, day):
+    decision = db.session.scalars(db.select(Decision)).one()
+    recorded = {"recorded_at": clock.now(), "recorded_by": "Petra Lund"}
+    if kind is ActKind.RESCINDED:
+        recorded["by_id"] = decide("2026-002")[0].id
+    make.add(RegisterAct(decision_id=decision.id, kind=kind, effective_on=day, reason="Appeal", **recorded))
+
+
+@pytest.mark.parametrize("kind", [ActKind.STAYED, ActKind.RESCINDED])
+def test_an_entry_in_the_register_leaves_an_earlier_year_as_it_was(house, kind):
+    move("1000", "4200", 22_000_00)
+    spend(60_00)
+    before = list_lines(2026, today_here())
+    enter(kind, date(2027, 1, 15))
+    assert read() == [(22_000_00, 0, 30_00, 21_970_00, 0)]
+    assert list_lines(2026, today_here()) == before != []
+
+
+@pytest.mark.parametrize(("kind", "used"), [(ActKind.STAYED, 30_00), (ActKind.RESCINDED, 0)])
+def test_money_for_a_share_is_not_used_up_because_its_budget_falls_within_the_year(house, kind, used):
+    move("1000", "4200", 22_000_00)
+    spend(60_00)
+    enter(kind, date(2026, 12, 1))
+    assert read() == [(22_000_00, 0, used, 22_000_00 - used, 0)]
+    assert (list_lines(2026, today_here()), get_grant(house["departments"]["tourism"]).agreed) == ([], {})

@@ -7,14 +7,13 @@ from sqlalchemy import select
 
 from govern.budgets.models import Budget
 from govern.budgets.queries.grants import get_grant
-from govern.budgets.queries.plans import Version, list_years, read_versions
+from govern.budgets.queries.plans import Version, holds_for_its_year, list_years, read_versions
 from govern.budgets.rules.access import may_read_account
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.reviews.signals import BudgetYear, DecidedShare
 from govern.services.cluster.queries import today_here
 from govern.voting.votes.models import Decision, Subject, SubjectShare, Vote
-from govern.voting.votes.queries.register import is_in_force
 from govern.voting.votes.rules.figures import BUDGET_LINE
 
 
@@ -26,7 +25,7 @@ def list_decided_years(day: date) -> list[tuple[int, int]]:
         .join(Budget, Budget.motion_id == Subject.motion_id)
         .join(Vote, Vote.motion_id == Subject.motion_id)
         .join(Decision, Decision.vote_id == Vote.id)
-        .where(Subject.kind == BUDGET_LINE, is_in_force(day))
+        .where(Subject.kind == BUDGET_LINE, holds_for_its_year(day))
     )
     found = set()
     for decided_in, budget_year, payer_id in db.session.execute(statement.distinct()):

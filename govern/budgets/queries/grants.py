@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from datetime import date
 from typing import NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import func, or_, select
 
-from govern.budgets.models import Booking, StatementBooking
-from govern.budgets.queries.plans import BudgetLine, list_suspended_shares, list_years, read_versions
+from govern.budgets.models import Booking, Budget, StatementBooking
+from govern.budgets.queries.plans import BudgetLine, list_suspended_shares, read_shared_lines
 from govern.extensions import db
 from govern.finance.ledger.queries.costs import COSTS
 from govern.finance.ledger.queries.grants import list_payments
@@ -17,6 +17,8 @@ from govern.finance.ledger.rules.grants import Payment, SharedGrant
 from govern.overview.rules.grants import GrantFigures, GrantSummary
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, get_department_by_id, list_payers, today_here
+from govern.voting.votes.models import Decision, Subject, SubjectShare, Vote
+from govern.voting.votes.rules.figures import BUDGET_LINE
 
 Place = tuple[int, str]
 """The year and code of a budget line."""
@@ -63,7 +65,8 @@ class Grant:
     def held(self) -> int:
         """Return what is decided of its shares, and not agreed because of a review or an objection."""
         payer = self.department.id
-        return sum(max(0, line.shares.get(payer, 0) - line.agreed_share(payer)) for line in self.lines.values())
+        lines = [line for line in self.lines.values() if not line.is_stayed]
+        return sum(max(0, line.shares.get(payer, 0) - line.agreed_share(payer)) for line in lines)
 
     def share_by_line(self, day: date) -> dict[Place, int]:
         """Return what it bears of the costs booked up to a day."""
@@ -150,13 +153,10 @@ def list_grant_figures(day: date) -> list[GrantFigures]:
 
 def read_grants(departments: Sequence[Department]) -> list[Grant]:
     """Return the grant of each of these payers, with the budget lines as they are today."""
-    lines: dict[Place, BudgetLine] = {}
+    lines = read_shared_lines(today_here())
     shared_years: dict[int, set[int]] = defaultdict(set)
-    for year, versions in read_versions(list_years(), today_here()).items():
-        for version in versions:
-            lines[year, version.line.code] = version.line
-            for payer in version.line.shares:
-                shared_years[payer].add(year)
+    for payer_id, year in db.session.execute(_SHARED_YEARS):
+        shared_years[payer_id].add(year)
     booked, claimed = _sum_costs()
     payments = list_payments()
     grants = []
@@ -173,6 +173,18 @@ def read_grants(departments: Sequence[Department]) -> list[Grant]:
     return grants
 
 
+# Money that was paid for a share does not become a grant for running the cluster when the decision falls.
+# Only a record from paper that was undone is taken as a mistake.
+_SHARED_YEARS = (
+    select(SubjectShare.department_id, Budget.year)
+    .join_from(SubjectShare, Subject)
+    .join(Budget, Budget.motion_id == Subject.motion_id)
+    .join(Vote, Vote.motion_id == Subject.motion_id)
+    .join(Decision, Decision.vote_id == Vote.id)
+    .where(Subject.kind == BUDGET_LINE, Decision.outcome == "adopted", ~Decision.advisory)
+    .where(or_(Vote.annulled_at.is_(None), ~Vote.recorded))
+    .distinct()
+)
 _KEYS = Booking.year, Booking.line, COSTS.c.booked_on
 _BOOKED = select(*_KEYS, func.sum(COSTS.c.minor)).join(COSTS, COSTS.c.id == Booking.leg_id).group_by(*_KEYS)
 _CLAIMED = (

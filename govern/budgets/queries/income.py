@@ -6,7 +6,7 @@ from typing import NamedTuple
 from sqlalchemy import Select, func, select
 
 from govern.budgets.models import Budget
-from govern.budgets.queries.plans import LAST_DECLARED_FIRST, list_planned, paid_of
+from govern.budgets.queries.plans import LAST_DECLARED_FIRST, holds_for_its_year, list_planned, paid_of
 from govern.budgets.rules.income import (
     BEGINNINGS,
     STATES_INCOME,
@@ -26,7 +26,7 @@ from govern.kernel.messages import gettext as _
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, list_payers, today_here
 from govern.voting.votes.models import Decision, Motion, Subject, SubjectShare, Vote
-from govern.voting.votes.queries.register import is_in_force, took_effect
+from govern.voting.votes.queries.register import took_effect
 from govern.voting.votes.rules import figures
 
 
@@ -43,7 +43,7 @@ def find_adopted_income(year: int) -> Income | None:
         select(Vote.text)
         .join(Budget, Budget.motion_id == Vote.motion_id)
         .join(Decision, Decision.vote_id == Vote.id)
-        .where(Budget.year == year, is_in_force(today_here()))
+        .where(Budget.year == year, holds_for_its_year(today_here()))
         .order_by(*LAST_DECLARED_FIRST)
     )
     for text in db.session.scalars(statement).all():

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import Any, NamedTuple
 
-from sqlalchemy import Select, func, or_, select, tuple_
+from sqlalchemy import ColumnElement, Select, and_, func, or_, select, tuple_
 
 from govern.budgets.models import Budget
 from govern.budgets.rules.limits import Costed, total
@@ -21,13 +21,24 @@ from govern.reviews.rules.effects import Effect, EffectState, SubjectEffect
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster
 from govern.voting.votes.models import Decision, Subject, SubjectShare, Vote
-from govern.voting.votes.queries.register import has_act_in_force, is_in_force, took_effect
-from govern.voting.votes.rules.decisions import ActKind
+from govern.voting.votes.queries.register import has_ended_within, is_suspended_within, took_effect
 from govern.voting.votes.rules.figures import BUDGET_LINE
 
 LAST_DECLARED_FIRST = (Decision.declared_at.desc(), Decision.id.desc())
 """Of two decisions on a line, the first in this order counts. Ids alone would not do: a recorded decision may be in the
 register before its budget is."""
+
+
+def holds_for_its_year(day: date) -> ColumnElement[bool]:
+    """Return the condition on Decision, Vote and Budget that the decision sets that year's budget on ``day``.
+
+    A past year stays what it was, so an entry in the register counts only if it begins before the year is over.
+    """
+    return and_(_stands(day), ~is_suspended_within(Budget.year, day))
+
+
+def _stands(day: date) -> ColumnElement[bool]:
+    return and_(took_effect(), ~has_ended_within(Budget.year, day))
 
 
 def list_years() -> Sequence[int]:
@@ -58,6 +69,8 @@ class BudgetLine:
     """Until it has taken effect: the last version that did, even if that one has been suspended since."""
     blocked: "BudgetLine | None" = None
     """Until it has taken effect: the last earlier version that an objection holds."""
+    is_stayed: bool = False
+    """Whether the register suspends that decision."""
 
     @property
     def minor(self) -> int:
@@ -65,11 +78,11 @@ class BudgetLine:
 
     @property
     def is_free(self) -> bool:
-        return self.effect.state is EffectState.EFFECTIVE
+        return self.effect.state is EffectState.EFFECTIVE and not self.is_stayed
 
     @property
     def has_taken_effect(self) -> bool:
-        return self.is_free or self.effect.is_suspended
+        return self.effect.state is EffectState.EFFECTIVE or self.effect.is_suspended
 
     @property
     def is_disputed(self) -> bool:
@@ -154,6 +167,15 @@ def read_years(
     return lines
 
 
+def read_shared_lines(day: date) -> dict[tuple[int, str], BudgetLine]:
+    """Return by year and code the lines by which payers share the costs in the books."""
+    lines = {}
+    for year, versions in read_versions(list_years(), day, with_stayed=True).items():
+        for version in versions:
+            lines[year, version.line.code] = version.line
+    return lines
+
+
 class Version(NamedTuple):
     """A line as one decision set it."""
 
@@ -162,12 +184,20 @@ class Version(NamedTuple):
 
 
 def read_versions(
-    years: Collection[int], day: date, *, reviewed: bool = True, before: int | None = None
+    years: Collection[int], day: date, *, reviewed: bool = True, before: int | None = None, with_stayed: bool = False
 ) -> dict[int, list[Version]]:
-    """Return for each year every line of the decisions in force, in the order in which they were decided."""
+    """Return for each year every line of the decisions in force, in the order in which they were decided.
+
+    ``with_stayed``: also of those that the register suspends, which still say who bears the costs booked before.
+    """
     statement = _select_versions(tuple(sorted(years)), day, before)
     decided: dict[tuple[int, Subject, Decision], dict[int, int]] = {}
-    for year, subject, department, minor, decision in db.session.execute(statement):
+    stayed = set()
+    for year, subject, department, minor, decision, is_stayed in db.session.execute(statement):
+        if is_stayed and not with_stayed:
+            continue
+        if is_stayed:
+            stayed.add(decision)
         shares = decided.setdefault((year, subject, decision), {})
         if department is not None:
             shares[department] = minor
@@ -188,6 +218,7 @@ def read_versions(
             number=decision.number,
             recorded=decision.recorded,
             effect=effects[decision.id].of(subject.code),
+            is_stayed=decision in stayed,
         )
         earlier = lines[year].get(subject.code)
         if earlier is not None:
@@ -207,13 +238,14 @@ def read_versions(
 
 @build_once
 def _select_versions(years: Sequence[int], day: date, before: int | None) -> Select[*tuple[Any, ...]]:
+    is_stayed = is_suspended_within(Budget.year, day).label("is_stayed")
     statement = (
-        select(Budget.year, Subject, SubjectShare.department_id, SubjectShare.minor, Decision)
+        select(Budget.year, Subject, SubjectShare.department_id, SubjectShare.minor, Decision, is_stayed)
         .join(Budget, Budget.motion_id == Subject.motion_id)
         .join(Vote, Vote.motion_id == Subject.motion_id)
         .join(Decision, Decision.vote_id == Vote.id)
         .outerjoin(SubjectShare, SubjectShare.subject_id == Subject.id)
-        .where(Budget.year.in_(years), Subject.kind == BUDGET_LINE, is_in_force(day))
+        .where(Budget.year.in_(years), Subject.kind == BUDGET_LINE, _stands(day))
         .order_by(Decision.declared_at, Decision.id, Subject.id, SubjectShare.department_id)
     )
     if before is not None:
@@ -247,7 +279,7 @@ def _select_suspended(day: date) -> Select[str]:
         select(Decision.number)
         .join(Vote, Decision.vote_id == Vote.id)
         .join(Budget, Budget.motion_id == Vote.motion_id)
-        .where(took_effect(), has_act_in_force(ActKind.STAYED, day))
+        .where(_stands(day), is_suspended_within(Budget.year, day))
         .order_by(Decision.id)
     )
 
@@ -259,7 +291,7 @@ def list_later_numbers(motion_id: int, day: date) -> list[str]:
         select(Vote.motion_id, Decision.number)
         .join_from(Decision, Vote, Decision.vote_id == Vote.id)
         .join(Budget, Budget.motion_id == Vote.motion_id)
-        .where(Budget.year == year, is_in_force(day))
+        .where(Budget.year == year, holds_for_its_year(day))
         .order_by(*LAST_DECLARED_FIRST)
     )
     later: list[str] = []
@@ -281,7 +313,7 @@ def select_adopted(day: date) -> Select[*tuple[Any, ...]]:
         .join_from(Subject, Budget, Budget.motion_id == Subject.motion_id)
         .join(Vote, Vote.motion_id == Subject.motion_id)
         .join(Decision, Decision.vote_id == Vote.id)
-        .where(Budget.year >= day.year, Subject.kind == BUDGET_LINE, is_in_force(day))
+        .where(Budget.year >= day.year, Subject.kind == BUDGET_LINE, holds_for_its_year(day))
         .subquery()
     )
     return select(lines.c.year, lines.c.code, lines.c.minor).where(lines.c.age == 1)

@@ -11,7 +11,7 @@ from sqlalchemy import Row, func, select
 
 from govern.budgets.models import Booking, Limit, Statement, StatementBooking
 from govern.budgets.queries.grants import Grant, get_grant, is_contested_on, name_line
-from govern.budgets.queries.plans import BudgetLine, list_years, read_years
+from govern.budgets.queries.plans import BudgetLine, read_shared_lines, read_years
 from govern.budgets.queries.spending import find_twice, get_cost, select_costs
 from govern.budgets.rules.limits import kind_of, same_cost
 from govern.budgets.rules.spending import PLACES, PROOFS, USUAL, proof_key
@@ -179,7 +179,7 @@ def list_corrections(department: int) -> list[Correction]:
     sent = [statement for statement, _minor in _list_statements(department)]
     if not sent:
         return []
-    return _find_corrections(department, _read_lines(list_years(), today_here()), sent)
+    return _find_corrections(department, read_shared_lines(today_here()), sent)
 
 
 def _find_corrections(

@@ -4,8 +4,22 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import lru_cache
+from typing import Any
 
-from sqlalchemy import ColumnElement, Row, String, and_, cast, exists, func, or_, select, tuple_
+from sqlalchemy import (
+    ColumnElement,
+    Row,
+    SQLColumnExpression,
+    String,
+    and_,
+    cast,
+    exists,
+    extract,
+    func,
+    or_,
+    select,
+    tuple_,
+)
 from sqlalchemy.orm import aliased, joinedload
 
 from govern.database import fetch
@@ -187,6 +201,26 @@ def is_in_force(day: date) -> ColumnElement[bool]:
     return and_(took_effect(), *acts)
 
 
+def has_ended_within(year: SQLColumnExpression[int], day: date) -> ColumnElement[bool]:
+    """Return the condition on Decision that it is revoked or replaced on ``day``, and was in ``year``."""
+    act, _end = _ACT_AND_END
+    entered = _has_entry(day, act.kind.in_([ActKind.RESCINDED, ActKind.SUPERSEDED]), _is_by(act.effective_on, year))
+    came_in_ended = exists().where(
+        PaperDecision.decision_id == Decision.id, PaperDecision.ended_on <= day, _is_by(PaperDecision.ended_on, year)
+    )
+    return or_(entered, came_in_ended)
+
+
+def is_suspended_within(year: SQLColumnExpression[int], day: date) -> ColumnElement[bool]:
+    """Return the condition on Decision that it is suspended on ``day``, and was in ``year``."""
+    act, _end = _ACT_AND_END
+    return _has_entry(day, act.kind == ActKind.STAYED, _is_by(act.effective_on, year))
+
+
+def _is_by(day: SQLColumnExpression[Any], year: SQLColumnExpression[int]) -> ColumnElement[bool]:
+    return extract("year", day) <= year
+
+
 def took_effect() -> ColumnElement[bool]:
     """Return the condition on Decision and Vote that it adopted or chose something, binds and is not annulled."""
     return and_(Decision.outcome.in_(sorted(TAKES_EFFECT)), _binds())
@@ -213,15 +247,20 @@ _ACT_AND_END = aliased(RegisterAct), aliased(RegisterAct)
 @lru_cache(maxsize=16)
 def _act_applies(kind: ActKind, day: date) -> ColumnElement[bool]:
     """Return the condition on Decision that an act of this kind has begun by ``day`` and has not ended."""
-    act, end = _ACT_AND_END
-    entered = exists().where(
-        act.decision_id == Decision.id,
-        act.kind == kind,
-        act.effective_on <= day,
-        or_(act.ends_on.is_(None), act.ends_on >= day),
-        ~exists().where(end.ends_id == act.id, end.effective_on <= day),
-    )
+    act, _end = _ACT_AND_END
+    entered = _has_entry(day, act.kind == kind)
     if kind is ActKind.SUPERSEDED:
         # A newer rule or tariff supersedes a decision without anybody entering an act.
         return or_(entered, is_replaced(day))
     return entered
+
+
+def _has_entry(day: date, *conditions: ColumnElement[bool]) -> ColumnElement[bool]:
+    act, end = _ACT_AND_END
+    return exists().where(
+        act.decision_id == Decision.id,
+        *conditions,
+        act.effective_on <= day,
+        or_(act.ends_on.is_(None), act.ends_on >= day),
+        ~exists().where(end.ends_id == act.id, end.effective_on <= day),
+    )
