@@ -26,6 +26,7 @@ from govern.people.members.queries.mergers import list_heirs
 from govern.people.members.queries.register import list_public
 from govern.public.models import Publication
 from govern.public.rules import ABOUT_ONE, Published, why_not_public
+from govern.reviews.queries.letters import list_reservations
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.standards.queries.commitments import list_parties
 from govern.standards.queries.comparisons import list_compliance
@@ -56,12 +57,18 @@ class Row(NamedTuple):
 
 def list_standards(today: date) -> list[Row]:
     rows = []
-    for standard_in_force in in_force(today):
+    standards = in_force(today)
+    reservations = list_reservations([each.number for each in standards])
+    for standard_in_force in standards:
         clauses = [
             {"code": each.code, "level": each.nearest_level.value, "text": each.words, "categories": list(each.binds)}
             for each in standard_in_force.clauses
         ]
         facts = {"edition": standard_in_force.edition.label, "since": standard_in_force.since, "clauses": clauses}
+        # The words of a department's letter are not public, only that it has written one.
+        facts["conditions_by"] = sorted(
+            {each.line.department for each in reservations if each.line.number == standard_in_force.number}
+        )
         rows.append(
             Row(
                 standard_in_force.standard.code,

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING
 
 from govern.hooks import Signal, Slot
 from govern.kernel.actor import Actor
-from govern.people.accounts.models import Appointment, User
 from govern.voting.votes.models import Decision
 
 if TYPE_CHECKING:
@@ -23,8 +22,6 @@ share_limits: Signal[[Correspondence], Sequence[tuple[str, str]]] = Signal()
 """Asks for the rules that a department's shares have to keep, as (tone, sentence)."""
 replacements: Signal[[Correspondence], Mapping[str, str]] = Signal()
 """Asks which of its subjects were decided again later: by their code, the number of that decision."""
-told_in_force: Signal[[Correspondence], Mapping[User, Appointment | None]] = Signal()
-"""Asks who hears that its subject is in force. For somebody who is only invited, the value is that invitation."""
 
 
 @dataclass(frozen=True, slots=True)

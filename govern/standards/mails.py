@@ -10,9 +10,8 @@ from govern.extensions import db
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.actions.login import accepting_button
 from govern.people.accounts.actions.mails import link_accepts
-from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.models import Appointment
 from govern.people.members.queries.register import get_member
-from govern.reviews.queries.reviews import Correspondence
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.notices import note_told_by
@@ -20,7 +19,6 @@ from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.queries import list_queued
 from govern.services.notifications.rules.notices import party_of
 from govern.services.notifications.rules.shape import Parts, parts_of
-from govern.standards.queries.commitments import list_parties
 from govern.standards.queries.editions import list_adopted, list_courses
 from govern.tasks.mails.readers import Reader, readers_for_member, readers_for_owner, secretariat_as_readers
 from govern.tasks.rules import Owner
@@ -125,13 +123,3 @@ def say_in_force(decision: Decision) -> str:
                 day=adopted.since,
             )
     return ""
-
-
-def list_told_in_force(review: Correspondence) -> dict[User, Appointment | None]:
-    """Return the people of all members, if a standard of this review has taken effect."""
-    if not any(line.review.subject_kind == "standard" and line.review.effective_at for line in review.lines):
-        return {}
-    people: dict[User, Appointment | None] = {}
-    for member in list_parties(today_here()):
-        people |= {reader.user: reader.invitation for reader in readers_for_member(member.id).values()}
-    return people

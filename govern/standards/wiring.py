@@ -13,14 +13,14 @@ from govern.paper_decisions.signals import draft_kinds
 from govern.pending import pending_items, rare_items
 from govern.people.members.signals import roll_changed, standing_changed
 from govern.reviews.signals import changed as review_changed
-from govern.reviews.signals import replacements, told_in_force
+from govern.reviews.signals import replacements
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
 from govern.services.cluster.queries import has_data, today_here
 from govern.services.cluster.rules.settings import Extra
 from govern.services.cluster.signals import extra_data
 from govern.services.jobs.signals import daily_jobs, jobs, slow_jobs
-from govern.standards.actions.announcing import announce
+from govern.standards.actions.announcing import announce, list_told_in_force
 from govern.standards.actions.answers import recount_outdated, recount_soon
 from govern.standards.actions.editions import enter_adopted, put_to_vote
 from govern.standards.actions.evidence import follow_agreements
@@ -35,7 +35,7 @@ from govern.standards.actions.reminders import (
 )
 from govern.standards.actions.review_dates import SOURCE, assign_due_reviews
 from govern.standards.holdings import list_holdings
-from govern.standards.mails import list_told_in_force, say_in_force
+from govern.standards.mails import say_in_force
 from govern.standards.models import Standard
 from govern.standards.pending import GAPS, list_pending_items
 from govern.standards.queries.documents import EDITION_PLACE, find_edition_paper, is_replaced_by_vote
@@ -64,6 +64,7 @@ from govern.voting.votes.signals import (
     opening_parts,
     replaced_editions,
     settled,
+    told_in_force,
     waiting_drafts,
 )
 from govern.web.navigation import NavEntry

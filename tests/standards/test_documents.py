@@ -4,15 +4,19 @@ from contextlib import ExitStack
 from io import BytesIO
 
 import pytest
+from flask import current_app
 from lxml import html
 from PIL import Image
 from pypdf import PdfReader
 
 from govern import database
 from govern.extensions import db
+from govern.kernel import clock
 from govern.paper_decisions.actions.entering import enter_decision
 from govern.paper_decisions.rules import NewDecision
 from govern.people.accounts.queries.signed_in import find_actor
+from govern.public.models import Publication
+from govern.public.rules import Published
 from govern.services.attachments.models import Attachment
 from govern.services.cluster.queries import today_here
 from govern.standards.queries.editions import list_reviewer_ids
@@ -79,17 +83,51 @@ def test_members_adopt_the_file_and_answer_once(begin):
     assert story.member.get(f"{STANDARD}/text.md").location == read
 
 
-def test_a_member_reads_the_ministrys_condition_where_it_answers(begin):
-    story = begin()
+def put_under_review(story):
     story.save(reviewers=story.cluster.ministry_id)
     story.open()
     vote_yes(story.cluster.delegates[:7], story.course.vote.id)
     story.wait(days=16)
     work()
+
+
+def test_everybody_sees_the_ministrys_condition_where_they_read_the_standard(begin):
+    story = begin()
+    put_under_review(story)
+    mailbox = Mailbox()
     press(story.cluster.liaison, "/reviews/1/letters/new", kind="conditions", text="Only accredited trainers")
+    work()
+    mailbox.one("standard-in-force", to=story.delegate.email).says("Secretaría de Salud", "Only accredited trainers")
+    assert mailbox.take("review-letter", to=story.delegate.email) == []
+    assert "Only accredited trainers" in story.member.get(f"/standards/editions/{story.course.edition.id}/print").text
     own = f"/standards/commitments/{story.delegate.member_id}"
     for address in (own, f"{own}/{story.course.standard.id}/1"):
         assert "Only accredited trainers" in text_in(story.member.get(address), "reservations")
+
+    db.session.add(Publication(kind=Published.FACE, object_id=0, at=clock.now()))
+    public = current_app.test_client().get("/public/standards/CARE")
+    assert "Secretaría de Salud" in text_in(public, "reservations")
+    assert "Only accredited trainers" not in public.text
+
+
+@pytest.mark.reads_back("mail:vote-register")
+def test_who_heard_that_it_is_in_force_hears_of_a_late_condition_and_of_its_suspension(begin):
+    story = begin()
+    put_under_review(story)
+    press(story.cluster.liaison, "/reviews/1/letters/new", kind="agrees")
+    work()
+    story.wait(days=40)
+    mailbox = Mailbox()
+    mailbox.take()
+    press(story.cluster.liaison, "/reviews/1/letters/new", kind="conditions", text="Only accredited trainers")
+    mailbox.one("review-letter", to=story.delegate.email).says("Only accredited trainers")
+
+    entry = {"reason": "A clinic has appealed.", "effective_on": "2027-01-20"}
+    story.press("/decisions/2026-001/acts/new", kind="stayed", **entry)
+    for reader in (story.delegate, story.cluster.liaison, story.cluster.chair):
+        mailbox.one("vote-register", to=reader.email).says("2026-001 is suspended", "20 Jan 2027", entry["reason"])
+    story.press("/register-acts/1/end", reason="The appeal failed.", effective_on="2027-02-01")
+    mailbox.one("vote-register", to=story.delegate.email).says("no longer suspended", "1 Feb 2027")
 
 
 def test_it_binds_only_whom_she_says(begin):

@@ -5,10 +5,8 @@ from secrets import token_hex
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor, Role
+from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.queries.people import list_holders
-from govern.reviews import signals
 from govern.reviews.mails.readers import Reader, chairs, desks_of, liaisons_of, reads_words, secretariat, send
 from govern.reviews.models import Letter, LetterPart
 from govern.reviews.queries.letters import day_of
@@ -19,8 +17,8 @@ from govern.reviews.rules.letters import COUNTED, LetterEffect, LetterKind
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import day_here, today_here
 from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Part, Quote, Words
+from govern.voting.votes.actions.register_mails import list_who_heard
 from govern.voting.votes.models import Decision
-from govern.voting.votes.signals import result_readers
 
 
 def mail_letter(actor: Actor, review: Correspondence, letter: Letter, parts: Sequence[LetterPart]) -> None:
@@ -34,11 +32,20 @@ def mail_letter(actor: Actor, review: Correspondence, letter: Letter, parts: Seq
     elif effects != {LetterEffect.WAITS}:
         readers += desks_of(review)
     objects = letter.kind is LetterKind.OBJECTS and any(part.named and part.effect in COUNTED for part in parts)
-    if objects or LetterEffect.LIFTED in effects:
+    if objects or LetterEffect.LIFTED in effects or _sets_late_conditions(review, letter, parts):
         readers += _list_told_of_decision(review)
     others = [reader for reader in readers if reader.user.id not in {actor.user_id, letter.by_id}]
     key = f"review-letter:{letter.id}:{int(letter.checked_at is not None)}"
     send(key, _once_each(others), lambda reader: _write_letter(review, letter, parts, reader))
+
+
+def _sets_late_conditions(review: Correspondence, letter: Letter, parts: Sequence[LetterPart]) -> bool:
+    """Return whether it sets conditions on a line that was in force before, so that no other email reports them."""
+    if letter.kind is not LetterKind.CONDITIONS:
+        return False
+    counts_from = letter.checked_at or letter.at
+    in_force = {line.id for line in review.lines if line.review.effective_at and line.review.effective_at < counts_from}
+    return any(part.named and part.effect in COUNTED and part.review_id in in_force for part in parts)
 
 
 def mail_undone(actor: Actor, review: Correspondence, letter: Letter, *, tells_all: bool) -> None:
@@ -88,12 +95,7 @@ def _once_each(readers: Sequence[Reader]) -> Collection[Reader]:
 def _list_told_of_decision(review: Correspondence) -> list[Reader]:
     """Return those who hear that a decision is adopted, or that its subject is in force."""
     decision = db.session.get_one(Decision, review.decision_id)
-    readers = []
-    for people in (result_readers.get()(decision), *signals.told_in_force.send(review)):
-        readers += [Reader(user, "", invitation) for user, invitation in people.items()]
-    # Those who review it had a notice instead of the result.
-    readers += [Reader(user, "") for user in list_holders({Role.LIAISON}, today_here())]
-    return readers
+    return [Reader(user, "", invitation) for user, invitation in list_who_heard(decision).items()]
 
 
 def _write_letter(review: Correspondence, letter: Letter, parts: Sequence[LetterPart], reader: Reader) -> Words:

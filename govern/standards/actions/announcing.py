@@ -13,18 +13,23 @@ from govern import texts
 from govern.database import upsert_into
 from govern.extensions import db
 from govern.kernel.messages import shown
+from govern.people.accounts.models import Appointment, User
 from govern.people.members.models import Member
+from govern.reviews.queries.letters import list_reservations
+from govern.reviews.queries.wording import name_reservation
 from govern.services.cluster.queries import get_set_up_day, today_here
 from govern.services.jobs.actions.queue import enqueue
 from govern.services.jobs.rules import Finish
-from govern.services.notifications.rules.shape import Item, Listing, Part
+from govern.services.notifications.rules.shape import Item, Listing, Part, Quote
 from govern.standards.mails import MailText, mail_member, note_asked, or_by_letter
 from govern.standards.models import Announcement
 from govern.standards.queries.commitments import CommitmentLine, Party, list_parties, open_book
-from govern.standards.queries.editions import AdoptedEdition, in_force
+from govern.standards.queries.editions import AdoptedEdition, in_force, list_adopted, list_courses
 from govern.standards.queries.reach import answers_topic
 from govern.standards.rules.commitments import Proof
 from govern.standards.rules.document import is_whole
+from govern.tasks.mails.readers import readers_for_member
+from govern.voting.votes.models import Decision
 
 FIRST_RUN = "first run"
 
@@ -47,6 +52,17 @@ def plan_announcements(groups: Sequence[Sequence[int]]) -> None:
 def _key_of(adopted: AdoptedEdition) -> str:
     # A decision on paper can be undone, and recorded again with a corrected text under the same ids.
     return f"{adopted.edition.id}:{adopted.decision_id or 0}:{texts.hash_of(adopted.text)[:12]}"
+
+
+def list_told_in_force(decision: Decision) -> dict[User, Appointment | None]:
+    """Return the people of all members, if the decision adopted a standard that has taken effect."""
+    adoptions = list_adopted(list_courses(today_here()))
+    if not any(adopted.decision_id == decision.id for adopted in adoptions):
+        return {}
+    people: dict[User, Appointment | None] = {}
+    for member in list_parties(today_here()):
+        people |= {reader.user: reader.invitation for reader in readers_for_member(member.id).values()}
+    return people
 
 
 def _note_once(key: str) -> bool:
@@ -82,19 +98,30 @@ def announcement_key(adopted: AdoptedEdition, member_id: int) -> str:
 def _send(adopted: AdoptedEdition, member: Party, lines: Sequence[CommitmentLine], lost: Sequence[Proof]) -> None:
     key = announcement_key(adopted, member.id)
     path = f"/standards/commitments/{member.id}" if lines else f"/standards/{adopted.standard.code}"
-    write = partial(_write, adopted, member, lines)
-    for_invited = partial(write, ())
+    write = partial(_write, adopted, member, lines, lost, is_confirmed=True)
+    for_invited = partial(_write, adopted, member, lines, (), is_confirmed=False)
     if any(line.waits for line in lines):
         for_invited = partial(or_by_letter, for_invited)
     # The secretariat knows, and would get an email for each member that has nobody in Govern yet.
-    mail_member(member.id, key, path, partial(write, lost), for_invited=for_invited, passed_on=False)
+    mail_member(member.id, key, path, write, for_invited=for_invited, passed_on=False)
     for due_on in {line.due_on(member.joined_on) for line in lines if line.waits}:
         note_asked(member.id, answers_topic(member.id, due_on), key)
 
 
-def _write(adopted: AdoptedEdition, member: Party, lines: Sequence[CommitmentLine], lost: Sequence[Proof]) -> MailText:
+def _write(
+    adopted: AdoptedEdition,
+    member: Party,
+    lines: Sequence[CommitmentLine],
+    lost: Sequence[Proof],
+    *,
+    is_confirmed: bool,
+) -> MailText:
+    """Word the email. ``is_confirmed``: its reader has accepted an invitation, so the address is known to be right."""
     subject = _("%(title)s is in force", title=f"{adopted.standard.title} {adopted.edition.label}")
     parts: list[Part] = [_("It applies from %(day)s.", day=shown(adopted.since))]
+    for reservation in list_reservations([adopted.number]):
+        headline = f"{reservation.line.department} · {name_reservation(reservation)}"
+        parts.append(Quote(reservation.letter.text, headline) if is_confirmed else headline)
     # A clause that was left unanswered in the edition before keeps its earlier date.
     due = Counter(line.due_on(member.joined_on) for line in lines if line.waits)
     for due_on, count in sorted(due.items()):

@@ -7,6 +7,8 @@ from werkzeug.wrappers import Response
 
 from govern.finance.invoices.queries.papers import sender_on
 from govern.kernel.errors import NotFoundError
+from govern.reviews.queries.letters import list_reservations
+from govern.reviews.routes.reservations import show_reservations
 from govern.services.attachments.models import Attachment
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.routes import send_made_pdf, why_no_pdf
@@ -33,6 +35,7 @@ def _context(adopted: AdoptedEdition, paper: Attachment | None) -> dict[str, Any
     return {
         "language": get_cluster().locale,
         "sender": sender_on(today),
+        "reservations": show_reservations(list_reservations([adopted.number])),
         "adopted": adopted,
         "documents": [*filter(None, [paper]), *list_annexes(adopted)],
         "today": today,

@@ -94,6 +94,8 @@ miscounted: Signal[[Decision], bool] = Signal()
 """A result is about to be counted again; a receiver returns True if it has kept that result from being emailed."""
 result_readers: Slot[Callable[[Decision], Mapping[User, Appointment | None]]] = Slot()
 """Who gets the email with this result. For somebody who is only invited, the value is that invitation."""
+told_in_force: Signal[[Decision], Mapping[User, Appointment | None]] = Signal()
+"""Asks who else hears that the subject of a decision is in force, in the same form."""
 annulled: Signal[[Actor, Decision, str], Sequence[str]] = Signal()
 """A decision is annulled, for this reason; a receiver returns what it did, in sentences."""
 replaced_editions: Slot[Callable[[date], Mapping[int, str]]] = Slot()

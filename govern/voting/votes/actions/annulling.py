@@ -14,7 +14,7 @@ from govern.voting.bylaws.actions.versions import drop_adopted_by
 from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.votes import signals
 from govern.voting.votes.actions import mails
-from govern.voting.votes.actions.register import end_act
+from govern.voting.votes.actions.register import store_end
 from govern.voting.votes.models import Annulment, Decision
 from govern.voting.votes.queries.register import list_done_by
 from govern.voting.votes.queries.votes import get_vote, get_vote_detail, list_appeal_bodies, lock_vote
@@ -52,8 +52,7 @@ def annul(
     if not reason:
         raise InputError(_("Give a reason."))
     # Asked first, because it depends on what the decision has brought into force.
-    result_readers = signals.result_readers.get()(decision)
-    were_told = {user: invitation for user, invitation in result_readers.items() if user.id != actor.user_id}
+    readers = signals.result_readers.get()(decision)
     vote.annulled_at = clock.now()
     # By-laws that it adopted lapse, decisions that it replaced come back, and other packages undo their part. Each step
     # returns sentences on what it did.
@@ -87,13 +86,7 @@ def annul(
             return replace(letter, go=_("See the decision"), path=f"/decisions/{decision.number}")
         return letter
 
-    # Everybody who could vote is told. ``inside`` goes only to those without a conflict of interest.
-    mails.tell_roll(vote, "annulled", write)
-    # So is whoever else got the result, unless that gave them only its number. The key spares voters a second email.
-    if not vote.confidential:
-        readers = [(user, "") for user, invitation in were_told.items() if invitation is None]
-        invited = [(invitation, user) for user, invitation in were_told.items() if invitation is not None]
-        mails.tell(vote, readers, f"vote-{vote.id}-annulled", write, invited)
+    mails.tell_result_readers(actor, vote, readers, "annulled", write)
     return annulment
 
 
@@ -104,7 +97,7 @@ def _end_acts_of(actor: Actor, decision: Decision) -> list[str]:
     effects: list[str] = []
     for act, number in list_done_by(decision.id):
         # An act cannot end before it begins, so one dated in the future ends on its first day.
-        end_act(actor, act, reason=reason, effective_on=max(today, act.effective_on))
+        store_end(actor, act, reason=reason, effective_on=max(today, act.effective_on))
         if act.kind is ActKind.SUPERSEDED:
             effects.append(_("Decision %(number)s is no longer replaced.", number=number))
         else:

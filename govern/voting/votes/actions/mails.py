@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Capacity, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.people.accounts.actions.login import accepting_button
 from govern.people.accounts.actions.mails import link_accepts
@@ -152,6 +152,21 @@ def tell_roll(vote: Vote, what: str, write: Writer, *, without: Collection[str] 
     statement = select(Elector.member_id, Elector.seat_id).where(Elector.vote_id == vote.id, Elector.entitled.is_(True))
     electors = [elector for elector in db.session.execute(statement) if party_of(*elector) not in without]
     tell(vote, list_readers(electors), f"vote-{vote.id}-{what}", write, list_invited_for(electors))
+
+
+def tell_result_readers(
+    actor: Actor, vote: Vote, readers: Mapping[User, Appointment | None], what: str, write: Writer
+) -> None:
+    """Write to everybody who could vote, and to these other ``readers`` of the result with their invitations."""
+    tell_roll(vote, what, write)
+    # The result of a confidential vote gave the others only its number.
+    if vote.confidential:
+        return
+    others = {user: invitation for user, invitation in readers.items() if user.id != actor.user_id}
+    accepted = [(user, "") for user, invitation in others.items() if invitation is None]
+    invited = [(invitation, user) for user, invitation in others.items() if invitation is not None]
+    # The key spares voters a second email.
+    tell(vote, accepted, f"vote-{vote.id}-{what}", write, invited)
 
 
 def tell_expected(vote: Vote, what: str, write: Writer) -> None:

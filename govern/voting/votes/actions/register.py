@@ -9,6 +9,7 @@ from govern.kernel.errors import InputError, NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster
+from govern.voting.votes.actions.register_mails import list_who_heard, tell_of_act
 from govern.voting.votes.models import Decision, RegisterAct
 from govern.voting.votes.queries.advice import list_unchecked_advice
 from govern.voting.votes.queries.decisions import get_decision, get_decision_by_number
@@ -50,6 +51,8 @@ def enter_act(  # noqa: PLR0913 - the fields of an act
     present = statuses_of([decision.id], effective_on)[decision.id].act
     if present is not None and present.kind is kind:
         raise RuleBrokenError(_("The register already contains this entry."))
+    # Asked first, because it depends on what the decision has in force.
+    readers = list_who_heard(decision)
     act = RegisterAct(
         decision_id=decision.id,
         kind=kind,
@@ -65,6 +68,7 @@ def enter_act(  # noqa: PLR0913 - the fields of an act
     after = {"act": act.id, "number": decision.number, "by": other.number if other else None, "reason": act.reason}
     dates = {"effective_on": effective_on, "ends_on": act.ends_on}
     record(actor, f"decision.{kind.value}", "decision", decision.id, after=after | dates)
+    tell_of_act(actor, decision, act, readers, by_number=other.number if other else "")
     return act
 
 
@@ -88,7 +92,15 @@ def _get_later_decision(decision: Decision, number: str) -> Decision:
 
 
 def end_act(actor: Actor, act: RegisterAct, *, reason: str, effective_on: date) -> RegisterAct:
-    """Lift a stay, or take back an entry, from ``effective_on`` on; the entry itself stays in the register."""
+    """Lift a stay, or take back an entry, from ``effective_on`` on, and tell those who heard of it."""
+    end = store_end(actor, act, reason=reason, effective_on=effective_on)
+    decision = get_decision(act.decision_id)
+    tell_of_act(actor, decision, end, list_who_heard(decision))
+    return end
+
+
+def store_end(actor: Actor, act: RegisterAct, *, reason: str, effective_on: date) -> RegisterAct:
+    """End an entry by a further one. Both stay in the register."""
     decision = get_decision(act.decision_id)
     lock_vote(decision.vote_id)
     db.session.refresh(act)
