@@ -50,6 +50,10 @@ def _text(label: str, *, required: bool = True, hint: str = "") -> Any:
     return TextAreaField(label, [_WRITTEN, _LONG] if required else [_LONG], [_stripped], description=hint)
 
 
+def _postal_address(hint: str = "") -> Any:
+    return TextAreaField(_l("Postal address"), [Length(max=LONGEST_LINE)], [_stripped], description=hint)
+
+
 def offer(field: SelectField, names: Mapping[Any, str]) -> None:
     field.choices = [SelectChoice(str(key), name) for key, name in names.items()]
 
@@ -130,12 +134,25 @@ class PublicComplaintForm(ComplaintForm):
             "organisation will never see your address."
         ),
     )
+    postal_address = _postal_address(_l("We will write to you here if email does not reach you."))
 
 
 class ComplaintByLetterForm(PublicComplaintForm, EnteredLetterForm):
     """The same as the secretariat enters it for a person who wrote a letter."""
 
-    order = ("member_id", "happened_on", "text", "tried", "dated_on", "files", "name", "name_shown", "email", "once")
+    order = (
+        "member_id",
+        "happened_on",
+        "text",
+        "tried",
+        "dated_on",
+        "files",
+        "name",
+        "name_shown",
+        "email",
+        "postal_address",
+        "once",
+    )
     files = MultipleFileField(_l("Scan of the letter"), description=_FILES)
     tried = BooleanField(_l("They have already asked the organisation to put it right"))
     name = StringField(_l("Name of the complainant"), [_LINE], [_stripped])
@@ -149,6 +166,7 @@ class ComplaintByLetterForm(PublicComplaintForm, EnteredLetterForm):
         [_stripped],
         description=_l("Without one, Govern will ask you to write to the complainant."),
     )
+    postal_address = _postal_address()
 
 
 class NoteForm(StepForm):
@@ -287,7 +305,13 @@ class OwnDataForm(StepForm):
 
 
 class AddressForm(OwnDataForm):
-    email = EmailField(_l("Email address"), [_WRITTEN, _LINE, an_email], [_stripped])
+    email = EmailField(_l("Email address"), [Optional(), _LINE, an_email], [_stripped])
+    postal_address = _postal_address()
+
+    def values(self) -> dict[str, Any]:
+        if not (self.email.data or self.postal_address.data):
+            raise InputError(_("Enter an email address, a postal address or both."))
+        return super().values()
 
 
 class ConfirmForm(SeenForm):

@@ -48,10 +48,9 @@ def follow_cases(_arguments: object = None) -> None:
         if case.state is State.RULED and appeal_by is not None and appeal_by < today:
             with changing(case):
                 make_final(case)
-        is_untold = any(notice.occasion is Occasion.RESULT for notice in case.list_untold(Side.MEMBER))
         # Otherwise one person could hold back a public reprimand by doing nothing.
         for reported in list_due_to_publish(case):
-            if reported.publish_by is not None and reported.publish_by < today and not is_untold:
+            if reported.publish_by is not None and reported.publish_by < today and not case.waiting_ruling:
                 with changing(case):
                     publish_result(case, reported)
         waited = case.waits_for.split()
@@ -110,11 +109,14 @@ def _follow(wanted: ColumnElement[bool]) -> None:
 def _erase(case: Case) -> None:
     """Delete the papers and personal data of a case. Its member, clause, result and published report stay."""
     with changing(case):
+        if case.waiting_ruling:
+            # The member can no longer be told, so its name must not appear.
+            case.newest_report.publish_by = None
         case.entries = []
         case.sitters = []
         case.rulings = []
         case.name = case.email = case.locale = ""
-        case.token = case.complainant_id = case.covered = None
+        case.token = case.complainant_id = case.covered = case.postal_address = None
         forget_request(case)
         # Without the old salt nobody can test guesses against the earlier hashes in the log.
         case.salt = token_hex(16)

@@ -113,7 +113,8 @@ class ReportColumns:
 class Case(ReportColumns, Model):
     """A complaint about ``member``, or its appeal against a status or a restriction.
 
-    ``token``, ``name``, ``email``, ``locale``: of a complainant without an account. ``told``: the member may read it.
+    ``token``, ``name``, ``email``, ``postal_address``, ``locale``: of a complainant without an account.
+    ``told``: the member may read it.
     ``clause`` to ``few_bound``: the first of its ``charges``. ``rung`` and ``cleared``: what is
     final. ``waits_for``: whose turn it is, kept for Home; "nobody" where all of the office have a conflict.
     ``successor``: the member that was made the party after a merger. ``matter``: what linked cases share.
@@ -177,6 +178,7 @@ class Case(ReportColumns, Model):
     asked_by: Mapped[int | None]
     asked_with: Mapped[str | None]
     first_rung: Mapped[int | None]
+    postal_address: Mapped[str | None]
 
     member: Mapped[Member] = relationship(foreign_keys=member_id, viewonly=True)
     complainant: Mapped[Member | None] = relationship(foreign_keys=complainant_id, viewonly=True)
@@ -206,8 +208,10 @@ class Case(ReportColumns, Model):
         return list_parties(self.source, is_forgotten=self.forgotten_on is not None)
 
     def can_post_to(self, side: Side) -> bool:
-        """Return whether the secretariat can write to this party: to any member, and to a person who wrote to it."""
-        if side is Side.MEMBER or self.source is Source.MEMBER:
+        """Return whether the secretariat can write to this party: to any member, and to a person whose postal
+        address or letter it has.
+        """
+        if side is Side.MEMBER or self.source is Source.MEMBER or self.postal_address:
             return True
         letters = [entry for entry in self.entries if entry.is_letter and not entry.is_undone]
         return any(letter.is_complainants for letter in letters)
@@ -221,6 +225,23 @@ class Case(ReportColumns, Model):
     def days_wait(self) -> bool:
         """Whether the member has days that do not run, because it has yet to be told."""
         return any(notice.occasion in WITH_DAYS for notice in self.list_untold(Side.MEMBER))
+
+    @property
+    def waiting_ruling(self) -> "Ruling | None":
+        """The ruling on an appeal whose measure and periods have not begun, because the member has yet to be told."""
+        is_untold = any(notice.occasion is Occasion.RESULT for notice in self.list_untold(Side.MEMBER))
+        if not (is_untold and self.is_complaint and self.told_rulings):
+            return None
+        return self.told_rulings[-1]
+
+    def find_day_member_was_told(self, ruling: "Ruling") -> date | None:
+        """Return the day on which the member was told of a ruling, or None if it has yet to be."""
+        announcements = [entry for entry in self.entries if entry.step is Step.RULE]
+        for notice in announcements[self.told_rulings.index(ruling)].notices:
+            if notice.side is Side.MEMBER:
+                return notice.told_on
+        # Older versions kept no notices.
+        return ruling.told_on
 
     @property
     def entered_letters(self) -> list["CaseEntry"]:

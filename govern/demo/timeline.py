@@ -7,7 +7,7 @@ from functools import cache
 from sqlalchemy import Select, delete, select
 
 from govern.conduct.actions.changes import changing
-from govern.conduct.actions.notices import note_told
+from govern.conduct.actions.telling import note_reached
 from govern.conduct.models import Case, CaseEntry, CaseNotice
 from govern.conduct.rules.terms import UNTOLD, Reach
 from govern.extensions import db
@@ -101,4 +101,4 @@ def _tell_parties() -> None:
     """Count the emails about cases as delivered, or their days would never run."""
     for case in db.session.scalars(_select_untold_cases()).all():
         with changing(case):
-            note_told(case, case.list_untold(), Reach.EMAIL)
+            note_reached(case, case.list_untold(), Reach.EMAIL)

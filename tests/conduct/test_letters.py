@@ -62,6 +62,12 @@ def test_a_late_answer_counts_at_once_and_the_panel_confirms_its_draft_again(clu
 def test_a_defence_that_comes_during_the_talks_is_not_silence(cluster):
     case = cluster.complain("third").admit().enter("member:response")
     assert (case.row.state, case.row.answered) == ("talks", True)
+    case.do("third", "disagree").seat()
+    assert (case.row.waits_for, case.row.due_on) == ("", date(2026, 12, 11))
+    with on(2026, 12, 14):
+        assert case.row.waits_for == "panel"
+        assert "deadline has passed" not in case.page("judge").text
+        assert not case.rule(1).row.told_rulings[0].unanswered
 
 
 def test_a_defence_that_comes_during_a_pause_counts_and_the_pause_goes_on(cluster):

@@ -8,7 +8,7 @@ from sqlalchemy import delete, select
 
 from govern.conduct.actions.telling import follow_case_mails
 from govern.conduct.models import CaseNotice
-from govern.conduct.queries.reports import list_reports
+from govern.conduct.queries.reports import list_broken_standards, list_reports
 from govern.conduct.queries.verification import check_cases
 from govern.extensions import db
 from govern.kernel import clock
@@ -20,10 +20,15 @@ from govern.people.members.models import Member, Restriction
 from govern.people.members.rules.status import MemberStatus
 from govern.services.notifications.models import Mail
 from tests.support import factories as make
-from tests.support.cases import APPEAL, on, undertaking
-from tests.support.pages import has
+from tests.support.cases import APPEAL, on, stored, undertaking
+from tests.support.pages import has, text_in
+from tests.support.readback import pdf_text
 
 TODAY = date(2026, 11, 20)
+
+
+def suspensions():
+    return db.session.execute(select(Restriction.valid_from, Restriction.valid_to)).all()
 
 
 def reaches(case, side="member"):
@@ -139,17 +144,71 @@ def test_no_ruling_is_final_or_public_until_the_member_has_had_its_days(cluster)
         assert case.do("office", "publish").row.report == "published"
 
 
-def test_the_result_of_an_appeal_is_not_published_or_enforced_untold(cluster):
-    case = cluster.complain().hear().rule(1).do("patient", "appeal", text="Too mild.").pass_on()
-    case.do("clinic", "reply", text="It was right.").seat(APPEAL)
+def test_the_measure_and_the_periods_of_a_ruling_on_an_appeal_start_when_the_member_is_told(cluster):
+    case = cluster.complain().hear().rule(2, **undertaking()).do("clinic", "appeal", text="Too hard.")
+    case.do("patient", "reply", text="It was right.").pass_on().waive().seat(APPEAL)
     cluster.refuse("clinic")
-    case.rule(3, APPEAL, **undertaking())
+    case.rule(4, APPEAL, months=6, **undertaking())
     with on(2027, 3, 1):
-        assert list_reports(date(2027, 3, 1)) == []
+        assert (suspensions(), list_reports(date(2027, 3, 1))) == ([], [])
+        assert list_broken_standards(date(2027, 3, 1)) == set()
         assert case.refuses("office", "back", text="Not kept.")
-        assert case.post_letter().row.due_on == date(2027, 3, 15)
-    with on(2027, 3, 2):
-        assert [report.member for report in list_reports(date(2027, 3, 2))] == ["Clinic House"]
+        shown = text_in(case.page("office"), "now")
+        case.post_letter()
+        assert suspensions() == [(date(2027, 3, 1), date(2027, 8, 31))]
+        assert (case.row.due_on, case.row.publish_by) == (date(2027, 3, 31), date(2027, 4, 15))
+        assert "15 Apr 2027" in " ".join(shown.split())
+        assert list_broken_standards(date(2027, 3, 1)) != set()
+    with on(2027, 4, 15):
+        assert list_reports(date(2027, 4, 15)) == []
+    with on(2027, 4, 16):
+        assert [report.member for report in list_reports(date(2027, 4, 16))] == ["Clinic House"]
+    assert check_cases().faults == []
+
+
+def test_a_published_measure_is_not_corrected_to_a_graver_one_before_the_member_is_told(cluster):
+    case = cluster.complain().hear().rule(3).accept().publish()
+    case.enter("complainant:appeal", text="Too mild.").pass_on(checked="y").do("clinic", "reply", text="No.").seat(
+        APPEAL
+    )
+    cluster.refuse("clinic")
+    case.rule(4, APPEAL, months=6)
+    assert list_reports(TODAY) == []
+    assert list_broken_standards(TODAY) != set()
+    case.post_letter()
+    assert [report.rulings[-1].rung for report in list_reports(TODAY)] == [4]
+
+
+def test_the_days_for_the_undertaking_of_a_first_ruling_count_from_its_letter(cluster):
+    case = cluster.complain().hear()
+    cluster.refuse("clinic")
+    case.rule(2, **undertaking(60))
+    with on(2026, 12, 18):
+        case.post_letter()
+    with on(2027, 1, 5):
+        assert (case.row.state, case.row.due_on) == ("remedy", date(2027, 2, 16))
+
+
+@pytest.mark.parametrize("postal_address", ["", "12 Quokka Street\nHorta"])
+def test_a_patient_whose_email_is_refused_is_told_by_letter(cluster, postal_address):
+    cluster.refuse("patient")
+    case = cluster.complain(email="ana@example.org", postal_address=postal_address).hear().rule(1)
+    assert has(case.page("office"), "write-to-complainant")
+    assert case.waits_on_home("office") is bool(postal_address)
+    assert reaches(case.post_letter("complainant"), "complainant") == ["letter"]
+
+
+def test_a_postal_address_is_for_the_secretariat_alone_and_is_erased(cluster):
+    case = cluster.complain().hear().do("patient", "address", postal_address="12 Quokka Street\nHorta")
+    assert ["Quokka" in case.page(who).text for who in ("patient", "office", "clinic", "judge")] == [
+        True,
+        True,
+        False,
+        False,
+    ]
+    assert ["Quokka" in pdf_text(case.copy(party).data) for party in ("complainant", "member")] == [True, False]
+    case.send("patient", "erase")
+    assert "Quokka" not in stored()
 
 
 def test_the_last_word_waits_for_its_notice(cluster):

@@ -7,7 +7,7 @@ from io import BytesIO
 
 import lxml.html
 import pytest
-from sqlalchemy import select, update
+from sqlalchemy import func, select, update
 
 from govern.conduct.actions.telling import follow_case_mails
 from govern.conduct.handlers import follow_cases
@@ -104,12 +104,12 @@ class Cluster:
 
     def refuse(self, name):
         """From now on the mail server refuses this person's address."""
-        self.refused.append(self.people[name])
+        self.refused.append(self.people.get(name, 0))
 
     def deliver(self):
         """The mail server takes or refuses what waits, and the worker notes it in the cases."""
         waiting = update(Mail).where(Mail.sent_at.is_(None), Mail.given_up_at.is_(None))
-        refused = waiting.where(Mail.user_id.in_(self.refused))
+        refused = waiting.where(func.coalesce(Mail.user_id, 0).in_(self.refused))
         db.session.execute(refused.values(given_up_at=clock.now(), last_error="550 no such user"))
         db.session.execute(waiting.values(sent_at=clock.now()))
         follow_case_mails()

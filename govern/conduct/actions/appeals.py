@@ -5,9 +5,11 @@ from datetime import date, timedelta
 from govern.conduct.actions.changes import CLOCK, StepInProgress, add_entry, close_case, enter_state, set_stance
 from govern.conduct.actions.hearing import ask_to_answer, begin_answer, stop_waiting
 from govern.conduct.actions.notices import give_news, give_notice
+from govern.conduct.actions.reports import publish_result
 from govern.conduct.actions.results import follow_ruling
 from govern.conduct.actions.screening import hold
 from govern.conduct.models import Case, CaseEntry, Ruling
+from govern.conduct.queries.days import last_day_of_undertaking
 from govern.conduct.queries.position import is_moot, position_of
 from govern.conduct.rules.terms import Exclusion, Occasion, Outcome, Rung, Side, Source, Stance, State, Step
 from govern.kernel.actor import SYSTEM
@@ -125,12 +127,14 @@ def await_remedy_or_close(case: Case) -> None:
 def _find_open_deadline(case: Case) -> date | None:
     """Return the day of the undertaking that the member has still to prove, if there is one."""
     ruling = case.undertaking
-    if ruling.remedy_by is None or ruling.kept_on is not None:
+    today = today_here()
+    remedy_by = last_day_of_undertaking(case, today)
+    if remedy_by is None or ruling.kept_on is not None:
         return None
     # A later panel has found it not broken. After its day that means it was kept; before, it goes on.
-    if ruling is not case.told_rulings[-1] and ruling.remedy_by < today_here():
+    if ruling is not case.told_rulings[-1] and remedy_by < today:
         return None
-    return ruling.remedy_by
+    return remedy_by
 
 
 def _take_effect(case: Case, ruling: Ruling) -> None:
@@ -149,7 +153,17 @@ def _take_effect(case: Case, ruling: Ruling) -> None:
     case.cleared = cleared
     if appealed := case.find_appealed(ruling):
         _carry_over(appealed, ruling)
+    if case.waiting_ruling is None:
+        _suspend_vote(case, ruling)
+
+
+def start_measure(case: Case, ruling: Ruling) -> None:
+    """Carry out what a ruling on an appeal does against the member, which has just been told of it."""
     _suspend_vote(case, ruling)
+    reported = case.newest_report
+    is_correction_due = reported.former_rung is not None and reported.publish_by is not None
+    if is_correction_due and not reported.is_public:
+        publish_result(case, reported)
 
 
 def _carry_over(appealed: Ruling, ruling: Ruling) -> None:

@@ -48,6 +48,7 @@ class Complaint:
     tried: bool = False
     name: str = ""
     email: str = ""
+    postal_address: str = ""
     name_shown: bool = False
     locale: str = ""
     sent: str = ""
@@ -74,6 +75,7 @@ def complain(author: Author, complaint: Complaint, source: Source, complainant_i
         source,
         State.RECEIVED,
         **{name: getattr(complaint, name) for name in ("member_id", "happened_on", "tried", "name", "email", "locale")},
+        postal_address=complaint.postal_address or None,
         name_shown=complaint.name_shown and bool(complaint.name),
         complainant_id=complainant_id,
         # A person without an account follows the case by a private link.

@@ -11,9 +11,17 @@ from govern.kernel.messages import gettext as _
 
 
 def begin_answer(move: StepInProgress) -> None:
-    """Give the member its days to answer the complaint."""
-    enter_state(move.case, State.ANSWER)
-    give_notice(move.case, move.entry, [Side.MEMBER], Occasion.ANSWER)
+    """Give the member its days to answer the complaint. One whose letter came during the talks is not asked again."""
+    case = move.case
+    if not (case.answered and Side.MEMBER in list_written(case)):
+        enter_state(case, State.ANSWER)
+        give_notice(case, move.entry, [Side.MEMBER], Occasion.ANSWER)
+        return
+    enter_state(case, State.PANEL)
+    # As after any letter, it keeps its days, so that a wrong entry cannot shut it out.
+    case.awaited = write_sides([Side.MEMBER])
+    case.due_on = last_day(get_by_laws().answer_days)
+    give_notice(case, move.entry, [Side.MEMBER], Occasion.NEWS)
 
 
 def ask_to_answer(case: Case, sides: frozenset[Side]) -> None:

@@ -22,10 +22,14 @@ from govern.kernel.messages import gettext as _
 from govern.services.cluster.queries import today_here
 
 
-def change_address(move: StepInProgress, *, email: str) -> None:
-    """Correct or add the address. The link changes too, because the old one may have gone to a stranger."""
-    move.case.email = email
-    renew_link(move)
+def change_address(move: StepInProgress, *, email: str, postal_address: str = "") -> None:
+    """Correct or add an address. With a new email address the link changes, as the old one may be with a stranger."""
+    move.entry.circle = Circle.COMPLAINANT
+    if postal_address:
+        move.case.postal_address = postal_address
+    if email:
+        move.case.email = email
+        renew_link(move)
 
 
 def renew_link(move: StepInProgress) -> None:
@@ -78,7 +82,7 @@ def erase(move: StepInProgress) -> None:
         forget_request(case)
     _erase_papers(case)
     case.name = case.email = case.locale = ""
-    case.covered = None
+    case.covered = case.postal_address = None
     case.salt = token_hex(16)
     case.forgotten_on = today_here()
     drop_notices(case, set(Occasion), Side.COMPLAINANT)

@@ -1,12 +1,10 @@
 """What a final ruling does to the reports of its case: it adds one, or corrects the one that it overturns."""
 
-from datetime import date
-
 from govern.conduct.actions.complaints import draw_case_number
 from govern.conduct.actions.reports import publish_result
 from govern.conduct.actions.requests import forget_request
 from govern.conduct.models import Case, LaterReport, Reported, Ruling
-from govern.conduct.queries.days import get_by_laws, last_day
+from govern.conduct.queries.days import last_day_to_publish
 from govern.conduct.queries.reports import names_member, names_member_on
 from govern.conduct.rules.terms import ABOUT_REPORTS, Report, Rung, Step
 from govern.services.cluster.queries import today_here
@@ -22,7 +20,7 @@ def follow_ruling(case: Case, ruling: Ruling, rung: int) -> None:
         # The days for a report begin again if the appeal was only held up in the post. A late one gains no time.
         last_appeal = [entry for entry in case.entries if entry.step in {Step.APPEAL, Step.LETTER}][-1]
         if newest.publish_by and last_appeal.is_appeal_dated_in_time:
-            newest.publish_by = _last_day_to_publish(ruling.rung)
+            newest.publish_by = last_day_to_publish(ruling.rung)
         return
     if not ruling.round:
         _correct(case, case, ruling.rung)
@@ -50,7 +48,7 @@ def _add(case: Case, ruling: Ruling) -> None:
         report=Report.NONE,
         report_text="",
         report_number=_choose_number(case, ruling.rung),
-        publish_by=_last_day_to_publish(ruling.rung),
+        publish_by=last_day_to_publish(ruling.rung),
     )
     # Only the newest report is written and published, so it takes over a text that was on its way.
     if before.report is Report.SHOWN:
@@ -95,12 +93,17 @@ def _correct(case: Case, reported: Reported, rung: int) -> None:
     if not stays_public or rung > reported.measure:
         reported.published_on = None
     reported.report = Report.NONE
-    if stays_public:
+    if stays_public and is_named and rung > reported.measure and case.waiting_ruling:
+        # The public does not read of a graver measure before the member does: ``start_measure`` corrects the report.
+        reported.former_rung = reported.measure
+        reported.notice_on = None
+        reported.publish_by = last_day_to_publish(rung)
+    elif stays_public:
         reported.former_rung = reported.measure
         publish_result(case, reported)
     else:
         reported.former_rung = reported.notice_on = None
-        reported.publish_by = _last_day_to_publish(rung)
+        reported.publish_by = last_day_to_publish(rung)
     _forget_request_about_reports(case)
 
 
@@ -124,14 +127,6 @@ def _has_used_number(reported: Reported) -> bool:
     """Return whether outsiders have seen its number, or will: on the report, or beside a suspension in the register."""
     has_been_public = reported.published_on or reported.revised_on
     return bool(has_been_public or reported.publish_by) or reported.measure >= Rung.SUSPENSION
-
-
-def _last_day_to_publish(rung: int) -> date | None:
-    """Return the day after which Govern publishes a result itself, if being public is part of the measure."""
-    if rung < Rung.REPRIMAND:
-        return None
-    laws = get_by_laws()
-    return last_day(laws.preview_days + 1, last_day(laws.report_days))
 
 
 def _forget_request_about_reports(case: Case) -> None:

@@ -116,8 +116,9 @@ def _announce_ruling(case: Case, ruling: Ruling, names: str) -> None:
     entry = add_entry(case, CLOCK, Step.RULE)
     entry.about = names
     if ruling.side is Side.APPEAL:
-        make_final(case)
+        # The notice comes first, because the measure waits for it.
         give_notice(case, entry, PARTIES, Occasion.RESULT)
+        make_final(case)
     else:
         enter_state(case, State.RULED)
         case.appeal_by = entry.day = case.due_on

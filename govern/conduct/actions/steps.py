@@ -12,7 +12,6 @@ from govern.conduct.actions.exclusion import exclude, plead, propose_exclusion
 from govern.conduct.actions.hearing import reply
 from govern.conduct.actions.last_word import check_submission, follow_days, follow_step, have_last_word, waive_last_word
 from govern.conduct.actions.letters import enter_letter
-from govern.conduct.actions.notices import note_told
 from govern.conduct.actions.parties import answer, disagree, end, reopen, settle, show_name, take_over, write
 from govern.conduct.actions.personal_data import (
     change_address,
@@ -27,7 +26,7 @@ from govern.conduct.actions.reports import keep_back, note_seen, publish, restor
 from govern.conduct.actions.requests import answer_request, store_request
 from govern.conduct.actions.rulings import confirm, draft
 from govern.conduct.actions.screening import check_withheld, cover, hold, pass_on
-from govern.conduct.actions.telling import follow_mails, note_letter_sent
+from govern.conduct.actions.telling import follow_mails, note_letter_sent, note_reached
 from govern.conduct.actions.undertakings import confirm_kept, drop_round, prove, return_proof, send_back
 from govern.conduct.actions.undoing import undo_letter
 from govern.conduct.models import Case, Sitter
@@ -159,7 +158,7 @@ def take(
 def _note_present(case: Case, side: Side) -> None:
     """Count a party that takes a step as told, because it has the whole case before it."""
     if side in PARTIES:
-        note_told(case, case.list_untold(side), Reach.OWN)
+        note_reached(case, case.list_untold(side), Reach.OWN)
 
 
 def _carry_out(move: StepInProgress, at: Position, given: Mapping[str, Any]) -> None:

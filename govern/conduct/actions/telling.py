@@ -1,11 +1,16 @@
 """How a party comes to be told: by an email that the mail server took, or by the secretariat's letter."""
 
+from collections.abc import Sequence
+from datetime import date
+
 from govern.conduct import mails
+from govern.conduct.actions.appeals import start_measure
 from govern.conduct.actions.changes import StepInProgress, changing, wake_case
 from govern.conduct.actions.hearing import ask_to_answer
 from govern.conduct.actions.notices import note_told
-from govern.conduct.models import Case
+from govern.conduct.models import Case, CaseNotice
 from govern.conduct.queries.cases import get_case
+from govern.conduct.queries.days import publish_by_of
 from govern.conduct.queries.notices import list_mail_news, list_with_mail_news, topic_of
 from govern.conduct.queries.position import position_of
 from govern.conduct.rules.procedure import whose_turn
@@ -18,6 +23,16 @@ from govern.services.jobs.actions.periodic import do_each
 from govern.services.notifications.actions.notices import forget_carriers
 from govern.services.notifications.queries import list_addresses_told
 from govern.services.notifications.rules.letters import check_how
+
+
+def note_reached(case: Case, notices: Sequence[CaseNotice], reach: Reach, on: date | None = None) -> None:
+    """Record that these notices have reached their party, and start the measure and the periods that waited for it."""
+    ruling = case.waiting_ruling
+    publish_by = publish_by_of(case, case.newest_report)
+    note_told(case, notices, reach, on)
+    if ruling is not None and case.waiting_ruling is None:
+        case.newest_report.publish_by = publish_by
+        start_measure(case, ruling)
 
 
 def follow_case_mails() -> None:
@@ -39,7 +54,7 @@ def follow_mails(case: Case) -> None:
             if taken_at is None:
                 notice.reach = Reach.UNREACHED
             else:
-                note_told(case, [notice], Reach.EMAIL, day_here(taken_at))
+                note_reached(case, [notice], Reach.EMAIL, day_here(taken_at))
         is_extended = case.due_on != due_on
         at = position_of(case)
         if at.to_write - to_write:
@@ -99,8 +114,8 @@ def note_letter_sent(move: StepInProgress, *, party: str) -> None:
     side = Side(party)
     check_how(move.entry.text)
     notices = case.list_untold(side)
-    if not notices or not case.can_post_to(side):
+    if not notices:
         raise RuleBrokenError(_("This party has already been told."))
     # The words may hold an address, which the other party must not learn.
     move.entry.circle = own_circle(side)
-    note_told(case, notices, Reach.LETTER)
+    note_reached(case, notices, Reach.LETTER)

@@ -5,10 +5,10 @@ from dataclasses import fields
 from datetime import date
 from typing import NamedTuple
 
-from govern.conduct.models import Case, CaseNotice, ConductRules
+from govern.conduct.models import Case, CaseNotice, ConductRules, Reported
 from govern.conduct.rules.deadlines import ByLaws, deadline
 from govern.conduct.rules.last_word import LAST_WORD_DAYS
-from govern.conduct.rules.terms import Occasion, Report, Side, State
+from govern.conduct.rules.terms import Occasion, Report, Rung, Side, State
 from govern.extensions import db
 from govern.services.cluster.queries import list_holidays, today_here
 
@@ -65,12 +65,42 @@ def days_if_told(case: Case, notices: Sequence[CaseNotice], on: date) -> Days:
         days = days._replace(preview_by=_later(days.preview_by, last_day(laws.preview_days, on)))
         if case.state is State.CLOSED:
             days = days._replace(due_on=days.preview_by)
-    # An undertaking keeps the day of its ruling, unless the member first hears of it after that day.
     has_member = any(notice.side is Side.MEMBER for notice in notices)
-    is_over = days.due_on is not None and days.due_on < start
-    if Occasion.RESULT in occasions and has_member and case.state is State.REMEDY and is_over:
-        days = days._replace(due_on=last_day(laws.days_for(State.REMEDY, case.source), start))
+    if Occasion.RESULT in occasions and has_member and case.state is State.REMEDY:
+        due_on = _later(days.due_on, last_day_of_undertaking(case, start) or start)
+        if due_on < start:
+            due_on = last_day(laws.days_for(State.REMEDY, case.source), start)
+        days = days._replace(due_on=due_on)
     return days
+
+
+def last_day_of_undertaking(case: Case, today: date) -> date | None:
+    """Return the ruling's day for the undertaking, moved by as many days as it took to tell the member of it."""
+    ruling = case.undertaking
+    if ruling.remedy_by is None or ruling.told_on is None:
+        return None
+    delay = (case.find_day_member_was_told(ruling) or today) - ruling.told_on
+    if delay.days <= 0:
+        return ruling.remedy_by
+    return last_day(delay.days, ruling.remedy_by)
+
+
+def last_day_to_publish(rung: int) -> date | None:
+    """Return the day after which Govern publishes a result of today itself, if being public is part of the measure."""
+    if rung < Rung.REPRIMAND:
+        return None
+    laws = get_by_laws()
+    return last_day(laws.preview_days + 1, last_day(laws.report_days))
+
+
+def publish_by_of(case: Case, reported: Reported) -> date | None:
+    """Return the ``publish_by`` that counts today. While the member is untold, it is that of telling it today."""
+    ruling = case.waiting_ruling
+    if ruling is None or ruling.told_on == today_here():
+        return reported.publish_by
+    if reported is not case.newest_report or reported.publish_by is None:
+        return reported.publish_by
+    return last_day_to_publish(reported.measure)
 
 
 def _can_be_appealed(case: Case) -> bool:

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from sqlalchemy import ColumnElement, String, and_, cast, exists, or_, select
 
 from govern.conduct.models import Case, CaseEntry, CaseNotice
-from govern.conduct.rules.terms import UNTOLD, WITH_DAYS, Reach, Side
+from govern.conduct.rules.terms import UNTOLD, WITH_DAYS, Occasion, Reach, Side
 from govern.extensions import db
 from govern.services.notifications.queries import first_taken_at, is_on_its_way
 
@@ -45,11 +45,11 @@ def list_with_mail_news() -> Sequence[int]:
     return db.session.scalars(select(CaseEntry.case_id).where(_HAS_NEWS).distinct().order_by(CaseEntry.case_id)).all()
 
 
-def has_untold_member(case_id: Any) -> ColumnElement[bool]:
-    """Condition: the days of this case do not run, because the member has yet to be told."""
+def has_untold_member(case_id: Any, occasions: Collection[Occasion] = WITH_DAYS) -> ColumnElement[bool]:
+    """Condition: the member has yet to be told of one of these; by default, of something that gives it days."""
     is_untold = and_(CaseNotice.side == Side.MEMBER, CaseNotice.reach.in_(UNTOLD))
-    gives_days = CaseNotice.occasion.in_(sorted(WITH_DAYS))
-    return exists().where(CaseEntry.case_id == case_id, CaseNotice.entry_id == CaseEntry.id, is_untold, gives_days)
+    is_meant = CaseNotice.occasion.in_(sorted(occasions))
+    return exists().where(CaseEntry.case_id == case_id, CaseNotice.entry_id == CaseEntry.id, is_untold, is_meant)
 
 
 def list_with_untold_member(case_ids: Collection[int]) -> set[int]:

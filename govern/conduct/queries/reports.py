@@ -8,8 +8,10 @@ from sqlalchemy import ColumnElement, Select, or_, select
 from sqlalchemy.orm import joinedload
 
 from govern.conduct.models import Case, Charge, Reported
+from govern.conduct.queries.days import publish_by_of
+from govern.conduct.queries.notices import has_untold_member
 from govern.conduct.rules.reports import is_named
-from govern.conduct.rules.terms import Report, Rung
+from govern.conduct.rules.terms import Occasion, Report, Rung
 from govern.extensions import db
 from govern.people.members.models import Member
 from govern.people.members.queries.mergers import list_heirs
@@ -153,6 +155,12 @@ def list_due_to_publish(case: Case) -> list[Reported]:
     return due
 
 
+def find_publication_day(case: Case) -> date | None:
+    """Return the day after which Govern will next publish a result of this case itself."""
+    due = list_due_to_publish(case)
+    return publish_by_of(case, due[0]) if due else None
+
+
 def may_be_guessed(case: Case) -> bool:
     """Return whether an anonymous report of this case is public, while another names the member or will."""
     standing = [reported for reported in case.reports if reported.report is not Report.KEPT_BACK]
@@ -183,10 +191,23 @@ def list_reports(today: date) -> list[CaseReport]:
 def list_broken_standards(today: date) -> set[tuple[int, int | None]]:
     """Return (member, standard) for each final measure for which a report names the member, or would if it were out."""
     grave = _select_with_reports(Case.rung >= Rung.REPRIMAND.value)
+    with_untold = grave.add_columns(has_untold_member(Case.id, {Occasion.RESULT}))
     broken = set()
-    for case in db.session.scalars(grave).unique():
+    for case, is_untold in db.session.execute(with_untold).unique():
         for reported in case.reports:
+            if is_untold and reported is case.newest_report and not _was_public_measure(case):
+                continue
             since = reported.published_on or case.final_on or today
             if is_named(reported.measure, since, today):
                 broken |= {(case.member_id, charge.standard_id) for charge in case.list_broken()}
     return broken
+
+
+def _was_public_measure(case: Case) -> bool:
+    """Return whether the newest report had a public measure before the last ruling, as it can after a late appeal."""
+    ruling = case.told_rulings[-1]
+    if ruling.round and not ruling.rung:
+        # The undertaking was kept, so the report is that of an earlier round.
+        return True
+    appealed = case.find_appealed(ruling)
+    return appealed is not None and appealed.final_on is not None and appealed.rung >= Rung.REPRIMAND

@@ -33,7 +33,7 @@ from govern.conduct.queries.papers import (
 )
 from govern.conduct.queries.people import list_bench, list_readers
 from govern.conduct.queries.position import find_earlier, position_of
-from govern.conduct.queries.reports import list_due_to_publish, may_be_guessed, reports_of
+from govern.conduct.queries.reports import find_publication_day, may_be_guessed, reports_of
 from govern.conduct.queries.submissions import list_unanswered
 from govern.conduct.routes import labels
 from govern.conduct.routes.blueprint import bp
@@ -154,7 +154,7 @@ def _page(reading: CaseReading, author: Author, where: dict[str, Any], **options
             for sitter in case.sitters
         ),
         offered=offered,
-        due_to_publish=list_due_to_publish(case),
+        publish_by=find_publication_day(case),
         may_be_guessed=may_be_guessed(case),
         previews=previews,
         unanswered=list_unanswered(case),

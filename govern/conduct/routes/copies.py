@@ -14,7 +14,7 @@ from govern.conduct.queries.cases import CaseReading, get_case, may_print_copy
 from govern.conduct.queries.days import days_if_told
 from govern.conduct.queries.papers import get_file, list_papers
 from govern.conduct.queries.position import position_of
-from govern.conduct.queries.reports import list_due_to_publish
+from govern.conduct.queries.reports import find_publication_day
 from govern.conduct.routes import labels
 from govern.conduct.routes.blueprint import bp
 from govern.conduct.routes.cases import describe_case
@@ -102,7 +102,7 @@ def _context(reading: CaseReading) -> dict[str, Any]:
         "today": today,
         "at": at,
         "can_send": can_send,
-        "due_to_publish": list_due_to_publish(case),
+        "publish_by": find_publication_day(case),
         "answer_to": cluster.help_email,
         "labels": labels,
     }

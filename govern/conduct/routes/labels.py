@@ -134,10 +134,10 @@ OFFERS = {
         _("They will be permanently deleted from what the complainant and the secretariat have sent."),
     ),
     Step.ADDRESS: Offer(
-        _("Correct or add the email address"),
-        _("New email address and new private link"),
+        _("Correct or add an address"),
+        _("Address changed"),
         forms.AddressForm,
-        _("A new private link will be sent to this address. The old link will stop working."),
+        _("If you enter an email address, a new private link will be sent to it, and the old link will stop working."),
     ),
     Step.NEW_LINK: Offer(
         _("Replace the private link"),
@@ -159,7 +159,7 @@ OFFERS = {
     Step.DECLINE: Offer(_("Refuse the request"), _("Request refused"), forms.SeenForm, usual=True),
     Step.GO_ON: Offer(
         _("Continue without waiting"),
-        _("The deadline has passed: the case continues"),
+        _("End of the waiting time: the case continues"),
         _PLAIN,
         _("Failure to answer is not a breach. The panel will rule on the documents it has."),
         usual=True,

@@ -303,7 +303,7 @@ _RUNNING = _in(State.TALKS, State.ANSWER, State.PANEL, State.APPEAL, State.REMED
 STEPS: Mapping[Step, tuple[frozenset[Side], Callable[[Position, Side], bool]]] = {
     Step.APPROVE: (_OFFICE | _SITTERS, lambda at, side: side is at.approver),
     Step.DECLINE: (_OFFICE | _SITTERS, lambda at, side: at.approver is not None and side in {at.approver, Side.OFFICE}),
-    Step.SENT: (_OFFICE, lambda at, _: bool(at.untold & at.by_post)),
+    Step.SENT: (_OFFICE, lambda at, _: bool(at.untold)),
     Step.PASS_ON: (_OFFICE, lambda at, _: at.held),
     Step.ADMIT: (_OFFICE, _in(State.RECEIVED)),
     Step.REFUSE: (_OFFICE, _in(State.RECEIVED)),
