@@ -50,7 +50,7 @@ def test_the_treasurer_records_an_expense_and_the_board_sees_no_sums_of_few(app,
     for role in (Role.SEAT, Role.CHAIR):
         make.appointment(chair, Capacity.SEAT, role, seat_id=seat.id)
     page = app.test_client().as_user(chair).get("/").text
-    assert f'href="{OVERDUE}"' in page
+    assert f'href="{OVERDUE}"' not in page, "the late task is a member's own"
     assert "3,120.00" not in page, "two members' payments would be known from their sum"
 
 
