@@ -3,8 +3,10 @@
 from itsdangerous import BadSignature, URLSafeSerializer
 
 from govern.config import secret
+from govern.database import fetch
 from govern.kernel.errors import NotFoundError
-from govern.services.notifications.keys import check_stamp, issue_stamp
+from govern.meetings.models import Meeting
+from govern.services.notifications.keys import check_made_before, check_stamp, issue_stamp
 
 
 def _signer() -> URLSafeSerializer:
@@ -23,4 +25,5 @@ def read_token(token: str) -> tuple[int, int]:
     except (BadSignature, TypeError, ValueError):
         raise NotFoundError from None
     check_stamp(user_id, *stamp)
+    check_made_before(fetch(Meeting, meeting_id).created_at, *stamp)
     return int(meeting_id), int(user_id)

@@ -22,6 +22,7 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 from govern.services.notifications.actions.formats import closing_text, zone_text
 from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.keys import check_made_before, issue_stamp
 
 
 def report_lost(user: User) -> None:
@@ -126,7 +127,11 @@ def rescue_of(token: str) -> Rescue:
         found = _signer().loads(token)
     except BadSignature:
         raise NotFoundError from None
-    return get_rescue(int(found))
+    # Links of earlier releases hold the key alone.
+    key, *stamp = found if isinstance(found, list) else [found]
+    request = get_rescue(int(key))
+    check_made_before(request.asked_at, *stamp)
+    return request
 
 
 def _signer() -> URLSafeSerializer:
@@ -154,13 +159,14 @@ def _ask(reader: User, user: User, *, key: str, said: str) -> None:
 
 def _tell_owner(user: User, request: Rescue, said: str) -> None:
     asked = _("If you have not lost them, or have found them again, you can stop this.")
+    token = _signer().dumps([request.id, issue_stamp()])
     with mails.written_for(user):
         queue_mail(
             key=f"rescue:{request.id}:{'due' if request.due_at else 'asked'}",
             to=user.email,
             subject=_("Your two-step verification will be removed"),
             text=f"{said}\n\n{asked}",
-            button=(_("Keep two-step verification"), config.address(f"/second-step/{_signer().dumps(request.id)}")),
+            button=(_("Keep two-step verification"), config.address(f"/second-step/{token}")),
             user_id=user.id,
             urgent=True,
         )

@@ -23,6 +23,7 @@ from govern.people.members.routes.blueprint import bp
 from govern.people.members.rules.admission import ApplicationState, state_of
 from govern.services.cluster.queries import today_here
 from govern.services.jobs.rules import submission_key
+from govern.services.notifications.keys import check_made_before, find_logged_at, issue_stamp
 from govern.web.access import public
 from govern.web.forms import attempt, submitted, text_value
 from govern.web.pages import page
@@ -34,18 +35,22 @@ def _signer() -> URLSafeSerializer:
 
 def status_address(number: str) -> str:
     """Return the signed address at which the holder, and nobody else, may see this application."""
-    return url_for("members.application_status", token=_signer().dumps(number), _external=True)
+    token = _signer().dumps([number, issue_stamp()])
+    return url_for("members.application_status", token=token, _external=True)
 
 
 def application_behind(token: str) -> Application:
     """Return the application for which this link was signed; NotFoundError for any other text."""
     try:
-        number = _signer().loads(token)
+        signed = _signer().loads(token)
     except BadSignature:
         raise NotFoundError from None
+    # Links of earlier releases hold the number alone.
+    number, *stamp = signed if isinstance(signed, list) else [signed]
     application = find_application(str(number))
     if application is None:
         raise NotFoundError
+    check_made_before(find_logged_at("application.received", "application", application.id), *stamp)
     return application
 
 
