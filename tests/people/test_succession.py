@@ -83,7 +83,8 @@ def test_without_a_successor_only_the_task_of_the_board_still_names_the_person(s
 
 
 def test_from_a_seat_only_that_seat_is_ticked(small, andres):
-    leave(small.secretary.client(), andres.id, small.seated_delegate.appointment_id, **NORA)
+    stays = {f"role-{andres.appointment_id}": "stays"}
+    leave(small.secretary.client(), andres.id, small.seated_delegate.appointment_id, **stays, **NORA)
     assert roles_of(andres.id) == {Role.DELEGATE: None}
     assert roles_of(nora_id()) == {Role.SEAT: TERM_ENDS}
     assert get_member(andres.member_id).email == andres.email
@@ -224,16 +225,13 @@ def test_the_chair_hears_of_a_holders_new_address(small):
     assert Mailbox().one("address-corrected", to=small.chair.email).facts["New email address"] == "x@example.org"
 
 
-@pytest.mark.parametrize("belongs_to_member", [False, True])
-def test_a_new_delegate_is_offered_only_a_seat_that_belongs_to_the_member(small, andres, belongs_to_member):
-    if belongs_to_member:
-        get_seat(small.seated_delegate.seat_id).member_id = andres.member_id
+def test_a_new_delegate_gets_the_bills_and_what_is_left_over_is_named(small, andres):
     secretary = small.secretary.client()
-    answer = leave(secretary, andres.id, andres.appointment_id, **NORA)
-    assert (Role.SEAT in roles_of(nora_id())) is belongs_to_member
+    passes = {f"role-{small.seated_delegate.appointment_id}": "passes"}
+    answer = leave(secretary, andres.id, andres.appointment_id, **passes, **NORA)
+    assert Role.SEAT in roles_of(nora_id())
     assert billed(andres.member_id) == [NORA["email"]]
-    overlooked = "Ask the lawyer" if belongs_to_member else "Primer vocal"
-    assert overlooked in flashed(secretary.get(answer.location), "warn")
+    assert "Ask the lawyer" in flashed(secretary.get(answer.location), "warn")
 
 
 def test_replies_go_to_the_new_secretary_once_she_accepts(app, small):

@@ -1,11 +1,15 @@
 """Shapes of what is typed on the account pages."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
+from flask import request
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from wtforms import BooleanField, Field, HiddenField, PasswordField, RadioField, SelectField, StringField
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+from wtforms.form import BaseForm
 from wtforms.validators import InputRequired, Length, Optional, Regexp, ValidationError
 
 from govern.kernel.actor import Actor
@@ -160,6 +164,42 @@ class LeavingForm(WhoseForm):
             belonging_keys=self.passes.data or (),
             closes_account=self.closes.data,
             is_mistake=self.mistake.data,
+        )
+
+
+class OtherRolesForm(BaseForm):
+    """Asks, beside a form that ends one role, what becomes of each other role of that person. Nothing is preselected.
+
+    ``labels`` name those roles by the keys of their appointments.
+    """
+
+    def __init__(self, labels: Mapping[int, str], *, offers_successor: bool) -> None:
+        choices = [SelectChoice("stays", _("They keep it")), SelectChoice("ends", _("It ends"))]
+        if offers_successor:
+            choices.append(SelectChoice("passes", _("It ends, and the successor takes it over")))
+        fields: dict[str, Any] = {}
+        for key, label in labels.items():
+            message = _("%(label)s: choose one.", label=label)
+            fields[f"role-{key}"] = RadioField(label, [InputRequired(message)], choices=choices)
+        super().__init__(fields)
+        self.appointment_ids = list(labels)
+        self.process(request.form)
+
+    def is_answered(self, beside: FlaskForm) -> bool:
+        """Validate the answers, and put what is missing among the errors of the form ``beside`` which they stand."""
+        if self.validate():
+            return True
+        beside.form_errors.append(_("Say what happens to each of their other roles."))
+        return False
+
+    def add_to(self, departure: Departure) -> Departure:
+        """Return the departure with the roles that end too."""
+        ending = [key for key in self.appointment_ids if self[f"role-{key}"].data != "stays"]
+        vacant = [key for key in ending if self[f"role-{key}"].data == "ends"]
+        return replace(
+            departure,
+            appointment_ids=[*departure.appointment_ids, *ending],
+            left_vacant=[*departure.left_vacant, *vacant],
         )
 
 

@@ -283,12 +283,10 @@ def _give_up(actor: Actor, appointment: Appointment, day: date, *, document: str
 
 
 def _list_left_over(actor: Actor, person: Person, departure: Departure, ended: Sequence[Appointment]) -> list[str]:
-    """Name what the person keeps of a body or member that they have left, and the seats of a former delegate."""
+    """Name what the person keeps of a body or member that they have left."""
     member_ids = {appointment.member_id for appointment in ended if appointment.role is Role.DELEGATE}
     body_ids = {db.session.get_one(Seat, appointment.seat_id).body_id for appointment in ended if appointment.seat_id}
     names = []
-    if member_ids:
-        names = [label for held, label in person.ended_by(actor) if held.seat_id and held not in ended]
     for belonging in list_belongings(actor, person.user):
         was_for_them = belonging.member_id in member_ids or belonging.body_id in body_ids
         if was_for_them and belonging.key not in departure.belonging_keys:

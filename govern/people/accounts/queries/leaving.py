@@ -115,7 +115,8 @@ def count_devices(user_id: int) -> int:
 
 def list_idle() -> Sequence[User]:
     """Return the first hundred people who can sign in but act for nobody, by name."""
-    acts = exists().where(Appointment.user_id == User.id, stands_on(today_here()))
+    today = today_here()
+    acts = exists().where(Appointment.user_id == User.id, stands_on(today), ~lost_by(today))
     return db.session.scalars(
         select(User).where(User.active.is_(True), ~acts).order_by(Folded(User.name)).limit(MOST_IDLE)
     ).all()

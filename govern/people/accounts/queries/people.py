@@ -27,7 +27,7 @@ from govern.extensions import db
 from govern.kernel.actor import STAFF_ROLES, Actor, Capacity, Role
 from govern.kernel.texts import fold
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.validity import gives_role, has_left, in_office_on, stands_on, valid_on
+from govern.people.accounts.queries.validity import gives_role, has_left, in_office_on, lost_by, stands_on, valid_on
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.bodies.models import Body, Seat
 from govern.people.members.models import Member
@@ -168,7 +168,7 @@ def people_statement(actor: Actor, day: date, *, words: str = "", awaited: bool 
         select(Appointment.id, Appointment, User, target_label().label("label"), Seat.carries_treasurer)
         .select_from(Appointment)
         .join(Appointment.user)
-    ).where(stands_on(day) if awaited else valid_on(day))
+    ).where(stands_on(day) & ~lost_by(day) if awaited else valid_on(day))
     if not actor.is_staff:
         statement = statement.where(Appointment.member_id == actor.member_id)
     for word in words.split():

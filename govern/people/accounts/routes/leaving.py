@@ -17,7 +17,7 @@ from govern.people.accounts.actions import closing
 from govern.people.accounts.actions.consent import describe_outcome
 from govern.people.accounts.actions.leaving import Handover, see_off
 from govern.people.accounts.actions.mails import appointment_text, with_role
-from govern.people.accounts.forms import LeavingForm, knows_whose
+from govern.people.accounts.forms import LeavingForm, OtherRolesForm, knows_whose
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.leaving import (
     Person,
@@ -30,7 +30,6 @@ from govern.people.accounts.queries.leaving import (
 )
 from govern.people.accounts.queries.mailboxes import list_people_at
 from govern.people.accounts.queries.people import get_appointment_label, list_representatives
-from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.routes.blueprint import people_bp
 from govern.people.accounts.rules.access import may_end_all_appointments, may_sign_out_person
 from govern.people.accounts.rules.appointments import Awaits, roles_to_give
@@ -49,7 +48,19 @@ def leaving(user: Person) -> Response:
     if request.method == "POST" and "last_day" not in request.form:
         # The form of earlier releases ends everything, today.
         return leave(user, released_form(**_first_ticks(user)))
-    return leave(user, prefilled(LeavingForm, last_day=today_here(), **_first_ticks(user)))
+    form = prefilled(LeavingForm, last_day=today_here(), **_first_ticks(user))
+    return leave(user, form, origin_id=request.args.get("appointment", type=int))
+
+
+def ask_about_other_roles(person: Person, origin_id: int | None) -> OtherRolesForm:
+    """Return the questions about what the person holds beside the appointment ``origin_id``; without one, none."""
+    labels = dict(person.ended_by(actor()))
+    asked = {}
+    for office in group_by_office(labels):
+        first = office[0]
+        if origin_id is not None and all(appointment.id != origin_id for appointment in office):
+            asked[first.id] = with_role(labels[first], first)
+    return OtherRolesForm(asked, offers_successor=bool(roles_to_give(actor())))
 
 
 def released_form(
@@ -73,7 +84,7 @@ def list_billing_keys(appointment: Appointment) -> list[str]:
 
 
 def _first_ticks(person: Person) -> dict[str, Any]:
-    """Tick what goes with the appointment from which the reader came, or everything from the person's own page."""
+    """Tick the appointment from which the reader came and its belongings, or everything from the person's page."""
     offices = group_by_office(appointment for appointment, _label in person.ended_by(actor()))
     firsts = {appointment.id: office[0] for office in offices for appointment in office}
     ticked = [office[0] for office in offices]
@@ -85,7 +96,7 @@ def _first_ticks(person: Person) -> dict[str, Any]:
         if origin.role not in {Role.DELEGATE, Role.SECRETARIAT, Role.LIAISON}:
             # People often give up a seat, or a side role, and nothing else.
             return {"ends": [origin.id], "passes": [], "closes": False}
-        ticked = [appointment for appointment in ticked if _goes_with(origin, appointment)]
+        ticked = [origin]
         belongings = [each for each in belongings if each.member_id == origin.member_id and each.body_id is None]
     return {
         "ends": [appointment.id for appointment in ticked],
@@ -94,28 +105,34 @@ def _first_ticks(person: Person) -> dict[str, Any]:
     }
 
 
-def _goes_with(origin: Appointment, other: Appointment) -> bool:
-    """Tell whether both are held for the same employer. A seat is that only if it belongs to the member."""
-    if other.seat_id is not None and origin.member_id is not None:
-        return db.session.get_one(Seat, other.seat_id).member_id == origin.member_id
-    return capacity_of(other) == capacity_of(origin)
+def leave(
+    person: Person,
+    form: LeavingForm,
+    *,
+    origin_id: int | None = None,
+    left_vacant: Collection[int] = (),
+    after: str = "",
+) -> Response:
+    """Carry out the form if it was sent and is right, and otherwise show it.
 
-
-def leave(person: Person, form: LeavingForm, *, left_vacant: Collection[int] = (), after: str = "") -> Response:
-    """Carry out the form if it was sent and is right, and otherwise show it."""
+    ``origin_id``: the appointment from which the reader came. Each other role of the person then needs an answer.
+    """
     user_id = person.id
+    other_roles = ask_about_other_roles(person, origin_id)
 
     def act() -> Handover:
-        return see_off(actor(), person, replace(form.departure, left_vacant=left_vacant))
+        departure = replace(form.departure, left_vacant=left_vacant)
+        return see_off(actor(), person, other_roles.add_to(departure))
 
     _name_known_successor(form)
     is_ready = form.validate_on_submit() and knows_whose(form, actor(), actor().member_id or 0)
-    if is_ready and (handover := attempt(form, act)):
+    is_answered = form.is_submitted() and other_roles.is_answered(beside=form)
+    if is_ready and is_answered and (handover := attempt(form, act)):
         _say_what_was_done(person.user, handover, date_value(form.last_day))
         return redirect(after or _next_page(person.user, handover), code=303)
     if form.errors:  # a refusal has rolled back what was loaded
         person = get_person(user_id)
-    return _leaving_page(person, form)
+    return _leaving_page(person, form, other_roles)
 
 
 def _name_known_successor(form: LeavingForm) -> None:
@@ -177,16 +194,18 @@ def _next_page(user: User, handover: Handover) -> str:
     return url_for("people.index")
 
 
-def _leaving_page(person: Person, form: LeavingForm) -> Response:
+def _leaving_page(person: Person, form: LeavingForm, other_roles: OtherRolesForm) -> Response:
     labels = dict(person.ended_by(actor()))
     offices = group_by_office(labels)
     belongings = list_belongings(actor(), person.user)
-    form.ends.choices = [(first.id, with_role(labels[first], first)) for first, *_renewals in offices]
+    firsts = [office[0] for office in offices if office[0].id not in other_roles.appointment_ids]
+    form.ends.choices = [(first.id, with_role(labels[first], first)) for first in firsts]
     form.passes.offer({belonging.key: belonging.label for belonging in belongings})
     may_sign_out = may_sign_out_person(actor(), person)
     return page(
         "accounts/leaving.html",
         form=form,
+        other_roles=other_roles,
         person=person.user,
         own=person.id == actor().user_id,
         consequences={office[0].id: _describe_consequence(office[-1]) for office in offices},

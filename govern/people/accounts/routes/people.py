@@ -15,14 +15,14 @@ from govern.people.accounts.actions.leaving import change_seats, see_off, take_o
 from govern.people.accounts.actions.mails import ROLE_NAMES, name_roles
 from govern.people.accounts.actions.people import check_is_chairs_seat, invite
 from govern.people.accounts.actions.succession import Vacancy, find_move, find_vacancy, list_other_seats
-from govern.people.accounts.forms import InvitationForm, knows_whose
+from govern.people.accounts.forms import InvitationForm, OtherRolesForm, knows_whose
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.invited import list_invited_by
 from govern.people.accounts.queries.leaving import get_person, list_idle
 from govern.people.accounts.queries.mailboxes import find_person
 from govern.people.accounts.queries.people import list_seat_holders, list_targets, people_statement
 from govern.people.accounts.routes.blueprint import people_bp
-from govern.people.accounts.routes.leaving import warn_of_what_is_left
+from govern.people.accounts.routes.leaving import ask_about_other_roles, warn_of_what_is_left
 from govern.people.accounts.rules import appointments
 from govern.people.accounts.rules.access import may_end_appointment, may_invite_people
 from govern.people.accounts.rules.leaving import Departure, Successor
@@ -96,19 +96,25 @@ def new() -> Response:
     holder = _find_holder(form)
     vacancy = None if holder else _find_vacancy(form)
     is_answered = _knows_last_day(form, holder)
+    other_roles = None
+    if holder is not None:
+        other_roles = ask_about_other_roles(get_person(holder.user_id), holder.id)
+        is_answered = is_answered and other_roles.is_answered(beside=form)
     is_ready = is_valid and is_answered and knows_whose(form, actor(), _member_of(form))
 
     def act() -> Appointment:
         if vacancy is not None:
             return _fill(form, vacancy)
-        return _replace(form, holder) if holder else _invite(form)
+        if holder is not None and other_roles is not None:
+            return _replace(form, holder, other_roles)
+        return _invite(form)
 
     if is_ready and (made := attempt(form, act)):
         flash_message(
             describe_outcome(made, _("%(name)s has been appointed and will get an email.", name=text_value(form.name)))
         )
         return redirect(url_for("people.index"), code=303)
-    return page("accounts/new.html", form=form, holder=holder, vacancy=vacancy)
+    return page("accounts/new.html", form=form, holder=holder, other_roles=other_roles, vacancy=vacancy)
 
 
 def _find_seat_id(form: InvitationForm) -> int | None:
@@ -167,7 +173,7 @@ def _knows_last_day(form: InvitationForm, holder: Appointment | None) -> bool:
     return False
 
 
-def _replace(form: InvitationForm, holder: Appointment) -> Appointment:
+def _replace(form: InvitationForm, holder: Appointment, other_roles: OtherRolesForm) -> Appointment:
     if form.role.data == Role.CHAIR:
         check_is_chairs_seat(db.session.get_one(Seat, holder.seat_id))
     departure = Departure(
@@ -177,7 +183,7 @@ def _replace(form: InvitationForm, holder: Appointment) -> Appointment:
         successor=Successor(text_value(form.email), text_value(form.name)),
         term_ends_on=form.last_day.data,
     )
-    handover = see_off(actor(), get_person(holder.user_id), departure)
+    handover = see_off(actor(), get_person(holder.user_id), other_roles.add_to(departure))
     warn_of_what_is_left(handover)
     return handover.began[0]
 
