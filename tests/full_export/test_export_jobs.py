@@ -131,9 +131,9 @@ def test_jobs_and_writers_go_on_meanwhile_and_the_tables_show_one_moment(app, se
         end_transaction()
         assert job_done.wait(20)
         # Wiping sealed ballots needs SQLite to itself. It must not wait for the export with the write lock in hand.
-        with patch.object(destruction, "queues") as write_queues:
+        with patch.object(destruction, "_truncate_log") as waiting_checkpoint:
             destruction._rewrite_database_files()
-        write_queues[db.engine].take.assert_not_called()
+        waiting_checkpoint.assert_not_called()
         may_go_on.set()
         until = time.monotonic() + 120
         while not list(get_folder().glob("*.zip")) and time.monotonic() < until:

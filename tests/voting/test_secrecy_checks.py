@@ -5,6 +5,7 @@ from datetime import date, time, timedelta
 import pytest
 
 from govern.cli.health import secret_signs
+from govern.database.sqlite import queues
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
@@ -107,3 +108,27 @@ def test_the_doctor_dates_copies_by_the_clusters_day(house):
         (copies,) = secret_signs()
     assert "(2026-11-20)" in copies.text
     assert "by 2027-01-03" in copies.text
+
+
+@pytest.mark.parametrize("engine_name", ["sqlite"])
+def test_each_checkpoint_of_the_wiping_takes_its_turn_among_the_writers(house, monkeypatch):
+    vote = held(house)
+    with story.after_closing(vote):
+        secret.give(vote, house.staff)
+        db.session.commit()
+        queue = queues[db.engine]
+        had_turn = []
+
+        def note(statement):
+            if "wal_checkpoint" in statement:
+                had_turn.append(queue.holder is not None)
+
+        def borrow():
+            borrowed = raw_connection()
+            borrowed.dbapi_connection.set_trace_callback(note)
+            return borrowed
+
+        raw_connection = db.engine.raw_connection
+        monkeypatch.setattr(db.engine, "raw_connection", borrow)
+        assert destroy_remains() == 1
+    assert had_turn == [True, True, True]

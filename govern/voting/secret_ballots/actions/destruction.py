@@ -82,13 +82,14 @@ def _rewrite_database_files() -> bool:
 
 def _rewrite_sqlite(driver: Any) -> bool:
     """Rewrite the database file and empty its write-ahead log. Return False if a reader kept old pages alive."""
-    if _has_old_reader(driver):
-        # A full export may read for minutes. Waiting for it with the write lock in hand would stop every writer.
-        log.info("old pages of the database are still being read; their removal is tried again")
-        return False
+    # Every checkpoint takes its turn among the writers: up to SQLite 3.51.2, one beside a commit can lose pages.
     queue = queues[db.engine]
     queue.take(id(driver))
     try:
+        if _has_old_reader(driver):
+            # A full export may read for minutes. Waiting for it with the write lock in hand would stop every writer.
+            log.info("old pages of the database are still being read; their removal is tried again")
+            return False
         driver.execute("PRAGMA query_only=OFF")
         driver.execute("PRAGMA secure_delete=ON")
         emptied_before = _truncate_log(driver)
