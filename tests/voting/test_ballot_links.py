@@ -17,6 +17,7 @@ from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.votes.actions.closing import end_complete_votes, extend_vote, withdraw_vote
 from govern.voting.votes.actions.preparing import set_confidential
 from govern.voting.votes.actions.reminders import remind_due
+from govern.voting.votes.models import Ballot, BallotReceipt, OptionBallot
 from govern.voting.votes.queries.votes import get_vote
 from tests.conftest import D
 from tests.support import contests, factories, proxies, secrecy
@@ -86,12 +87,13 @@ def test_the_link_of_the_call_follows_an_extension_and_a_task_link_does_not(app,
         assert app.test_client().post(link).status_code == 410
 
 
-@pytest.mark.reads_back("mail:ballot-replaced")
+@pytest.mark.reads_back("mail:ballot-receipt")
 @pytest.mark.parametrize("kind", ["named", "secret", "election", "proxy"])
-def test_casting_ends_other_links_a_replacement_is_mailed_and_closing_ends_access(app, house, kind):
+def test_casting_ends_other_links_each_ballot_gets_its_receipt_and_closing_ends_access(app, house, kind):
     page, target, ballot = open_kind(house, kind)
     user = house.delegates["M01"]
     user_id, email = user.id, user.email
+    mailbox = Mailbox()
     first, second = links_of(user, page, 2)
     [neighbours] = links_of(house.delegates["M02"], page)
     with later(days=1):
@@ -99,14 +101,19 @@ def test_casting_ends_other_links_a_replacement_is_mailed_and_closing_ends_acces
         assert browser.get(page).status_code == 200
         assert browser.get(second).status_code == 200
         assert browser.post(f"{page}/{target}", data=ballot).status_code == 303
+        run_due()
+        receipt = mailbox.one("ballot-receipt", to=email)
+        table = {"secret": BallotReceipt.commitment, "election": OptionBallot.receipt}.get(kind, Ballot.receipt)
+        receipt.says("was cast on Sat 21 Nov 2026", db.session.scalars(db.select(table)).one())
+        receipt.never_says("For", "yes", "ballot-link", *contests.CANDIDATES)
         assert app.test_client().post(second).status_code == 410
         assert app.test_client().get(neighbours).status_code == 200
         assert app.test_client().as_user(user_id).post(f"{page}/{target}", data=ballot).status_code == 303
     with later(days=2):
         browser.post(f"{page}/{target}", data=ballot)
         run_due()
-        mail = Mailbox().one("ballot-replaced", to=email)
-        mail.says("Member M02" if kind == "proxy" else "Member M01", "Sun 22 Nov 2026")
+        mail = mailbox.one("ballot-receipt", to=email)
+        mail.says("was replaced", "Member M02" if kind == "proxy" else "Member M01", "Sun 22 Nov 2026")
         mail.never_says("For", "yes", "ballot-link", *contests.CANDIDATES)
     with later(days=14):
         assert browser.get(page).location.startswith("/sign-in")

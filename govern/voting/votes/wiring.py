@@ -13,9 +13,9 @@ from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs, jobs
 from govern.services.notifications.signals import premises, rewriters
 from govern.voting.bylaws.signals import drafter
-from govern.voting.votes.actions.casting import CAST_FOR, REPLACED_BY_LINK
+from govern.voting.votes.actions.casting import CAST_BY_LINK, CAST_FOR
 from govern.voting.votes.actions.closing import TELL_WITHDRAWAL, tell_withdrawal_late
-from govern.voting.votes.actions.links import VOTE_LINKS, tell_of_replacement
+from govern.voting.votes.actions.links import VOTE_LINKS, mail_receipt
 from govern.voting.votes.actions.mails import tell_delegate
 from govern.voting.votes.actions.proposals import draft_with_motion
 from govern.voting.votes.actions.quorum_warning import rewrite_warning
@@ -40,9 +40,7 @@ def register(app: Flask) -> None:
     app.register_blueprint(bp)
     body_renamed.connect(app, follow_body_name)
     add_filters(app)
-    jobs.fill(
-        app, {CAST_FOR: tell_delegate, REPLACED_BY_LINK: tell_of_replacement, TELL_WITHDRAWAL: tell_withdrawal_late}
-    )
+    jobs.fill(app, {CAST_FOR: tell_delegate, CAST_BY_LINK: mail_receipt, TELL_WITHDRAWAL: tell_withdrawal_late})
     opened.connect(app, begin_call, release_suspensions)
     announced.connect(app, release_suspensions)
     vote_ahead.fill(app, is_vote_ahead)

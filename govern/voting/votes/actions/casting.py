@@ -33,7 +33,7 @@ from govern.voting.votes.rules.lifecycle import Choice, VoteKind, check_elector,
 from govern.voting.votes.rules.receipts import commitment
 
 CAST_FOR = "votes.tell_delegate"
-REPLACED_BY_LINK = "votes.tell_of_replacement"
+CAST_BY_LINK = "votes.tell_of_replacement"  # waiting jobs are stored under this name
 _SLOT_COLUMNS = ("block", "cast_at", "user_id", "proxy_id", "rank")
 _COLUMNS = ("vote_id", "choice", "salt", "receipt", *_SLOT_COLUMNS)
 _REASON_COLUMNS = ("elector_id", "vote_id", "receipt", "text", "written_at")
@@ -101,11 +101,11 @@ def replace_ballot(
     if db.session.scalar(statement.returning(table.elector_id)) is None:
         return False
     # This stores the member's resolution, and has its delegate told if somebody else has voted.
-    _store_with_ballot(actor, slot)
+    _store_with_ballot(actor, slot, str(values["commitment" if table is BallotReceipt else "receipt"]))
     return True
 
 
-def _store_with_ballot(actor: Actor, slot: BallotSlot, work: Work | None = None) -> None:
+def _store_with_ballot(actor: Actor, slot: BallotSlot, receipt: str, work: Work | None = None) -> None:
     """Store the resolution that a ballot names, and have those told who may not know of the ballot."""
     if slot.resolution:
         _STORE_RESOLUTION.run({"key": slot.elector_id, "given": slot.resolution}, work)
@@ -115,15 +115,17 @@ def _store_with_ballot(actor: Actor, slot: BallotSlot, work: Work | None = None)
         arguments = {"elector": slot.elector_id, "user": slot.user_id, "proxy": slot.proxy_id}
         caster = slot.user_id or f"proxy-{slot.proxy_id}"
         enqueue(f"cast-for:{slot.elector_id}:{caster}", CAST_FOR, arguments, work=work)
-    if slot.replaces and actor.by_ballot_link:
+    if actor.by_ballot_link:
         # The link may be in other hands. The job holds only what the log says of this ballot too.
         casting = {
             "elector": slot.elector_id,
             "user": actor.user_id,
             "role": actor.capacity_key,
             "at": slot.cast_at.isoformat(),
+            "is_first": not slot.replaces,
+            "receipt": receipt,
         }
-        enqueue(f"ballot-replaced:{token_hex(8)}", REPLACED_BY_LINK, casting, work=work)
+        enqueue(f"ballot-receipt:{token_hex(8)}", CAST_BY_LINK, casting, work=work)
 
 
 @cache
@@ -277,7 +279,7 @@ def put_ballot(  # noqa: PLR0913 - the parts of a ballot
     if not _compile_ballot_upsert(db.engine.dialect.name).run(values, work):
         return None
     # This stores the member's resolution, and has its delegate told if somebody else has voted.
-    _store_with_ballot(actor, slot, work)
+    _store_with_ballot(actor, slot, receipt_code, work)
     after = slot.audit_values(committed)
     if reason:
         reason_row = {

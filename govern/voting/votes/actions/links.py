@@ -1,4 +1,4 @@
-"""The mails about ballot links: a new link in the place of a dead one, and a ballot that was replaced through one."""
+"""The mails about ballot links: a new link in the place of a dead one, and the receipt of a ballot cast by one."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -19,7 +19,7 @@ from govern.people.accounts.signals import VoteLinks
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.formats import link, moment_with_zone
 from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.rules.shape import Part
+from govern.services.notifications.rules.shape import Fact, Facts, Part
 from govern.voting.votes.actions.ballot_mails import title_for
 from govern.voting.votes.actions.mails import list_invited_for
 from govern.voting.votes.models import Elector, Vote
@@ -81,22 +81,33 @@ def mail_new_link(vote_id: int, appointment: Appointment) -> None:
         )
 
 
-def tell_of_replacement(arguments: Mapping[str, Any]) -> None:
-    """Job: tell a person that their link has replaced a ballot. It reads no ballot, not even whether it differs."""
+def mail_receipt(arguments: Mapping[str, Any]) -> None:
+    """Job: tell a person that their link has cast a ballot. It reads no ballot, so it cannot name the choice."""
     elector = db.session.get_one(Elector, arguments["elector"])
     vote = get_vote(elector.vote_id)
+    title = get_motion(vote.motion_id).shown_title
     user = get_user(arguments["user"])
     with translated_for(user):
-        happened = _(
-            "The ballot of %(member)s was replaced on %(moment)s, using a link that was emailed to you.",
-            member=elector.label,
-            moment=moment_with_zone(datetime.fromisoformat(arguments["at"])),
-        )
+        facts = {"member": elector.label, "moment": moment_with_zone(datetime.fromisoformat(arguments["at"]))}
+        # A job that 0.6.0 left waiting is about a replacement, and has no receipt.
+        if arguments.get("is_first"):
+            subject = _("Your ballot was cast: %(title)s", title=title)
+            happened = _(
+                "The ballot of %(member)s was cast on %(moment)s, using a link that was emailed to you.", **facts
+            )
+        else:
+            subject = _("Your ballot was replaced: %(title)s", title=title)
+            happened = _(
+                "The ballot of %(member)s was replaced on %(moment)s, using a link that was emailed to you.", **facts
+            )
+        text: list[Part] = [happened, _("If this was not you, tell the secretariat at once.")]
+        if "receipt" in arguments:
+            text.append(Facts([Fact(_("Receipt"), arguments["receipt"], wraps=True)]))
         queue_mail(
-            key=f"ballot-replaced:{token_hex(8)}",
+            key=f"ballot-receipt:{token_hex(8)}",
             to=user.email,
-            subject=_("Your ballot was replaced: %(title)s", title=get_motion(vote.motion_id).shown_title),
-            text=[happened, _("If this was not you, tell the secretariat at once.")],
+            subject=subject,
+            text=text,
             button=(_("See the vote"), link(f"/votes/{vote.id}", arguments["role"])),
             user_id=user.id,
         )
