@@ -16,7 +16,8 @@ def test_the_treasurer_matches_no_cost_that_she_supplied(app):
         name = factories.db.session.get_one(User, house["treasurer"][0]).name
         treasurer = app.test_client().as_user(*house["treasurer"])
         add_account(SYSTEM, name="Main account", number=IBAN, currency="EUR")
-        story.booked(treasurer, "90.00", "line:2026-L1", supplier=name, document="Receipt")
+        secretary = app.test_client().as_user(factories.staff().id)
+        story.booked(secretary, "90.00", "line:2026-L1", supplier=name, document="Receipt")
         bring_in(camt(transaction("-90.00", name="", day="2026-11-05")))
         assert treasurer.get("/bank/queue").status_code == 200
         assert "entry-1" not in treasurer.get("/bank/lines/1").text

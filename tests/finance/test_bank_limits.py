@@ -2,6 +2,7 @@
 
 import io
 from datetime import date
+from urllib.parse import urlsplit
 
 import lxml.html
 import pytest
@@ -13,6 +14,7 @@ from govern.finance.banking.queries.lines import count_open, list_bookings, load
 from govern.finance.banking.rules.names import names_person
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.ledger.queries.balances import balance_of
+from govern.finance.ledger.rules.chart import CASH_IN_HAND
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.people.members.queries.register import get_member
@@ -21,6 +23,7 @@ from tests.support import factories
 from tests.support.banking import SAVINGS, billed, bring_in, camt, march, transaction
 from tests.support.bookings import book_account, confirm_entry, save, type_cost
 from tests.support.full_export import YEAR, export, pdfs_as_html, rows_of
+from tests.support.mailbox import Mailbox
 from tests.support.pages import has, leads_to, refusal, text_in
 
 AURORAS_ACCOUNT = "NL91ABNA0417164300"
@@ -171,3 +174,50 @@ def test_the_auditor_follows_an_entry_to_its_transaction_and_finds_both_in_the_e
         ("-20.00", "booked", str(typed_id)),
         ("-30.00", "open", ""),
     ]
+
+
+def cost(supplier, **others):
+    return {
+        "on": "2026-11-20",
+        "supplier": supplier,
+        "amount": "90.00",
+        "account": "6900",
+        "paid": CASH_IN_HAND,
+    } | others
+
+
+@pytest.mark.parametrize("supplier", ["Maria Silva", "Clinic Aurora"])
+def test_she_records_no_cost_or_payment_to_herself_or_her_member(treasurer, supplier):
+    legs = {
+        "lines-0-account": "6900",
+        "lines-0-debit": "90.00",
+        "lines-1-account": CASH_IN_HAND,
+        "lines-1-credit": "90.00",
+    }
+    by_hand = {
+        "booked_on": "2026-11-20",
+        "text": supplier,
+        "document": "Receipt",
+        "lines-0-fund": "dues",
+        "lines-1-fund": "dues",
+    }
+    assert OWN in refusal(treasurer.post("/ledger/costs", data=cost(supplier)))
+    assert OWN in refusal(treasurer.post("/ledger/costs", data=cost(supplier, paid="unpaid")))
+    assert OWN in refusal(treasurer.post("/ledger/entries", data=by_hand | legs))
+    assert balance_of("6900") == 0
+    assert treasurer.post("/ledger/costs", data=cost("Farol Printers")).status_code == 303
+
+
+@pytest.mark.reads_back("mail:own-payment")
+def test_the_treasurer_hears_of_what_the_secretary_books_for_herself(app, treasurer):
+    secretary = app.test_client().as_user(factories.staff("Olga Ocelot").id)
+    mailbox = Mailbox()
+    assert secretary.post("/ledger/costs", data=cost("Farol Printers", amount="12.00")).status_code == 303
+    assert mailbox.take("own-payment") == []
+    assert secretary.post("/ledger/costs", data=cost("Olga Ocelot")).status_code == 303
+    mail = mailbox.one("own-payment")
+    mail.says("Olga Ocelot has booked", "90.00", "20 Nov 2026")
+    assert treasurer.get(urlsplit(mail.button).path).status_code == 200
+    line = arrive("-750.00", "Travel", name="OCELOT, O.")
+    assert save(secretary, secretary.get(line), {"account": "6900"}).status_code == 303
+    mailbox.one("own-payment").says("OCELOT, O.", "750.00")

@@ -2,6 +2,7 @@
 
 from flask import Flask
 
+from govern.finance.banking.actions.own_payments import follow_typed_payment
 from govern.finance.banking.actions.proposals import JOB, book_in_worker
 from govern.finance.banking.actions.reopening import follow_reversals
 from govern.finance.banking.pending import list_pending_items
@@ -20,6 +21,7 @@ from govern.finance.ledger.signals import (
     before_closing,
     entries_reversed,
     entry_transactions,
+    payment_typed,
     same_money,
 )
 from govern.pending import pending_items
@@ -39,3 +41,4 @@ def register(app: Flask) -> None:
     checks.connect(app, *CHECKS, check_misread)
     entries_reversed.connect(app, follow_reversals)
     pending_items.connect(app, list_pending_items)
+    payment_typed.connect(app, follow_typed_payment)

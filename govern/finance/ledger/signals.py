@@ -61,6 +61,8 @@ bank_words: Slot[Callable[[Collection[int]], dict[int, Words]]] = Slot()
 """Finds what the bank wrote about entries (by key) that its transactions have made or confirmed."""
 entries_reversed: Signal[[Actor, int], None] = Signal()
 """The entries after this key reverse others, and perhaps replace them. The bank's lines have to follow."""
+payment_typed: Signal[[Actor, Entry, Sequence[LegDraft]], None] = Signal()
+"""Somebody has typed an entry that pays or owes money, with these legs. A receiver can still refuse it."""
 entry_replaced: Signal[[Actor, int, int], None] = Signal()
 """The second entry (by key) takes the place of the first. What proves its costs has to follow."""
 shared_grants: Slot[Callable[[Sequence[date]], Sequence[SharedGrant]]] = Slot()

@@ -6,6 +6,7 @@ from sqlalchemy import Select, delete, select
 
 from govern.extensions import db
 from govern.finance.banking.actions.kept_fees import note_kept_fee
+from govern.finance.banking.actions.own_payments import follow_matched_payment
 from govern.finance.banking.actions.posting import LONGEST_TEXT, Origin, Posted, post_for_line, post_parts
 from govern.finance.banking.models import AccountMemory, BankLine, Clearing, LineBooking
 from govern.finance.banking.queries.candidates import list_candidates
@@ -29,6 +30,7 @@ def book_line(actor: Actor, line: BankLine, parts: Sequence[Part], *, reason: st
     row = _lock_open_line(line)
     check_parts(parts, line.amount_minor, row.movement.currency)
     check_limits(actor, row, parts)
+    follow_matched_payment(actor, row, parts)
     posted = add_parts(actor, row, parts, reason=reason)
     note_kept_fee(actor, line, parts)
     if not line.charge:
@@ -73,7 +75,9 @@ def link_entry(actor: Actor, row: LineRow, posted: Posted, *, reason: str = "") 
 
 def set_aside(actor: Actor, line: BankLine, *, reason: str = "") -> None:
     """Mark a line as not ours. Nothing is entered in the books."""
-    check_limits(actor, _lock_open_line(line), parts=[])
+    row = _lock_open_line(line)
+    check_limits(actor, row, parts=[])
+    follow_matched_payment(actor, row, parts=[])
     booking = LineBooking(kind=BookingKind.NOT_OURS.value, amount_minor=line.amount_minor, reason=reason)
     _store_booking(actor, line, booking, {})
 

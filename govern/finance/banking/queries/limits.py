@@ -31,8 +31,9 @@ from govern.finance.banking.rules.parts import (
     WithheldPart,
 )
 from govern.finance.dues.queries.accounts import list_mergers, with_relatives
-from govern.finance.ledger.models import Entry, Voucher
+from govern.finance.ledger.models import Entry, Leg, Voucher
 from govern.finance.ledger.queries.costs import select_bills
+from govern.finance.ledger.rules.entries import LegDraft
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -48,10 +49,13 @@ OfEntry = EntryPart | SettlingPart
 
 
 class Limits:
-    """Says why the treasurer may not book something, or answers with an empty text."""
+    """Says why the treasurer may not book something, or answers with an empty text.
 
-    def __init__(self, treasurer: Actor) -> None:
-        self.treasurer = treasurer
+    It also tells whether a payment goes to whoever of the secretariat books it.
+    """
+
+    def __init__(self, person: Actor) -> None:
+        self.person = person
 
     def judge_lines(self, rows: Sequence[LineRow], proposals: Mapping[int, ProposedBooking]) -> dict[int, str]:
         """Return the lines that are refused whatever they are booked as, each with the reason."""
@@ -75,6 +79,12 @@ class Limits:
 
     def is_own_payment(self, line: BankLine) -> bool:
         return line.amount_minor < 0 and self._is_own(_name_in(line), line.counter_account)
+
+    def is_own_entry(self, entry: Entry, legs: Sequence[LegDraft]) -> bool:
+        """Return whether a typed entry names the person or their member as its payee, or pays a cost that does."""
+        debts = select(Leg.entry_id).where(Leg.id.in_([leg.settles for leg in legs if leg.settles is not None]))
+        _of_members, own = self._sort_entries({entry.id, *db.session.scalars(debts)})
+        return bool(own) or self._is_own(entry.text)
 
     def judge_parts(self, parts: Collection[Part]) -> dict[Part, str]:
         """Return the parts that are refused on any line, each with the reason."""
@@ -109,12 +119,12 @@ class Limits:
         return of_members, own
 
     def _is_own(self, name: str, account: str = "") -> bool:
-        if names_person(name, self.treasurer.name):
+        if names_person(name, self.person.name):
             return True
-        if not self.treasurer.members or not (name or account):
+        if not self.person.members or not (name or account):
             return False
         members = self._find_members(name, account)
-        if not members.isdisjoint(self.treasurer.members):
+        if not members.isdisjoint(self.person.members):
             return True
         return bool(members) and not members.isdisjoint(self._family)
 
@@ -144,7 +154,7 @@ class Limits:
     @cached_property
     def _family(self) -> set[int]:
         """The treasurer's members, and all that mergers join to them."""
-        return with_relatives(self.treasurer.members, list_mergers())
+        return with_relatives(self.person.members, list_mergers())
 
 
 def _name_in(line: BankLine) -> str:

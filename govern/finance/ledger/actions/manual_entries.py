@@ -16,7 +16,7 @@ from govern.finance.ledger.queries.corrections import find_late_reversal, last_e
 from govern.finance.ledger.queries.entries import find_reversal, find_voucher
 from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.rules.booking_texts import BookingText, compose_text
-from govern.finance.ledger.rules.chart import DUES_INCOME, JOINING_FEES
+from govern.finance.ledger.rules.chart import DUES_INCOME, JOINING_FEES, PAYABLES
 from govern.finance.ledger.rules.entries import LegDraft, check_by_hand, with_opening
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
@@ -44,12 +44,13 @@ def book_by_hand(  # noqa: PLR0913 - the fields of a booking
     dated_on: date | None = None,
     deposit_minor: int = 0,
     key: str = "",
+    is_from_bank: bool = False,
 ) -> Entry:
     """Post an entry together with the document it books, in the cluster's currency.
 
     Raises RuleBrokenError when it does not balance in every fund, touches an account of members, or falls on a closed
     day; InputError for an account or fund that is missing or closed. ``key`` identifies the form: if that is sent
-    again, the first entry is returned.
+    again, the first entry is returned. One that ``is_from_bank`` books a line of a statement, which names its payee.
     """
     earlier_id = find_made(key)
     if earlier_id is not None:
@@ -74,8 +75,17 @@ def book_by_hand(  # noqa: PLR0913 - the fields of a booking
     if file is not None:
         voucher.file_id = put_file(actor, file).id
     _add_voucher(actor, voucher)
+    if source != OPENING and not is_from_bank and _pays_somebody(legs):
+        signals.payment_typed.send(actor, entry, legs)
     note_made(key, entry.id)
     return entry
+
+
+def _pays_somebody(legs: Sequence[LegDraft]) -> bool:
+    """Return whether money leaves the cluster by these legs, or becomes owed. A transfer between accounts stays in."""
+    money = {account.code for account in list_money_accounts()}
+    gives = any(leg.minor < 0 and leg.account in {*money, PAYABLES} for leg in legs)
+    return gives and any(leg.minor > 0 and leg.account not in money for leg in legs)
 
 
 def _check_no_dues(legs: Sequence[LegDraft]) -> None:

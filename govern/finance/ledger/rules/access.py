@@ -20,5 +20,6 @@ def may_read_books(actor: Actor, *_objects: object) -> bool:
 
 
 def may_manage_books(actor: Actor, *_objects: object) -> bool:
-    """The secretariat and the treasurer may write entries by hand, keep accounts and funds, and close periods."""
+    """The secretariat and the treasurer may write entries by hand, keep accounts and funds, and close periods. The
+    treasurer never records a cost or a payment to themselves or their member."""
     return actor.is_staff or actor.has(Role.TREASURER)
