@@ -1,9 +1,9 @@
 """``govern backup``: database, keys and files in one zip with a manifest."""
 
 import os
-import re
 from collections.abc import Callable
 from dataclasses import replace
+from datetime import datetime
 from functools import partial
 from pathlib import Path
 
@@ -15,11 +15,12 @@ from sqlalchemy.exc import DatabaseError
 from govern import config
 from govern.cli import databases
 from govern.cli.application import make_app, opened
-from govern.cli.archives import Manifest, Verdict, find_verdict, write_archive
+from govern.cli.archives import Manifest, Verdict, write_archive
 from govern.cli.checking import note_outcome, run_checks
 from govern.cli.copies import SECRET_VARIABLE, list_installation_files, note_unfinished, record_backup, work_folder
 from govern.cli.migrating import require_version, revisions
 from govern.cli.refusing import refuse
+from govern.cli.rotation import FLAWED, rotate
 from govern.database import WRITE, set_mode
 from govern.extensions import db
 from govern.kernel import clock
@@ -30,9 +31,6 @@ from govern.people.installation.rules.alarms import Event
 from govern.services.audit.keys import VARIABLES
 from govern.system.rules.tasks import Step
 
-FLAWED = "-flawed"
-NAMED_BY_GOVERN = re.compile(rf"govern-\d{{8}}T\d{{6}}Z({FLAWED})?\.zip")
-"""Those that got their name here; what somebody has named is never deleted."""
 Progress = Callable[[Step, float], None]
 """Hears the step, and which share of it is done. It stops the backup by raising."""
 
@@ -57,8 +55,9 @@ def make_backup(app: Flask, file: Path, keep: int | None, progress: Progress = l
             written, verdict = write_copy(lambda found: name_copy(file, found), progress=progress)
             # Before older copies are deleted: they may be the last that this server can restore.
             check_restorable(written)
+            wiped = _list_wiped() if keep and verdict and not verdict.flaws else []
         if keep:
-            _rotate(written, keep)
+            rotate(written, keep, app.config["GOVERN"].instance, wiped)
     except Exception as error:
         note_outcome(app, failed=Event.BACKUP_FAILED, reason=str(error))
         raise
@@ -173,6 +172,12 @@ def write_copy(
     return file, verdict
 
 
+def _list_wiped() -> list[tuple[datetime, datetime]]:
+    from govern.voting.secret_ballots.queries.exposure import list_wiped_periods
+
+    return list_wiped_periods()
+
+
 def _check_copy(settings: config.Settings, view: databases.View, progress: Progress) -> tuple[list[Finding], Verdict]:
     """Check the copy, not the database that goes on changing beside it."""
     from govern.app import create_app
@@ -189,33 +194,3 @@ def _check_copy(settings: config.Settings, view: databases.View, progress: Progr
             is_sealed = True
     flaws = [str(fault) for finding in findings for fault in finding.faults]
     return findings, Verdict(flaws, is_sealed, count_accepted(findings))
-
-
-def _rotate(newest: Path, keep: int) -> None:
-    """Delete all but the newest ``keep`` copies, and never the last one that passed before a flaw, accepted or not."""
-    others = [path for path in newest.parent.iterdir() if NAMED_BY_GOVERN.fullmatch(path.name) and path != newest]
-    newest_first = [newest, *sorted(others, reverse=True)]
-    verdicts = {path: find_verdict(path) for path in newest_first}
-    # By the number of accepted findings, the newest copy that passed with them.
-    last_passed: dict[int, Path] = {}
-    for path, verdict in verdicts.items():
-        if verdict and not verdict.flaws:
-            last_passed.setdefault(verdict.accepted, path)
-
-    for path in newest_first[keep:]:
-        verdict = verdicts[path]
-        if verdict is None and 0 not in last_passed:
-            # It was never checked, so it may be the only sound copy there is.
-            continue
-        if verdict is None or path not in last_passed.values():
-            path.unlink()
-            continue
-        if verdict.accepted < max(last_passed):
-            click.echo(f"{path} stays: it is the last copy from before an accepted finding.", err=True)
-            advice = "delete it as soon as you can do without it."
-        else:
-            click.echo(f"{path} stays: it is the last copy that passed the check.", err=True)
-            advice = "mend the record soon, so that this copy can go."
-        if verdict.sealed_ballots:
-            danger = "It holds sealed ballots of a secret vote. With the holders' passphrases it shows who voted how"
-            click.echo(f"{danger}: {advice}", err=True)

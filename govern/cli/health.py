@@ -186,7 +186,8 @@ def secret_signs() -> Iterator[Sign]:
             WARN,
             "secret votes",
             f"{number} {backups} made while the ballots of “{exposure.title}” were sealed ({', '.join(days)}) "
-            "would show, with the holders' passphrases, who voted how. Delete what was copied then, "
+            "would show, with the holders' passphrases, who voted how. Govern deletes its nightly backups of that time "
+            "once a later one has passed. Delete any other copies, "
             f"replicas and archived logs too, by {time_here(exposure.delete_by):%Y-%m-%d}.",
         )
 

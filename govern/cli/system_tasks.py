@@ -16,10 +16,11 @@ from sqlalchemy import update
 from govern import config, database
 from govern.cli import services
 from govern.cli.archives import Verdict, file_digest, find_verdict
-from govern.cli.backup import NAMED_BY_GOVERN, alarms_after, check_place, check_restorable, name_copy, write_copy
+from govern.cli.backup import alarms_after, check_place, check_restorable, name_copy, write_copy
 from govern.cli.checking import run_checks, store_outcome
 from govern.cli.copies import work_folder
 from govern.cli.locks import locked_folder
+from govern.cli.rotation import NAMED_BY_GOVERN
 from govern.extensions import db
 from govern.kernel import clock, memory
 from govern.kernel.encryption import encrypt_backup

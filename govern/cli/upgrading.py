@@ -62,7 +62,7 @@ def _copy_before_upgrade(app: Flask) -> None:
             ) from error
         if misfit := databases.of_application().find_misfit():
             click.echo(misfit.text, err=True)
-    click.echo("That is the installation before the upgrade. Delete the file when the new version works.")
+    click.echo("That is the installation before the upgrade. It is deleted with the nightly backups of its day.")
 
 
 @click.command("replace-key")

@@ -25,6 +25,7 @@ from govern.people.installation.rules.alarms import Event
 from govern.services.audit.models import AuditEntry
 from govern.services.cluster.queries import list_departments
 from govern.services.notifications.models import Mail
+from govern.voting.secret_ballots.actions.destruction import destroy_remains
 from tests.conftest import _postgres_database
 from tests.support import secrecy as secret
 from tests.support import votes as story
@@ -116,6 +117,34 @@ def test_a_spared_copy_is_said_to_hold_sealed_ballots(app, machine, monkeypatch,
     damage(machine / "govern.db", "UPDATE audit_entry SET actor_name = 'Nobody' WHERE id = 2")
     with night(0):
         assert "holds sealed ballots" in run(machine, "backup", "--keep", 1, copies, status=1, GOVERN_MODE="test")
+
+
+@pytest.mark.slow
+@on_sqlite
+@pytest.mark.usefixtures("at_d")
+def test_exposed_and_old_copies_go_once_a_later_one_has_passed(app, machine, monkeypatch, tmp_path_factory):
+    secret.quick(monkeypatch)
+    house, copies = story.found(weights=False, board=True), tmp_path_factory.mktemp("copies")
+    vote = secret.opened(house)
+    secret.cast(house, vote, "M01", "yes")
+    db.session.commit()
+    for day in ("20261101", "20261122"):
+        (machine / f"before-upgrade-{day}T120000Z.zip").write_bytes(b"never checked")
+
+    def back_up(number):
+        """Return the days of the nightly backups that are left, and of the copies from before an upgrade."""
+        with night(number):
+            run(machine, "backup", "--keep", 3, copies, GOVERN_MODE="test")
+        left = (sorted(copies.iterdir()), sorted(machine.glob("before-upgrade-*")))
+        return [[path.name[-16:-12] for path in paths] for paths in left]
+
+    back_up(0)
+    assert back_up(3) == [["1121", "1124"], ["1101", "1122"]]
+    with story.after_closing(vote):
+        secret.give(vote, house.staff)
+        db.session.commit()
+        destroy_remains()
+    assert back_up(20) == [["1211"], []]
 
 
 @on_sqlite

@@ -49,6 +49,12 @@ def list_exposures() -> list[Exposure]:
     return exposures
 
 
+def list_wiped_periods() -> list[tuple[datetime, datetime]]:
+    """Return, for each secret vote whose sealed ballots are wiped, from when until when a backup could hold them."""
+    statement = select(Vote.opens_at, BallotBox.destroyed_at).join(Vote, Vote.id == BallotBox.vote_id)
+    return [(opened, wiped) for opened, wiped in db.session.execute(statement) if opened and wiped]
+
+
 def has_sealed_ballots() -> bool:
     """Return whether a backup made now would tie sealed ballots to their electors."""
     boxes = select(BallotBox.vote_id).where(BallotBox.public_key != "", BallotBox.destroyed_at.is_(None))
