@@ -6,6 +6,7 @@ from wtforms import SelectField, StringField, TextAreaField
 from wtforms.validators import Length
 
 from govern.circulars.rules import LONGEST_SUBJECT, LONGEST_TEXT
+from govern.services.attachments.forms import ask_about_unseen
 from govern.web.base_form import FlaskForm
 from govern.web.forms import CheckboxList, Required
 
@@ -17,5 +18,5 @@ class CircularForm(FlaskForm):
     categories = CheckboxList(_l("Categories"))
     subject = StringField(_l("Title"), [Required(), Length(max=LONGEST_SUBJECT)])
     text = TextAreaField(_l("Text"), [Required(), Length(max=LONGEST_TEXT)])
-    files = MultipleFileField(_l("Files"))
+    files = MultipleFileField(_l("Files"), [ask_about_unseen])
     reason = TextAreaField(_l("Why competitors may read it"), [Length(max=LONGEST_TEXT)])

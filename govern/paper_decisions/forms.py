@@ -10,6 +10,7 @@ from wtforms.validators import Length, Optional
 
 from govern.paper_decisions.rules import LONGEST_NUMBER, LONGEST_TEXT, LONGEST_TITLE, NewDecision
 from govern.people.bodies.queries import list_bodies
+from govern.services.attachments.forms import ask_about_unseen
 from govern.voting.votes.forms.competition import CompetitionForm
 from govern.web.base_form import FlaskForm
 from govern.web.dates import DateField
@@ -26,7 +27,7 @@ class AdoptionForm(CompetitionForm):
     body = SelectField(_l("Decided by"), [Required()], choices=_list_body_choices)
     decided_on = DateField(_l("Date of the decision"), [Required()])
     number = StringField(_l("Number"), [Optional(), Length(max=LONGEST_NUMBER)])
-    document = FileField(_l("Minutes or other document"))
+    document = FileField(_l("Minutes or other document"), [ask_about_unseen])
 
     def decision(self) -> NewDecision:
         number = " ".join(text_value(self.number).split())

@@ -15,6 +15,7 @@ from govern.reviews.queries.wording import GROUNDS, KINDS
 from govern.reviews.rules.access import acts_as_liaison
 from govern.reviews.rules.clock import Ground
 from govern.reviews.rules.letters import ANSWERS, LetterDraft, LetterKind
+from govern.services.attachments.forms import ask_about_unseen
 from govern.services.cluster.forms import DayToCome
 from govern.services.notifications.forms import EnteredLetterForm
 from govern.web.base_form import FlaskForm
@@ -44,7 +45,7 @@ class LetterForm(EnteredLetterForm):
     text = TextAreaField(_l("Text"), [Length(max=LONGEST)])
     ground = SelectField(_l("Legal ground"), default="", choices=GROUND_CHOICES)
     reference = StringField(_l("Reference"), [Length(max=LONGEST_REFERENCE)])
-    file = FileField(_l("File"))
+    file = FileField(_l("File"), [ask_about_unseen])
     letters_seen = IntegerField(validators=[Optional()])
 
     def offer_kinds_of_department(self) -> None:

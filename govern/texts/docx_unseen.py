@@ -3,7 +3,7 @@
 from itertools import groupby
 
 from govern.texts.asides import Aside, Why
-from govern.texts.docx_parts import Element, is_on
+from govern.texts.docx_parts import Element, is_on, read_attribute
 from govern.texts.docx_styles import Looks
 
 _TRACES = {"comment", "commentReference", "ins", "del", "delText", "cellIns", "cellDel", "cellMerge"}
@@ -18,6 +18,7 @@ _TRACE_BEGINNINGS = (
 )
 _TRACE_ENDINGS = ("PrChange", "PrExChange", "numberingChange")
 """Not "tblGridChange": it holds only widths, and Google Docs leaves one in tables that nobody has changed."""
+_BLACK = "000000"
 _CONTENT = ("t", "sym", "instrText", "drawing", "pict", "object", "pic", "footnoteReference", "endnoteReference")
 
 
@@ -94,7 +95,7 @@ def _is_trace(tag: str) -> bool:
 
 def _is_unseen(element: Element, looks: Looks) -> bool:
     if element.tag == "r":
-        return bool(looks.of_run(element).get("hidden"))
+        return bool(looks.of_run(element).get("hidden")) or _is_blacked_out(element)
     if element.tag == "tr":
         return is_on(element, "trPr/del") or is_on(element, "trPr/hidden")
     if element.tag == "tc":
@@ -104,3 +105,12 @@ def _is_unseen(element: Element, looks: Looks) -> bool:
     if element.tag in {"shape", "rect"}:
         return "visibility:hidden" in element.get("style", "").replace(" ", "")
     return True
+
+
+def _is_blacked_out(run: Element) -> bool:
+    """Return whether words are black on black. Govern shows no colours, so it would lay them bare."""
+    colour = read_attribute(run, "rPr/color")
+    if read_attribute(run, "rPr/highlight") == "black":
+        return colour in {"", "auto", _BLACK}
+    # On a dark shade, Word turns the automatic colour to white.
+    return colour == _BLACK and read_attribute(run, "rPr/shd", "fill") == _BLACK

@@ -140,7 +140,7 @@ class Piece:
 
 @dataclass(frozen=True)
 class Layout:
-    """``pages``: of a PDF. ``has_unseen``: whether the file has comments, tracked changes or hidden text.
+    """``pages``: of a PDF. ``has_unseen``: whether the file holds more than this, such as comments or hidden text.
 
     ``has_unknown``: whether ``UNKNOWN`` stands for something that the reader does not know, such as an equation.
     """

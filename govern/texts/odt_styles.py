@@ -70,6 +70,9 @@ def _properties(style: Element) -> Look:
     for properties in ("text-properties", "table-properties"):
         if value := read_attribute(style, properties, "display"):
             look["hidden"] = "on" if value in _HIDING else ""
+    # Govern shows no colours, so it would lay bare what is black on black.
+    if all(read_attribute(style, "text-properties", name) == "#000000" for name in ("color", "background-color")):
+        look["hidden"] = "on"
     if position := read_attribute(style, "text-properties", "text-position"):
         look["position"] = position
     for attribute in ("clip", "mirror"):

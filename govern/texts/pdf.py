@@ -3,10 +3,12 @@
 import json
 import subprocess
 import sys
+from collections.abc import Iterable
 from pathlib import Path
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.texts._findings import Unseen
 from govern.texts.asides import Aside, Brought, Why
 from govern.texts.hyphens import Hyphens
 from govern.texts.limits import NO_LIMIT, too_long
@@ -48,9 +50,10 @@ def read_pdf(content: bytes, longest: int = NO_LIMIT) -> Brought:
     return Brought(text, tuple(dict.fromkeys(asides + hyphens.asides)))
 
 
-def read_lines(content: bytes, longest: int) -> list[list[Line]]:
-    """Return the lines of each page."""
-    pages = json.loads(run_child("pdf_child.py", content, [MOST_PAGES, longest], MOST_SECONDS))
+def read_lines(content: bytes, longest: int, without: Iterable[Unseen] = ()) -> list[list[Line]]:
+    """Return the lines of each page, ``without`` the words that the check of the file has found covered."""
+    spans = [number for found in without if found.span for number in (found.page, *found.span)]
+    pages = json.loads(run_child("pdf_child.py", content, [MOST_PAGES, longest, *spans], MOST_SECONDS))
     if pages == "pages":
         raise InputError(_("A PDF can have at most %(most)s pages. Split it into chapters.", most=MOST_PAGES))
     if pages == "signs":
@@ -69,6 +72,6 @@ def run_child(script: str, content: bytes, arguments: list[int], seconds: int) -
             most=seconds,
         )
         raise InputError(advice) from None
-    except subprocess.SubprocessError:
+    except (subprocess.SubprocessError, OSError):  # the second for more arguments than the system takes
         raise InputError(_("This PDF is damaged or needs a password. Save it again and try again.")) from None
     return done.stdout

@@ -28,20 +28,24 @@ Tag = tuple[int, str, int]
 NO_TAG = (0, "", 0)
 
 
-def main(most_pages: int, most_signs: int = sys.maxsize) -> None:
+def main(most_pages: int, most_signs: int = sys.maxsize, *left_out: int) -> None:
+    """``left_out``: the page, start and end of each run of words that is not to be read."""
+    spans = list(zip(left_out[::3], left_out[1::3], left_out[2::3], strict=True))
     with suppress(ValueError, OSError):  # not every system limits memory
         resource.setrlimit(resource.RLIMIT_AS, (MOST_BYTES, MOST_BYTES))
     with PdfDocument(sys.stdin.buffer.read()) as document:
-        json.dump(_read(document, most_pages, most_signs), sys.stdout)
+        json.dump(_read(document, most_pages, most_signs, spans), sys.stdout)
 
 
-def _read(document: PdfDocument, most_pages: int, most_signs: int) -> list[list[dict[str, Any]]] | str:
+def _read(
+    document: PdfDocument, most_pages: int, most_signs: int, left_out: list[tuple[int, int, int]]
+) -> list[list[dict[str, Any]]] | str:
     """Return the lines of each page, or the name of a limit as soon as it is reached."""
     if len(document) > most_pages:
         return "pages"
     pages = []
     signs = 0
-    for page in document:
+    for number, page in enumerate(document, 1):
         text_page = page.get_textpage()
         # The library counts two signs for the end of a line, so this only spares us from reading a huge page.
         if text_page.count_chars() > 3 * most_signs:
@@ -50,6 +54,10 @@ def _read(document: PdfDocument, most_pages: int, most_signs: int) -> list[list[
         signs += len(text) - text.count("\r")
         if signs > most_signs:
             return "signs"
+        for on_page, start, end in left_out:
+            if on_page == number:
+                # Spaces without width keep the place of every other sign, and are dropped from the lines.
+                text = text[:start] + re.sub(r"[^\r\n]", "\u200b", text[start:end]) + text[end:]
         tags = _tags_of(page)
         pages.append([_line(text_page, found, tags) for found in _LINE.finditer(text)])
         page.close()
@@ -152,4 +160,4 @@ def _role_of(element: Any) -> str:
 
 
 if __name__ == "__main__":
-    main(int(sys.argv[1]), int(sys.argv[2]))
+    main(*map(int, sys.argv[1:]))

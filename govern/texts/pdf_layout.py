@@ -1,10 +1,11 @@
 """The text of a PDF in paragraphs, for search and marking. Readers see its pages, so its looks are not rebuilt."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import pairwise
 
 from govern.kernel.texts import printable
 from govern.texts import markers
+from govern.texts._findings import Unseen
 from govern.texts.hyphens import Hyphens
 from govern.texts.layout import BULLET, LONGEST_BOLD_HEADING, Layout, Paragraph, Run
 from govern.texts.layout_building import check_paragraphs
@@ -24,8 +25,8 @@ SHORT_LINE = 0.7
 """The share of a full line below which a line was ended by its author."""
 
 
-def read_pdf_layout(content: bytes, longest: int) -> Layout:
-    pages = [with_raised_signs(lines, {}) for lines in read_lines(content, longest)]
+def read_pdf_layout(content: bytes, longest: int, without: Iterable[Unseen] = ()) -> Layout:
+    pages = [with_raised_signs(lines, {}) for lines in read_lines(content, longest, without)]
     size = usual_size(pages)
     pitch = min(usual_pitch(pages, size), 2 * size)
     hyphens = Hyphens("\n".join(line.words for lines in pages for line in lines))

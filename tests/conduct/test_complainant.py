@@ -2,9 +2,11 @@
 
 from datetime import date
 from io import BytesIO
+from zipfile import ZipFile
 
 import pytest
 from PIL import Image
+from pypdf import PdfReader, PdfWriter
 from werkzeug.datastructures import FileStorage
 from werkzeug.test import encode_multipart
 
@@ -14,8 +16,11 @@ from govern.extensions import db
 from govern.kernel.actor import SYSTEM
 from govern.public.actions import set_public
 from govern.public.rules import Published
+from govern.texts.files import read_layout
 from tests.support.cases import APPEAL, PDF, on, stored, upload
+from tests.support.documents import BLACK_BAR, pdf
 from tests.support.pages import figures_in, has, leads_to, notices, refusal, text_in
+from tests.support.word_files import run, with_files, word
 
 pytestmark = pytest.mark.slow
 GRETA = {
@@ -51,6 +56,27 @@ def test_a_signed_complaint_reaches_member_and_panel_only_blacked_out(cluster):
     assert case.refuses("office", "cover", words="greta\nWendelin")
     # A bar in the member's own words would confirm its guess.
     assert told_in(case.do("clinic", "write", text="Is it Greta?").page("clinic").text) == ["Greta"]
+
+
+def test_the_member_gets_evidence_without_its_author_or_what_a_bar_covers(cluster):
+    bill = PdfWriter(clone_from=BytesIO(pdf(["The bill"])))
+    bill.add_metadata({"/Author": "Greta Wendelin"})
+    bill.xmp_metadata = b"<creator>Greta Wendelin</creator>"
+    bill.write(signed := BytesIO())
+    letter = with_files(
+        word(f'<p><ins author="Greta Wendelin">{run("The letter")}</ins></p>'),
+        {"docProps/core.xml": "<properties><creator>Greta Wendelin</creator></properties>"},
+    )
+    sent = [signed.getvalue(), pdf(["Greta Wendelin paid."], over=BLACK_BAR), letter, b"%PDF-1.7 << Greta Wendelin"]
+    cluster.complain(name="Ada Lind", files=[(BytesIO(content), "evidence") for content in sent]).admit(checked="y")
+    assert [cluster.client("office").get(f"/cases/1/files/{key}").data for key in (1, 2, 3, 4)] == sent
+
+    copies = [cluster.client("clinic").get(f"/cases/1/files/{key}").data for key in (1, 2, 3, 4)]
+    assert [PdfReader(BytesIO(copy)).pages[0].extract_text().strip() for copy in copies[:2]] == ["The bill", ""]
+    assert read_layout(copies[2]).words == "The letter"
+    with ZipFile(BytesIO(copies[2])) as archive:
+        copies += map(archive.read, archive.namelist())
+    assert [copy for copy in copies if b"Wendelin" in copy] == []
 
 
 def test_the_secretariat_is_asked_about_any_part_of_the_name(cluster):

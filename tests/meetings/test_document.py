@@ -8,6 +8,8 @@ from zipfile import ZipFile
 import pytest
 from lxml import html
 from PIL import Image
+from pypdf import PdfReader
+from pypdf.annotations import Text
 
 from govern.kernel import clock
 from govern.meetings.actions.approval import approve
@@ -23,16 +25,18 @@ from govern.people.accounts.queries.people import get_user
 from govern.people.members.models import Category
 from govern.services.files.models import StoredFile
 from govern.tasks.models import Task
+from govern.texts._unseen import find_unseen
 from govern.voting.bylaws.actions.versions import store_version
 from govern.voting.votes.models import Decision
 from tests.support import factories as make
 from tests.support.decided import confirm, rule_draft
+from tests.support.documents import BLACK_BAR, pdf, with_annotation
 from tests.support.facts_page import Facts, upload, written_up
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, found, hold
 from tests.support.minutes_files import MINUTES, TITLES, minutes_as_odt, odt
 from tests.support.moving_in import faults_of_check, stored
-from tests.support.pages import has, refusal, text_in
+from tests.support.pages import refusal, text_in
 from tests.support.votes import simple
 from tests.support.word_files import drawing, line, run, saved, word_with_pictures
 
@@ -183,6 +187,19 @@ def test_a_file_with_a_comment_reaches_readers_only_as_its_rendering(petra, hana
     assert {name for mail in Mailbox().take("minutes-circulated") for name in mail.files} <= {"minutes-1.pdf"}
 
 
+def test_a_pdf_with_a_note_and_a_black_bar_reaches_readers_only_as_its_pages(petra, hana, meeting):
+    covered = pdf(["Greta Wendelin fell on the stairs."], over=BLACK_BAR)
+    written_up(petra, meeting, with_annotation(covered, Text(rect=(1, 1, 9, 9), text="quokka")), "board.pdf").send()
+    assert hana.get("/meetings/documents/1/file").status_code == 403
+    assert stored(MinutesDocument)[0].layout.words == "fell on the stairs."
+    [enclosed] = Mailbox().take("minutes-circulated")[0].files.values()
+    for copy in (enclosed, hana.get(f"/meetings/{meeting}/minutes.pdf").data):
+        pages = PdfReader(BytesIO(copy)).pages
+        assert "Wendelin" not in "".join(page.extract_text() for page in pages)
+        assert len(pages[-1].images) == 1
+        assert find_unseen(copy) == []
+
+
 def test_a_large_file_is_not_attached(petra, meeting, monkeypatch):
     monkeypatch.setattr("govern.meetings.routes.enclosure.LARGEST_ENCLOSURE", 100)
     written_up(petra, meeting, minutes_as_odt(), "board.odt").send()
@@ -219,7 +236,6 @@ def test_a_scan_is_shown_as_its_pages(petra, hana, meeting):
     scan = BytesIO()
     Image.new("RGB", (200, 300), "grey").save(scan, "PDF")
     facts = written_up(petra, meeting, scan.getvalue(), "scan.pdf")
-    assert has(facts.page(), "unchecked-1")
     assert hana.get("/meetings/documents/1/page").status_code == 403
     facts.send()
     [picture] = html.fromstring(hana.get(f"/meetings/{meeting}/minutes").text).find_class("sheet-of-pdf")

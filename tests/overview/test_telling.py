@@ -3,7 +3,6 @@
 import re
 from datetime import UTC, date, datetime
 from io import BytesIO
-from pathlib import Path
 
 import pytest
 from sqlalchemy import select
@@ -20,8 +19,9 @@ from govern.services.notifications.models import Mail
 from govern.tasks.actions.reminders import remind_of_tasks
 from govern.tasks.actions.tasks import assign_task
 from tests.support import factories, votes
+from tests.support.word_files import line, word
 
-WORD = (Path(__file__).parents[1] / "standards" / "files" / "recovery.docx").read_bytes()
+WORD = word(line("The deposit is paid back."))
 
 
 @pytest.fixture

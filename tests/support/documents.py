@@ -12,14 +12,21 @@ from pypdf import PdfWriter
 from tests.support.mailbox import Mailbox
 from tests.support.word_files import line, row, word
 
+BLACK_BAR = "0 g 48 796 73 15 re f "
+"""Covers "Greta Wendelin" at the start of a page."""
 
-def pdf(*pages, size="595 842"):
-    """A PDF with these lines on each page. A page without any is as good as a scan."""
+
+def pdf(*pages, size="595 842", under="", over="", catalog=""):
+    """A PDF with these lines on each page, between what is drawn ``under`` and ``over`` them.
+
+    A page without any is as good as a scan.
+    """
     kids = " ".join(f"{3 + 2 * place} 0 R" for place in range(len(pages)))
-    objects = ["<</Type/Catalog/Pages 2 0 R>>", f"<</Type/Pages/Count {len(pages)}/Kids[{kids}]>>"]
+    objects = [f"<</Type/Catalog/Pages 2 0 R{catalog}>>", f"<</Type/Pages/Count {len(pages)}/Kids[{kids}]>>"]
     font = "/Resources<</Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>"
     for lines in pages:
-        drawn = "BT /F 10 Tf 12 TL 50 800 Td " + "".join(f"({words}) Tj T* " for words in lines) + "ET\n"
+        text = "".join(f"({words}) Tj T* " for words in lines)
+        drawn = f"{under}BT /F 10 Tf 12 TL 50 800 Td {text}ET\n{over}"
         objects.append(f"<</Type/Page/Parent 2 0 R/MediaBox[0 0 {size}]{font}/Contents {len(objects) + 2} 0 R>>")
         objects.append(f"<</Length {len(drawn)}>>\nstream\n{drawn}endstream")
     content = "%PDF-1.7\n"

@@ -29,6 +29,7 @@ from govern.voting.votes.rules.main_document import (
 )
 from tests.support.bills import fill, submit
 from tests.support.documents import (
+    BLACK_BAR,
     as_upload,
     care_code,
     file_changes,
@@ -175,12 +176,16 @@ def test_the_ballot_of_a_long_word_file_is_no_larger_than_that_of_a_short_one(vo
     [
         (care_code(more=line("Pay less", look="<vanish/>")), "“Pay less”"),
         (care_code(more="<p><del><r><delText>Pay</delText></r></del></p>"), "tracked changes"),
-        (with_annotation(pdf(["Fees"]), Text(rect=(1, 1, 9, 9), text="Too high")), "has comments"),
+        (with_annotation(pdf(["Fees"]), Text(rect=(1, 1, 9, 9), text="Too high")), "a comment on page 1"),
+        (
+            pdf(["Greta Wendelin fell."], over=BLACK_BAR),
+            "page 1 that can still be copied. For example: “Greta Wendelin”",
+        ),
         (b"\x89PNG\r\n\x1a\n", "Choose a Word"),
         (b"%PDF-1.7 broken", "damaged"),
         (b"%PDF" + bytes(21 * 1024 * 1024), "20 MB"),
     ],
-    ids=["hidden", "tracked", "commented", "photo", "damaged", "large"],
+    ids=["hidden", "tracked", "commented", "covered", "photo", "damaged", "large"],
 )
 def test_a_file_that_cannot_be_voted_on_is_refused_and_leaves_the_draft(votes, document, said):
     first = with_annotation(pdf(["Fees"]), Link(rect=(1, 1, 9, 9), url="https://example.org"))
@@ -191,6 +196,20 @@ def test_a_file_that_cannot_be_voted_on_is_refused_and_leaves_the_draft(votes, d
     answer.request.input_stream.close()  # the test client keeps a large body in a temporary file
     assert shown_document(votes.office, votes.page)[1] == first
     assert newest(Motion).title == "The code"
+
+
+def test_an_annex_with_a_tracked_change_is_taken_only_once_that_is_meant(votes):
+    votes.draft(care_code())
+    address = f"/papers/on/motion-{newest(Motion).id}"
+    annex = care_code(more="<p><del><r><delText>We would go up to 90,000</delText></r></del></p>")
+    asked = votes.office.post(address, data={"files": as_upload(annex)})
+    assert "“We would go up to 90,000”" in refusal(asked)
+    [answer] = html.fromstring(asked.text).xpath("//*[@name='as_it_is']/@value")
+    other = care_code(more=line("Pay less", look="<vanish/>"))
+    assert "“Pay less”" in refusal(votes.office.post(address, data={"files": as_upload(other), "as_it_is": answer}))
+    assert newest(Attachment).sha256 == hash_of(care_code())
+    assert votes.office.post(address, data={"files": as_upload(annex), "as_it_is": answer}).status_code == 303
+    assert newest(Attachment).sha256 == hash_of(annex)
 
 
 def test_a_header_that_is_switched_off_keeps_no_file_from_the_vote(votes):

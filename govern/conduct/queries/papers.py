@@ -8,12 +8,13 @@ from sqlalchemy import select
 from govern.conduct.models import Case, CaseEntry, CaseFile
 from govern.conduct.queries.cases import CaseReading
 from govern.conduct.rules.metadata import read_plain_words, strip_metadata
+from govern.conduct.rules.properties import copy_for_others
 from govern.conduct.rules.terms import READERS, Circle, Side
 from govern.conduct.rules.withholding import black_out, find_inflected, find_long_numbers, find_words, list_name_parts
 from govern.extensions import db
-from govern.kernel.errors import NotFoundError
+from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.services.files.rules.uploads import JPEG, PNG, SUFFIXES, CheckedUpload
+from govern.services.files.rules.uploads import JPEG, PDF, PNG, SUFFIXES, CheckedUpload
 
 KNOWING = frozenset({Side.COMPLAINANT, Side.OFFICE})
 """The sides from which nothing of the complainant is hidden."""
@@ -83,7 +84,7 @@ def list_name_warnings(case: Case, papers: Sequence[Paper]) -> list[str]:
     if not files:
         return warnings
     documents = select(CaseFile.id, CaseFile.content).where(
-        CaseFile.id.in_(files), CaseFile.media_type.not_in([JPEG, PNG])
+        CaseFile.id.in_(files), CaseFile.media_type.not_in([JPEG, PNG, PDF])
     )
     for key, content in db.session.execute(documents.order_by(CaseFile.id)):
         if parts := find_name_parts(case, read_plain_words(content)):
@@ -99,10 +100,23 @@ def name_file(case: Case, file: CaseFile) -> str:
 
 
 def get_file(reading: CaseReading, file_id: int) -> CheckedUpload:
-    """Return a file of the case as the reader's side gets it, or raise NotFoundError."""
-    found = next((file for paper in list_papers(reading) for file in paper.files if file.id == file_id), None)
+    """Return a file of the case as the reader's side gets it, or raise NotFoundError.
+
+    RuleBrokenError for a complainant's document that cannot be freed of its properties.
+    """
+    papers = list_papers(reading)
+    found = next(((paper.entry, file) for paper in papers for file in paper.files if file.id == file_id), None)
     if found is None:
         raise NotFoundError
-    stored = CheckedUpload(name_file(reading.case, found), found.media_type, found.content)
+    entry, file = found
+    stored = CheckedUpload(name_file(reading.case, file), file.media_type, file.content)
+    if reading.side in KNOWING:
+        return stored
     # Older versions stored pictures with their metadata.
-    return stored if reading.side in KNOWING else strip_metadata(stored)
+    stored = strip_metadata(stored)
+    if entry.side not in KNOWING:
+        return stored
+    copy = copy_for_others(stored)
+    if copy is None:
+        raise RuleBrokenError(_("Govern cannot make a safe copy of this file. Ask the secretariat for a printout."))
+    return copy

@@ -1,6 +1,6 @@
 """The copy of a case that the secretariat posts to a party: what that party would read in Govern, and no more."""
 
-from contextlib import closing
+from contextlib import closing, suppress
 from dataclasses import replace
 from datetime import date
 from typing import Any
@@ -21,7 +21,7 @@ from govern.conduct.routes.cases import describe_case
 from govern.conduct.rules.procedure import Position, may_take_step
 from govern.conduct.rules.terms import PARTIES, RESPONSES, Side, Step
 from govern.finance.invoices.queries.papers import letterhead_on
-from govern.kernel.errors import NotFoundError
+from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.files.routes import send
 from govern.services.files.rules.uploads import JPEG, PDF, PNG
@@ -64,8 +64,10 @@ def _prepare_files(reading: CaseReading) -> dict[int, Joined]:
                 # A party needs no print of what it has sent itself.
                 if paper.entry.side is reading.side or file.media_type not in {PDF, PNG, JPEG}:
                     continue
-                if pages := renderer.prepare(get_file(reading, file.id).content):
-                    prepared[file.id] = pages
+                # A file of which no safe copy can be made is only named, like one that cannot be drawn.
+                with suppress(RuleBrokenError):
+                    if pages := renderer.prepare(get_file(reading, file.id).content):
+                        prepared[file.id] = pages
     return prepared
 
 

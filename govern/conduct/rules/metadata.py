@@ -1,4 +1,4 @@
-"""What a file tells beside what it shows: pictures lose it, and other files are searched for it."""
+"""What a file tells beside what it shows: pictures lose it, and the words of other files are searched for a name."""
 
 import re
 import struct
@@ -29,13 +29,21 @@ def strip_metadata(upload: CheckedUpload) -> CheckedUpload:
 
     A picture is evidence, so its pixels are copied and not coded anew. InputError if it is damaged.
     """
-    strip = {JPEG: _strip_jpeg, PNG: _strip_png}.get(upload.media_type)
-    if strip is None:
+    if upload.media_type not in {JPEG, PNG}:
         return upload
-    content = strip(upload.content)
+    content = strip_picture(upload.content)
     if content is None:
         raise InputError(_("The picture %(name)s is damaged. Save it again, or send a screenshot.", name=upload.name))
     return CheckedUpload(upload.name, upload.media_type, content)
+
+
+def strip_picture(content: bytes) -> bytes | None:
+    """Return a JPEG or PNG without its metadata; None for a damaged one, and for any other file."""
+    if content.startswith(b"\xff\xd8\xff"):
+        return _strip_jpeg(content)
+    if content.startswith(b"\x89PNG"):
+        return _strip_png(content)
+    return None
 
 
 def _strip_jpeg(content: bytes) -> bytes | None:
@@ -90,7 +98,7 @@ def _strip_png(content: bytes) -> bytes | None:
 
 
 def read_plain_words(content: bytes) -> str:
-    """Return what can be read of a file without drawing it: plain text, and the text and author of an Office file."""
+    """Return what can be read of a file without drawing it: plain text, and the text of an Office file."""
     if content.startswith(b"PK"):
         content = _unpack(content)
     if len(content) > 2 * SEARCHED:
@@ -100,7 +108,7 @@ def read_plain_words(content: bytes) -> str:
 
 
 def _unpack(content: bytes) -> bytes:
-    wanted = {"docProps/core.xml", "word/document.xml", "xl/sharedStrings.xml", "meta.xml", "content.xml"}
+    wanted = {"word/document.xml", "xl/sharedStrings.xml", "content.xml"}
     parts = []
     damaged = zipfile.BadZipFile, zlib.error, EOFError, OSError, RuntimeError
     with suppress(*damaged), zipfile.ZipFile(BytesIO(content)) as archive:

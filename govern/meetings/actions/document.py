@@ -1,6 +1,7 @@
 """Keep the secretary's own document as the minutes: upload a version, send it, or remove a wrong one."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from sqlalchemy import delete, insert
@@ -46,8 +47,10 @@ from govern.services.search.actions import index_pending
 from govern.services.search.models import SearchDocument
 from govern.services.viewer.rules.pictures import media_type_of, name_picture
 from govern.texts import files
+from govern.texts._unseen import find_unseen
 from govern.texts.files import LARGEST_DOCUMENT
 from govern.texts.layout import Layout
+from govern.texts.pdf_layout import read_pdf_layout
 from govern.texts.pdf_pages import draw_pages
 
 
@@ -81,6 +84,8 @@ def read_document(file: Upload | None, pasted: str) -> ReadDocument:
         raise InputError(_("The minutes have more than %(most)s pages. Leave out any annexes.", most=MOST_PDF_PAGES))
     if not layout.pages:
         return ReadDocument(file.checked(), layout, reading.pictures)
+    if findings := find_unseen(file.content):
+        layout = replace(read_pdf_layout(file.content, LONGEST_DOCUMENT, without=findings), has_unseen=True)
     return ReadDocument(file.checked(), layout, draw_pages(file.content, range(1, layout.pages + 1)))
 
 

@@ -4,10 +4,12 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
+from flask import request
 from flask_babel import lazy_gettext as _l
 from flask_wtf.file import MultipleFileField
 from wtforms import (
     BooleanField,
+    Field,
     HiddenField,
     IntegerField,
     RadioField,
@@ -25,6 +27,7 @@ from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TEXT, LONGEST_TIT
 from govern.meetings.forms.lists import read_names
 from govern.meetings.rules.lifecycle import ItemKind, Mode
 from govern.meetings.rules.planning import PostedNotice
+from govern.services.attachments.forms import ask_about_unseen
 from govern.services.cluster.forms import MeetingDay
 from govern.voting.votes.forms.competition import CompetitionForm
 from govern.web.base_form import FlaskForm
@@ -125,6 +128,11 @@ class RecordForm(TimeForm):
     another = BooleanField(_l("This was a different meeting on the same day"))
     # Forms of earlier releases lack this. They get neither the question about the day nor the preview.
     guided = BooleanField()
+
+    def validate_files(self, field: Field) -> None:
+        """Ask about files that are attached as they are. Minutes that are still to be approved are shown clean."""
+        if self.approved.data or "as_document" not in request.form:
+            ask_about_unseen(self, field)
 
     def names(self) -> list[tuple[str, str]]:
         """(name, organisation) of everybody who came."""

@@ -102,7 +102,8 @@ def _part_of(document: MinutesDocument) -> str:
 def _list_uploaded_pdfs(found: Minutes) -> list[UploadedPdf]:
     uploads = []
     for document in found.current.values():
-        if not document.layout.pages:
+        # Joining would carry covered words along. Such a file goes in as the pictures of its pages.
+        if not document.layout.pages or document.layout.has_unseen:
             continue
         about = document.file.name
         if document.item:

@@ -10,7 +10,7 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length, Optional
 
 from govern.services.attachments.actions import Upload
-from govern.services.attachments.forms import uploads
+from govern.services.attachments.forms import ask_about_unseen, uploads
 from govern.services.attachments.rules.uploads import LARGEST, LONGEST_TITLE
 from govern.services.cluster.forms import DayToCome
 from govern.services.notifications.forms import EnteredLetterForm
@@ -89,7 +89,7 @@ class EvidenceForm(FlaskForm):
     title = StringField(_l("What it is"), [Required(), Length(max=LONGEST_TITLE)])
     covers_from = DateField(_l("Valid from"), [Required()])
     covers_to = DateField(_l("Last day"), [Optional()])
-    files = MultipleFileField(_l("Files"))
+    files = MultipleFileField(_l("Files"), [ask_about_unseen])
     clauses = CheckboxList(_l("Evidence for"))
 
     def offer(self, sources: Mapping[str, str], clauses: Mapping[str, str]) -> None:

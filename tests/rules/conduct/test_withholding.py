@@ -41,10 +41,10 @@ def test_a_picture_keeps_its_pixels_and_loses_author_and_place(kind, progressive
         strip_metadata(check_upload("a", file.getvalue()[:-40]))
 
 
-def test_the_author_of_a_word_file_is_found():
+def test_a_name_in_a_word_file_is_found():
     file = BytesIO()
     with ZipFile(file, "w", ZIP_DEFLATED) as archive:
-        archive.writestr("docProps/core.xml", "<dc:creator>Greta W.</dc:creator>")
+        archive.writestr("word/document.xml", "<t>Greta W.</t>")
     assert find_words(read_plain_words(file.getvalue()), ["Greta", "Wendelin"]) == ["Greta"]
 
 

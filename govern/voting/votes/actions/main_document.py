@@ -1,7 +1,5 @@
 """Take the author's file, and keep it among the attachments of the motion that adopts it."""
 
-from io import BytesIO
-from textwrap import shorten
 from typing import NamedTuple
 
 from govern.kernel.actor import Actor
@@ -14,7 +12,7 @@ from govern.services.attachments.queries import find_place, get_papers, papers_o
 from govern.services.cluster.queries import country_here
 from govern.services.files.rules.uploads import DOCX, ODT, PDF, TEXT, CheckedUpload, type_of
 from govern.services.viewer.actions import keep_rendering
-from govern.texts.asides import Why
+from govern.texts._unseen import describe_unseen, find_unseen
 from govern.texts.files import read_document
 from govern.texts.pdf_pages import draw_pages
 from govern.texts.reading import Reading
@@ -26,9 +24,6 @@ from govern.voting.votes.rules.main_document import LONGEST_DOCUMENT, MainDocume
 
 PAGES_AT_ONCE = 6
 """So many pages of a PDF are drawn while its sender waits. The worker draws the others."""
-_COMMENTS = {"/Text", "/Caret", "/StrikeOut", "/FileAttachment"}
-_MARKS = {"/Highlight", "/Underline", "/Squiggly"}
-"""These are comments only if they have words."""
 
 
 class ReadDocument(NamedTuple):
@@ -49,45 +44,19 @@ def read_main_document(name: str, content: bytes) -> ReadDocument:
         raise InputError(_("Choose a Word, OpenDocument, PDF or text file."))
     reading = read_document(content, LONGEST_DOCUMENT, country_here())
     file = Upload(name, content).checked()
-    _check_nothing_unseen(file.name, reading)
+    # Voters get the file whole, and would read in it what Govern does not show.
+    if findings := find_unseen(content, reading):
+        raise InputError([*describe_unseen(file.name, findings), _advise(file)])
     if file.media_type != PDF:
         return ReadDocument(file, reading)
-    if _has_comments(content):
-        raise InputError(_("%(name)s has comments. Delete them and upload it again.", name=file.name))
     first_pages = range(1, min(reading.layout.pages, PAGES_AT_ONCE) + 1)
     return ReadDocument(file, reading._replace(pictures=draw_pages(content, first_pages)))
 
 
-def _check_nothing_unseen(name: str, reading: Reading) -> None:
-    """Refuse a file in which voters, who get it whole, would read what Govern does not show."""
-    # Many templates keep a header that is switched off. It says nothing in the text, and its author cannot find it.
-    if not reading.layout.has_unseen or reading.only_margins_unseen:
-        return
-    faults = [
-        _(
-            "%(name)s has comments, tracked changes or hidden text. Accept or reject the changes, delete the "
-            "comments and the hidden text, and upload it again. Or save it as a PDF without them.",
-            name=name,
-        )
-    ]
-    unseen = [words for why, words in reading.asides if why in {Why.COMMENT, Why.DELETED, Why.INSERTED}]
-    if unseen:
-        faults.append(_("For example: “%(words)s”", words=shorten(max(unseen, key=len), 100, placeholder=" …")))
-    raise InputError(faults)
-
-
-def _has_comments(pdf: bytes) -> bool:
-    from pypdf import PdfReader  # noqa: PLC0415 - slow to load
-
-    from govern.services.viewer.rules.merging import notes_of  # noqa: PLC0415 - as above
-
-    # A file that is encrypted with an empty password opens by itself.
-    for page in PdfReader(BytesIO(pdf)).pages:
-        for note in notes_of(page):
-            kind = note.get("/Subtype")
-            if kind in _COMMENTS or (kind in _MARKS and note.get("/Contents")):
-                return True
-    return False
+def _advise(file: CheckedUpload) -> str:
+    if file.media_type == PDF:
+        return _("Correct the document that this PDF was made from, save it as a new PDF and upload that.")
+    return _("Accept or reject the changes, delete the comments and the hidden text, and upload it again.")
 
 
 def keep_reading(read: ReadDocument) -> None:
