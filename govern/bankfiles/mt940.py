@@ -27,7 +27,7 @@ _TAG = re.compile(r"\s{0,3}:(\d{2}[A-Z]?|NS):")
 _END = re.compile(r"-\}?(\{.*)?|-[A-Z]{3}|\}")
 _BALANCE = re.compile(r"\s*([CD])(\d{2})(\d{2})(\d{2})([A-Z]{3})?\s*([\d.,]+)\s*")
 _LINE = re.compile(
-    r"\s*(\d{2})(\d{2})(\d{2})(\d{4}|\s{4})?\s?(RC|RD|EC|ED|C|D|c|d)([A-Z])?\s?([\d.,]+)([A-Z][A-Z0-9]{3}|[A-Z]{3}(?=\W|$))?(.*)"
+    r"\s*(\d{2})(\d{2})(\d{2})(\d{4}|\s{4})?\s?(RC|RD|EC|ED|C|D|c|d)([A-Z])?\s?([\d.,]++)([A-Z][A-Z0-9]{3}|[A-Z]{3}(?=\W|$))?(.*)"
 )
 SIGNS = {"C": 1, "D": -1, "RC": -1, "RD": 1, "EC": 1, "ED": -1}
 
@@ -68,7 +68,7 @@ def _fields(text: str) -> Iterator[Field]:
     # Some old programs write @@ where a line ends.
     for number, raw in enumerate(re.split(r"\r\n|\n|\r|@@(?=:\d\d)", text), 1):
         # The envelope: {1:...}{2:...}{4: before the first field, -} after the last.
-        line = re.sub(r"^\s*(\{[1-35]:[^}]*\}*\s*)*\{4:\s*", "", raw)
+        line = re.sub(r"^\s*(?:\{[1-35]:.*?)?\{4:\s*", "", raw)
         found = _TAG.match(line)
         if found and found[1] in TAGS:
             if current:

@@ -26,9 +26,13 @@ _WORDS = re.compile(
 )
 _RETURNS = {"109", "108", "115", "159", "181", "183", "184", "199"}
 """Business codes of the German Banking Industry for returned direct debits and transfers (returns, recalls)."""
-_FOREIGN = re.compile(r"(?:Fremdentgelte?|Fremde\s*Geb\.?|Fremdgeb\w*)\s*:?\s*([\d.]*\d,\d\d)", re.IGNORECASE)
-_OWN = re.compile(r"(?:Eigene\s*Geb\w*\.?|Eigene[sn]?\s*Entgelte?)\s*:?\s*([\d.]*\d,\d\d)", re.IGNORECASE)
-_ORIGINAL = re.compile(r"Originalbetr\w*\.?\s*:?\s*([\d.]*\d,\d\d)", re.IGNORECASE)
+_FOREIGN = re.compile(
+    r"(?:Fremdentgelte?|Fremde\s*Geb\.?|Fremdgeb[^\W\d]{0,20})\s*+:?\s*+([\d.]{0,20}\d,\d\d)", re.IGNORECASE
+)
+_OWN = re.compile(
+    r"(?:Eigene\s*Geb[^\W\d]{0,20}\.?|Eigene[sn]?\s*Entgelte?)\s*+:?\s*+([\d.]{0,20}\d,\d\d)", re.IGNORECASE
+)
+_ORIGINAL = re.compile(r"Originalbetr[^\W\d]{0,20}\.?\s*+:?\s*+([\d.]{0,20}\d,\d\d)", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)

@@ -15,7 +15,7 @@ MOST_ENTRIES = 100_000
 MOST_LINES = 2_000_000
 """Of all files that are read together."""
 _ENTRY = re.compile(rb":61:|<STMTTRN>", re.IGNORECASE)
-_SWIFT = re.compile(rb"(^|[\r\n]|@@)\s*:(20|25|28C?|60[FM]|61|86|62[FM]):")
+_SWIFT = re.compile(rb"(^|[\r\n]|@@)[^\S\r\n]*:(20|25|28C?|60[FM]|61|86|62[FM]):")
 _BINARY = {
     b"%PDF": _("This is a PDF. Ask the bank for camt.053, MT940, OFX or CSV."),
 }

@@ -49,7 +49,7 @@ SUMS = words_of("sheets")["total"] | words_of("sheets")["subtotal"]
 """What the row of a sum is called."""
 SHORT = 4
 """Names of so few capitals are rather a member's than a heading's."""
-_FIGURE = re.compile(r"[-+(]?[\d\s.,'\u2019%\u20ac$\u00a3]*\d[\d\s.,'\u2019%\u20ac$\u00a3A-Z)]*")
+_FIGURE = re.compile(r"[-+(]?[\s.,'\u2019%\u20ac$\u00a3]*\d[\d\s.,'\u2019%\u20ac$\u00a3A-Z)]*")
 
 
 Row = tuple[int, tuple[Cell, ...]]

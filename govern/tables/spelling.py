@@ -18,10 +18,10 @@ _NOT_WESTERN = re.compile(
             # Polish ł, ą, ż, ń, ś and ę, and Slovak ľ.
             "[³¹¿¾][a-z]{2}|[a-z]{2}[³¹¿¾]|^[£¯¼][a-zó]{2}|ñ(?![aeiouáéíóú])[a-z]|[a-z]{2}añ$|œ[cmnprw]|(cz|rz|sz)ê",
             # Croatian and Czech č and ć.
-            "è([aeioukáí]|n[aouí]|ni(?!a))|iæ$|æ[au]|æi(?!sk)|[šž].*[èæøìù]|[èæøìù].*[šž]",
+            "è([aeioukáí]|n[aouí]|ni(?!a))|iæ$|æ[au]|æi(?!sk)|[šž].{0,40}[èæøìù]|[èæøìù].{0,40}[šž]",
             "^è[ltv]|èj|[aiou]æ|eæe",
             # Czech ě, ů and ř. No Western language has their stand-ins and an acute accent in one word.
-            "[øìùè].*[áí]|[áí].*[øìùè]|[tv]øe",
+            "[øìùè].{0,40}[áí]|[áí].{0,40}[øìùè]|[tv]øe",
             "[a-z][ìù][a-z]|[aiou]ø(?!er|st|y)[a-z]|ø[áíé]|^pø[ei]",
             # Hungarian ő and ű. Portuguese has õ only before e, and French û in few words.
             "õ(?![e])|(?<![aeo])û[bdgjknsvz]",
@@ -34,7 +34,7 @@ _NOT_WESTERN = re.compile(
         )
     )
 )
-_ICELANDIC = re.compile("[ðýþ].*[áéíóúæ]|[áéóúæ].*[ðþ]|(?<!b)ður$|urðss")
+_ICELANDIC = re.compile("[ðýþ].{0,40}[áéíóúæ]|[áéóúæ].{0,40}[ðþ]|(?<!b)ður$|urðss")
 _ALPHABETS = {
     "cp1250": ("čćđšž", "áäčďéěíĺľňóôŕřšťúůýž", "ąćęłńóśźż", "áéíóöőúüű", "ăâîşţ", "çë", "äöüß"),
     "cp1254": ("âçğıîöşûü\u0307", "äöüß"),

@@ -98,7 +98,7 @@ def _place_picture(picture: Element) -> Placed:
 
 def _place_older_picture(picture: Element) -> Placed:
     crop = tuple(_share(picture.get(f"crop{edge}", ""), 1) for edge in ("left", "top", "right", "bottom"))
-    style = dict(re.findall(r"([\w-]+):([^;]*)", picture.getparent().get("style", "")[:1000]))
+    style = dict(re.findall(r"(?<![\w-])([\w-]+):([^;]*)", picture.getparent().get("style", "")[:1000]))
     return Placed(
         read_attribute(picture, name="id"),
         points_in(style.get("width", "")) * PIXELS_IN_POINT,

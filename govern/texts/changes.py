@@ -17,7 +17,7 @@ _AROUND = "".join(chr(code) for code in range(0x3001) if chr(code).isspace()) + 
 _WORDS = re.compile(rf"(?:\d[\d.,]*\d|\w+|[^\w{BETWEEN}])[{BETWEEN}]*|[{BETWEEN}]+")
 """Words with what stands behind them: spaces, and markers that ``words.laid_out`` hid there."""
 _PIECES = re.compile(r"\s+|\d[\d.,]*\d|\w+|[^\w\s]")
-_SENTENCES = re.compile(r".+?(?:[.;:!?]+\s+|\n+|$)", re.DOTALL)
+_SENTENCES = re.compile(r".+?(?:[.;:!?]\s+|\n+|$)", re.DOTALL)
 
 
 def follow(old: Sequence[Clause], new: Sequence[Clause], rewritten: Clause | None = None) -> Mapping[str, Clause]:

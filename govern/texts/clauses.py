@@ -13,7 +13,7 @@ from typing import Literal, NamedTuple
 from govern.kernel.canonical import sha256_hex
 
 Kind = Literal["heading", "point", "paragraph"]
-_HEADING = re.compile(r"#{1,6}\s+(.+?)\s*#*$")
+_HEADING = re.compile(r"#{1,6}(?>\s+(?=.))(.+?)(?:(?<!\s)\s+)?(?:(?<!#)#+)?$")
 _ROMAN = r"(?=[ivx])x{0,3}(?:ix|iv|v?i{0,3})"
 _MARKER = re.compile(
     r"\s{0,3}(?:(?P<code>[A-Z]{1,3}-?\d{1,3}|\d{1,3}(?:\.\d{1,3})*(?:\.[a-z]{1,5})?)(?=\s+(?:MUST|SHOULD|MAY|BINDS)\b)"

@@ -22,7 +22,7 @@ _PATTERNS = {
     CHAPTER: rf"{any_of(words_of('texts')['chapter'])}"
     rf"\s+(\d{{1,3}}|[IVXL]+|[A-Z]){_AFTER_NAME}",
     "section sign": rf"(?i:parágrafo|§)\s*(\d{{1,3}}|(?i:único)){_ORDINAL}{_AFTER_NAME}",
-    DOTTED: rf"(\d{{1,3}}(?:\.\d{{1,2}})+)(?:[.)]?\s+{_DASH}\s+|[.)]\s+|\t\s*|\s+(?![a-zà-ÿ\d%€]|EUR\b|USD\b))",
+    DOTTED: rf"(\d{{1,3}}(?:\.\d{{1,2}}){{1,20}})(?:[.)]?\s+{_DASH}\s+|[.)]\s+|\t\s*|\s+(?![a-zà-ÿ\d%€]|EUR\b|USD\b))",
     "number": rf"\(?(\d{{1,3}})(?:[.)]\s+|º?\.-\s*(?=[^\d\s])|\s?{_DASH}\s+(?!\d)|\s{_DASH}(?=[A-ZÀ-Ý])|\t\s*)",
     "ordinal": rf"(?i:({'|'.join(_SPANISH_ORDINALS)})[oa])\.-\s*",
     "roman": rf"\(?({_ROMAN})[.)]\s+",

@@ -12,7 +12,7 @@ from typing import Literal, NamedTuple
 from govern.texts.words import BEGINNINGS, BULLETS, heard, place_of, plain
 
 Kind = Literal["title", "heading", "point", "definition", "text"]
-_HEADING = re.compile(r"\s{0,3}(?P<signs>#{1,6})\s+(?P<title>.+?)\s*#*")
+_HEADING = re.compile(r"\s{0,3}(?P<signs>#{1,6})(?>\s+(?=.))(?P<title>.+?)(?:(?<!\s)\s+)?(?:(?<!#)#+)?")
 _NUMBER = re.compile(r"(?P<number>\d{1,3}(?:\.\d{1,3})*)(?P<end>[.)]?)\s*(?=\S)")
 _BOLD = re.compile(r"\s*(?:\*\*[^*]+[^*:]\*\*|__[^_]+[^_:]__)\s*")
 _DRAWN = re.compile(r"\s*(?:\\?[_*=-]\s*){3,}")
@@ -26,7 +26,7 @@ _CHAPTER = re.compile(r"(?P<number>\d{1,2})[.)]?\s+(?=[^\W\d_a-z]).{1,80}(?<![.,
 _FIRST = re.compile(r"\s{0,3}(\d{1,2})\.1\.?\s")
 _LABEL = r"\d{1,3}|[ivx]+|[A-Za-z]"
 _POINT = re.compile(rf"(?P<indent>\s*)(?:(?P<label>{_LABEL})[.)]|\((?P<inner>{_LABEL})\)|[{BULLETS}])\s+(?=\S)")
-_TERM = re.compile(r"\s{0,3}(\*\*|__)(?P<term>[^*_]+?)\s*(?::\s*\1|\1\s*:|\1(?=\s+means\b))\s*(?=\S)")
+_TERM = re.compile(r"\s{0,3}(\*\*|__)(?P<term>[^*_]+?)(?:(?<!\s)\s+)?(?::\s*\1|\1\s*:|\1(?=\s+means\b))\s*(?=\S)")
 TAB = 4
 _GAP = re.compile(r"(?<=\S)[^\S\n]+")
 MOST_LEFT_OUT = 3

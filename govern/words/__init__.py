@@ -62,7 +62,8 @@ def any_of(entries: Iterable[str]) -> str:
 
 def _pattern_of_sign(sign: str) -> str:
     if sign == "*":
-        return r"\w*"
+        # No word is longer, and without a limit a run of letters would be tried again from each of them.
+        return r"\w{0,60}"
     if sign == " ":
         return r"\s+"
     if sign in _ACCENTED:

@@ -56,7 +56,7 @@ class SenderForm(FlaskForm):
     tax_name = StringField(_l("Tax name"), [Length(max=20)])
     tax_rate = StringField(
         _l("Percentage"),
-        [Optional(), Regexp(r"[\s%]*\d\d?([.,]\d\d?)?\s*%?\s*$", message=_l("Enter the rate, such as 18."))],
+        [Optional(), Regexp(r"[\s%]*\d\d?([.,]\d\d?)?\s*+%?\s*$", message=_l("Enter the rate, such as 18."))],
     )
     vat_id = StringField(_l("Tax number"), [Length(max=LONG)])
 

@@ -13,7 +13,7 @@ from govern.words import any_of, words_of
 
 Kinds = Mapping[str, ItemKind]
 """Words for the kinds of items, in small letters: "decision", "zur information"."""
-DASH = re.compile(r"\s+[-\u2013\u2014]+\s+")
+DASH = re.compile(r"(?<!\s)\s+[-\u2013\u2014]+\s+")
 _WORDS = words_of("meetings")
 NUMBER = re.compile(
     rf"(?:(?P<word>{any_of(_WORDS['item'] | _WORDS['number'])})\.?\s*)?"
@@ -28,9 +28,9 @@ TIME = rf"(\d{{1,2}})[:h](\d{{2}}){AFTER_TIME}"
 CLOCK = re.compile(rf"{TIME}(?:\s*(?:[-\u2013\u2014]|to)\s*{TIME})?\s*(?:[-\u2013\u2014:|]\s*)?(?=\S)")
 UNIT = r"(?:min(?:s|ut\w*)?\.?|dakika|dk\.?|['\u2032\u2019]|دقيقة|دقائق)"
 DURATION = re.compile(rf"(?:(\d)\s*h(?:\s*(\d\d)\s*(?:{UNIT})?)?|(\d{{1,3}})\s*{UNIT})", re.IGNORECASE)
-AT_END = re.compile(rf"[\s,;:\u2013\u2014-]+(\d{{1,3}})\s*{UNIT}\s*$", re.IGNORECASE)
+AT_END = re.compile(rf"(?<![\s,;:\u2013\u2014-])[\s,;:\u2013\u2014-]+(\d{{1,3}})\s*{UNIT}\s*$", re.IGNORECASE)
 QUOTED = re.compile(r"^(?:> ?)+", re.MULTILINE)
-BRACKETS = re.compile(r"\s*[(\[]([^()\[\]]*)[)\]]")
+BRACKETS = re.compile(r"(?:(?<!\s)\s+)?[(\[]([^()\[\]]*)[)\]]")
 CLOSED = _WORDS["closed"]
 """Words in brackets that keep an item with the body, as ``fold`` gives them."""
 LONGEST = 400

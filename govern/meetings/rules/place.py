@@ -4,7 +4,7 @@ import re
 
 from govern.words import any_of, words_of
 
-LINK = re.compile(r"(?:\w+://(?P<host>[\w.-]+)|(?P<bare>[\w.-]+\.[a-z]{2,})/)\S*", re.IGNORECASE)
+LINK = re.compile(r"(?:\b\w+://(?P<host>[\w.-]+)|(?<![\w.-])(?P<bare>[\w.-]+\.[a-z]{2,})/)\S*", re.IGNORECASE)
 _WORDS = words_of("meetings")
 SECRET = re.compile(
     rf"\b(?P<postcode>{any_of(_WORDS['postcode'])})\b"

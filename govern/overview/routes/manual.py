@@ -121,7 +121,7 @@ def _titles() -> dict[str, str]:
 def _read(name: str) -> tuple[str, Markup]:
     """Return the title of a page of the manual, and its text as HTML without the pictures."""
     heading, _newline, text = (DOCS / name).read_text(encoding="utf-8").partition("\n")
-    without_pictures = re.sub(r"!\[[^]]*\]\([^)]*\)", "", text)
+    without_pictures = re.sub(r"!\[[^\[\]]*\]\([^()]*\)", "", text)
     markdown = MarkdownIt("commonmark", {"html": False}).enable("table").disable("image")
     tokens = markdown.parse(without_pictures)
     for token, content in pairwise(tokens):

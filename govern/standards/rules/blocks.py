@@ -20,7 +20,7 @@ _NOTE = re.compile(r"NOTE((?:\n>.*)+)")
 _OPEN = re.compile(rf"ASK (?P<code>\S+) (?P<level>{'|'.join(Level)}|\?)(?P<rest>[ \n].*)", re.DOTALL)
 
 _ANY_HEAD = "X-0 MUST"
-_ASIDE = re.compile(rf"\n*^ASIDE ({'|'.join(Why)})$((?:\n>.*)*)", re.MULTILINE)
+_ASIDE = re.compile(rf"(?:(?<!\n)\n+)?^ASIDE ({'|'.join(Why)})$((?:\n>.*)*)", re.MULTILINE)
 
 
 class Kind(StrEnum):

@@ -146,13 +146,13 @@ _CODES = re.compile(rf"^{CODES} .*\n*", re.MULTILINE)
 _HEAD = re.compile(
     r"(?P<code>\S+)\s+(?P<level>MUST|SHOULD|MAY|BINDS)\b\s*(?:\((?P<binds>[^()]*)\)\s*)?(?P<words>.*)", re.DOTALL
 )
-_BASIS = re.compile(rf"\[(?P<relation>{'|'.join(Relation)})(?::\s*(?P<text>[^\[\]]*))?\]")
+_BASIS = re.compile(rf"\[(?P<relation>{'|'.join(Relation)})(?::\s*+(?P<text>[^\[\]]*))?\]")
 _QUOTED = re.compile(
     rf"(?P<code>\S+) (?P<level>{'|'.join(Level)})(?: \((?P<binds>[^()\n]*)\))?(?P<words>(?: \[[^\[\]\n]*\])*)"
-    r"(?P<lead>(?>\n>>.*)*+)(?P<written>(?:\n>.*)+)\s*"
+    r"(?P<lead>(?>\n>>.*)*+)(?P<written>(?:\n>.*+)+)\s*"
 )
 _BECAUSE = ", because "
-_FIELD = re.compile(rf"^\s*(?P<name>{PARTNER}|{AGREEMENT}|{PROOF}|{JUDGED}|{WHY}|{CONFIRMED}):\s*", re.MULTILINE)
+_FIELD = re.compile(rf"^[^\S\n]*(?P<name>{PARTNER}|{AGREEMENT}|{PROOF}|{JUDGED}|{WHY}|{CONFIRMED}):\s*", re.MULTILINE)
 
 
 _TABLE_RULE = re.compile(r"^[ \t]*\|[-:| \t]*$\n?", re.MULTILINE)

@@ -19,7 +19,7 @@ def is_code(code: str) -> bool:
 
 def next_code(taken: Iterable[str]) -> str:
     """Return the code after the highest one taken, such as ``C-11`` after ``C-10``, or "" if none ends in a number."""
-    matches = [re.fullmatch(r"(?P<prefix>.*?)(?P<digits>\d+)", code) for code in taken]
+    matches = [re.fullmatch(r"(?P<prefix>.*?)(?<!\d)(?P<digits>\d+)", code) for code in taken]
     numbered = [match for match in matches if match]
     if not numbered:
         return ""

@@ -73,7 +73,7 @@ def list_lines(block: Block, at: int) -> list[Line]:
         actions.append(Action.JOIN)
     lines = [Line(at, WHOLE, block.text, (*actions, Action.LEAVE_OUT))]
     # A table is no table without one of its lines.
-    if "\n" not in block.text or re.search(r"(?m)^\s*\|", block.text):
+    if "\n" not in block.text or re.search(r"(?m)^[^\S\n]*\|", block.text):
         return lines
     own_lines = block.text.split("\n")
     numberings = [look_of(text).numbering for text in own_lines]

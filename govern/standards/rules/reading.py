@@ -41,7 +41,7 @@ _HEAD = re.compile(r"(?:---|\+{3})[ \t]*\n([\w-]+(?::| ?=).*\n(?:.*\n){0,98}?)(?
 """The front matter of a Markdown file, in YAML or TOML."""
 _HEAD_FIELD = re.compile(r"^(title|code|edition|version)(?::| ?=)[ \t]*(.+)$", re.IGNORECASE | re.MULTILINE)
 _SOURCE = re.compile(r"\[(?P<relation>[^\[\]:]+)(?=[:\]])[^\[\]]*\](?!\()")
-_TERM = re.compile(r"(\*\*|__)(?P<term>[^*_]+?)\s*(?::\s*\1|\1\s*:|\1(?=\s+means\b))")
+_TERM = re.compile(r"(\*\*|__)(?P<term>[^*_]+?)(?:(?<!\s)\s+)?(?::\s*\1|\1\s*:|\1(?=\s+means\b))")
 _LIKE_CODE = re.compile(r"(?P<series>[A-Z]{1,3}-)\d{1,3}\s")
 
 

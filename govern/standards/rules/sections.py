@@ -24,7 +24,7 @@ from govern.texts.markers import (
 )
 
 _FOOTNOTE = re.compile(r"\[\d+\] ")
-_INSERTED = re.compile(r"\D*[\d.]+ ?[º°]?(?:[-/]([A-Z])| (?i:(bis|ter)))\b")
+_INSERTED = re.compile(r"\D*+[\d.]+ ?[º°]?(?:[-/]([A-Z])| (?i:(bis|ter)))\b")
 """What tells an article that was inserted later, as "3-A" or "3 Bis", from the one before it."""
 
 

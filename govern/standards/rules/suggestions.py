@@ -43,7 +43,7 @@ _SPANISH_DOUBT = re.compile(r"(?i)\b(?:(?!podrá)\w+rán?|no|ni|tampoco|jamás|h
 _NEGATED_ADVICE = re.compile(r"(?i)\bno (?=debería|se recomienda|se aconseja|es recomendable)")
 _TURKISH = re.compile(r"(?i)[ae]bilir|önerilir|önerilmez|tavsiye")
 _TURKISH_DOUBT = re.compile(r"(?i)\w(?<!l[ae])[rz](?:l[ae]r)?(?:,| ve\b)|\w(?:[rzy]s[ae]|l[ae]|[ae]r[ae]k)\b|;")
-_POINT_AS_SENTENCE = re.compile(r"(?m)^\s*\S+\s+[A-Z][a-z].*\.$")
+_POINT_AS_SENTENCE = re.compile(r"(?m)^[^\S\n]*\S+\s+[A-Z][a-z].*\.$")
 _SHOULD_AS_IF = re.compile(r"(?i)(?:^|[.,;] )should\b|\bshould (?:an?|the|any|you|they|it|there|this)\b")
 
 

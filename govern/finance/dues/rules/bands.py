@@ -141,7 +141,7 @@ def _two_limits(first: re.Match[str], second: re.Match[str], read: ReadNumber, t
 def check_separators(amounts: Sequence[str]) -> None:
     """Refuse 600.00 among amounts such as 300.000. It has lost a zero, and would be read as six hundred."""
     for sign in ".,":
-        has_thousands = any(re.search(rf"[1-9]\d*[{sign}]\d{{3}}(?!\d)", amount) for amount in amounts)
+        has_thousands = any(re.search(rf"(?<!\d)0*[1-9]\d*[{sign}]\d{{3}}(?!\d)", amount) for amount in amounts)
         for index, amount in enumerate(amounts):
             if has_thousands and re.search(rf"\d[{sign}]\d\d?(?!\d)", amount):
                 fault = _("Check this amount. In the others, “%(sign)s” separates thousands.", sign=sign)

@@ -39,7 +39,7 @@ CURRENCY_SIGN = re.compile(rf"(?<![^\W\d]){any_of(SIGNS)}(?![^\W\d])|[€£$]")
 DASHES = "-\u2013\u2014"
 LARGE = re.compile(rf"\b{TIMES_WORD}\b(?<!\b\w)|\b[kM](?=€)")
 """A letter alone means thousands or millions only before a currency."""
-EMPTY_CELL = re.compile(r"\d[^\t]*\t[^\t\d]*\t[^\t]*\d")
+EMPTY_CELL = re.compile(r"\d[^\t\d]*\t[^\t\d]*\t[^\t\d]*\d")
 """A cell without a number between two that have one."""
 YEAR = re.compile(r"\b20\d\d\b")
 

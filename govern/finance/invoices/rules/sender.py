@@ -110,7 +110,7 @@ def check_sender(sender: Sender) -> None:
 
 def _is_payment_link(link: str) -> bool:
     """Return whether it is an https address whose placeholders can all be filled in."""
-    if not re.fullmatch(r"https://[^\s{}/]+\S*", link):
+    if not re.fullmatch(r"https://[^\s{}/]\S*", link):
         return False
     placeholders = set(re.findall(r"\{([^{}]*)\}", link))
     return placeholders.issubset(PLACEHOLDERS)

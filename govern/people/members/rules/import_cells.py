@@ -54,7 +54,7 @@ def understand(
         content = cell
         unit = _unit_in(cell) if name == "units" else ""
         if unit:
-            content = re.sub(r"\s*[^\W\d]+$", "", str(cell))  # "80 rooms" becomes "80"
+            content = re.sub(r"(?<![^\W\d])[^\W\d]+$", "", str(cell)).rstrip()  # "80 rooms" becomes "80"
             if unit != "units":
                 values[COUNTS] = str(cell).removeprefix(content).strip()
         try:

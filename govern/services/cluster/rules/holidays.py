@@ -26,7 +26,7 @@ _PATTERNS = (
     re.compile(r"(?P<day>\d{1,2})\.(?P<month>\d{1,2})\.(?P<year>\d{4})(?!\d)"),
     re.compile(r"(?P<day>\d{1,2})\.(?P<month>\d{1,2})\.?(?!\d)"),
     re.compile(rf"{_DAY}\s+(?:de\s+)?{_WORD}{_YEAR}", re.IGNORECASE),
-    re.compile(rf"{_WORD}\s+{_DAY}{_YEAR}", re.IGNORECASE),
+    re.compile(rf"(?<![^\W\d]){_WORD}\s+{_DAY}{_YEAR}", re.IGNORECASE),
 )
 _BETWEEN = " \t,;:\N{EN DASH}-|"
 

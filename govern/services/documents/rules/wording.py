@@ -66,7 +66,7 @@ class Wording:
         """What its PDF is called in an email. Downloads keep ``file_name``, by which programs find them."""
         if self.language == SOURCE:
             return f"{self.file_name}.pdf"
-        title = unescape(re.sub(r"<[^>]*>", " ", self.title))
+        title = unescape(re.sub(r"<[^<>]*>", " ", self.title))
         return f"{as_file_name(title)}.pdf"
 
 

@@ -135,7 +135,7 @@ def _first_words(motion: Motion) -> str:
     words = plain(readable_motion(without_document(motion.text), motion.id)[: 4 * FIRST_WORDS]).strip()
     if len(words) <= FIRST_WORDS:
         return words
-    whole_words = re.sub(r"\S*\Z", "", words[:FIRST_WORDS])
+    whole_words = re.sub(r"(?<!\S)\S*\Z", "", words[:FIRST_WORDS])
     return f"{whole_words.rstrip()} …"
 
 
