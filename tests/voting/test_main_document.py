@@ -210,6 +210,8 @@ def test_an_annex_with_a_tracked_change_is_taken_only_once_that_is_meant(votes):
     assert newest(Attachment).sha256 == hash_of(care_code())
     assert votes.office.post(address, data={"files": as_upload(annex), "as_it_is": answer}).status_code == 303
     assert newest(Attachment).sha256 == hash_of(annex)
+    without_file = votes.office.post(f"/papers/{newest(Attachment).id}/edit", data={"title": "New", "as_it_is": answer})
+    assert "Choose them again" in refusal(without_file)
 
 
 def test_a_header_that_is_switched_off_keeps_no_file_from_the_vote(votes):

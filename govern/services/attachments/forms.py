@@ -5,6 +5,7 @@ from flask_babel import lazy_gettext as _l
 from flask_wtf.file import FileField, FileRequired, MultipleFileField
 from werkzeug.datastructures import FileStorage
 from wtforms import Field, StringField, TextAreaField
+from wtforms.validators import ValidationError
 
 from govern.kernel.canonical import digest, sha256_hex
 from govern.kernel.errors import InputError
@@ -22,8 +23,13 @@ def ask_about_unseen(_form: FlaskForm, field: Field) -> None:
     ``ui.as_it_is`` draws the answer. It holds for these very files, so that another one is checked again.
     """
     files = _peek(field)
+    answer = request.form.get("as_it_is")
+    if answer and not files:
+        # The form would otherwise be saved without the files that she has just agreed to.
+        field.flags.as_it_is = answer
+        raise ValidationError(_l("Your files were not saved. Choose them again."))
     key = digest(sorted(sha256_hex(content) for _name, content in files))
-    if key in request.form.getlist("as_it_is"):
+    if key == answer:
         field.flags.as_it_is = key
         return
     found = []
