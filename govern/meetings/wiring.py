@@ -5,11 +5,12 @@ from flask import Flask
 from govern.holdings import member_holdings
 from govern.meetings.actions.agreed import correct_line, forget_mistake
 from govern.meetings.actions.calendar import INVITED, NOT_AWAITED, invitation, not_awaited
+from govern.meetings.actions.calling import keep_hours
 from govern.meetings.actions.conflicts import lift_with_recusal
 from govern.meetings.actions.decided import ask_again
 from govern.meetings.actions.elected import follow_merge, unseat_elected
 from govern.meetings.actions.handovers import follow_handover
-from govern.meetings.actions.invited import follow_appointments, follow_name, follow_register, send_missed_notices
+from govern.meetings.actions.invited import ask_whether_coming, follow_appointments, follow_name, follow_register
 from govern.meetings.actions.item_votes import follow_matter, hide_item_from_tasks, note_withdrawal
 from govern.meetings.actions.member_rows import give_lines_to_account
 from govern.meetings.actions.missed_goals import update_missed_goals_item
@@ -39,6 +40,7 @@ from govern.meetings.rules.voting import find_named_purpose
 from govern.pending import pending_items, rare_items
 from govern.people.accounts.signals import (
     accepted_early,
+    address_corrected,
     became_reachable,
     merged,
     past_corrected,
@@ -49,6 +51,7 @@ from govern.people.accounts.signals import (
 from govern.people.members.signals import roll_changed
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
+from govern.services.cluster.signals import zone_changed
 from govern.services.documents.signals import kinds
 from govern.services.jobs.signals import daily_jobs, jobs
 from govern.services.notifications.signals import enclosures, premises
@@ -89,8 +92,10 @@ def register(app: Flask) -> None:
     item_conflicts.fill(app, ITEM_CONFLICTS)
     recusal_lifted.connect(app, lift_with_recusal)
     meeting_schedule.fill(app, SCHEDULE)
-    became_reachable.connect(app, send_missed_notices)
-    accepted_early.connect(app, send_missed_notices)
+    became_reachable.connect(app, follow_register)
+    address_corrected.connect(app, follow_register)
+    zone_changed.connect(app, keep_hours)
+    accepted_early.connect(app, ask_whether_coming)
     renamed.connect(app, follow_name)
     merged.connect(app, follow_merge)
     register_changed.connect(app, follow_register)

@@ -1,18 +1,31 @@
 """Minutes state the notice that the mail server took, and the one that the secretariat says it posted."""
 
+from datetime import date, time
+
 import pytest
 from sqlalchemy import delete, select
 
 from govern.extensions import db
-from govern.kernel.actor import SYSTEM
+from govern.kernel import clock
+from govern.kernel.actor import SYSTEM, Role
 from govern.meetings.actions.attendance import record_attendance
+from govern.meetings.actions.invited import follow_appointments
 from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.rules.lifecycle import Presence
 from govern.people.bodies.models import Body
+from govern.people.members.actions.register import add_member, change_member
+from govern.people.members.actions.representatives import appoint_representative
+from govern.people.members.queries.register import get_member
+from govern.services.cluster.queries import today_here
 from govern.services.notifications.models import NoticeParty
+from govern.voting.votes.actions.preparing import announce_vote
+from govern.voting.votes.queries.reach import reach_of_vote
+from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.minuted import Shortfall
+from tests.support import factories
+from tests.support.bookings import save
 from tests.support.mailbox import Mailbox, send_all
 from tests.support.meetings import plan, pressed
 from tests.support.online import adopt_rule, closing_of, draft_vote, instant, on, press, read_english
@@ -65,6 +78,57 @@ def test_notice_counts_from_the_day_on_which_the_mail_server_took_it(cluster, pa
     with on(day):
         assert len(send_all()) == sent
     assert minuted(cluster, page) == said
+
+
+def join(name, email=""):
+    category = get_member(1).category
+    return add_member(SYSTEM, code=name[:3], name=name, category=category, joined_on=date(2026, 12, 1), email=email)
+
+
+def test_whoever_would_get_the_notice_today_gets_it_once_or_is_counted_as_not_told(cluster, page):
+    call(cluster, page)
+    mailbox = Mailbox()
+    mailbox.take()
+    join("Abedul", "abedul@example.org")
+    silent_id = join("Nogal").id
+    join("Olmo")
+    assert [mail.to for mail in mailbox.take("meeting-called")] == ["abedul@example.org"]
+    assert "Nogal; Olmo" in minuted(cluster, page)
+    assert "never emailed to 2 recipients" in minuted(cluster, page)
+
+    with on(5):
+        change_member(SYSTEM, get_member(silent_id), email="nogal@example.org")
+        assert [mail.to for mail in mailbox.take("meeting-called")] == ["nogal@example.org"]
+        follow_appointments()
+        assert mailbox.take("meeting-called") == []
+    said = minuted(cluster, page)
+    assert "emailed late to 1 recipient. The notice was never emailed to 1 recipient." in said
+    assert "Nogal" not in said
+
+
+def test_the_notice_of_a_vote_follows_its_voters_too(cluster):
+    vote_id = draft_vote(cluster, adopt_rule(cluster, notice_days=7))
+    announce_vote(SYSTEM, get_vote(vote_id))
+    mailbox = Mailbox()
+    mailbox.take()
+    person = factories.user("Abril Soto")
+    appoint_representative(SYSTEM, join("Abedul"), person, role=Role.DELEGATE, valid_from=today_here(), document="")
+    join("Olmo")
+    assert [mail.to for mail in mailbox.take("vote-announced")] == [person.email]
+    with on(2):
+        assert [telling.name for telling in reach_of_vote(get_vote(vote_id)).notice.untold] == ["Olmo"]
+
+
+def test_a_corrected_time_zone_keeps_the_hour_and_puts_the_calendars_right(cluster, page):
+    call(cluster, page)
+    mailbox = Mailbox()
+    mailbox.take()
+    office = cluster.secretary.client()
+    assert save(office, office.get("/settings/profile"), zone="Asia/Tokyo").status_code == 303
+    meeting = db.session.scalars(select(Meeting)).one()
+    assert meeting.starts_at == clock.at_local(date(2026, 12, 9), time(10), "Asia/Tokyo")
+    mailbox.one("meeting-moved", to=cluster.delegates[1].email).says("9 Dec 2026, 10:00")
+    assert "Days of notice: 7 given" in minuted(cluster, page)
 
 
 def test_minutes_without_a_record_of_emails_read_as_before(cluster, page):

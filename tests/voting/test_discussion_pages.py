@@ -236,7 +236,7 @@ def test_a_discussion_costs_the_same_with_many_comments(lite_app, house, many):
         discussion.write_comment(speaker(house, "M01"), forum, text=f"Remark {number}", clause_key="/1")
     key, client = forum.vote.id, sign_in(lite_app, house, "M02")
     assert f"Remark {many - 1}" in client.get(f"/votes/{key}/discussion").text
-    assert len(client.statements) == 13
+    assert len(client.statements) == 12
 
 
 def test_a_dissent_is_recorded_with_its_reason_and_published_after_closing(lite_app, house):

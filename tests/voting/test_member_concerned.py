@@ -115,3 +115,18 @@ def test_copies_and_second_calls_keep_the_member(house, clerk):
     assert second_call.follows_id == repeated.motion_id
     assert second_call.concerned_member_id == member_id
     assert grounds(send(clerk, f"/votes/new?follows={first.id}")) == GROUNDS
+
+
+@pytest.mark.parametrize("is_corrected_later", [False, True])
+def test_the_copy_of_a_vote_about_the_wrong_member_keeps_out_only_the_right_one(app, house, clerk, is_corrected_later):
+    first = send(clerk, "/votes/new", concerned=house.members["M06"].id)
+    withdraw_vote(house.staff, first, reason="Wrong member")
+    address = f"/votes/new?follows={first.id}"
+    if is_corrected_later:
+        address = f"/votes/{send(clerk, address).id}/edit"
+    form = lxml.html.fromstring(clerk.get(address).text).get_element_by_id("vote-form")
+    clerk.post(form.action, data=dict(form.form_values()) | {"concerned": house.members["M01"].id})
+    copy = newest()
+    announce(clerk, copy)
+    assert (copy.id, set(grounds(copy))) == (2, {"M01"})
+    assert "zebra" in page_of(app, house.delegates["M06"], copy)

@@ -187,17 +187,19 @@ def move_meeting(  # noqa: PLR0913 - what can move
     mode: Mode,
     dial_in: str = "",
     short_notice: str = "",
+    old_zone: str = "",
 ) -> None:
     """Change time, place or form of a called meeting, and send everybody invited a mail that updates their calendar.
 
     ``short_notice`` is the reason for a new day that leaves fewer days of notice than the by-laws ask for.
+    ``old_zone``: the time zone in which it was called, if that has just been corrected.
     """
     db.session.refresh(meeting, with_for_update=True)
     check_period(starts_at, ends_at)
     day = clock.local_day(starts_at, get_cluster().zone)
     days_given = (day - today_here()).days
     days_required = days_asked(meeting, list_waits(meeting, day))
-    same_day = day == day_of_meeting(meeting)
+    same_day = day == clock.local_day(meeting.starts_at, old_zone or get_cluster().zone)
     check_moving(meeting.state, given=days_given, asked=days_required, same_day=same_day, short_notice=short_notice)
     if starts_at <= clock.now():
         raise RuleBrokenError(_("This time has passed. Choose a later one."))
@@ -243,6 +245,34 @@ def move_meeting(  # noqa: PLR0913 - what can move
     others = _list_unlisted_members(meeting)
     invitations.send_move(meeting, staying, others, was=old_start, old_place=old_place, uninformed=uninformed)
     record(actor, "meeting.moved", "meeting", meeting.id, before=before, after=after | {"reason": short_notice.strip()})
+
+
+def keep_hours(actor: Actor, old_zone: str) -> None:
+    """Let coming meetings keep their day and hour in a corrected time zone, and put their readers' calendars right."""
+    zone = get_cluster().zone
+    coming = db.select(Meeting).where(Meeting.cancelled_at.is_(None), Meeting.starts_at > clock.now())
+    for meeting in db.session.scalars(coming).all():
+        starts_at = _at_same_hour(meeting.starts_at, old_zone, zone)
+        ends_at = _at_same_hour(meeting.ends_at, old_zone, zone)
+        if meeting.called:
+            move_meeting(
+                actor,
+                meeting,
+                starts_at=starts_at,
+                ends_at=ends_at,
+                place=meeting.place,
+                mode=meeting.mode,
+                dial_in=meeting.dial_in,
+                old_zone=old_zone,
+            )
+        else:
+            meeting.starts_at = starts_at
+            meeting.ends_at = ends_at
+
+
+def _at_same_hour(instant: datetime, old_zone: str, zone: str) -> datetime:
+    local = instant.astimezone(clock.zone_of(old_zone))
+    return clock.at_local(local.date(), local.time(), zone)
 
 
 def _list_unlisted_members(meeting: Meeting) -> list[Addressee]:

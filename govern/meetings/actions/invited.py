@@ -1,4 +1,4 @@
-"""Keeping the list of a called meeting in step with appointments until it begins."""
+"""Keeping the list and the notice of a called meeting in step with the register until it begins."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -7,7 +7,7 @@ from sqlalchemy import select
 
 from govern.database.deferred import before_commit
 from govern.extensions import db
-from govern.kernel.actor import SYSTEM, Role
+from govern.kernel.actor import SYSTEM
 from govern.meetings.actions import invitations
 from govern.meetings.actions.attendance import refresh_open_pages
 from govern.meetings.actions.holder_lines import find_own_line, give_line, holder_key, is_guest, put_on_list, take_off
@@ -16,26 +16,58 @@ from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.attendance import lines_of, list_invited, list_lines, participant_of
 from govern.meetings.queries.lists import list_coming_meetings
 from govern.meetings.queries.meetings import day_of_meeting
-from govern.meetings.queries.participants import Addressee, list_participants
+from govern.meetings.queries.notice import plan_notice
+from govern.meetings.queries.participants import list_participants
+from govern.meetings.queries.reach import meeting_topic
 from govern.meetings.rules.lifecycle import CAME, Participant
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.bodies.rules import BodyKind
 from govern.services.audit.actions import record
+from govern.services.notifications.actions.notices import follow_notice
+from govern.services.notifications.rules.notices import party_of
 
 
-def follow_register() -> None:
+def follow_register(*_changed: object) -> None:
     """Update the lists of all coming meetings in this transaction: one of them may begin before any job runs."""
     for meeting in list_coming_meetings():
         # Not at once: halfway through a re-election, its winner would be told that they are no longer invited.
-        before_commit(update_list, meeting)
+        before_commit(_bring_in_step, meeting)
 
 
 def follow_appointments(_arguments: Mapping[str, object] | None = None) -> None:
     """Update the lists of all coming meetings. Runs once a day."""
     for meeting in list_coming_meetings():
-        update_list(meeting)
+        _bring_in_step(meeting)
+
+
+def _bring_in_step(meeting: Meeting) -> None:
+    update_list(meeting)
+    if meeting.cancelled_at is None:
+        _send_owed_notices(meeting)
+
+
+def _send_owed_notices(meeting: Meeting) -> None:
+    """Send the notice to whoever would get it today and has not had it. Who has no address counts as untold."""
+    notice = plan_notice(meeting)
+    # Somebody who has already arrived needs none.
+    arrived = {line.user_id for line in list_lines(meeting.id) if line.presence in CAME}
+    people = [each for each in notice.participants if each not in notice.uninvited and each.user_id not in arrived]
+    addresses = [(party_of(person.member_id, person.seat_id), person.email) for person in people]
+    for member in notice.others:
+        addresses += [(party_of(member.member_id, None), address) for address in member.addresses]
+    owed = follow_notice(meeting_topic(meeting.id), notice.parties, addresses)
+    if meeting.body_kind is BodyKind.ASSEMBLY:
+        meeting.unreached = "\n".join(member.name for member in notice.unreached)
+    if not owed:
+        return
+    others = []
+    for member in notice.others:
+        if missed := [address for address in member.addresses if address in owed]:
+            others.append(member._replace(addresses=missed))
+    meeting.late_notices += 1
+    invitations.send_notice(meeting, [person for person in people if person.email in owed], others)
 
 
 def update_list(meeting: Meeting, *, was: datetime | None = None) -> None:
@@ -109,25 +141,14 @@ def _replace_lines(meeting: Meeting, gone: Sequence[Attendance], new: Sequence[P
     return to_invite
 
 
-def send_missed_notices(user: User, appointments: Sequence[Appointment]) -> None:
-    """Send the notices of coming meetings to somebody whom they have not reached in these appointments."""
+def ask_whether_coming(user: User, appointments: Sequence[Appointment]) -> None:
+    """Send somebody who has accepted seats before their first day the way to answer for coming meetings."""
     roles = {capacity_of(appointment) for appointment in appointments}
-    invited_for = [
-        appointment.member_id
-        for appointment in appointments
-        if appointment.member_id and appointment.role is Role.DELEGATE and appointment.awaits
-    ]
     for meeting in list_coming_meetings():
         listed = [participant_of(line, user) for line in lines_of(meeting.id, user.id)]
-        people = [person for person in listed if person.role in roles]
-        others = []
-        if meeting.body_kind is BodyKind.ASSEMBLY:
-            # A delegate is on the list only after accepting.
-            others = [Addressee(member_id, user.name, [user.email]) for member_id in invited_for]
-        if people or others:
+        if people := [person for person in listed if person.role in roles]:
             meeting.late_notices += 1
-            told_before = invitations.list_told_before(meeting, people)
-            invitations.send_notice(meeting, people, others, told_before=told_before)
+            invitations.send_notice(meeting, people, told_before=invitations.list_told_before(meeting, people))
 
 
 def follow_name(user: User, old_name: str) -> None:

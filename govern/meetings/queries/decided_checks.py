@@ -382,7 +382,7 @@ class DecisionChecker:
         settle_recusals(list_proposals(vote, checked.roll, self.day), {})
         check_wording(motion)
         check_rule(vote, self.day)
-        check_proposal(motion, subjects, checked.profile, self.day)
+        check_proposal(vote, motion, subjects, checked.profile, self.day)
         self._check_not_overtaken(subjects)
         planned = Opening(
             motion=motion,

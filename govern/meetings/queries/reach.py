@@ -51,7 +51,8 @@ def judge_notice(meeting: Meeting, tellings: Sequence[Telling]) -> Reach:
     if not tellings:
         return Reach()
     last_day = day_of_meeting(meeting) - timedelta(days=meeting.notice_days or 0)
-    last_day = max(last_day, day_here(tellings[0].owed_since))
+    called_at = min(telling.owed_since for telling in tellings)
+    last_day = max(last_day, day_here(called_at))
     too_late = min(clock.end_of_day(last_day, get_cluster().zone), meeting.starts_at)
     now = clock.now()
     return judge_reach(tellings, lambda told_at: told_at >= too_late, now=now, is_final=now >= meeting.starts_at)

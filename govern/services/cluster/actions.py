@@ -108,6 +108,8 @@ def change_profile(  # noqa: PLR0913 - one keyword per field of the profile
         record(actor, "cluster.changed", "cluster", cluster.id, before=before, after=after)
     if "name" in after:
         signals.renamed.send(actor)
+    if "zone" in after:
+        signals.zone_changed.send(actor, before["zone"])
 
 
 def choose_extras(actor: Actor, extras: Iterable[Extra]) -> None:

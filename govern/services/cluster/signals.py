@@ -26,6 +26,8 @@ next_setup_page: Slot[Callable[[str], str | None]] = Slot()
 """Returns where to go on after saving this step of setting up, or None for somebody who is not setting up."""
 renamed: Signal[[Actor], object] = Signal()
 """The cluster has a new name, and the log says so."""
+zone_changed: Signal[[Actor, str], None] = Signal()
+"""The cluster has another time zone than this one."""
 founded: Signal[[Actor], object] = Signal()
 """The cluster has its profile, and the log says so."""
 silence_changed: Signal[[Actor, Department], None] = Signal()

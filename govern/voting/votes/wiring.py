@@ -7,8 +7,15 @@ from govern.finance.dues.actions.votes import release_suspensions
 from govern.finance.dues.signals import vote_ahead
 from govern.holdings import member_holdings
 from govern.pending import pending_items, rare_items
-from govern.people.accounts.signals import readable_votes, vote_links, waiting_ballots
+from govern.people.accounts.signals import (
+    address_corrected,
+    readable_votes,
+    register_changed,
+    vote_links,
+    waiting_ballots,
+)
 from govern.people.bodies.signals import body_renamed
+from govern.people.members.signals import roll_changed
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs, jobs
 from govern.services.notifications.signals import premises, rewriters
@@ -17,6 +24,7 @@ from govern.voting.votes.actions.casting import CAST_BY_LINK, CAST_FOR
 from govern.voting.votes.actions.closing import TELL_WITHDRAWAL, tell_withdrawal_late
 from govern.voting.votes.actions.links import VOTE_LINKS, mail_receipt
 from govern.voting.votes.actions.mails import tell_delegate
+from govern.voting.votes.actions.preparing import follow_voters
 from govern.voting.votes.actions.proposals import draft_with_motion
 from govern.voting.votes.actions.quorum_warning import rewrite_warning
 from govern.voting.votes.actions.recounts import compare_counts
@@ -43,11 +51,14 @@ def register(app: Flask) -> None:
     jobs.fill(app, {CAST_FOR: tell_delegate, CAST_BY_LINK: mail_receipt, TELL_WITHDRAWAL: tell_withdrawal_late})
     opened.connect(app, begin_call, release_suspensions)
     announced.connect(app, release_suspensions)
+    for signal in (register_changed, roll_changed):
+        signal.connect(app, follow_voters)
+    address_corrected.connect(app, follow_voters)
     vote_ahead.fill(app, is_vote_ahead)
     premises.fill(app, {"vote": premise_of_vote, "vote-state": premise_of_being_open, "elector": premise_of_elector})
     rewriters.fill(app, {"turnout-low": rewrite_warning})
     rare_items.fill(app, VOTES_AT_RISK)
-    daily_jobs.fill(app, {"votes.compare_counts": compare_counts})
+    daily_jobs.fill(app, {"votes.compare_counts": compare_counts, "votes.follow_voters": follow_voters})
     readable_votes.fill(app, closed_votes)
     drafter.fill(app, draft_with_motion)
     checks.connect(app, *checks_queries.CHECKS, *TEXT_CHECKS, check_present)

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 
-from sqlalchemy import and_, delete, exists, select
+from sqlalchemy import and_, delete, exists, or_, select
 
 from govern import database
 from govern.extensions import db
@@ -24,6 +24,36 @@ def add_parties(topic: str, names: Mapping[str, str]) -> None:
     rows = [{"topic": topic, "party": party, "name": name, "owed_since": now} for party, name in names.items()]
     if rows:
         db.session.execute(database.upsert_into(NoticeParty).on_conflict_do_nothing(), rows)
+
+
+def follow_notice(topic: str, names: Mapping[str, str], addresses: Iterable[tuple[str, str]]) -> set[str]:
+    """Bring a notice in step with who would get it today, and return the addresses that have not had it.
+
+    ``names`` are today's parties, and ``addresses`` the (party, address) to which their mails would go. The caller
+    writes to those that are returned, and notes the mails. A topic without a record is left without one.
+    """
+    known = set(db.session.scalars(select(NoticeParty.party).where(NoticeParty.topic == topic)))
+    if not known:
+        return set()
+    add_parties(topic, {party: name for party, name in names.items() if party not in known})
+    if gone := known.difference(names):
+        db.session.execute(delete(NoticeParty).where(NoticeParty.topic == topic, NoticeParty.party.in_(gone)))
+
+    # A mail that the server has refused counts too, because the page of undelivered emails sends it again.
+    is_valid = or_(Mail.sent_at.is_(None), was_taken())
+    carriers = select(Mail.to, Mail.key).join(NoticeMail, NoticeMail.mail_key == Mail.key)
+    rows = db.session.execute(carriers.where(NoticeMail.topic == topic, is_valid))
+    key_by_address = {to.lower(): key for to, key in rows}
+    owed = set()
+    had = []
+    for party, address in addresses:
+        if key := key_by_address.get(address.lower()):
+            had.append((party, key))
+        else:
+            owed.add(address)
+    # One mailbox may stand for a further member or seat by now.
+    note_mails(topic, had)
+    return owed
 
 
 def note_mails(topic: str, mails: Iterable[tuple[str, str]]) -> None:

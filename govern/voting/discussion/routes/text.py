@@ -79,7 +79,7 @@ def index(vote: Forum) -> Response:
         version=count_versions(vote.motion),
         may_comment=may_comment_on_motion(me, vote),
         # A motion whose words are written from a proposal has no free words to amend.
-        may_amend=may_amend_motion(me, vote) and not has_fixed_words(vote.motion),
+        may_amend=may_amend_motion(me, vote) and not has_fixed_words(vote.motion, [vote.vote]),
         may_settle=may_manage_discussion(me, vote),
         prepared=vote.state is VoteState.PREPARED,
         **common_values(vote),

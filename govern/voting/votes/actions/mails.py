@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from secrets import token_hex
 from typing import Any
 
 from flask_babel import gettext as _
@@ -20,7 +21,7 @@ from govern.people.accounts.queries.people import get_user, list_held
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.formats import closing_text, link, zone_text
-from govern.services.notifications.actions.notices import begin_notice, note_mails
+from govern.services.notifications.actions.notices import begin_notice, follow_notice, note_mails
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.notices import party_of
 from govern.services.notifications.rules.shape import Fact, Facts, Parts, parts_of
@@ -178,17 +179,30 @@ def tell_expected(vote: Vote, what: str, write: Writer) -> None:
 def send_notice(vote: Vote, write: Writer) -> None:
     """Give notice to everybody who could vote today, and keep the record of who is told."""
     lines = _list_expected(vote)
-    electors = [(line.member_id, line.seat_id) for line in lines]
-    invited = list_invited_for(electors)
-    # The key holds the time, because a changed motion needs a second notice.
-    key = f"vote-{vote.id}-announced-{vote.announced_at:%Y%m%d%H%M%S}"
-    tell(vote, list_readers(electors), key, write, invited)
+    begin_notice(notice_topic(vote.id), {party_of(line.member_id, line.seat_id): line.label for line in lines})
+    send_owed_notices(vote, write, lines)
 
-    topic = notice_topic(vote.id)
-    begin_notice(topic, {party_of(line.member_id, line.seat_id): line.label for line in lines})
+
+def send_owed_notices(vote: Vote, write: Writer, lines: Sequence[RollLine] | None = None) -> None:
+    """Send the notice to whoever could vote today and has not had it. ``lines``: today's voters, if known."""
+    if lines is None:
+        lines = _list_expected(vote)
+    electors = [(line.member_id, line.seat_id) for line in lines]
     members, seats = _members_and_seats(electors)
+    invited = list_invited_for(electors)
     holders = [*list_voting_appointments(members, seats, today_here()), *invited]
-    note_mails(topic, [(party_of(post.member_id, post.seat_id), f"{key}-{user.id}") for post, user in holders])
+    topic = notice_topic(vote.id)
+    names = {party_of(line.member_id, line.seat_id): line.label for line in lines}
+    owed = follow_notice(topic, names, [(party_of(post.member_id, post.seat_id), user.email) for post, user in holders])
+    if not owed:
+        return
+
+    # A changed motion needs a second notice, and so does a corrected address.
+    key = f"vote-{vote.id}-announced-{token_hex(4)}"
+    readers = [(user, role) for user, role in list_readers(electors) if user.email in owed]
+    tell(vote, readers, key, write, [(post, user) for post, user in invited if user.email in owed])
+    told = [(post, user) for post, user in holders if user.email in owed]
+    note_mails(topic, [(party_of(post.member_id, post.seat_id), f"{key}-{user.id}") for post, user in told])
 
 
 def _list_expected(vote: Vote) -> list[RollLine]:

@@ -2,6 +2,7 @@
 
 from datetime import datetime
 
+from govern.database.deferred import before_commit
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -20,7 +21,9 @@ from govern.voting.votes.actions.notice import describe_revision, hash_question,
 from govern.voting.votes.actions.recusals import mail_proposed_recusals
 from govern.voting.votes.actions.suspended import tell_suspended_of_notice
 from govern.voting.votes.models import Motion, Vote
+from govern.voting.votes.queries.concerned import names_wrong_member
 from govern.voting.votes.queries.documents import list_documents, name_documents
+from govern.voting.votes.queries.lists import in_state
 from govern.voting.votes.queries.reach import notice_topic
 from govern.voting.votes.queries.rule_choice import check_rule
 from govern.voting.votes.queries.subjects import subjects_of
@@ -56,7 +59,8 @@ def prepare_vote(
         # Govern knows no conflicts of interest of a vote on paper, and no discussion.
         set_confidential(actor, vote, confidential=follows.confidential)
     elif follows is not None:
-        vote.follows_id = follows.id
+        if not names_wrong_member(follows, motion):
+            vote.follows_id = follows.id
         set_confidential(actor, vote, confidential=follows.confidential)
         signals.followed.send(actor, vote, follows)
     if not at_once:
@@ -157,6 +161,24 @@ def announce_vote(
         begin_notice(notice_topic(vote.id), {})
         return
 
+    write = _word_notice(vote)
+    mails.send_notice(vote, write)
+    tell_suspended_of_notice(vote, write)
+
+
+def follow_voters(*_changed: object) -> None:
+    """Send the notices of announced votes to new voters and corrected addresses, as this transaction ends."""
+    before_commit(_send_owed_notices)
+
+
+def _send_owed_notices() -> None:
+    announced = db.select(Vote).where(in_state(VoteState.PREPARED), Vote.announced_at.is_not(None))
+    for vote in db.session.scalars(announced).all():
+        mails.send_owed_notices(vote, _word_notice(vote))
+
+
+def _word_notice(vote: Vote) -> mails.Writer:
+    motion = get_motion(vote.motion_id)
     documents = list_documents(motion.id)
     replaced = find_replaced(vote)
 
@@ -176,5 +198,4 @@ def announce_vote(
         inside += tell_changes(motion, is_held_again=replaced is not None)
         return mails.Letter(_("Notice of a vote"), said, button_text, inside=inside, perishable=True)
 
-    mails.send_notice(vote, write)
-    tell_suspended_of_notice(vote, write)
+    return write

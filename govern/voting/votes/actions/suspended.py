@@ -12,11 +12,14 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.services.cluster.queries import today_here
+from govern.services.notifications.actions.notices import note_mails
+from govern.services.notifications.rules.notices import party_of
 from govern.services.notifications.rules.shape import parts_of
 from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.bylaws.rules.roll import RollLine, explain_before_opening, explain_no_vote, is_vote_suspended
 from govern.voting.votes.actions.mails import Letter, Writer, list_invited_for, list_readers, tell
 from govern.voting.votes.models import Elector, Vote
+from govern.voting.votes.queries.reach import notice_topic
 from govern.voting.votes.queries.roll import roll_of_prepared
 
 
@@ -26,7 +29,9 @@ def tell_suspended_of_notice(vote: Vote, write: Writer) -> None:
         if is_vote_suspended(line.reason):
             key = f"suspended-notice-{vote.id}-{line.member_id}-{vote.announced_at:%Y%m%d%H%M%S}"
             reason = explain_before_opening(line.reason)
-            _tell_member(vote, line.member_id, key, partial(_write_notice, write, line), reason)
+            told = _tell_member(vote, line.member_id, key, partial(_write_notice, write, line), reason)
+            # It has had the notice, should it regain its vote.
+            note_mails(notice_topic(vote.id), [(party_of(line.member_id, None), mail_key) for mail_key in told])
 
 
 def _write_notice(write: Writer, line: RollLine, reason: str) -> Letter:
@@ -53,7 +58,11 @@ def _write_opening(elector: Elector, reason: str) -> Letter:
     return Letter(_("You cannot take part in this vote"), said, perishable=True)
 
 
-def _tell_member(vote: Vote, member_id: int | None, key: str, write: Callable[[str], Letter], reason: str) -> None:
-    electors = [(member_id, None)]
-    tell(vote, list_readers(electors), key, partial(write, reason))
-    tell(vote, [], key, partial(write, ""), list_invited_for(electors))
+def _tell_member(vote: Vote, member_id: int | None, key: str, write: Callable[[str], Letter], reason: str) -> list[str]:
+    """Write to the member's people, and return the keys of the mails."""
+    readers = list_readers([(member_id, None)])
+    invited = list_invited_for([(member_id, None)])
+    tell(vote, readers, key, partial(write, reason))
+    tell(vote, [], key, partial(write, ""), invited)
+    users = [user for user, _role in readers] + [user for _post, user in invited]
+    return [f"{key}-{user.id}" for user in users]

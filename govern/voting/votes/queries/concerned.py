@@ -5,11 +5,12 @@ from functools import lru_cache
 
 from sqlalchemy import Subquery, false, select, true, union_all
 
+from govern.extensions import db
 from govern.kernel.messages import gettext as _
 from govern.people.interests.ownership import select_sisters
 from govern.people.members.models import Member
 from govern.services.cluster.queries import in_cluster_language
-from govern.voting.votes.models import Motion
+from govern.voting.votes.models import Motion, Vote
 
 
 @lru_cache(maxsize=2)
@@ -31,3 +32,14 @@ def describe_concern(name: str, *, is_sister: bool) -> str:
     if is_sister:
         return in_cluster_language(_("in the same group of companies as %(what)s", what=name))
     return in_cluster_language(_("the motion concerns %(name)s", name=name))
+
+
+def names_wrong_member(earlier: Vote, copy: Motion) -> bool:
+    """Return whether a vote was withdrawn unopened, and its copy corrects the member concerned.
+
+    Its conflicts of interest then came from a mistake, and the copy takes none of them over.
+    """
+    if earlier.withdrawn_at is None or earlier.opens_at is not None:
+        return False
+    named_id = db.session.get_one(Motion, earlier.motion_id).concerned_member_id
+    return named_id is not None and named_id != copy.concerned_member_id

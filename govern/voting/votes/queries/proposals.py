@@ -27,6 +27,7 @@ from govern.voting.votes import signals
 from govern.voting.votes.models import Decision, Motion, Subject, Vote
 from govern.voting.votes.queries.motions import count_versions
 from govern.voting.votes.queries.subjects import subjects_of
+from govern.voting.votes.queries.votes import votes_of
 from govern.voting.votes.rules.subjects import SubjectDraft
 
 Proposed = RuleProfile | TariffDraft | Application
@@ -76,21 +77,19 @@ def has_brought_into_force(motion: Motion) -> bool:
     return proposed and find_proposed(motion) is None
 
 
-def has_fixed_words(motion: Motion, subjects: Sequence[SubjectDraft] | None = None) -> bool:
-    """Return whether Govern wrote the motion from something else, which takes effect whatever the motion says.
+def has_fixed_words(motion: Motion, votes: Sequence[Vote]) -> bool:
+    """Return whether Govern wrote the motion from something else, which takes effect whatever the motion says."""
+    subjects = subjects_of(motion.id)
+    return find_proposed(motion, subjects) is not None or _has_own_effect(votes, subjects)
 
-    ``subjects``: the motion's own, where they have been read already.
-    """
-    if subjects is None:
-        subjects = subjects_of(motion.id)
-    if find_proposed(motion, subjects) is not None or any(signals.fixes_words.send(subjects)):
-        return True
-    on_amendment = select(Vote.id).where(Vote.motion_id == motion.id, Vote.amends_id.is_not(None))
-    return db.session.scalar(on_amendment.limit(1)) is not None
+
+def _has_own_effect(votes: Sequence[Vote], subjects: Sequence[SubjectDraft]) -> bool:
+    """Return whether it decides an amendment, or what a higher package carries out, such as an exclusion."""
+    return any(vote.amends_id is not None for vote in votes) or any(signals.fixes_words.send(subjects))
 
 
 def check_free_words(motion: Motion) -> None:
-    if has_fixed_words(motion):
+    if has_fixed_words(motion, votes_of(motion.id)):
         raise RuleBrokenError(FIXED_WORDING)
 
 
@@ -109,11 +108,11 @@ def rule_for_bylaws(code: str, day: date) -> RuleProfile:
     return found
 
 
-def check_proposal(motion: Motion, subjects: Sequence[SubjectDraft], rule: RuleProfile, day: date) -> None:
+def check_proposal(vote: Vote, motion: Motion, subjects: Sequence[SubjectDraft], rule: RuleProfile, day: date) -> None:
     """Raise RuleBrokenError unless the motion says what it would bring into force, under the rule that is meant."""
-    if not has_fixed_words(motion, subjects):
-        return
     proposed = find_proposed(motion, subjects)
+    if proposed is None and not _has_own_effect([vote], subjects):
+        return
     has_drifted = is_reworded(motion)
     if isinstance(proposed, RuleProfile):
         # The first day is not compared: a miscounted adoption has moved it, and the vote is repeated on the same words.

@@ -196,7 +196,7 @@ def _check_plan(vote: Vote, planned: Opening, zone: str) -> None:
     # A further call is on words that were put to the vote already, so they are not checked again.
     if planned.call == 1:
         check_wording(planned.motion)
-        check_proposal(planned.motion, planned.subjects, profile, planned.day)
+        check_proposal(vote, planned.motion, planned.subjects, profile, planned.day)
 
 
 def _seated_members(roll: Sequence[RollLine]) -> dict[int, str]:

@@ -262,7 +262,8 @@ def _make_form(source: VoteDetail | None, data: dict[str, object] | None = None)
         offered = [(code, name) for code, name in offered if code == needed]
     form = motion_form(list_departments(), offered, data, reviewers=list_reviewers("standard"))
     # Words that Govern generates, or that are written in another editor, cannot be typed here.
-    if source and (has_fixed_words(source.motion) or _find_feature_editor(source) or _has_notation(source)):
+    is_generated = source is not None and has_fixed_words(source.motion, [source.vote])
+    if is_generated or (source and (_find_feature_editor(source) or _has_notation(source))):
         del form["title"], form["file"], form["text"], form["subjects"]
     elif source and not request.values.get("part"):
         form.document = document_of(source.motion.text)

@@ -172,7 +172,7 @@ def _has_words_to_correct(vote: VoteDetail) -> bool:
     is_motion = vote.vote.kind is VoteKind.MOTION
     # A vote in a meeting is held again from its agenda item.
     is_open_online = vote.opened and vote.vote.room is None
-    return is_motion and is_open_online and not has_fixed_words(vote.motion)
+    return is_motion and is_open_online and not has_fixed_words(vote.motion, [vote.vote])
 
 
 @bp.post("/<int:vote_id>/declare")
