@@ -112,7 +112,7 @@ def test_the_notice_of_a_vote_follows_its_voters_too(cluster):
     mailbox = Mailbox()
     mailbox.take()
     person = factories.user("Abril Soto")
-    appoint_representative(SYSTEM, join("Abedul"), person, role=Role.DELEGATE, valid_from=today_here(), document="")
+    appoint_representative(SYSTEM, join("Abedul"), person, role=Role.DELEGATE, valid_from=today_here(), document="A")
     join("Olmo")
     assert [mail.to for mail in mailbox.take("vote-announced")] == [person.email]
     with on(2):
