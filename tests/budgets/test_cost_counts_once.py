@@ -374,8 +374,8 @@ def test_no_transaction_settles_more_than_is_open(staff):
 def test_the_treasurer_settles_a_suppliers_bill_but_not_her_own_claim(app, people, staff):
     treasurer = app.test_client().as_user(*people["treasurer"])
     name = db.session.get_one(User, people["treasurer"][0]).name
-    for supplier, amount in ((name, "85"), (PRINTER, "357")):
-        type_cost(treasurer, NOVEMBER, supplier, amount, line=L1)
+    type_cost(staff, NOVEMBER, name, "85", line=L1)
+    type_cost(treasurer, NOVEMBER, PRINTER, "357", line=L1)
     book_in_list(treasurer, at_bank(DECEMBER, PRINTER, "-357.00"))
     address = f"/bank/lines/{at_bank(DECEMBER, '', '-85.00')}"
     assert (len(boxes(staff.get(address))), boxes(treasurer.get(address))) == (1, {})

@@ -116,8 +116,9 @@ def test_the_notice_leaves_out_what_came_from_a_meeting_that_its_readers_cannot_
         item_id = list_items(hold(house).id)[0].id
         panel = make.body("TP", "Tourist panel", BodyKind.COMMITTEE)
         person = make.seat_holder(make.seat(panel, 1, "Seat"), "Rui Panel")
-        given = {"due_on": START.date(), "body_id": panel.id, "person_id": person.id}
-        assign_task(house["staff"], title="From the board", source_kind="agenda_item", source_id=item_id, **given)
+        given = {"due_on": START.date(), "body_id": panel.id}
+        source = {"source_kind": "agenda_item", "source_id": item_id}
+        assign_task(house["staff"], title="From the board", person_id=person.id, **source, **given)
         assign_task(house["staff"], title="From the secretary", **given)
         meeting = plan(house, body=panel, start=START + 30 * DAY)
         assert len(list_tasks_of_body(meeting)) == 2

@@ -150,11 +150,12 @@ def test_only_an_administrator_corrects_an_administrators_address(house):
 
 def test_offices_wait_for_the_new_address_and_signed_links_end(house):
     hana = get_user(house.people["hana"])
-    reply = reply_token(1, hana.id)
+    meeting_id = meetings.plan(house).id
+    reply = reply_token(meeting_id, hana.id)
     unsubscribe = unsubscribe_address(hana.id, MailKind.VOTES).rpartition("/")[2]
     with clock.frozen_at(clock.now() + timedelta(minutes=1)):
         correct_address(house["staff"], hana, RIGHT)
-        assert read_token(reply_token(1, hana.id)) == (1, hana.id)
+        assert read_token(reply_token(meeting_id, hana.id)) == (meeting_id, hana.id)
     assert [appointment.awaits for appointment in stored(Appointment) if appointment.user_id == hana.id] == [
         Awaits.PERSON
     ] * 2

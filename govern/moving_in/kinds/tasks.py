@@ -77,7 +77,6 @@ def plan_tasks(_actor: Actor, rows: Sequence[Row]) -> Plan[RunningTask]:
             )
             remark = _("Overdue") if row["due_on"] < today else ""
             plan.add(row, RunningTask(draft, state), remark, owner=name)
-    plan.notes.append(_("All members, seat holders, the treasurer and auditors can read these tasks."))
     plan.notes.append(_("Nobody will get an email now. Reminders about overdue tasks will begin in a week."))
     return plan
 
