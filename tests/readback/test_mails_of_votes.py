@@ -244,7 +244,7 @@ def test_an_election():
 def test_a_vote_on_paper(lite_app, house):
     given = {"counting": "heads", "opening_days": 21, "review_days": 15, "in_force_from": date(2027, 1, 1)}
     rule = story.simple("2/3", "at_least")
-    draft = ProfileDraft(code="new", name="Statutes", body=house.assembly, rule=rule, source="Minutes 7/26", **given)
+    draft = ProfileDraft(code="rule", name="Statutes", body=house.assembly, rule=rule, source="Minutes 7/26", **given)
     vote = enter_rule(house.staff, draft)
     page, words = f"/votes/on-paper/{vote.id}", vote.text
     second = factories.staff("Samir Okoye").id

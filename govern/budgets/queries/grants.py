@@ -4,6 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
+from itertools import chain
 from typing import NamedTuple
 
 from sqlalchemy import func, or_, select
@@ -153,10 +154,10 @@ def list_grant_figures(day: date) -> list[GrantFigures]:
 
 def read_grants(departments: Sequence[Department]) -> list[Grant]:
     """Return the grant of each of these payers, with the budget lines as they are today."""
-    lines = read_shared_lines(today_here())
     shared_years: dict[int, set[int]] = defaultdict(set)
     for payer_id, year in db.session.execute(_SHARED_YEARS):
         shared_years[payer_id].add(year)
+    lines = read_shared_lines(set(chain.from_iterable(shared_years.values())), today_here())
     booked, claimed = _sum_costs()
     payments = list_payments()
     grants = []

@@ -167,10 +167,10 @@ def read_years(
     return lines
 
 
-def read_shared_lines(day: date) -> dict[tuple[int, str], BudgetLine]:
+def read_shared_lines(years: Collection[int], day: date) -> dict[tuple[int, str], BudgetLine]:
     """Return by year and code the lines by which payers share the costs in the books."""
     lines = {}
-    for year, versions in read_versions(list_years(), day, with_stayed=True).items():
+    for year, versions in read_versions(years, day, with_stayed=True).items():
         for version in versions:
             lines[year, version.line.code] = version.line
     return lines

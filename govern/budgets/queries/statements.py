@@ -179,7 +179,7 @@ def list_corrections(department: int) -> list[Correction]:
     sent = [statement for statement, _minor in _list_statements(department)]
     if not sent:
         return []
-    return _find_corrections(department, read_shared_lines(today_here()), sent)
+    return _find_corrections(department, read_shared_lines(list_years(), today_here()), sent)
 
 
 def _find_corrections(
