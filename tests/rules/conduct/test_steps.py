@@ -100,7 +100,7 @@ def test_whose_turn(state, changes, turn):
         ("letter", "received", {"source": Source.OFFICE, "admitted": False}, ""),
         ("sent", "answer", {}, ""),
         ("sent", "answer", {"untold": {Side.MEMBER}, "paused": True}, "office"),
-        ("sent", "ruled", {"untold": {Side.COMPLAINANT}, "by_post": {Side.MEMBER}}, ""),
+        ("sent", "ruled", {"untold": {Side.COMPLAINANT}, "by_post": {Side.MEMBER}}, "office"),
     ],
 )
 def test_who_may_take_a_step(step, state, changes, sides):
