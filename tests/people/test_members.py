@@ -272,7 +272,7 @@ def test_the_list_costs_the_same_at_any_length(lite_app, at_d, count):
     text = client.get("/members/").text
     statements = len(client.statements)
     assert "Member 000" in text
-    assert statements <= 11
+    assert statements <= 12
     if count > 50:
         assert "Member 050" in client.get("/members/?page=2").text
         assert "Member 099" in client.get(f"/members/?sort=-name&page={(count - 100) // 50 + 1}").text

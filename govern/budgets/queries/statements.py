@@ -11,7 +11,7 @@ from sqlalchemy import Row, func, select
 
 from govern.budgets.models import Booking, Limit, Statement, StatementBooking
 from govern.budgets.queries.grants import Grant, get_grant, is_contested_on, name_line
-from govern.budgets.queries.plans import BudgetLine, read_shared_lines, read_years
+from govern.budgets.queries.plans import BudgetLine, list_years, read_shared_lines, read_years
 from govern.budgets.queries.spending import find_twice, get_cost, select_costs
 from govern.budgets.rules.limits import kind_of, same_cost
 from govern.budgets.rules.spending import PLACES, PROOFS, USUAL, proof_key

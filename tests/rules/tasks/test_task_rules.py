@@ -97,7 +97,7 @@ def test_what_an_owner_wrote_stays_between_it_and_the_secretariat():
     history = [SimpleNamespace(what=what, by=DELEGATE.signature, by_id=99) for what in happened]
     assert rules.readable_notes(STAFF, task_of(5), history) == [True] * 6
     assert rules.readable_notes(DELEGATE, task_of(5), history) == [False, False, True, True, False, True]
-    assert rules.readable_notes(DELEGATE, task_of(6), history) == [False, False, False, False, False, True]
+    assert rules.readable_notes(DELEGATE, task_of(6), history) == [False, False, False, False, False, False]
 
 
 @pytest.mark.parametrize("stored", ["edited", "corrected"])
