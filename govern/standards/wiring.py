@@ -28,6 +28,7 @@ from govern.standards.actions.gaps import store_gaps
 from govern.standards.actions.on_paper import EDITION_DRAFT, check_not_overtaken
 from govern.standards.actions.reminders import (
     follow_annulment,
+    follow_register,
     follow_review,
     plan_reminders,
     remind_members,
@@ -55,6 +56,7 @@ from govern.tasks.signals import source_links
 from govern.voting.votes.routes.page_parts import DraftLink, PagePart
 from govern.voting.votes.signals import (
     WaitingDraft,
+    act_entered,
     annulled,
     before_notice,
     before_opening,
@@ -127,6 +129,7 @@ def register(app: Flask) -> None:
     standing_changed.connect(app, follow_agreements, store_gaps)
     roll_changed.connect(app, store_gaps, recount_soon)
     annulled.connect(app, follow_annulment)
+    act_entered.connect(app, follow_register)
     review_changed.connect(app, follow_review)
     replacements.connect(app, list_replacements)
     told_in_force.connect(app, list_told_in_force)

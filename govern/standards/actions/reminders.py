@@ -40,7 +40,7 @@ from govern.standards.queries.editions import list_courses
 from govern.standards.queries.reach import answers_topic, list_due_days, list_unreached
 from govern.standards.rules.commitments import ANSWER_PERIOD, BOARD_DELAY, GAP_INTERVAL, WARNING_PERIOD, State
 from govern.tasks.mails.readers import readers_for_member
-from govern.voting.votes.models import Decision
+from govern.voting.votes.models import Decision, RegisterAct
 
 MEMBERS_PER_JOB = 3
 """So many members are followed in one job, so that nobody waits long for the write lock."""
@@ -72,6 +72,12 @@ def count_soon(key: str) -> None:
 def follow_review(review: Correspondence) -> None:
     if any(line.review.subject_kind == "standard" for line in review.lines):
         count_soon(f"review:{review.id}:{uuid4().hex}")
+
+
+def follow_register(decision: Decision, act: RegisterAct) -> None:
+    """Count again if the decision had adopted an edition, so that Home asks only for answers that are due."""
+    if any(course.decision is decision for course in list_courses(today_here())):
+        count_soon(f"register:{act.id}")
 
 
 def follow_annulment(_actor: Actor, decision: Decision, _reason: str) -> list[str]:

@@ -28,7 +28,7 @@ from govern.voting.votes.models import Decision, Motion, Vote
 from govern.voting.votes.queries.attempts import has_settled_nothing
 from govern.voting.votes.queries.register import has_act_in_force
 from govern.voting.votes.queries.votes import get_motion, get_vote
-from govern.voting.votes.rules.decisions import PRECEDENCE
+from govern.voting.votes.rules.decisions import PRECEDENCE, ActKind
 from govern.voting.votes.rules.figures import split
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
 
@@ -54,8 +54,15 @@ class AdoptedEdition:
     """Where it was decided outside Govern, the day on which that was confirmed."""
     is_suspended: bool = False
     """A department's objection holds it today."""
+    is_stayed: bool = False
+    """The register suspends its decision on the day that was asked for."""
     resumed_on: date | None = None
     """The day on which its last suspension was lifted. Nobody could answer until then."""
+
+    @property
+    def is_on_hold(self) -> bool:
+        """Whether it is suspended, by an objection or in the register, and so may come back."""
+        return self.is_suspended or self.is_stayed
 
     @property
     def asked_from(self) -> date:
@@ -239,9 +246,9 @@ def list_stranded(courses: Sequence[Course]) -> list[Course]:
 
 
 def list_suspended(courses: Sequence[Course]) -> list[Course]:
-    """Return the editions that an objection holds, unless they were annulled or a later one has been adopted."""
+    """Return the editions that are on hold, unless they were annulled or a later one has been adopted."""
     last = {course.standard.id: course for course in courses if course.adoptions and course.adoptions[-1].until is None}
-    return [course for course in last.values() if course.adoptions[-1].is_suspended]
+    return [course for course in last.values() if course.adoptions[-1].is_on_hold]
 
 
 def find_course(courses: Sequence[Course], motion_id: int) -> Course | None:
@@ -306,8 +313,9 @@ def _select_editions_with_votes(day: date) -> Any:
     again = select(chain.c.edition_id, Motion.id).join(Motion, Motion.follows_id == chain.c.motion_id)
     chain = chain.union_all(again.where(Motion.id.not_in(others)))
     ended = or_(*(has_act_in_force(kind, day) for kind in PRECEDENCE)).label("ended")
+    is_stayed = has_act_in_force(ActKind.STAYED, day).label("is_stayed")
     return (
-        select(Standard, Edition, Motion, Vote, Decision, ended)
+        select(Standard, Edition, Motion, Vote, Decision, ended, is_stayed)
         .join(Edition, Edition.standard_id == Standard.id)
         .outerjoin(chain, chain.c.edition_id == Edition.id)
         .outerjoin(Motion, Motion.id == chain.c.motion_id)
@@ -365,6 +373,7 @@ def _find_adoption(row: Row[*tuple[Any, ...]], effects: Mapping[int, Effect], da
         decision_id=decision.id,
         ended=row.ended or any(subject.is_suspended_on(day, zone) for subject in reviewed),
         is_suspended=any(subject.is_suspended for subject in reviewed),
+        is_stayed=row.is_stayed,
         resumed_on=local_day(max(lifted_at), zone) if lifted_at else None,
         recorded_on=recorded_on,
     )

@@ -77,7 +77,7 @@ def state(course: Course, now: AdoptedEdition | None) -> Tag:
     """Return the tag that says how far an edition has come. ``now`` is the edition that is in force."""
     if now is not None and now.edition.id == course.edition.id:
         return Tag("ok", _("In force"), "badge-check")
-    if course.adoptions and course.adoptions[-1].is_suspended:
+    if course.adoptions and course.adoptions[-1].is_on_hold:
         return Tag("bad", _("Suspended"), "pause")
     if course.adoptions and not course.is_ahead:
         return Tag("mute", _("No longer in force"), "archive")

@@ -13,7 +13,7 @@ from govern.kernel.actor import Actor
 from govern.people.accounts.models import Appointment, User
 from govern.services.attachments.models import Attachment
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.votes.models import Decision, Motion, Proxy, RecusalContest, Vote
+from govern.voting.votes.models import Decision, Motion, Proxy, RecusalContest, RegisterAct, Vote
 from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.voting.votes.rules.recusals import Holder, Tie
 from govern.voting.votes.rules.subjects import SubjectDraft
@@ -94,6 +94,8 @@ miscounted: Signal[[Decision], bool] = Signal()
 """A result is about to be counted again; a receiver returns True if it has kept that result from being emailed."""
 result_readers: Slot[Callable[[Decision], Mapping[User, Appointment | None]]] = Slot()
 """Who gets the email with this result. For somebody who is only invited, the value is that invitation."""
+act_entered: Signal[[Decision, RegisterAct], None] = Signal()
+"""The register suspends, replaces or revokes a decision, or ends such an entry."""
 told_in_force: Signal[[Decision], Mapping[User, Appointment | None]] = Signal()
 """Asks who else hears that the subject of a decision is in force, in the same form."""
 annulled: Signal[[Actor, Decision, str], Sequence[str]] = Signal()

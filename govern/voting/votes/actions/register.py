@@ -9,6 +9,7 @@ from govern.kernel.errors import InputError, NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster
+from govern.voting.votes import signals
 from govern.voting.votes.actions.register_mails import list_who_heard, tell_of_act
 from govern.voting.votes.models import Decision, RegisterAct
 from govern.voting.votes.queries.advice import list_unchecked_advice
@@ -68,6 +69,7 @@ def enter_act(  # noqa: PLR0913 - the fields of an act
     after = {"act": act.id, "number": decision.number, "by": other.number if other else None, "reason": act.reason}
     dates = {"effective_on": effective_on, "ends_on": act.ends_on}
     record(actor, f"decision.{kind.value}", "decision", decision.id, after=after | dates)
+    signals.act_entered.send(decision, act)
     tell_of_act(actor, decision, act, readers, by_number=other.number if other else "")
     return act
 
@@ -124,6 +126,7 @@ def store_end(actor: Actor, act: RegisterAct, *, reason: str, effective_on: date
     db.session.flush()
     after = {"act": end.id, "ends": act.id, "reason": end.reason, "effective_on": effective_on}
     record(actor, "decision.act_ended", "decision", decision.id, before={"act": act.id, "kind": act.kind}, after=after)
+    signals.act_entered.send(decision, end)
     return end
 
 
