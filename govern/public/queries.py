@@ -1,7 +1,7 @@
 """The rows of the public lists, and whether a decision can be one."""
 
 from collections import defaultdict
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import asdict
 from datetime import date
 from typing import Any, NamedTuple
@@ -26,7 +26,8 @@ from govern.people.members.queries.mergers import list_heirs
 from govern.people.members.queries.register import list_public
 from govern.public.models import Publication
 from govern.public.rules import ABOUT_ONE, Published, why_not_public
-from govern.reviews.queries.letters import list_reservations
+from govern.reviews.queries.letters import Reservation, list_reservations
+from govern.reviews.rules.letters import HOLDING
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.standards.queries.commitments import list_parties
 from govern.standards.queries.comparisons import list_compliance
@@ -55,6 +56,13 @@ class Row(NamedTuple):
     source: Any = None
 
 
+def _name_departments(reservations: Iterable[Reservation], number: str) -> list[str]:
+    """Name those with a condition on a decision. The words of their letters are not public."""
+    # An objection that blocks is in the state of the decision.
+    conditions = [each for each in reservations if each.effect not in HOLDING]
+    return sorted({each.line.department for each in conditions if each.line.number == number})
+
+
 def list_standards(today: date) -> list[Row]:
     rows = []
     standards = in_force(today)
@@ -65,10 +73,7 @@ def list_standards(today: date) -> list[Row]:
             for each in standard_in_force.clauses
         ]
         facts = {"edition": standard_in_force.edition.label, "since": standard_in_force.since, "clauses": clauses}
-        # The words of a department's letter are not public, only that it has written one.
-        facts["conditions_by"] = sorted(
-            {each.line.department for each in reservations if each.line.number == standard_in_force.number}
-        )
+        facts["conditions_by"] = _name_departments(reservations, standard_in_force.number)
         rows.append(
             Row(
                 standard_in_force.standard.code,
@@ -119,6 +124,7 @@ def list_decisions(today: date) -> list[Row]:
     statement = select_details().add_columns(Publication.at).join(Publication, publishes_it).where(~Vote.confidential)
     found = db.session.execute(statement.order_by(Decision.id.desc())).all()
     states = states_on([row.Decision for row in found], today)
+    reservations = list_reservations([row.Decision.number for row in found])
     rows = []
     for row in found:
         detail = VoteDetail.of(row)
@@ -130,6 +136,7 @@ def list_decisions(today: date) -> list[Row]:
             "outcome": decision.outcome,
             "state": state.value,
             "text": detail.words,
+            "conditions_by": _name_departments(reservations, decision.number),
         }
         rows.append(Row(decision.number, decision.title, local_day(row.at, zone), facts))
     return rows

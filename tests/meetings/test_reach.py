@@ -13,6 +13,7 @@ from govern.meetings.actions.invited import follow_appointments
 from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.queries.reach import reach_of_meeting
 from govern.meetings.rules.lifecycle import Presence
 from govern.people.bodies.models import Body
 from govern.people.members.actions.register import add_member, change_member
@@ -93,6 +94,7 @@ def test_whoever_would_get_the_notice_today_gets_it_once_or_is_counted_as_not_to
     silent_id = join("Nogal").id
     join("Olmo")
     assert [mail.to for mail in mailbox.take("meeting-called")] == ["abedul@example.org"]
+    assert [telling.name for telling in reach_of_meeting(db.session.get(Meeting, 1)).untold] == ["Nogal", "Olmo"]
     assert "Nogal; Olmo" in minuted(cluster, page)
     assert "never emailed to 2 recipients" in minuted(cluster, page)
 

@@ -36,7 +36,7 @@ from tests.support.documents import (
 )
 from tests.support.mailbox import Mailbox
 from tests.support.online import press, vote_yes, work
-from tests.support.pages import figures_in, flashed, has, leads_to, refusal, text_in
+from tests.support.pages import figures_in, flashed, has, leads_to, refusal, tags, text_in, to_do
 from tests.support.readback import pdf_text
 from tests.support.revisions import FIRST, LOWER_COVER, Story, rows_of
 from tests.support.word_files import drawing, line, saved, word_with_pictures
@@ -105,9 +105,11 @@ def test_everybody_sees_the_ministrys_condition_where_they_read_the_standard(beg
         assert "Only accredited trainers" in text_in(story.member.get(address), "reservations")
 
     db.session.add(Publication(kind=Published.FACE, object_id=0, at=clock.now()))
-    public = current_app.test_client().get("/public/standards/CARE")
-    assert "Secretaría de Salud" in text_in(public, "reservations")
-    assert "Only accredited trainers" not in public.text
+    db.session.add(Publication(kind=Published.DECISION, object_id=1, at=clock.now()))
+    for address in ("/public/standards/CARE", "/public/decisions/2026-001"):
+        public = current_app.test_client().get(address)
+        assert "Secretaría de Salud" in text_in(public, "reservations")
+        assert "Only accredited trainers" not in public.text
 
 
 @pytest.mark.reads_back("mail:vote-register")
@@ -122,10 +124,15 @@ def test_who_heard_that_it_is_in_force_hears_of_a_late_condition_and_of_its_susp
     press(story.cluster.liaison, "/reviews/1/letters/new", kind="conditions", text="Only accredited trainers")
     mailbox.one("review-letter", to=story.delegate.email).says("Only accredited trainers")
 
-    entry = {"reason": "A clinic has appealed.", "effective_on": "2027-01-20"}
+    own = f"/standards/commitments/{story.delegate.member_id}"
+    assert own in to_do(story.member.get("/"))
+    entry = {"reason": "A clinic has appealed.", "effective_on": "2027-01-10"}
     story.press("/decisions/2026-001/acts/new", kind="stayed", **entry)
     for reader in (story.delegate, story.cluster.liaison, story.cluster.chair):
-        mailbox.one("vote-register", to=reader.email).says("2026-001 is suspended", "20 Jan 2027", entry["reason"])
+        mailbox.one("vote-register", to=reader.email).says("2026-001 is suspended", "10 Jan 2027", entry["reason"])
+    work()
+    assert own not in to_do(story.member.get("/"))
+    assert tags(story.member.get(STANDARD), "editions") == ["bad"]
     story.press("/register-acts/1/end", reason="The appeal failed.", effective_on="2027-02-01")
     mailbox.one("vote-register", to=story.delegate.email).says("no longer suspended", "1 Feb 2027")
 

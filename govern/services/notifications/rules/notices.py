@@ -56,7 +56,7 @@ def judge_reach(
     reach = Reach(is_final)
     for telling in tellings:
         if telling.told_at is None:
-            if is_final or now - telling.owed_since >= ON_ITS_WAY:
+            if is_final or telling.is_unreached(now):
                 reach.untold.append(telling)
             else:
                 reach.on_its_way.append(telling)
