@@ -11,6 +11,8 @@ from govern.kernel.actor import SYSTEM
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.reply_tokens import reply_token
 from govern.people.accounts.actions.people import add_user
+from govern.people.members.actions.applications import submit_application
+from govern.people.members.routes.applying import status_address
 from govern.services.audit.actions import record
 from govern.services.audit.rules.gaps import GAP_OBJECT, RENAMED
 from govern.services.notifications.actions.preferences import unsubscribe_address
@@ -50,3 +52,17 @@ def test_a_link_to_a_lost_meeting_does_not_answer_for_the_next_with_that_key(app
         tokens = (lost, reply_token(meeting.id, house.people["hana"]))
         assert meeting.id == 1
         assert [app.test_client().get(f"/meetings/replies/{token}").status_code for token in tokens] == [404, 200]
+
+
+def test_a_link_to_a_lost_application_does_not_open_the_next_with_that_number(app):
+    make.cluster()
+    category = make.category()
+    with app.test_request_context():
+        lost = urlsplit(status_address("A-2026-001")).path
+    with an_hour_later():
+        given = {"contact": "Noor Halabi", "email": "noor@example.org", "street": "Quay 7", "town": "Faro"}
+        application = submit_application(SYSTEM, name="Fern Dental", category=category, units=4, answers={}, **given)
+        assert application.number == "A-2026-001"
+        with app.test_request_context():
+            own = urlsplit(status_address(application.number)).path
+        assert [app.test_client().get(link).status_code for link in (lost, own)] == [404, 200]
