@@ -99,7 +99,8 @@ def test_everybody_sees_the_ministrys_condition_where_they_read_the_standard(beg
     work()
     mailbox.one("standard-in-force", to=story.delegate.email).says("Secretaría de Salud", "Only accredited trainers")
     assert mailbox.take("review-letter", to=story.delegate.email) == []
-    assert "Only accredited trainers" in story.member.get(f"/standards/editions/{story.course.edition.id}/print").text
+    paper = story.member.get(f"/standards/editions/{story.course.edition.id}/print").text
+    assert ("Only accredited trainers" in paper, "con condiciones" in paper) == (True, True)
     own = f"/standards/commitments/{story.delegate.member_id}"
     for address in (own, f"{own}/{story.course.standard.id}/1"):
         assert "Only accredited trainers" in text_in(story.member.get(address), "reservations")

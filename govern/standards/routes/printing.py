@@ -10,7 +10,7 @@ from govern.kernel.errors import NotFoundError
 from govern.reviews.queries.letters import list_reservations
 from govern.reviews.routes.reservations import show_reservations
 from govern.services.attachments.models import Attachment
-from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.files.routes import send_made_pdf, why_no_pdf
 from govern.standards.queries.documents import find_edition_paper, list_annexes
 from govern.standards.queries.editions import AdoptedEdition, in_force, list_courses
@@ -32,10 +32,13 @@ def _get_adopted(edition_id: int) -> AdoptedEdition:
 
 def _context(adopted: AdoptedEdition, paper: Attachment | None) -> dict[str, Any]:
     today = today_here()
+    # The paper is in the cluster's language, whoever fetches it.
+    with translated_for():
+        reservations = show_reservations(list_reservations([adopted.number]))
     return {
         "language": get_cluster().locale,
         "sender": sender_on(today),
-        "reservations": show_reservations(list_reservations([adopted.number])),
+        "reservations": reservations,
         "adopted": adopted,
         "documents": [*filter(None, [paper]), *list_annexes(adopted)],
         "today": today,
