@@ -80,7 +80,7 @@ def test_words_that_had_their_notice_need_no_consent(hall):
 def test_a_rule_adopted_after_its_planned_day_can_be_counted_again(hall):
     planned = date(2026, 1, 1)
     given = {"counting": "heads", "opening_days": 14, "review_days": 0, "source": "", "in_force_from": planned}
-    draft = ProfileDraft(code="new", name="New", body=hall.meeting.body, rule=RULE, **given)
+    draft = ProfileDraft(code="ordinary", name="New", body=hall.meeting.body, rule=RULE, **given)
     draft_with_motion(hall.house["staff"], draft, planned)
     attach_vote(hall.house["staff"], hall.item(3), stored(Vote)[-1].id)
     hall.press(hall.block(3), *OPEN, *COUNT)

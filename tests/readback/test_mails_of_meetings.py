@@ -14,7 +14,7 @@ from govern.meetings.actions.approval import approve
 from govern.meetings.actions.calling import call_meeting, cancel_meeting, move_meeting
 from govern.meetings.actions.corrections import answer_correction, ask_correction
 from govern.meetings.actions.decided import DecidedDraft, add_decided, ask_to_confirm
-from govern.meetings.actions.invited import send_missed_notices
+from govern.meetings.actions.invited import ask_whether_coming
 from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.proposals import join_demand, propose_item, take_over, turn_down
 from govern.meetings.actions.replies import reply, warn_of_quorum
@@ -115,7 +115,7 @@ def test_a_second_notice_says_what_is_new(house):
     with clock.frozen_at(START - timedelta(days=6)):
         assert box.one("meeting-called", to=house.to["hana"]).subject.startswith("Notice: ")
         hana = db.session.get(User, house.people["hana"])
-        send_missed_notices(hana, db.session.scalars(db.select(Appointment).filter_by(user_id=hana.id)).all())
+        ask_whether_coming(hana, db.session.scalars(db.select(Appointment).filter_by(user_id=hana.id)).all())
         second = box.one("meeting-called", to=house.to["hana"])
         assert second.subject == f"Are you coming? {meeting.title}, {WHEN}"
         second.says("You have already had the notice. You can now say whether you are coming.")
