@@ -112,10 +112,12 @@ def test_an_outage_a_typo_low_turnout_an_extension_a_late_link_and_an_early_end(
     # The links of the first email work on the last day that it gave, and after it.
     with on(15, 23):
         vote_by_link(lite_app, calls[-2], vote_id, "yes")
-        assert provider.arrivals() == []
+        [receipt] = provider.arrivals()
+        assert (receipt.to, receipt.subject) == (calls[-2].to, f"Your ballot was cast: {TITLE}")
     with on(16):
         vote_by_link(lite_app, calls[-1], vote_id, "no")
-        assert summary(provider.arrivals()) == {("Vote closes early", "Thu 17 Dec 2026, 10:00"): 13}
+        others = [mail for mail in provider.arrivals() if mail.subject != receipt.subject]
+        assert summary(others) == {("Vote closes early", "Thu 17 Dec 2026, 10:00"): 13}
     with on(17):
         results = provider.arrivals()
         readers = [*delegates, secretary, cluster.chair, cluster.auditor, cluster.liaison]
