@@ -10,7 +10,7 @@ from govern.voting.votes.actions.closing import withdraw_vote
 from govern.voting.votes.actions.declaring import declare_due
 from govern.voting.votes.actions.proposals import repeat_vote
 from govern.voting.votes.actions.recusals import contest, rule_on
-from govern.voting.votes.models import Vote
+from govern.voting.votes.models import ToldRecusal, Vote
 from govern.voting.votes.queries.recusals import get_recusals
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion, get_vote_detail
@@ -130,3 +130,14 @@ def test_the_copy_of_a_vote_about_the_wrong_member_keeps_out_only_the_right_one(
     announce(clerk, copy)
     assert (copy.id, set(grounds(copy))) == (2, {"M01"})
     assert "zebra" in page_of(app, house.delegates["M06"], copy)
+
+
+def test_the_copy_of_a_vote_about_the_wrong_member_keeps_the_recusals_that_were_entered_by_hand(app, house, clerk):
+    first = send(clerk, "/votes/new", concerned=house.members["M06"].id)
+    other = next(code for code in house.members if code not in {"M01", *GROUNDS})
+    db.session.add(ToldRecusal(vote_id=first.id, code=other, member_id=house.members[other].id, ground="owns it"))
+    withdraw_vote(house.staff, first, reason="Wrong member")
+    copy = send(clerk, f"/votes/new?follows={first.id}", concerned=house.members["M01"].id)
+    announce(clerk, copy)
+    assert grounds(copy) == {"M01": "the motion concerns Member M01", other: "owns it"}
+    assert "zebra" not in page_of(app, house.delegates[other], copy)

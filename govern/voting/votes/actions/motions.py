@@ -18,9 +18,8 @@ from govern.texts import Clause
 from govern.voting.votes import signals
 from govern.voting.votes.actions.main_document import put_main_document
 from govern.voting.votes.actions.notice import hash_question, update_notice
-from govern.voting.votes.actions.recusals import mail_proposed_recusals
+from govern.voting.votes.actions.recusals import mail_proposed_recusals, skip_mistaken_votes
 from govern.voting.votes.models import Decision, Motion, Subject, SubjectShare, TextVersion, Vote
-from govern.voting.votes.queries.concerned import names_wrong_member
 from govern.voting.votes.queries.main_document import find_main_paper
 from govern.voting.votes.queries.motions import count_versions, first_version
 from govern.voting.votes.queries.proposals import check_free_words
@@ -210,8 +209,7 @@ def set_concerned_member(actor: Actor, motion: Motion, member_id: int | None) ->
     db.session.flush()
     record(actor, "motion.member_changed", "motion", motion.id, before=before, after={"member": member_id})
     for vote in votes:
-        if vote.follows_id and names_wrong_member(get_vote(vote.follows_id), motion):
-            vote.follows_id = None
+        skip_mistaken_votes(vote, motion)
         mail_proposed_recusals(vote)
 
 

@@ -18,10 +18,9 @@ from govern.voting.votes import signals
 from govern.voting.votes.actions import mails
 from govern.voting.votes.actions.held_again import describe_correction, find_replaced
 from govern.voting.votes.actions.notice import describe_revision, hash_question, update_notice
-from govern.voting.votes.actions.recusals import mail_proposed_recusals
+from govern.voting.votes.actions.recusals import mail_proposed_recusals, skip_mistaken_votes
 from govern.voting.votes.actions.suspended import tell_suspended_of_notice
 from govern.voting.votes.models import Motion, Vote
-from govern.voting.votes.queries.concerned import names_wrong_member
 from govern.voting.votes.queries.documents import list_documents, name_documents
 from govern.voting.votes.queries.lists import in_state
 from govern.voting.votes.queries.reach import notice_topic
@@ -59,8 +58,8 @@ def prepare_vote(
         # Govern knows no conflicts of interest of a vote on paper, and no discussion.
         set_confidential(actor, vote, confidential=follows.confidential)
     elif follows is not None:
-        if not names_wrong_member(follows, motion):
-            vote.follows_id = follows.id
+        vote.follows_id = follows.id
+        skip_mistaken_votes(vote, motion)
         set_confidential(actor, vote, confidential=follows.confidential)
         signals.followed.send(actor, vote, follows)
     if not at_once:

@@ -17,10 +17,11 @@ from govern.services.notifications.rules.notices import party_of
 from govern.voting.bylaws.rules.roll import RollLine
 from govern.voting.votes import signals
 from govern.voting.votes.actions import mails
-from govern.voting.votes.models import RecusalContest, ToldRecusal, Vote
+from govern.voting.votes.models import Motion, RecusalContest, ToldRecusal, Vote
+from govern.voting.votes.queries.concerned import names_wrong_member
 from govern.voting.votes.queries.reach import recusal_topic
-from govern.voting.votes.queries.recusals import get_recusals, list_holders_behind
-from govern.voting.votes.queries.votes import lock_vote
+from govern.voting.votes.queries.recusals import get_recusals, list_entered_recusals, list_holders_behind
+from govern.voting.votes.queries.votes import get_vote, lock_vote
 from govern.voting.votes.rules import recusals
 from govern.voting.votes.rules.lifecycle import VoteState
 
@@ -94,6 +95,20 @@ def _write_ruling(vote: Vote, objection: RecusalContest) -> mails.Letter:
     reason = _("Reason: %(reason)s", reason=objection.ruling)
     path = f"/votes/{vote.id}/recusals"
     return mails.Letter(_("Your objection has been answered"), f"{ruling}\n\n{reason}", _("See who may not vote"), path)
+
+
+def skip_mistaken_votes(vote: Vote, motion: Motion) -> None:
+    """Stop a copy inheriting the recusal of a member that was named by mistake. All other recusals stay."""
+    while vote.follows_id is not None:
+        earlier = get_vote(vote.follows_id)
+        if not names_wrong_member(earlier, motion):
+            return
+        # Those from declared interests are found again without the earlier vote.
+        for kept in list_entered_recusals(earlier, with_item=True):
+            row = ToldRecusal(vote_id=vote.id, code=kept.code, member_id=kept.member_id, seat_id=kept.seat_id)
+            row.ground = kept.ground
+            db.session.merge(row)
+        vote.follows_id = earlier.follows_id
 
 
 def mail_proposed_recusals(vote: Vote) -> None:

@@ -35,10 +35,7 @@ def describe_concern(name: str, *, is_sister: bool) -> str:
 
 
 def names_wrong_member(earlier: Vote, copy: Motion) -> bool:
-    """Return whether a vote was withdrawn unopened, and its copy corrects the member concerned.
-
-    Its conflicts of interest then came from a mistake, and the copy takes none of them over.
-    """
+    """Return whether a vote was withdrawn unopened, and its copy corrects the member concerned."""
     if earlier.withdrawn_at is None or earlier.opens_at is not None:
         return False
     named_id = db.session.get_one(Motion, earlier.motion_id).concerned_member_id

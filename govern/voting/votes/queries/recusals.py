@@ -199,12 +199,16 @@ def _select_entered(vote: Vote, day: date) -> CompoundSelect[Any]:
     return union_all(for_vote, for_item, for_motion)
 
 
-def list_entered_recusals(vote: Vote) -> list[ProposedRecusal]:
-    """Return those recused by hand before the opening, unless the chair has lifted it. The opening form lists them."""
+def list_entered_recusals(vote: Vote, *, with_item: bool = False) -> list[ProposedRecusal]:
+    """Return those recused by hand before the opening, unless the chair has lifted it. The opening form lists them.
+
+    ``with_item``: also those whose conflict of interest was entered for its agenda item.
+    """
     if vote.opens_at is not None:
         return []
     day = today_here()
-    grounds = _find_entered_grounds(vote, day).for_vote
+    entered = _find_entered_grounds(vote, day)
+    grounds = entered.for_item | entered.for_vote if with_item else entered.for_vote
     if not grounds:
         return []
     roll = _list_possible_electors(get_vote_detail(vote.id), day)
