@@ -1,4 +1,4 @@
-"""The syntax of email addresses, judged alike in forms, imports and sending. No name server is asked."""
+"""The syntax of email addresses, as forms and imports ask for it and as mail carries it. No name server is asked."""
 
 
 def is_email(text: str) -> bool:
