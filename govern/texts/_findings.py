@@ -9,6 +9,7 @@ class Kind(Enum):
     TEXT_BOX = auto()
     REDACTION = auto()
     COVERED = auto()
+    DELETED = auto()
     LAYER = auto()
     FILE = auto()
     MARKUP = auto()

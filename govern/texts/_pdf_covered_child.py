@@ -1,5 +1,6 @@
-"""Print the words of the PDF on standard input that its pages do not show, as JSON: [page, start, end, words].
+"""Print the words of the PDF on standard input that its pages do not show, as JSON.
 
+"covered" has the page, start, end and text of each run of words, and "deleted" the words of earlier revisions alone.
 Each page is drawn, and a word counts as shown if it leaves a trace there. That tells a black bar from a shaded table,
 whichever way a program draws them. It runs as a process of its own, like ``pdf_child``, and counts signs as that does.
 """
@@ -15,7 +16,7 @@ from itertools import groupby
 from typing import Any, NamedTuple
 
 from PIL import Image, ImageChops
-from pypdfium2 import PdfDocument, PdfPage, raw
+from pypdfium2 import PdfDocument, PdfiumError, PdfPage, raw
 
 MOST_BYTES = 1 << 30
 LONGER_SIDE = 1100
@@ -303,16 +304,47 @@ def _runs(words: list[Word], chosen: set[Word]) -> Iterator[list[Word]]:
             yield list(run)
 
 
+def _find_deleted(document: PdfDocument, content: bytes) -> list[str]:
+    """Return the words that an editor has deleted. It saves by adding to the end of the file, so they are still there.
+
+    Signing and filling in a form add revisions too, but take no word away.
+    """
+    count = raw.FPDF_GetTrailerEnds(document, None, 0)
+    ends = (ctypes.c_uint * count)()
+    raw.FPDF_GetTrailerEnds(document, ends, count)
+    earlier: list[str] = []
+    for end in ends[:-1]:
+        # The first part of a file that is arranged for the web ends like a revision, and is none.
+        with suppress(PdfiumError), PdfDocument(content[:end]) as revision:
+            earlier += _read_all_words(revision)
+    if not earlier:
+        return []
+    present = set(_read_all_words(document))
+    return [word for word in dict.fromkeys(earlier) if word not in present]
+
+
+def _read_all_words(document: PdfDocument) -> list[str]:
+    words = []
+    for page in document:
+        # A page that has only been turned would be read in another order.
+        page.set_rotation(0)
+        words += _WORD.findall(page.get_textpage().get_text_range())
+        page.close()
+    return words
+
+
 def main() -> None:
     with suppress(ValueError, OSError):  # not every system limits memory
         resource.setrlimit(resource.RLIMIT_AS, (MOST_BYTES, MOST_BYTES))
-    found = []
-    with PdfDocument(sys.stdin.buffer.read()) as document:
+    content = sys.stdin.buffer.read()
+    covered = []
+    with PdfDocument(content) as document:
         for number, pdf_page in enumerate(document, 1):
             page = Page(pdf_page)
-            found += [(number, start, end, page.text[start:end]) for start, end in page.find_unseen()]
+            covered += [(number, start, end, page.text[start:end]) for start, end in page.find_unseen()]
             pdf_page.close()
-    json.dump(found, sys.stdout)
+        deleted = _find_deleted(document, content)
+    json.dump({"covered": covered, "deleted": deleted}, sys.stdout)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""What a PDF holds beyond what its pages show: comments, covered words, layers that are off, and other files."""
+"""What a PDF holds beyond its pages: comments, covered or deleted words, layers that are off, and other files."""
 
 import json
 from collections.abc import Iterator
@@ -45,10 +45,13 @@ def find_in_pdf(content: bytes) -> list[Unseen]:
     except Exception:  # pypdf raises errors of every kind for a damaged file
         findings.append(Unseen(Kind.UNCHECKED))
     try:
-        covered = json.loads(run_child("_pdf_covered_child.py", content, [], MOST_SECONDS))
+        words = json.loads(run_child("_pdf_covered_child.py", content, [], MOST_SECONDS))
     except InputError:
         return [*findings, Unseen(Kind.UNCHECKED)]
-    return findings + [Unseen(Kind.COVERED, words, page, (start, end)) for page, start, end, words in covered]
+    findings += [Unseen(Kind.COVERED, text, page, (start, end)) for page, start, end, text in words["covered"]]
+    if words["deleted"]:
+        findings.append(Unseen(Kind.DELETED, " ".join(words["deleted"])))
+    return findings
 
 
 def _find_notes(reader: PdfReader) -> Iterator[Unseen]:

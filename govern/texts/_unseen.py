@@ -51,6 +51,7 @@ def _name_kind(name: str, finding: Unseen) -> str:
         Kind.TEXT_BOX: _("%(name)s has text that was typed over page %(page)s.", name=name, page=page),
         Kind.REDACTION: _("%(name)s has a redaction on page %(page)s that was not applied.", name=name, page=page),
         Kind.COVERED: _("%(name)s has hidden words on page %(page)s that can still be copied.", name=name, page=page),
+        Kind.DELETED: _("%(name)s has deleted words that can still be recovered.", name=name),
         Kind.LAYER: _("%(name)s has a layer that is switched off.", name=name),
         Kind.FILE: _("%(name)s has another file inside it.", name=name),
         Kind.MARKUP: _("%(name)s has comments, tracked changes or hidden text.", name=name),

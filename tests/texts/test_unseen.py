@@ -34,6 +34,19 @@ def with_file(name):
     return file.getvalue()
 
 
+def edited(old, new):
+    """The PDF as an editor saves it: the changed page is added to the end of the file."""
+    whole = BytesIO()
+    PdfWriter(clone_from=BytesIO(pdf(LINE))).write(whole)
+    writer = PdfWriter(whole, incremental=True)
+    drawn = writer.pages[0]["/Contents"]
+    drawn.set_data(drawn.get_data().replace(old, new))
+    file = BytesIO()
+    writer.write(file)
+    assert file.getvalue().count(b"%%EOF") == 2
+    return file.getvalue()
+
+
 def text_at(height, words):
     return f"BT /F 10 Tf 100 {height} Td ({words}) Tj ET "
 
@@ -51,6 +64,7 @@ def text_at(height, words):
         (pdf([], over=text_at(400, "30") + "1 g 99 398 14 12 re f 0 g " + text_at(400, "45")), Kind.COVERED, "30"),
         (pdf([], over="1 g " + text_at(400, "We would pay more")), Kind.COVERED, "We would pay more"),
         (pdf([], catalog=f"/OCProperties<</OCGs[{LAYER}]/D<</OFF[{LAYER}]>>>>"), Kind.LAYER, "Fallback"),
+        (edited(b"Greta Wendelin", b"A patient"), Kind.DELETED, "Greta Wendelin"),
         (with_file("offer.xlsx"), Kind.FILE, "offer.xlsx"),
         (word(line("We met.") + line("Greta", look='<highlight val="black"/>')), Kind.MARKUP, "Greta"),
     ],
@@ -65,6 +79,7 @@ def text_at(height, words):
         "overwritten",
         "white",
         "layer",
+        "deleted",
         "file",
         "word",
     ],
@@ -80,6 +95,10 @@ def test_links_signatures_highlights_and_shaded_tables_pass():
     for annotation in (Link(rect=SPOT, url="https://example.org"), note("/Stamp", "Approved"), note("/Ink"), highlight):
         content = with_annotation(content, annotation)
     assert find_unseen(content) == []
+
+
+def test_a_revision_that_takes_no_word_away_passes():
+    assert find_unseen(edited(b"days.", b"days. Signed.")) == []
 
 
 @pytest.mark.parametrize("scan", [{"under": SCAN + "3 Tr "}, {"over": SCAN}], ids=["invisible", "under the picture"])
