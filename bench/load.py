@@ -26,7 +26,7 @@ class Outcome:
     latencies: list[float] = field(default_factory=list)
     statuses: dict[int, int] = field(default_factory=dict)
 
-    def add(self, other: "Outcome") -> None:
+    def add(self, other: Outcome) -> None:
         """Count the run ``other`` as part of this one."""
         self.seconds += other.seconds
         self.latencies += other.latencies

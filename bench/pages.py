@@ -72,7 +72,7 @@ def page_rows(most: int) -> Iterator[Row]:
 
 
 @contextmanager
-def _ledger_reader(invoices: int, most: int) -> Iterator["Reader"]:
+def _ledger_reader(invoices: int, most: int) -> Iterator[Reader]:
     """The secretariat at a server of its own, with so many open invoices."""
     with installed(SQLITE) as inst:
         story = filling.tell()

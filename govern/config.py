@@ -132,7 +132,7 @@ def read_file(path: Path) -> dict[str, str]:
     """The settings in the file, none when there is no file; SettingsError naming the line that holds none."""
     try:
         lines = path.read_text().splitlines()
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return {}
     found = {}
     for number, line in enumerate(lines, 1):

@@ -39,7 +39,7 @@ class RequestKind:
     whom_to_appoint: str
     """What the page says while nobody could agree."""
     any_waits: ColumnElement[bool]
-    list_waiting: Callable[[], Iterable["OpenRequest"]]
+    list_waiting: Callable[[], Iterable[OpenRequest]]
 
     def concerns(self, actor: Actor) -> bool:
         return actor.has(*self.roles)

@@ -76,7 +76,7 @@ def unpacked(content: bytes) -> list[tuple[str, bytes]]:
                 nested_size += sum(part.file_size for part in _inside(file))
             _check_size(archive.infolist(), nested_size)
             return files
-    except (BadZipFile, zlib.error, EOFError, NotImplementedError, OSError):
+    except BadZipFile, zlib.error, EOFError, NotImplementedError, OSError:
         raise InputError(_("The ZIP file is damaged. Download it again, or unzip it and import its files.")) from None
 
 
@@ -92,7 +92,7 @@ def _inside(content: bytes) -> list[ZipInfo]:
     try:
         with ZipFile(io.BytesIO(content)) as archive:
             return archive.infolist()
-    except (BadZipFile, OSError):
+    except BadZipFile, OSError:
         return []
 
 

@@ -36,7 +36,7 @@ class Detail:
     mandate: str = ""
     charge: bool = False
 
-    def charge_of(self, minor: int) -> "Detail":
+    def charge_of(self, minor: int) -> Detail:
         """Return what the bank took or gave back with this payment, as a part of its own."""
         return replace(self, amount_minor=minor, charge=True)
 

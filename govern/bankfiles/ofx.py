@@ -54,7 +54,7 @@ class _Progress:
     line: int = 0
     inside: str = ""
     pending: bool = False
-    corrections: list["_Correction"] = field(default_factory=list)
+    corrections: list[_Correction] = field(default_factory=list)
     others: list[str] = field(default_factory=list)
     messages: list[str] = field(default_factory=list)
 
@@ -98,7 +98,7 @@ def _decode(content: bytes) -> str:
     if declared and declared.lower() not in {"us-ascii", "usascii", "ascii"}:
         try:
             return content.decode(declared)
-        except (LookupError, UnicodeDecodeError):
+        except LookupError, UnicodeDecodeError:
             raise InputError(
                 _(
                     "line 1: the file says its encoding is %(declared)s, but its contents do not match.",

@@ -23,14 +23,14 @@ class Node:
     space: str
     line: int
     attributes: dict[str, str]
-    parent: "Node | None" = None
-    children: list["Node"] = field(default_factory=list)
+    parent: Node | None = None
+    children: list[Node] = field(default_factory=list)
     text: str = ""
 
-    def all(self, name: str) -> list["Node"]:
+    def all(self, name: str) -> list[Node]:
         return [child for child in self.children if child.name == name]
 
-    def find(self, *path: str) -> "Node | None":
+    def find(self, *path: str) -> Node | None:
         """Return the first element at a path of local names below this one, or None."""
         node = self
         for name in path:
@@ -45,7 +45,7 @@ class Node:
         node = self.find(*path)
         return node.text.strip() if node else ""
 
-    def walk(self, name: str) -> Iterator["Node"]:
+    def walk(self, name: str) -> Iterator[Node]:
         """Yield every element of that name at or below this one, in document order."""
         if self.name == name:
             yield self
@@ -111,7 +111,7 @@ def parse(content: bytes) -> Node:
         raise InputError(
             _("line %(lineno)s: the XML is malformed (%(error)s).", lineno=error.lineno, error=error)
         ) from None
-    except (LookupError, ValueError):
+    except LookupError, ValueError:
         raise InputError(
             _("line 1: the file declares an unknown encoding, or one that does not match its contents.")
         ) from None

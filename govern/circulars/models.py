@@ -30,7 +30,7 @@ class Circular(Model):
     sent_by: Mapped[str]
 
     body: Mapped[Body] = relationship(viewonly=True, lazy="joined", innerjoin=True)
-    members: Mapped[list["CircularMember"]] = relationship()
+    members: Mapped[list[CircularMember]] = relationship()
 
     @property
     def member_ids(self) -> set[int]:

@@ -39,7 +39,7 @@ class Manifest:
     format: str = FORMAT
 
     @classmethod
-    def now(cls, *, engine: str, revision: str, database: str, keys_elsewhere: Sequence[str]) -> "Manifest":
+    def now(cls, *, engine: str, revision: str, database: str, keys_elsewhere: Sequence[str]) -> Manifest:
         """A manifest of this instant, still without files."""
         return cls(instant_text(clock.now()), engine, revision, database, list(keys_elsewhere))
 
@@ -129,7 +129,7 @@ def find_verdict(file: Path) -> Verdict | None:
     try:
         with zipfile.ZipFile(file) as archive:
             return Verdict(**json.loads(archive.read(VERDICT)))
-    except (zipfile.BadZipFile, zlib.error, OSError, KeyError, ValueError, TypeError):
+    except zipfile.BadZipFile, zlib.error, OSError, KeyError, ValueError, TypeError:
         return None
 
 
@@ -161,7 +161,7 @@ def _manifest(archive: zipfile.ZipFile, file: Path) -> Manifest:
             fields = json.loads(archive.read(info))
         manifest = Manifest(**fields)
         usable = manifest.format == FORMAT and manifest.database in manifest.files
-    except (KeyError, ValueError, TypeError, AttributeError):
+    except KeyError, ValueError, TypeError, AttributeError:
         usable = False
     if not usable:
         raise InputError(f"{file} is not a backup of Govern: it has no manifest of the format {FORMAT}.")
@@ -194,7 +194,7 @@ def _unpack(archive: zipfile.ZipFile, manifest: Manifest, folder: Path) -> list[
         try:
             with archive.open(name) as source, os.fdopen(handle, "wb") as out:
                 same = _copy(source, out) == dict(wanted)
-        except (zipfile.BadZipFile, zlib.error):
+        except zipfile.BadZipFile, zlib.error:
             same = False
         if not same:
             faults.append(f"{name} was changed or damaged: its hash is not the one in the manifest.")

@@ -56,11 +56,11 @@ def _read_alike(*paths: Path) -> list[str]:
     return [found[path] for path in paths]
 
 
-def _is_markdown(path: Path, brought: "Brought") -> bool:
+def _is_markdown(path: Path, brought: Brought) -> bool:
     return path.suffix.lower() not in {".pdf", ".docx"} and re.search(r"(?m)^#{1,6} ", brought.text) is not None
 
 
-def read_path(path: Path, longest: int) -> "Brought":
+def read_path(path: Path, longest: int) -> Brought:
     """The text of a file; InputError that names it."""
     from govern.texts.files import LARGEST_DOCUMENT, read_file
 
@@ -73,7 +73,7 @@ def read_path(path: Path, longest: int) -> "Brought":
         raise InputError(f"{path}: {error}") from None
 
 
-def _describe_change(change: "Change") -> str:
+def _describe_change(change: Change) -> str:
     """Write a passage's code, what became of it, and its words with [-those that went-] and {+those that came+}."""
     if change.moved:
         what = "moved"

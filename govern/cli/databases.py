@@ -153,7 +153,7 @@ class PostgresDatabase:
         else:
             self._ask(f'DROP SCHEMA "{schema}"')
 
-    def connect(self) -> "psycopg.Connection[Any]":
+    def connect(self) -> psycopg.Connection[Any]:
         """Open a connection of its own; RuleBrokenError when the server does not answer."""
         import psycopg
 

@@ -60,7 +60,7 @@ def examine(settings: Settings) -> list[Sign]:
         return [*signs, Sign(BAD, "database", f"has version {there or 'none'}, needed is {needed}. Run: {todo}")]
     try:
         zone_here()
-    except (ZoneInfoNotFoundError, ValueError):
+    except ZoneInfoNotFoundError, ValueError:
         # The signs below give times in that zone.
         advice = f"the cluster's time zone {get_cluster().zone} is unknown here: install tzdata"
         return [*signs, Sign(BAD, "clock", advice)]

@@ -17,7 +17,7 @@ class Connection(HTTPChannel):  # type: ignore[misc]  # waitress has no type ann
         self.unwanted_bytes = 0
         """What is still to come of a body that was too large."""
 
-    def parser_class(self, adjustments: Adjustments) -> "Request":
+    def parser_class(self, adjustments: Adjustments) -> Request:
         return Request(adjustments, self)
 
     @property

@@ -251,7 +251,7 @@ def standard(file: Path, *, dry_run: bool, as_json: bool) -> None:
         raise SystemExit(1)
 
 
-def _draft(read: "Reading") -> str:
+def _draft(read: Reading) -> str:
     from govern.standards.actions.importing import import_edition
 
     with opened(make_app()):

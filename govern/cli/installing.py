@@ -91,7 +91,7 @@ def _read_origin(text: str) -> str:
         parts = urlsplit(address)
         host = encode(parts.hostname or "", uts46=True).decode()
         port = f":{parts.port}" if parts.port else ""
-    except (IDNAError, ValueError):
+    except IDNAError, ValueError:
         host = port = ""
     if not host or parts.scheme not in {"http", "https"} or parts.path.strip("/") or parts.query or parts.username:
         raise click.UsageError(f"{text} is no web address. Use one like govern.example.org.")

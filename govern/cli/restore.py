@@ -197,7 +197,7 @@ def _upgrade_and_check(app: Flask, digest: str, made_at: str, *, accept_flaws: b
 def _zone_of_copy() -> tzinfo:
     try:
         return zone_here()
-    except (ZoneInfoNotFoundError, ValueError):
+    except ZoneInfoNotFoundError, ValueError:
         # A zone that this machine lacks must not undo the restore; ``govern doctor`` names it.
         return UTC
 
@@ -206,7 +206,7 @@ def _write_services(plan: services.Plan) -> None:
     """For this folder, this account and this Python; backups go to the usual place where theirs is missing here."""
     try:
         services.make_backup_folder(plan.backups)
-    except (RuleBrokenError, OSError):
+    except RuleBrokenError, OSError:
         click.echo(f"There is no folder {plan.backups} here. To use it again, run: govern setup --backups FOLDER")
         plan = replace(plan, backups=services.Plan().backups)
         services.make_backup_folder(plan.backups)

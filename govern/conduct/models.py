@@ -183,11 +183,11 @@ class Case(ReportColumns, Model):
     member: Mapped[Member] = relationship(foreign_keys=member_id, viewonly=True)
     complainant: Mapped[Member | None] = relationship(foreign_keys=complainant_id, viewonly=True)
     successor: Mapped[Member | None] = relationship(foreign_keys=successor_id, viewonly=True)
-    further_clauses: Mapped[list["FurtherClause"]] = relationship(order_by="FurtherClause.id", cascade=_OWNED)
-    later_reports: Mapped[list["LaterReport"]] = relationship(order_by="LaterReport.id", cascade=_OWNED)
-    entries: Mapped[list["CaseEntry"]] = relationship(order_by="CaseEntry.id", cascade=_OWNED)
-    sitters: Mapped[list["Sitter"]] = relationship(order_by="Sitter.id", cascade=_OWNED)
-    rulings: Mapped[list["Ruling"]] = relationship(order_by="Ruling.id", cascade=_OWNED)
+    further_clauses: Mapped[list[FurtherClause]] = relationship(order_by="FurtherClause.id", cascade=_OWNED)
+    later_reports: Mapped[list[LaterReport]] = relationship(order_by="LaterReport.id", cascade=_OWNED)
+    entries: Mapped[list[CaseEntry]] = relationship(order_by="CaseEntry.id", cascade=_OWNED)
+    sitters: Mapped[list[Sitter]] = relationship(order_by="Sitter.id", cascade=_OWNED)
+    rulings: Mapped[list[Ruling]] = relationship(order_by="Ruling.id", cascade=_OWNED)
 
     @property
     def is_withheld(self) -> bool:
@@ -217,7 +217,7 @@ class Case(ReportColumns, Model):
         return any(letter.is_complainants for letter in letters)
 
     @property
-    def notices(self) -> list["CaseNotice"]:
+    def notices(self) -> list[CaseNotice]:
         """The oldest first."""
         return [notice for entry in self.entries for notice in entry.notices]
 
@@ -227,14 +227,14 @@ class Case(ReportColumns, Model):
         return any(notice.occasion in WITH_DAYS for notice in self.list_untold(Side.MEMBER))
 
     @property
-    def waiting_ruling(self) -> "Ruling | None":
+    def waiting_ruling(self) -> Ruling | None:
         """The ruling on an appeal whose measure and periods have not begun, because the member has yet to be told."""
         is_untold = any(notice.occasion is Occasion.RESULT for notice in self.list_untold(Side.MEMBER))
         if not (is_untold and self.is_complaint and self.told_rulings):
             return None
         return self.told_rulings[-1]
 
-    def find_day_member_was_told(self, ruling: "Ruling") -> date | None:
+    def find_day_member_was_told(self, ruling: Ruling) -> date | None:
         """Return the day on which the member was told of a ruling, or None if it has yet to be."""
         announcements = [entry for entry in self.entries if entry.step is Step.RULE]
         for notice in announcements[self.told_rulings.index(ruling)].notices:
@@ -244,12 +244,12 @@ class Case(ReportColumns, Model):
         return ruling.told_on
 
     @property
-    def entered_letters(self) -> list["CaseEntry"]:
+    def entered_letters(self) -> list[CaseEntry]:
         """Those whose entry can be undone. A complaint that was entered by mistake is refused instead."""
         letters = [entry for entry in self.entries[1:] if entry.entered_by is not None]
         return [letter for letter in letters if not letter.is_undone]
 
-    def list_untold(self, side: Side | None = None) -> list["CaseNotice"]:
+    def list_untold(self, side: Side | None = None) -> list[CaseNotice]:
         """Return the notices that have yet to reach this party, or any."""
         return [notice for notice in self.notices if notice.is_untold and side in {None, notice.side}]
 
@@ -258,13 +258,13 @@ class Case(ReportColumns, Model):
         return (self.covered or "").splitlines()
 
     @property
-    def reports(self) -> list["Reported"]:
+    def reports(self) -> list[Reported]:
         """The report on the complaint, then one for each broken undertaking."""
         # Most cases have one round, and need no statement for this.
         return [self, *self.later_reports] if self.round else [self]
 
     @property
-    def newest_report(self) -> "Reported":
+    def newest_report(self) -> Reported:
         """The one that is written, shown to the parties and published."""
         return self.reports[-1]
 
@@ -273,7 +273,7 @@ class Case(ReportColumns, Model):
         """That of the report on the complaint."""
         return self.first_rung or self.rung or 0
 
-    def number_of(self, reported: "Reported") -> str:
+    def number_of(self, reported: Reported) -> str:
         """Return the number by which outsiders know this report and its measure."""
         return reported.report_number or self.number
 
@@ -283,7 +283,7 @@ class Case(ReportColumns, Model):
         return self.number_of(max(reversed(self.reports), key=attrgetter("measure")))
 
     @property
-    def request(self) -> "CaseEntry | None":
+    def request(self) -> CaseEntry | None:
         """The entry of what waits for a second person."""
         if self.asked_step is None:
             return None
@@ -307,7 +307,7 @@ class Case(ReportColumns, Model):
         """Whether a ruling must say which clauses were broken. A later round is only about the undertaking."""
         return bool(self.further_clauses) and not self.round
 
-    def list_broken(self, ruling: "Ruling | None" = None) -> list[Charge]:
+    def list_broken(self, ruling: Ruling | None = None) -> list[Charge]:
         """Return the clauses that this ruling finds broken; without one, those of which that is final."""
         finding = ruling or self
         if not finding.rung:
@@ -316,27 +316,27 @@ class Case(ReportColumns, Model):
         return [charge for charge in self.charges if charge.label not in cleared]
 
     @property
-    def draft(self) -> "Ruling | None":
+    def draft(self) -> Ruling | None:
         return next((each for each in self.rulings if each.told_on is None), None)
 
     @property
-    def told_rulings(self) -> list["Ruling"]:
+    def told_rulings(self) -> list[Ruling]:
         """The oldest first."""
         return [each for each in self.rulings if each.told_on is not None]
 
     @property
-    def undertaking(self) -> "Ruling":
+    def undertaking(self) -> Ruling:
         """The ruling that says what the member must do now. Finding an undertaking not broken leaves that one."""
         last_by_round = {ruling.round: ruling for ruling in self.told_rulings}
         return [ruling for ruling in last_by_round.values() if ruling.rung or not ruling.round][-1]
 
-    def find_appealed(self, ruling: "Ruling") -> "Ruling | None":
+    def find_appealed(self, ruling: Ruling) -> Ruling | None:
         """Return the first panel's ruling that this one, or this draft, decides the appeal against."""
         same_round = (each for each in self.told_rulings if each.round == ruling.round)
         return next((each for each in same_round if each.side is Side.PANEL and each is not ruling), None)
 
     @property
-    def appealed(self) -> "Ruling | None":
+    def appealed(self) -> Ruling | None:
         """The ruling that the appeal panel has before it. A sanction that was decided elsewhere has none."""
         if self.state is not State.APPEAL or not self.told_rulings:
             return None
@@ -399,8 +399,8 @@ class CaseEntry(Model):
     entered_by: Mapped[str | None]
     dated_on: Mapped[date | None]
 
-    files: Mapped[list["CaseFile"]] = relationship(order_by="CaseFile.id", cascade=_OWNED, lazy="selectin")
-    notices: Mapped[list["CaseNotice"]] = relationship(
+    files: Mapped[list[CaseFile]] = relationship(order_by="CaseFile.id", cascade=_OWNED, lazy="selectin")
+    notices: Mapped[list[CaseNotice]] = relationship(
         order_by="CaseNotice.id", cascade=_OWNED, lazy="joined", back_populates="entry"
     )
 

@@ -105,7 +105,7 @@ class Ballots:
         empty = self.rankings.weights.get("", 0) + self.approvals.weights.get((), 0) + self.scores.weights.get((), 0)
         return Fraction(empty + (self.counted.blank if self.counted else 0))
 
-    def without(self, options: Iterable[int]) -> "Ballots":
+    def without(self, options: Iterable[int]) -> Ballots:
         """Return a copy of the election in which these options have withdrawn as well.
 
         They are struck from every ranked paper, so that it counts for its next choice.

@@ -307,7 +307,7 @@ class Node:
             self.note(key, f"is {kind_of(value)}, not a list", "Use [ ... ].")
         return []
 
-    def inner(self, key: str, default: Any = REQUIRED) -> "Node | None":
+    def inner(self, key: str, default: Any = REQUIRED) -> Node | None:
         """Return the JSON object at `key` as a node to read on in, or None if it is missing or no object."""
         _, value = self._get(key, default)
         if isinstance(value, dict):
@@ -317,7 +317,7 @@ class Node:
             self.note(key, f"is {kind_of(value)}, not an object", "Use { ... }.")
         return None
 
-    def nodes(self, key: str, default: Any = REQUIRED, *, plain: Plain | None = None) -> Iterator["Node"]:
+    def nodes(self, key: str, default: Any = REQUIRED, *, plain: Plain | None = None) -> Iterator[Node]:
         """Yield each object of the list at `key` as a node to read on in, and note elements that are no objects.
 
         `plain` is a fast path for long lists: it gets each element and its index first, and those it takes are skipped.

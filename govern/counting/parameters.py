@@ -154,7 +154,7 @@ class Place(Kind):
 class Part(Kind):
     """Parameters that belong together, or none of them; ``null``: a file may say so."""
 
-    of: "type[Declared]"
+    of: type[Declared]
     null: bool = False
     told = "object, see below"
 
@@ -164,7 +164,7 @@ class Part(Kind):
         inner = node.inner(key, None)
         return default if inner is None else self.of.read(inner)
 
-    def write(self, value: "Declared | None") -> object:
+    def write(self, value: Declared | None) -> object:
         return value and value.to_dict()
 
 
@@ -172,13 +172,13 @@ class Part(Kind):
 class Parts(Kind):
     """Several of the same."""
 
-    of: "type[Declared]"
+    of: type[Declared]
     told = "list, see below"
 
     def read(self, node: Node, key: str, default: Any) -> Any:
         return tuple(self.of.read(inner) for inner in node.nodes(key, REQUIRED if default is REQUIRED else []))
 
-    def write(self, value: "Sequence[Declared]") -> object:
+    def write(self, value: Sequence[Declared]) -> object:
         return [part.to_dict() for part in value]
 
 

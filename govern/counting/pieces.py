@@ -43,7 +43,7 @@ def _is_large(path: str) -> bool:
     """
     try:
         found = stat(path)
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return False
     return S_ISREG(found.st_mode) and WHOLE < found.st_size <= MOST_BYTES
 
@@ -70,7 +70,7 @@ def _outline(path: str, large: str) -> dict[str, Any] | None:
             # Something follows the end of the object.
             if pieces.next():
                 return None
-    except (OSError, _OddError, UnicodeDecodeError, RecursionError):
+    except OSError, _OddError, UnicodeDecodeError, RecursionError:
         return None
     data = pairs.read(members)
     if pairs.doubled:
@@ -152,7 +152,7 @@ class _Pieces:
         while True:
             try:
                 value, end = self._scan(self._text, self._at)
-            except (StopIteration, JSONDecodeError):
+            except StopIteration, JSONDecodeError:
                 end = len(self._text)
             # A value that reaches the end of the piece may be cut off, so it counts only once something follows it.
             if end < len(self._text):

@@ -46,7 +46,7 @@ class _Locked:
         winner, loser = pair
         return not self.ahead[loser] >> winner & 1
 
-    def lock(self, pair: Pair) -> "_Locked":
+    def lock(self, pair: Pair) -> _Locked:
         """Return the state of ranked pairs with this duel (winner, loser) locked as well.
 
         `ahead[option]` is a bit set of all options that this one is ahead of, directly or through others.
@@ -60,7 +60,7 @@ class _Locked:
                 ahead[option] = behind | gained
         return _Locked(self.pairs | {pair}, tuple(ahead))
 
-    def lock_all(self, pairs: Iterable[Pair]) -> "_Locked":
+    def lock_all(self, pairs: Iterable[Pair]) -> _Locked:
         """Return the state with these duels locked in order, skipping each that would close a circle."""
         state = self
         for pair in pairs:

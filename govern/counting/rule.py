@@ -158,7 +158,7 @@ class Quorum(Declared):
 class VotersRule:
     """A rule with the name of those who vote by it."""
 
-    rule: "Rule"
+    rule: Rule
     noun: str
 
 

@@ -89,7 +89,7 @@ def _head(budget: Budget, raised: int) -> str:
     return _("%(budget)s for %(voters)s voters: %(share)s each.", **figures)
 
 
-def _complete(support: "_Support", outcome: Outcome, further: Iterator[Outcome]) -> tuple[Outcome, int]:
+def _complete(support: _Support, outcome: Outcome, further: Iterator[Outcome]) -> tuple[Outcome, int]:
     """Raise the voters' shares step by step, so that equal shares uses as much of the budget as it can.
 
     `further` yields the outcomes for shares raised by 1, 2, ... currency units, and ends at `MOST_RECOUNTS`. Return the

@@ -44,7 +44,7 @@ def find_client_version(tool: str) -> int | None:
     try:
         command = [str(find_tool(tool)), "--version"]
         answer = subprocess.check_output(command, text=True, timeout=PATIENCE_SECONDS)  # noqa: S603 - our own words
-    except (RuleBrokenError, OSError, subprocess.SubprocessError):
+    except RuleBrokenError, OSError, subprocess.SubprocessError:
         return None
     number = re.search(r"\d+", answer)
     return int(number[0]) if number else None

@@ -17,7 +17,7 @@ class ThresholdForm(FlaskForm):
 class ActionForm(FlaskForm):
     action = SelectField(_l("Action"))
 
-    def offer(self) -> "ActionForm":
+    def offer(self) -> ActionForm:
         names = [SelectChoice(action.value, str(ACTION_NAMES[action])) for action in Action]
         self.action.choices = [SelectChoice("", _("Not assigned")), *names]
         return self

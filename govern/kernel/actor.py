@@ -71,10 +71,10 @@ class Actor:
     left_id: int | None = None
     heeds_conflicts: bool = False
     by_ballot_link: bool = False
-    other_roles: tuple["Actor", ...] = ()
+    other_roles: tuple[Actor, ...] = ()
 
     @property
-    def each_role(self) -> tuple["Actor", ...]:
+    def each_role(self) -> tuple[Actor, ...]:
         """The roles that a list covers, each by itself."""
         if not self.other_roles:
             return (self,)

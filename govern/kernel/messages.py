@@ -39,7 +39,7 @@ class Message(str):
     context: str
     values: dict[str, Any]
 
-    def __new__(cls, one: str, many: str, values: dict[str, Any], context: str = "") -> "Message":
+    def __new__(cls, one: str, many: str, values: dict[str, Any], context: str = "") -> Message:
         """``one`` and ``many``: the pattern, and that of the plural ("" without), chosen by the value ``num``."""
         is_plural = many and values["num"] != 1
         pattern = many if is_plural else one
@@ -59,7 +59,7 @@ class Message(str):
     def __html__(self) -> Markup:
         return escape(_show(self))
 
-    def __reduce__(self) -> tuple[type["Message"], tuple[str, str, dict[str, Any], str]]:
+    def __reduce__(self) -> tuple[type[Message], tuple[str, str, dict[str, Any], str]]:
         return Message, (self.one, self.many, self.values, self.context)
 
 

@@ -67,7 +67,7 @@ def unseal(private: bytes, box: bytes, bound: bytes) -> bytes:
         raise SealBrokenError("this key does not open this box") from broken
 
 
-def _cipher(private: bytes, public: bytes, sender: bytes, receiver: bytes) -> "ChaCha20Poly1305":
+def _cipher(private: bytes, public: bytes, sender: bytes, receiver: bytes) -> ChaCha20Poly1305:
     from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey, X25519PublicKey  # noqa: PLC0415
     from cryptography.hazmat.primitives.ciphers.aead import ChaCha20Poly1305  # noqa: PLC0415
     from cryptography.hazmat.primitives.hashes import SHA256  # noqa: PLC0415

@@ -128,7 +128,7 @@ class Meeting(CorrectableTitle, Model):
     corrected_for_id: Mapped[int | None]
 
     body: Mapped[Body] = relationship(viewonly=True)
-    approved_in: Mapped["Meeting | None"] = relationship(remote_side="Meeting.id", viewonly=True)
+    approved_in: Mapped[Meeting | None] = relationship(remote_side="Meeting.id", viewonly=True)
 
     @property
     def state(self) -> MeetingState:
@@ -425,7 +425,7 @@ class Attendance(Model):
     voting_seat_id: Mapped[int | None]
 
     meeting: Mapped[Meeting] = relationship(viewonly=True)
-    movements: Mapped[list["Movement"]] = relationship(order_by="Movement.at, Movement.id", lazy="raise", viewonly=True)
+    movements: Mapped[list[Movement]] = relationship(order_by="Movement.at, Movement.id", lazy="raise", viewonly=True)
 
     @validates("seat_id")
     def _vote_in_that_seat(self, _key: str, seat_id: int | None) -> int | None:

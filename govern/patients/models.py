@@ -41,7 +41,7 @@ class PatientRound(Model):
             closes_on=self.closes_on,
         )
 
-    def covers_same_members(self, other: "PatientRound", figure: str) -> bool:
+    def covers_same_members(self, other: PatientRound, figure: str) -> bool:
         """Tell whether this figure, "patients" or "nights", speaks for the same members in both results."""
         return bool(json.loads(self.covered or "{}").get(figure) == json.loads(other.covered or "{}").get(figure))
 

@@ -70,7 +70,7 @@ class ExtensionForm(FlaskForm):
     last_day = DateField(_l("New last day"), [Required()])
 
 
-def review_filter(args: "MultiDict[str, str]", actor: Actor) -> ReviewFilter:
+def review_filter(args: MultiDict[str, str], actor: Actor) -> ReviewFilter:
     """Return the filter that the URL of the register asks for. An unknown view shows everything."""
     show = Show.RUNNING
     department_id = None

@@ -66,8 +66,8 @@ class Review(Model):
     has_own_certificate: Mapped[bool] = mapped_column(default=False, server_default=false())
     """Releases before 0.6.0 issued one for each line."""
 
-    pauses: Mapped[list["ReviewPause"]] = relationship(order_by="ReviewPause.id", lazy="raise", viewonly=True)
-    late: Mapped[list["LateReaction"]] = relationship(order_by="LateReaction.id", lazy="raise", viewonly=True)
+    pauses: Mapped[list[ReviewPause]] = relationship(order_by="ReviewPause.id", lazy="raise", viewonly=True)
+    late: Mapped[list[LateReaction]] = relationship(order_by="LateReaction.id", lazy="raise", viewonly=True)
 
 
 @certified()
@@ -143,7 +143,7 @@ class Letter(Model):
     undone_at: Mapped[datetime | None] = mapped_column(Instant)
     undone_by: Mapped[str] = mapped_column(default="", server_default="")
 
-    parts: Mapped[list["LetterPart"]] = relationship(order_by="LetterPart.review_id", lazy="raise")
+    parts: Mapped[list[LetterPart]] = relationship(order_by="LetterPart.review_id", lazy="raise")
 
     @property
     def is_entered(self) -> bool:
@@ -155,7 +155,7 @@ class Letter(Model):
         return self.undo_asked_by_id is not None or any(part.effect is LetterEffect.WAITS for part in self.parts)
 
     @property
-    def undoable_parts(self) -> list["LetterPart"]:
+    def undoable_parts(self) -> list[LetterPart]:
         """What the secretariat's entry of a letter has done. What a liaison wrote is changed only by another letter."""
         idle = {LetterEffect.WAITS, LetterEffect.REFUSED, LetterEffect.UNDONE}
         return [part for part in self.parts if self.is_entered and part.effect not in idle]

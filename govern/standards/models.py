@@ -63,7 +63,7 @@ class Answer(Checked, Model):
 
     letter: Mapped[MemberLetter | None] = relationship(viewonly=True)
     member: Mapped[Member] = relationship(viewonly=True)
-    standard: Mapped["Standard"] = relationship(viewonly=True)
+    standard: Mapped[Standard] = relationship(viewonly=True)
 
 
 @certified()
@@ -222,8 +222,8 @@ class Edition(Model):
     keeps_answers: Mapped[bool] = mapped_column(default=True, server_default=false())
 
     standard: Mapped[Standard] = relationship(viewonly=True)
-    revision: Mapped["Revision | None"] = relationship(cascade="all, delete-orphan")
-    undo_point: Mapped["UndoPoint | None"] = relationship(cascade="all, delete-orphan")
+    revision: Mapped[Revision | None] = relationship(cascade="all, delete-orphan")
+    undo_point: Mapped[UndoPoint | None] = relationship(cascade="all, delete-orphan")
 
 
 class Revision(Model):

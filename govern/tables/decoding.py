@@ -129,7 +129,7 @@ def readings(content: bytes, encoding: str = "", country: str = "") -> list[str]
     if encoding:
         try:
             return [printable(_as_told(content, encoding).removeprefix("\ufeff"))]
-        except (LookupError, UnicodeDecodeError):
+        except LookupError, UnicodeDecodeError:
             raise InputError(
                 _("The file does not use the encoding '%(encoding)s' given in the mapping.", encoding=encoding)
             ) from None

@@ -64,7 +64,7 @@ def _measure(content: bytes, largest: int) -> None:
     try:
         with ZipFile(io.BytesIO(content)) as archive:
             check_unpacked_size(archive, largest)
-    except (BadZipFile, zlib.error, NotImplementedError, ValueError, OSError):
+    except BadZipFile, zlib.error, NotImplementedError, ValueError, OSError:
         raise _unreadable() from None
 
 

@@ -74,7 +74,7 @@ class Case:
         """Return the share of the year that applies to each part; 1 where the whole fee is shared after the cap."""
         return self.share if self.proration.before_cap else ONE
 
-    def whole(self) -> "Case":
+    def whole(self) -> Case:
         """Return the same case for a whole year, which is what a joining fee counts by."""
         return replace(self, share=ONE, periods=all_periods(self.tariff))
 

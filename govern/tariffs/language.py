@@ -65,7 +65,7 @@ class Node:
     kind: str
     at: int
     value: Fraction | str | bool = ""
-    parts: "tuple[Node, ...]" = ()
+    parts: tuple[Node, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

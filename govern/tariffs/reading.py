@@ -158,7 +158,7 @@ class _Reader:
                 if is_integer:
                     return date(value, 1, 1)
                 return date.fromisoformat(str(value))
-            except (ValueError, OverflowError):
+            except ValueError, OverflowError:
                 return None
         if kind == "day":
             return year_day(str(value))

@@ -339,7 +339,7 @@ class EditGoalForm(AimFields, EditTaskForm):
         self.offer_lines(stored.budget_line)
 
 
-def task_filter(args: "MultiDict[str, str]", actor: Actor) -> TaskFilter:
+def task_filter(args: MultiDict[str, str], actor: Actor) -> TaskFilter:
     """Return the filter that the URL of the list asks for. By default it shows what the reader has to look after."""
     # Those who give tasks look after all of them. Somebody who answers for nobody, such as an auditor, has none.
     gives_tasks = any(may_give_tasks(role) for role in actor.each_role)

@@ -21,7 +21,7 @@ def is_odt(content: bytes) -> bool:
     try:
         with ZipFile(io.BytesIO(content)) as archive:
             return "content.xml" in archive.namelist()
-    except (BadZipFile, OSError, RuntimeError, ValueError):
+    except BadZipFile, OSError, RuntimeError, ValueError:
         return False
 
 

@@ -76,7 +76,7 @@ class Cell:
     """``across`` and ``down``: the columns and rows that it spans. ``down`` is 0 where a cell above covers it."""
 
     kind: ClassVar[str] = "cell"
-    blocks: tuple["Block", ...] = ()
+    blocks: tuple[Block, ...] = ()
     across: int = 1
     down: int = 1
 
@@ -120,7 +120,7 @@ class Box:
 
     kind: ClassVar[str] = "box"
     role: str
-    blocks: tuple["Block", ...] = ()
+    blocks: tuple[Block, ...] = ()
 
 
 Block = Paragraph | Table | Box
@@ -157,7 +157,7 @@ class Layout:
         return canonical_text(_stored(self))
 
     @staticmethod
-    def from_text(text: str) -> "Layout":
+    def from_text(text: str) -> Layout:
         layout: Layout = json.loads(text, object_hook=_restored)
         return layout
 

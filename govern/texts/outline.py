@@ -57,7 +57,7 @@ class Paragraph:
     rank: int = 0
     is_stored: bool = False
     marker: Marker | None = None
-    points: list["Paragraph"] = field(default_factory=list)
+    points: list[Paragraph] = field(default_factory=list)
 
     @property
     def is_table(self) -> bool:
@@ -74,7 +74,7 @@ class Paragraph:
         """How many paragraphs it is, with all its points."""
         return 1 + sum(point.size for point in self.points)
 
-    def leads_to_article(self, following: "Paragraph") -> bool:
+    def leads_to_article(self, following: Paragraph) -> bool:
         """Return whether it ends in a colon and an article follows. It then leads to all up to the next heading."""
         is_article = following.marker is not None and following.marker.style == ARTICLE and not following.rank
         return is_article and not self.points and plain(self.text).rstrip().endswith(":")

@@ -47,7 +47,7 @@ class Passage(NamedTuple):
     line: int
     words: str = ""
 
-    def ended(self, more: list[str]) -> "Passage":
+    def ended(self, more: list[str]) -> Passage:
         """Return the whole passage, now that ``more``, its further lines, are read."""
         text = "\n".join([self.text, *more]).rstrip()
         words = heard(text)

@@ -72,6 +72,6 @@ def run_child(script: str, content: bytes, arguments: list[int], seconds: int) -
             most=seconds,
         )
         raise InputError(advice) from None
-    except (subprocess.SubprocessError, OSError):  # the second for more arguments than the system takes
+    except subprocess.SubprocessError, OSError:  # the second for more arguments than the system takes
         raise InputError(_("This PDF is damaged or needs a password. Save it again and try again.")) from None
     return done.stdout

@@ -113,7 +113,7 @@ class Printer:
             if line.poll(seconds):
                 return line.recv_bytes()
             fault = f"it was not ready after {seconds} seconds"
-        except (OSError, EOFError):
+        except OSError, EOFError:
             fault = "the process that makes PDF files ended"
         self.close()
         return b"E" + fault.encode()
@@ -233,7 +233,7 @@ def _covered(_period: int) -> frozenset[range]:
             check=True,
             timeout=FONT_SECONDS,
         )
-    except (OSError, subprocess.SubprocessError):
+    except OSError, subprocess.SubprocessError:
         return frozenset()
     spans = (span.split("-") for span in set(told.stdout.split()))
     return frozenset(range(int(span[0], 16), int(span[-1], 16) + 1) for span in spans)

@@ -107,7 +107,7 @@ def main() -> None:
             wanted = line.recv()
             try:
                 printer = printer or Printer(stylesheet)
-            except (ImportError, OSError):
+            except ImportError, OSError:
                 line.send_bytes(b"M")
             else:
                 line.send_bytes(answer(printer, wanted))

@@ -37,7 +37,7 @@ def find_today(line):
     outer = f"{module}:{inside.partition('.')[0]}"
     try:
         thing = resolve_name(outer)
-    except (ImportError, AttributeError):
+    except ImportError, AttributeError:
         return None
     lines = {name_of(today): today for today in describe(outer, thing)}
     return lines.get(name_of(line))

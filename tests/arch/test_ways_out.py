@@ -125,7 +125,7 @@ class Walk:
     def _is_new(self, address, *, typed):
         try:
             endpoint, given = self.adapter.match(address.partition("?")[0], method="GET")
-        except (RequestRedirect, HTTPException):
+        except RequestRedirect, HTTPException:
             return False
         if address in self.seen or endpoint in NO_PLACE or "as=" in address:  # each role walks on its own
             return False

@@ -130,7 +130,7 @@ class Life:
             step, given = Step.SEAT, {"people": [self.chance.choice(holders).user.id]}
         try:
             take(Author(side, user_id), case, step, "Because.", **given)
-        except (InputError, RuleBrokenError):
+        except InputError, RuleBrokenError:
             db.session.rollback()
             return
         self.note(step, Side(given.get("party", side)))

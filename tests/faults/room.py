@@ -119,7 +119,7 @@ def cast(address, vote_id, pair, choice):
     """POST one ballot; True when the server acknowledged it with a receipt."""
     try:
         answer = send(address, f"/votes/{vote_id}/ballots", pair, choice=choice)
-    except (OSError, http.client.HTTPException):
+    except OSError, http.client.HTTPException:
         return False
     return answer.status == 303 and "receipt=" in answer.headers["Location"]
 

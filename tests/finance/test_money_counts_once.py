@@ -65,7 +65,7 @@ class Record:
     minor: int
     day: date
     member_id: int | None = None
-    returns: "Record | None" = None
+    returns: Record | None = None
     is_typed: bool = True
     is_transfer: bool = False
 

@@ -179,7 +179,7 @@ class Play:
         with self.hall.at():
             try:
                 (chosen or self.random.choices(list(moves), list(moves.values()))[0])()
-            except (RuleBrokenError, NotAllowedError):
+            except RuleBrokenError, NotAllowedError:
                 db.session.rollback()
             db.session.commit()
 

@@ -143,7 +143,7 @@ def major_version(place: Path) -> int:
     """For example 18; 0 where the program does not run on this system."""
     try:
         said = subprocess.run([place / "postgres", "--version"], capture_output=True, text=True, check=True).stdout
-    except (OSError, subprocess.CalledProcessError):
+    except OSError, subprocess.CalledProcessError:
         return 0
     found = re.search(r"\)\s+(\d+)", said)
     return int(found[1]) if found else 0

@@ -149,7 +149,7 @@ def test_what_a_term_does(row, is_set):
     check_terms(terms)
     try:
         ending = steps(house, terms)
-    except (RuleBrokenError, InputError, NotAllowedError):
+    except RuleBrokenError, InputError, NotAllowedError:
         ending = REFUSED
     assert ending == (with_it if is_set else without_it)
 

@@ -49,7 +49,7 @@ class DraftForm(EditForm):
     lost_edits: Sequence[str] = ()
 
     @classmethod
-    def restore(cls, fields: Mapping[str, list[str]]) -> "DraftForm":
+    def restore(cls, fields: Mapping[str, list[str]]) -> DraftForm:
         """Return the form as if these fields had just been sent."""
         sent: MultiDict[str, str] = MultiDict(fields)
         form = cls(formdata=sent)
@@ -92,7 +92,7 @@ class DraftForm(EditForm):
         is_early_form = "cells" in self.sent and "question" not in self.sent
         return is_early_form and bool(self.profile.data)
 
-    def offer(self, rules: Sequence[tuple[str, str]]) -> "DraftForm":
+    def offer(self, rules: Sequence[tuple[str, str]]) -> DraftForm:
         self.profile.choices = choices_to_pick(_l("Choose a rule"), rules)
         return self
 

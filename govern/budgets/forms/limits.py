@@ -39,7 +39,7 @@ class LimitForm(FlaskForm):
     )
     from_year = IntegerField(_l("Applies from budget year"), [Required(), NumberRange(*YEARS)])
 
-    def offer(self, departments: Sequence[tuple[int, str]], kinds: Sequence[str]) -> "LimitForm":
+    def offer(self, departments: Sequence[tuple[int, str]], kinds: Sequence[str]) -> LimitForm:
         """Fill the lists; 0 stands for all public payers together."""
         self.cost.choices = [
             SelectChoice("", _("All kinds")),

@@ -28,7 +28,7 @@ def read_cell(cell: str) -> Carried:
         left, rows = json.loads(cell)
         deductions = [Deduction(" ".join(name.split()), int(minor), int(whole)) for name, minor, whole in rows]
         return Carried(int(left), deductions)
-    except (ValueError, TypeError, AttributeError, OverflowError):
+    except ValueError, TypeError, AttributeError, OverflowError:
         return Carried()
 
 

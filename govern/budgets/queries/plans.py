@@ -60,14 +60,14 @@ class BudgetLine:
     shares: Mapping[int, int]
     number: str
     effect: SubjectEffect
-    agreed: "BudgetLine | None" = None
+    agreed: BudgetLine | None = None
     recorded: bool = False
     """Whether that decision was taken outside Govern."""
     earlier_numbers: tuple[str, ...] = ()
     """The decisions that set it before."""
-    applied: "BudgetLine | None" = None
+    applied: BudgetLine | None = None
     """Until it has taken effect: the last version that did, even if that one has been suspended since."""
-    blocked: "BudgetLine | None" = None
+    blocked: BudgetLine | None = None
     """Until it has taken effect: the last earlier version that an objection holds."""
     is_stayed: bool = False
     """Whether the register suspends that decision."""
@@ -102,16 +102,16 @@ class BudgetLine:
         return self.planned if self.is_free or self.agreed else 0
 
     @property
-    def binding(self) -> tuple["BudgetLine", ...]:
+    def binding(self) -> tuple[BudgetLine, ...]:
         """Return the versions that limit what payers have agreed to today."""
         return self._list_limiting(self.agreed)
 
     @property
-    def charging(self) -> tuple["BudgetLine", ...]:
+    def charging(self) -> tuple[BudgetLine, ...]:
         """Return the versions that limit what payers bear of its costs. A suspension takes nothing back from those."""
         return self._list_limiting(self.applied)
 
-    def _list_limiting(self, earlier: "BudgetLine | None") -> tuple["BudgetLine", ...]:
+    def _list_limiting(self, earlier: BudgetLine | None) -> tuple[BudgetLine, ...]:
         """A cut counts at once, any other change once it is agreed."""
         if earlier is None:
             return (self,)

@@ -52,21 +52,21 @@ class Figures:
     sums: frozenset[int]
     has_only_sums: bool
 
-    def is_sum_of(self, parts: Sequence["Figures"]) -> bool:
+    def is_sum_of(self, parts: Sequence[Figures]) -> bool:
         """Return whether each of its figures is what these columns give together in that row."""
         return all(
             isclose(value, sum(part.values.get(row, 0) for part in parts), abs_tol=ROUNDING)
             for row, value in self.values.items()
         )
 
-    def is_product_of(self, factors: Sequence["Figures"]) -> bool:
+    def is_product_of(self, factors: Sequence[Figures]) -> bool:
         """Return whether most of its lines are the product of these columns, as of a count and a price."""
         rows = [row for row in self.values if row not in self.sums and all(row in other.values for other in factors)]
         products = {row: prod(factor.values[row] for factor in factors) for row in rows}
         matching = [row for row in rows if isclose(products[row], self.values[row], abs_tol=ROUNDING)]
         return 2 * len(matching) > len(rows)
 
-    def could_be_share_of(self, whole: "Figures") -> bool:
+    def could_be_share_of(self, whole: Figures) -> bool:
         """Return whether it is nowhere more than the whole. A column of per cent has no values, and always could."""
         shared_rows = self.values.keys() & whole.values.keys()
         return all(abs(self.values[row]) <= abs(whole.values[row]) + ROUNDING for row in shared_rows)

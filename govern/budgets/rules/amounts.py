@@ -33,7 +33,7 @@ from govern.kernel.messages import gettext as _
 from govern.tables.headings import UndecidedError
 
 
-def make_reader(rows: Rows, columns: Sequence[Column], setting: Setting) -> "RowReader":
+def make_reader(rows: Rows, columns: Sequence[Column], setting: Setting) -> RowReader:
     """Return a reader of these columns that knows how the sheet writes its amounts."""
     decimal, is_exact = _decimal_in(rows, columns, setting.currency)
     in_fractions = set()

@@ -62,7 +62,7 @@ class Bill(NamedTuple):
     def letters(self) -> str:
         return "".join(filter(str.isalpha, fold(self.number)))
 
-    def is_like(self, other: "Bill") -> bool:
+    def is_like(self, other: Bill) -> bool:
         """Return whether two bills are probably one: the same number, and the same amount or supplier."""
         if not self.digits or self.digits != other.digits:
             return False

@@ -62,11 +62,11 @@ class Item:
     def is_heading(self) -> bool:
         return not self.amounts and not self.unread
 
-    def heads(self, other: "Item") -> bool:
+    def heads(self, other: Item) -> bool:
         """Return whether the code of the other one is a part of its own, as 1.2 is of 1."""
         return bool(self.code) and other.code.startswith(self.code.rstrip(".") + ".")
 
-    def states(self, lines: Sequence["Item"]) -> bool:
+    def states(self, lines: Sequence[Item]) -> bool:
         """Return whether each of its amounts is what the lines add up to, to the minor unit."""
         return _find_difference(self, lines) is None
 

@@ -127,7 +127,7 @@ class Payment(Model):
     member: Mapped[Member] = relationship(viewonly=True)
 
     # Set where this is no money, but the credit of a discount for paying early.
-    discount: Mapped["EarlyDiscount | None"] = relationship(viewonly=True)
+    discount: Mapped[EarlyDiscount | None] = relationship(viewonly=True)
 
 
 @certified()
@@ -153,7 +153,7 @@ class AccountMovement(Model):
     entry_id: Mapped[int | None] = mapped_column(ForeignKey("entry.id"))
     reverses_id: Mapped[int | None] = mapped_column(ForeignKey("account_movement.id"), unique=True)
 
-    counter: Mapped["AccountMovement | None"] = relationship(viewonly=True, uselist=False)
+    counter: Mapped[AccountMovement | None] = relationship(viewonly=True, uselist=False)
 
     @property
     def can_be_reversed(self) -> bool:

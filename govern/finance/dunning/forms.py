@@ -24,7 +24,7 @@ class TermsForm(EditForm):
     bank_days = IntegerField(_l("Maximum age of the latest bank statement, in days"), [Optional(), NumberRange(0, 90)])
     gap_days = IntegerField(_l("Days between reminders"), [Required(), NumberRange(0, 365)])
 
-    def show(self, terms: Terms, currency: str) -> "TermsForm":
+    def show(self, terms: Terms, currency: str) -> TermsForm:
         self.levels.data = "\n".join(
             f"{level.days} {major_text(level.fee_minor, currency)}" if level.fee_minor else str(level.days)
             for level in terms.levels

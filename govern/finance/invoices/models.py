@@ -69,7 +69,7 @@ class Invoice(Model):
     # It was issued as a payment notice, or as the correction of one, and so is no tax document.
     is_notice: Mapped[bool] = mapped_column(default=False, server_default=false())
 
-    corrects: Mapped["Invoice | None"] = relationship(foreign_keys=corrects_id, remote_side=id, viewonly=True)
+    corrects: Mapped[Invoice | None] = relationship(foreign_keys=corrects_id, remote_side=id, viewonly=True)
 
     @hybrid_property
     def known_date(self) -> date | None:

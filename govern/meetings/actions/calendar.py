@@ -59,7 +59,7 @@ def calendar_entry(meeting: Meeting, method: str = "PUBLISH", *, to: str = "") -
     return bytes(calendar.to_ical())
 
 
-def event_of(meeting: Meeting, method: str = "PUBLISH", *, to: str = "") -> "Event":
+def event_of(meeting: Meeting, method: str = "PUBLISH", *, to: str = "") -> Event:
     """Return the meeting as a calendar event that replaces any imported earlier.
 
     ``method`` is that of the iCalendar file; with CANCEL the event is taken out of the calendar. ``to`` is the e-mail

@@ -22,7 +22,7 @@ def read_token(token: str) -> tuple[int, int]:
     """(meeting, person) of a token; NotFoundError for any other text."""
     try:
         meeting_id, user_id, *stamp = _signer().loads(token)
-    except (BadSignature, TypeError, ValueError):
+    except BadSignature, TypeError, ValueError:
         raise NotFoundError from None
     check_stamp(user_id, *stamp)
     check_made_before(fetch(Meeting, meeting_id).created_at, *stamp)

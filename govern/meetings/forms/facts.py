@@ -34,7 +34,7 @@ KEPT_FIELDS = ("chaired", "guests", "own_item", "approves", "settles", "done")
 """That everybody may read the document is not among them: it holds only for what the page showed."""
 
 
-def keep_typed(notes: Notes, sent: "MultiDict[str, str]") -> None:
+def keep_typed(notes: Notes, sent: MultiDict[str, str]) -> None:
     """Put what the page sent into the notes. A mark that the page did not show stays as it is."""
     notes.typed = {name: sent.getlist(name) for name in KEPT_FIELDS}
     by_prefix: dict[str, Typed] = {}
@@ -46,7 +46,7 @@ def keep_typed(notes: Notes, sent: "MultiDict[str, str]") -> None:
         mark.typed = by_prefix.get(mark.key, mark.typed)
 
 
-def read_presences(lines: Sequence[Attendance], sent: "MultiDict[str, str]") -> dict[int, Presence]:
+def read_presences(lines: Sequence[Attendance], sent: MultiDict[str, str]) -> dict[int, Presence]:
     presences = {line.id: sent.get(f"attended{line.id}", type=Presence) for line in lines}
     return {line_id: presence for line_id, presence in presences.items() if presence is not None}
 

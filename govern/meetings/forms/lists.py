@@ -10,7 +10,7 @@ from govern.web.paging import read_cursor
 from govern.web.years import asked_year
 
 
-def meeting_filter(args: "MultiDict[str, str]") -> MeetingFilter:
+def meeting_filter(args: MultiDict[str, str]) -> MeetingFilter:
     """What the list's address asks for; unknown values fall back to the coming meetings."""
     view = args.get("view", View.COMING.value)
     before = read_cursor("before", datetime.fromisoformat)

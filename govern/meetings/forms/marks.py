@@ -151,7 +151,7 @@ class MarkForms:
             return form
         return self.for_task(mark.key, typed)
 
-    def for_decision(self, prefix: str, typed: "MultiDict[str, str]") -> MarkedDecisionForm:
+    def for_decision(self, prefix: str, typed: MultiDict[str, str]) -> MarkedDecisionForm:
         form = MarkedDecisionForm(typed, prefix=prefix)
         form.offer_items(self.items)
         form.rule.choices = [SelectChoice(rule.id, rule.shown_name) for rule in self.rules]
@@ -163,7 +163,7 @@ class MarkForms:
             del form.vote
         return form
 
-    def for_task(self, prefix: str, typed: "MultiDict[str, str]") -> MarkedTaskForm:
+    def for_task(self, prefix: str, typed: MultiDict[str, str]) -> MarkedTaskForm:
         form = MarkedTaskForm(typed, prefix=prefix)
         form.offer_items(self.items)
         form.fill(self._owners)

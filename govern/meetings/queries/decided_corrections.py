@@ -158,7 +158,7 @@ class ProposedWords(NamedTuple):
     def changes(self, decided: ItemDecision) -> bool:
         return (self.title, self.text, self.result) != (decided.title, decided.text, decided.result)
 
-    def with_words_of(self, decided: ItemDecision) -> "ProposedWords":
+    def with_words_of(self, decided: ItemDecision) -> ProposedWords:
         return ProposedWords(self.paragraphs, decided.title, decided.text, decided.result)
 
 

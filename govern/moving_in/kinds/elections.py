@@ -35,7 +35,7 @@ def _list_elected(run_id: int) -> list[Office]:
 def _list_accounts(run_id: int) -> frozenset[int]:
     try:
         return frozenset(office.user.id for office in _list_elected(run_id) if office.user)
-    except (InputError, NotFoundError, RuleBrokenError):
+    except InputError, NotFoundError, RuleBrokenError:
         # Then nobody can confirm it, and trying says why.
         return frozenset()
 

@@ -64,5 +64,5 @@ def _read_mapping() -> dict[str, str]:
         return given
     try:
         return {key: str(value) for key, value in json.loads(request.form.get("mapping") or "{}").items()}
-    except (ValueError, AttributeError):
+    except ValueError, AttributeError:
         return {}

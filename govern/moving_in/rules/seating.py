@@ -32,14 +32,14 @@ class Tenure:
     user_id: int | None = None
     is_past: bool = False
 
-    def overlaps(self, other: "Tenure") -> bool:
+    def overlaps(self, other: Tenure) -> bool:
         return self.shares_days(other) and not self.gives_way_to(other)
 
-    def shares_days(self, other: "Tenure") -> bool:
+    def shares_days(self, other: Tenure) -> bool:
         # Lists often name the day of the election as the last of one holder and the first of the next.
         return self.first < other.last and other.first < self.last
 
-    def gives_way_to(self, other: "Tenure") -> bool:
+    def gives_way_to(self, other: Tenure) -> bool:
         """Tell whether this holder was only staying on when the other, who is or will be in office, began."""
         has_run_out = self.stays_after is not None and self.stays_after <= other.first
         return has_run_out and self.first < other.first and not other.is_past

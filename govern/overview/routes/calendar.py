@@ -78,7 +78,7 @@ def _open_tasks(user_id: int, appointments: Iterable[Any]) -> list[Task]:
     return [task for task in tasks if task.id not in hidden]
 
 
-def _closing_events(votes: Sequence[tuple[Any, ...]]) -> "list[Event]":
+def _closing_events(votes: Sequence[tuple[Any, ...]]) -> list[Event]:
     """Return an entry that ends at the closing for each (vote, title, label), with an alarm a day before."""
     from icalendar import Alarm  # noqa: PLC0415 - the library takes 4 MB, and few pages need it
 
@@ -110,7 +110,7 @@ def _closing_events(votes: Sequence[tuple[Any, ...]]) -> "list[Event]":
     return events
 
 
-def _task_event(task: Task, due_on: date) -> "Event":
+def _task_event(task: Task, due_on: date) -> Event:
     summary = _("Task due: %(title)s", title=task.title)
     event = _new_event(f"task-{task.id}", url_for("tasks.show", task_id=task.id), summary, task.source_label)
     # In iCalendar a whole day ends on the next one.
@@ -119,7 +119,7 @@ def _task_event(task: Task, due_on: date) -> "Event":
     return event
 
 
-def _new_event(key: str, path: str, summary: str, label: str) -> "Event":
+def _new_event(key: str, path: str, summary: str, label: str) -> Event:
     from icalendar import Event  # noqa: PLC0415
 
     link = address(path)
@@ -134,7 +134,7 @@ def _new_event(key: str, path: str, summary: str, label: str) -> "Event":
     return event
 
 
-def _send_calendar(events: "Iterable[Event]", file_name: str) -> Response:
+def _send_calendar(events: Iterable[Event], file_name: str) -> Response:
     from icalendar import Calendar  # noqa: PLC0415
 
     ical = Calendar()

@@ -45,7 +45,7 @@ class Result:
     markets_withheld: bool
     patients: Count
     nights: Count
-    before: "Result | None"
+    before: Result | None
     """The result that this one is compared with. A year between them may have been left out, or struck out."""
     notes: Sequence[PatientNote]
     promotion: Money | None

@@ -41,7 +41,7 @@ class Figures:
         return canonical_text({"patients": self.patients, "markets": dict(self.markets), "nights": self.nights})
 
     @classmethod
-    def from_text(cls, text: str) -> "Figures":
+    def from_text(cls, text: str) -> Figures:
         return cls(**json.loads(text))
 
 

@@ -71,7 +71,7 @@ class ProofForm(OwnForm):
 
     person = RadioField(_l("Who are you?"), [InputRequired(_l("Choose your name."))], coerce=int)
 
-    def offer(self, people: Sequence[User]) -> "ProofForm":
+    def offer(self, people: Sequence[User]) -> ProofForm:
         self.person.choices = [(user.id, user.name) for user in people]
         return self
 
@@ -92,7 +92,7 @@ class ProfileForm(EditForm):
     theme = SelectField(_l("Colour scheme"))
     locale = SelectField(_l("Language"))
 
-    def offer(self, languages: Mapping[str, str]) -> "ProfileForm":
+    def offer(self, languages: Mapping[str, str]) -> ProfileForm:
         """Offer these languages (code -> name); "" is the cluster's."""
         self.theme.choices = {value: str(label) for value, label in THEMES.items()}
         self.locale.choices = dict(languages)

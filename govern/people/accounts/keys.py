@@ -36,7 +36,7 @@ def password_fits(stored: str | None, password: str) -> bool:
     decoy = _decoy()
     try:
         return _hasher.verify(stored or decoy, password) and stored is not None
-    except (VerificationError, InvalidHashError):
+    except VerificationError, InvalidHashError:
         return False
 
 

@@ -85,7 +85,7 @@ class InterestForm(SameOwnerForm):
         members: Sequence[tuple[int, str]],
         departments: Sequence[tuple[int, str]],
         ownable: Sequence[tuple[int, str]],
-    ) -> "InterestForm":
+    ) -> InterestForm:
         """Fill the lists; 0 stands for none."""
         self.whose.choices = [SelectChoice(key, name) for key, name in whose]
         self.member.choices = [SelectChoice(0, _l("None")), *(SelectChoice(key, name) for key, name in members)]

@@ -80,10 +80,10 @@ class Member(Model):
     billing_country: Mapped[str] = mapped_column(default="", server_default="")
     billing_tax_number: Mapped[str] = mapped_column(default="", server_default="")
 
-    licences: Mapped[list["Licence"]] = relationship(order_by="Licence.number, Licence.id", viewonly=True)
-    sites: Mapped[list["Site"]] = relationship(order_by="Site.name, Site.id", viewonly=True)
-    unit_reports: Mapped[list["UnitReport"]] = relationship(order_by="UnitReport.year.desc()", viewonly=True)
-    contacts: Mapped[list["Contact"]] = relationship(order_by="Contact.name, Contact.id", viewonly=True)
+    licences: Mapped[list[Licence]] = relationship(order_by="Licence.number, Licence.id", viewonly=True)
+    sites: Mapped[list[Site]] = relationship(order_by="Site.name, Site.id", viewonly=True)
+    unit_reports: Mapped[list[UnitReport]] = relationship(order_by="UnitReport.year.desc()", viewonly=True)
+    contacts: Mapped[list[Contact]] = relationship(order_by="Contact.name, Contact.id", viewonly=True)
     category: Mapped[Category] = relationship(viewonly=True)
 
     @property
@@ -192,7 +192,7 @@ class Contact(Model):
     role: Mapped[Role | None] = mapped_column(choice_type(Role))
 
     member: Mapped[Member] = relationship(viewonly=True)
-    run: Mapped["ImportRun"] = relationship(viewonly=True)
+    run: Mapped[ImportRun] = relationship(viewonly=True)
 
 
 @certified()

@@ -167,5 +167,5 @@ def _post(url: str, body: str) -> tuple[int, str]:
         asked = Request(url, body.encode(), {"Content-Type": "text/plain"})  # noqa: S310 - HTTP(S) alone is handled
         with opener.open(asked, timeout=TIMEOUT_SECONDS) as answer:
             return answer.status, answer.read(LONGEST_ANSWER).decode(errors="replace")
-    except (OSError, HTTPException, ValueError):
+    except OSError, HTTPException, ValueError:
         return 0, ""

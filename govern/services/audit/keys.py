@@ -26,7 +26,7 @@ def mac_key() -> bytes:
     return _secret(AUDIT)
 
 
-def signing_key() -> "Ed25519PrivateKey":
+def signing_key() -> Ed25519PrivateKey:
     """Return the Ed25519 key that signs heads; SettingsError when the configured one is malformed."""
     # Loaded here: 5 MB that only the process that seals or verifies needs.
     from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey  # noqa: PLC0415

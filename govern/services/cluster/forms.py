@@ -109,7 +109,7 @@ EXTRAS = {
 class ExtrasForm(EditForm):
     extras = CheckboxList(_l("We also use"))
 
-    def offer(self, extras: Collection[Extra]) -> "ExtrasForm":
+    def offer(self, extras: Collection[Extra]) -> ExtrasForm:
         self.extras.offer({extra.value: name for extra, (name, _use) in EXTRAS.items() if extra in extras})
         return self
 
@@ -141,7 +141,7 @@ class ProfileForm(EditForm):
 
     competition_statement = TextAreaField(_l("Competition statement"), [Length(max=LONGEST_STATEMENT)])
 
-    def offer(self, languages: Mapping[str, str]) -> "ProfileForm":
+    def offer(self, languages: Mapping[str, str]) -> ProfileForm:
         self.locale.choices = dict(languages)
         return self
 
@@ -206,6 +206,6 @@ class StageForm(FlaskForm):
     owner = StringField(_l("Person responsible"), [Length(max=LONG)])
     decide_by = DayToCome(_l("Decided by"), [Optional()])
 
-    def offer(self, stages: Mapping[str, str]) -> "StageForm":
+    def offer(self, stages: Mapping[str, str]) -> StageForm:
         self.stage.choices = list(stages.items())
         return self

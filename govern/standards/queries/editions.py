@@ -94,7 +94,7 @@ class Draft:
     motion: Motion | None = None
     is_fixed: bool = False
     """It is no draft any more, and is only asked for so that its address can lead on."""
-    courses: Sequence["Course"] | None = None
+    courses: Sequence[Course] | None = None
     """All editions, where they had to be read to find it."""
 
     @property

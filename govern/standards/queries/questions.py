@@ -46,7 +46,7 @@ class Question:
     key: str
     since: date
     earlier: frozenset[str]
-    before: "Question | None" = field(compare=False, repr=False)
+    before: Question | None = field(compare=False, repr=False)
 
     @property
     def address(self) -> tuple[int, str]:

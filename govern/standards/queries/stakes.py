@@ -24,7 +24,7 @@ class Stake:
     def __bool__(self) -> bool:
         return bool(self.answers or self.evidence or self.agreements)
 
-    def add(self, other: "Stake") -> None:
+    def add(self, other: Stake) -> None:
         self.answers += other.answers
         self.evidence |= other.evidence
         self.agreements |= other.agreements

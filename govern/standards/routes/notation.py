@@ -62,7 +62,7 @@ class Wording:
     def courses(self) -> list[Course]:
         return list_courses(today_here())
 
-    def knowing(self, text: str) -> "Wording":
+    def knowing(self, text: str) -> Wording:
         """Take the names that the text itself gives to its codes."""
         for line in re.findall(rf"(?m)^{CODES} (.*)", text):
             self.spelled |= dict(re.findall(r"(?:^|; )(\S+) = (.*?)(?=; \S+ = |$)", line))

@@ -84,7 +84,7 @@ class Clause:
     confirmed: str = ""
     partner_categories: tuple[str, ...] = ()
 
-    def worded(self, written: str, lead: str = "") -> "Clause":
+    def worded(self, written: str, lead: str = "") -> Clause:
         """Return the clause with the author's Markdown ``written``, led to by ``lead``, and the plain words of both."""
         plain = " ".join(without_marker(texts.plain(part).strip()) for part in (lead, written))
         return replace(self, words=" ".join(plain.split()), written=written, lead=lead)

@@ -82,7 +82,7 @@ class Reading:
             "asides": [{"why": why.value, "text": words} for why, words in self.asides],
         }
 
-    def following(self, earlier: str, in_force: str = "", corrections: Sequence[LineCorrection] = ()) -> "Reading":
+    def following(self, earlier: str, in_force: str = "", corrections: Sequence[LineCorrection] = ()) -> Reading:
         """Return the same in the place of a stored text, whose clauses hand on their codes, sources and proofs.
 
         The ``corrections`` of an earlier file are made again, or each would show as a change.

@@ -53,7 +53,7 @@ class RuleProfile(Model):
     """``name`` stays as it was adopted, because motions and minutes quote it. Pages read ``shown_name``."""
 
     body: Mapped[Body] = relationship(viewonly=True)
-    draft: Mapped["RuleDraft | None"] = relationship(lazy="raise", viewonly=True)
+    draft: Mapped[RuleDraft | None] = relationship(lazy="raise", viewonly=True)
 
     @hybrid_property
     def shown_name(self) -> str:

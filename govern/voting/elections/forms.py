@@ -93,7 +93,7 @@ class ContestForm(EditForm):
     public_input = StringField(
         _l("Public input: words or numbers used to draw lots"), validators=[Length(max=LONGEST_TITLE)]
     )
-    options: "FieldList[Any]"
+    options: FieldList[Any]
 
     @property
     def is_special(self) -> bool:

@@ -20,7 +20,7 @@ class ProxyForm(FlaskForm):
     document = StringField(lazy("Document"), validators=[Required(), Length(max=500)])
     whole_meeting = BooleanField(lazy("For all votes at this meeting"))
 
-    def offer(self, members: Sequence[tuple[int, str]], holders: Sequence[tuple[int, str]]) -> "ProxyForm":
+    def offer(self, members: Sequence[tuple[int, str]], holders: Sequence[tuple[int, str]]) -> ProxyForm:
         self.member.choices = [SelectChoice(key, name) for key, name in members]
         self.holder.choices = [SelectChoice(key, name) for key, name in holders]
         return self

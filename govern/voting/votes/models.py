@@ -365,7 +365,7 @@ class Decision(CorrectableTitle, Model):
     # It settles nothing. Stored, because the advice of earlier releases took effect and keeps it.
     advisory: Mapped[bool] = mapped_column(default=False, server_default=false())
 
-    acts: Mapped[list["RegisterAct"]] = relationship(foreign_keys="RegisterAct.decision_id", viewonly=True)
+    acts: Mapped[list[RegisterAct]] = relationship(foreign_keys="RegisterAct.decision_id", viewonly=True)
 
     @property
     def takes_effect(self) -> bool:

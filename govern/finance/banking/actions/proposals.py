@@ -120,7 +120,7 @@ def _book_proposals(
             with db.session.begin_nested():
                 book_proposal(actor, row.line, proposal)
                 booked += 1
-        except (InputError, RuleBrokenError):
+        except InputError, RuleBrokenError:
             if not skip_refused:
                 raise
     return booked

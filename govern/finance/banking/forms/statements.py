@@ -25,7 +25,7 @@ class StatementForm(FlaskForm):
     file = MultipleFileField(_l("Bank files"), [FileRequired(_l("Choose a file."))])
     account = SelectField(_l("Account"), coerce=int, default=0)
 
-    def offer(self, accounts: Iterable[Any]) -> "StatementForm":
+    def offer(self, accounts: Iterable[Any]) -> StatementForm:
         self.account.choices = [SelectChoice(value=key, label=name) for key, name in account_names(accounts).items()]
         return self
 
@@ -102,7 +102,7 @@ class AccountForm(FlaskForm):
     number = StringField(_l("IBAN or number"), [Required(), Length(max=60)])
     ledger_account = SelectField(_l("Account in the books"), default="")
 
-    def offer(self, free_accounts: Iterable[Any]) -> "AccountForm":
+    def offer(self, free_accounts: Iterable[Any]) -> AccountForm:
         choices = [SelectChoice(account.code, account_label(account.code, account.name)) for account in free_accounts]
         self.ledger_account.choices = [SelectChoice("", _("The next free account")), *choices]
         return self
@@ -120,6 +120,6 @@ class AsideForm(FlaskForm):
 class MoveForm(FlaskForm):
     account = SelectField(_l("Account"), coerce=int)
 
-    def offer(self, accounts: Iterable[BankAccount]) -> "MoveForm":
+    def offer(self, accounts: Iterable[BankAccount]) -> MoveForm:
         self.account.choices = [SelectChoice(str(account.id), account.name) for account in accounts]
         return self

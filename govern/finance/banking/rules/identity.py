@@ -51,7 +51,7 @@ class Stretch:
     last_day: date
     closing_minor: int
 
-    def leads_to(self, later: "Stretch") -> bool:
+    def leads_to(self, later: Stretch) -> bool:
         """Return whether ``later`` begins on the day and with the balance at which this one ends."""
         if self.opening_minor == later.opening_minor or self.closing_minor == later.closing_minor:
             return False

@@ -125,6 +125,6 @@ def sent_node(sent: MultiDict[str, str]) -> editing.Node:
         # Converting it back only proves that it still has the shape of a tariff.
         editing.closed(node)
         fee_table.to_save(node)
-    except (ValueError, KeyError, TypeError, AttributeError):
+    except ValueError, KeyError, TypeError, AttributeError:
         raise InputError(_("The form could not be read. Open the draft again.")) from None
     return node

@@ -39,7 +39,7 @@ class FieldGroup:
     name: str
     title: Any = ""
     fields: list[str] = field(default_factory=list)
-    lists: list["Listing"] = field(default_factory=list)
+    lists: list[Listing] = field(default_factory=list)
     more: bool = False
 
     @property

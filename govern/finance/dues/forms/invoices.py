@@ -33,7 +33,7 @@ class PlanForm(FlaskForm):
             try:
                 day, amount = words
                 parts.append((read_day(day), minor_typed(amount, currency)))
-            except (ValueError, InputError):
+            except ValueError, InputError:
                 faults.append(
                     _("Line %(number)s must be a date and an amount, such as 2027-03-01 16800.00.", number=number)
                 )

@@ -52,7 +52,7 @@ class PlanRequestForm(FlaskForm):
         _l("Why"), [InputRequired(_l("Give a reason. Those making the decision will read it.")), Length(max=LONG)]
     )
 
-    def fill_choices(self, late_minor: int, currency: str, today: date) -> "PlanRequestForm":
+    def fill_choices(self, late_minor: int, currency: str, today: date) -> PlanRequestForm:
         """Offer the numbers of instalments, each with its share of ``late_minor``, and propose a first day."""
         shown = formats.current()
         self.parts.choices = [
@@ -77,7 +77,7 @@ class ReliefRequestForm(FlaskForm):
         _l("Reason"), [InputRequired(_l("Give a reason. Those making the decision will read it.")), Length(max=LONG)]
     )
 
-    def fill_choices(self, standing: Standing, currency: str, today: date) -> "ReliefRequestForm":
+    def fill_choices(self, standing: Standing, currency: str, today: date) -> ReliefRequestForm:
         """Offer the shares of the debt whose deferral would bring a suspended vote back, and propose a last day."""
         shown = formats.current()
         owed_minor = standing.owed_minor - standing.deferred_minor

@@ -56,7 +56,7 @@ class Rows(NamedTuple):
     key: str
     title: Any
     add: Any = ""
-    shape: "Shape | None" = None
+    shape: Shape | None = None
     row: Any = ""
     quiet: bool = False
 

@@ -98,11 +98,11 @@ class Facts:
     deferrals: list[Span] = field(default_factory=list)
     debits: list[Span] = field(default_factory=list)
     holds: list[Span] = field(default_factory=list)
-    absorbed: list["Facts"] = field(default_factory=list)
+    absorbed: list[Facts] = field(default_factory=list)
     merged_on: date = NEVER
     moved_by: int = 0
 
-    def family(self, on: date) -> Iterator["Facts"]:
+    def family(self, on: date) -> Iterator[Facts]:
         """Yield these facts, and those of all members that were merged into them by ``on``."""
         yield self
         for other in self.absorbed:

@@ -62,7 +62,7 @@ def find_language(code: str) -> str:
     """Return the code under which texts in a language are kept: pt_PT for "pt" or "PT"; "" for what is no language."""
     try:
         locale = Locale.parse(code.strip().replace("-", "_"))
-    except (UnknownLocaleError, ValueError):
+    except UnknownLocaleError, ValueError:
         return ""
     for translated in languages():
         language, _separator, _country = translated.partition("_")

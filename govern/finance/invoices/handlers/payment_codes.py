@@ -38,7 +38,7 @@ def printed_code(sender: Sender, reference: str, minor: int, currency: str) -> M
     return Markup('<img class="code" alt="{}" src="data:image/png;base64,{}">').format(_("Payment code"), source)
 
 
-def _code(sender: Sender, reference: str, minor: int, currency: str) -> "segno.QRCode | None":
+def _code(sender: Sender, reference: str, minor: int, currency: str) -> segno.QRCode | None:
     """Return the code of a SEPA transfer where there can be one, else that of the payment link."""
     if may_have_qr(currency, minor, sender.iban):
         text = transfer_text(sender, reference, minor)

@@ -132,7 +132,7 @@ class EntryForm(MoneyForm):
     file = FileField(_l("Document file"))
     lines = FieldList(FormField(LineForm), min_entries=LINES, max_entries=MOST)
 
-    def offer(self, accounts: Iterable[Any], funds: Iterable[Any], uses: Iterable[tuple[str, str]]) -> "EntryForm":
+    def offer(self, accounts: Iterable[Any], funds: Iterable[Any], uses: Iterable[tuple[str, str]]) -> EntryForm:
         """Fill in the accounts and funds to choose from, and what a cost can be for."""
         account_choices = [SelectChoice(value="", label=_("Choose"))]
         account_choices += [
@@ -210,7 +210,7 @@ class FundForm(FlaskForm):
     kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, name) for kind, name in FUND_KINDS.items()])
     department = SelectField(_l("Department"), coerce=int, default=0)
 
-    def offer(self, departments: Iterable[Any]) -> "FundForm":
+    def offer(self, departments: Iterable[Any]) -> FundForm:
         self.department.choices = [SelectChoice(value=0, label=_("None"))]
         self.department.choices += [SelectChoice(value=d.id, label=d.name) for d in departments]
         return self
@@ -236,7 +236,7 @@ class PromiseForm(FlaskForm):
     document = StringField(_l("Document"), [Required(), Length(max=LONG)])
     parts = TextAreaField(_l("Instalments"), [InputRequired(_l("Write one instalment on each line."))])
 
-    def offer(self, departments: Iterable[Any], funds: Iterable[Any]) -> "PromiseForm":
+    def offer(self, departments: Iterable[Any], funds: Iterable[Any]) -> PromiseForm:
         self.department.choices = [SelectChoice(value=str(d.id), label=d.name) for d in departments]
         self.fund.choices = [SelectChoice(value="", label=_("The payer's own fund"))]
         self.fund.choices += [SelectChoice(value=fund.code, label=fund.name) for fund in funds]
@@ -253,7 +253,7 @@ class PromiseForm(FlaskForm):
             day, _blank, amount = line.strip().partition(" ")
             try:
                 parts.append((read_day(day), minor_typed(amount.strip(), currency) if amount.strip() else 0))
-            except (ValueError, InputError):
+            except ValueError, InputError:
                 faults.append(
                     _("Line %(number)s must be a date and an amount, such as 2027-03-01 16800.00.", number=number)
                 )

@@ -94,7 +94,7 @@ class BookingText(str):
     kind: str
     values: Mapping[str, str | date]
 
-    def __new__(cls, kind: str, values: Mapping[str, str | date]) -> "BookingText":
+    def __new__(cls, kind: str, values: Mapping[str, str | date]) -> BookingText:
         """Make the English sentence of this ``kind`` from its values. The kind ``OLD`` only wraps a stored text."""
         template = "{text}" if kind == OLD else PHRASES[kind].stored
         text = super().__new__(cls, template.format_map(values))
@@ -102,7 +102,7 @@ class BookingText(str):
         text.values = values
         return text
 
-    def __reduce__(self) -> tuple[type["BookingText"], tuple[str, Mapping[str, str | date]]]:
+    def __reduce__(self) -> tuple[type[BookingText], tuple[str, Mapping[str, str | date]]]:
         return BookingText, (self.kind, self.values)
 
 
@@ -134,7 +134,7 @@ def restore_text(text: str, wording: str | None) -> str:
         if data["kind"] == TYPED:
             return text
         composed = _unpack(data)
-    except (ValueError, LookupError, TypeError, AttributeError):  # damaged, or of a kind that this version lacks
+    except ValueError, LookupError, TypeError, AttributeError:  # damaged, or of a kind that this version lacks
         return text
     # The log vouches for the text alone. A wording that says something else must not reach a page.
     if not isinstance(composed, BookingText) or composed != text:

@@ -32,7 +32,7 @@ class TermDates(NamedTuple):
             return _("from %(first)s", first=self.first)
         return _("from %(first)s to %(last)s", first=self.first, last=self.last)
 
-    def overlaps(self, other: "TermDates") -> bool:
+    def overlaps(self, other: TermDates) -> bool:
         return self.first <= other.end and other.first <= self.end
 
 

@@ -120,6 +120,6 @@ class QuestionForm(EditForm):
 class CriterionForm(QuestionForm):
     category = SelectField(_l("Applies to"))
 
-    def offer(self, categories: Iterable[Any]) -> "CriterionForm":
+    def offer(self, categories: Iterable[Any]) -> CriterionForm:
         self.category.choices = category_choices(categories, blank=_("All categories"))
         return self

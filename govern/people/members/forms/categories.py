@@ -25,7 +25,7 @@ class CategoryForm(EditForm):
     unit = StringField(_l("Unit for dues"), [Length(max=SHORT)])
     college = SelectField(_l("College"), default="")
 
-    def offer(self, colleges: Iterable[Any]) -> "CategoryForm":
+    def offer(self, colleges: Iterable[Any]) -> CategoryForm:
         names = {college.code: college.name for college in colleges}
         self.college.choices = {"": _("None: its members have no vote")} | names
         return self
@@ -40,6 +40,6 @@ class MinimumForm(MinimumLabelForm):
     scope = StringField(_l("With a licence for"), [Length(max=LONG)])
     least = whole_number_field(_l("At least"), 1, 1000)
 
-    def offer(self, categories: Iterable[Any]) -> "MinimumForm":
+    def offer(self, categories: Iterable[Any]) -> MinimumForm:
         self.category.choices = category_choices(categories, blank=_("Choose"))
         return self

@@ -67,7 +67,7 @@ class AssignForm(FlaskForm):
     reason = StringField(_l("Reason"), [Required(), Length(max=LONG)], description=WHO_READS)
     document = StringField(_l("Document"), [Length(max=LONG)])
 
-    def offer(self, classes: Iterable[Any]) -> "AssignForm":
+    def offer(self, classes: Iterable[Any]) -> AssignForm:
         names = {str(membership_class.id): membership_class.name for membership_class in classes}
         self.chosen.choices = {"": _("Choose a class")} | names
         return self

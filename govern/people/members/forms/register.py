@@ -42,7 +42,7 @@ class MemberForm(EditForm):
     needs_mandate = BooleanField(_l("Votes only with a resolution of its own council"))
     start_up = BooleanField(_l("Start-up"))
 
-    def offer(self, categories: Iterable[Any], country: str = "") -> "MemberForm":
+    def offer(self, categories: Iterable[Any], country: str = "") -> MemberForm:
         """Offer these categories and every country, with the stored ``country``, which an import may spell freely."""
         self.country.choices = {country: country} | countries()
         self.category.choices = category_choices(categories, blank=_("Choose"))

@@ -56,7 +56,7 @@ class DeputyForm(WhoseForm):
     valid_from = DateField(_l("First day"), [Required()])
     valid_to = DateField(_l("Last day"), [Required()])
 
-    def offer(self, colleagues: Mapping[int, str]) -> "DeputyForm":
+    def offer(self, colleagues: Mapping[int, str]) -> DeputyForm:
         self.deputy.choices = [*colleagues.items(), (0, _("Somebody else"))]
         return self
 

@@ -26,7 +26,7 @@ class Share:
             return Fraction(0)
         return Fraction(self.inside, self.members)
 
-    def with_applicant(self, *, inside: bool) -> "Share":
+    def with_applicant(self, *, inside: bool) -> Share:
         """Return the share as it would be once the applicant is a member."""
         if inside:
             return Share(self.inside + 1, self.members + 1)

@@ -32,7 +32,7 @@ def _check_pdf(name: str, content: bytes) -> None:
         # A PDF that only forbids printing or copying is encrypted too, with an empty password.
         needs_password = reader.is_encrypted and not reader.decrypt("")
         pages = 0 if needs_password else len(reader.pages)
-    except (PyPdfError, ValueError, KeyError, TypeError, AttributeError, RecursionError, NotImplementedError):
+    except PyPdfError, ValueError, KeyError, TypeError, AttributeError, RecursionError, NotImplementedError:
         raise InputError(
             _("%(name)s is damaged: it cannot be opened as a PDF. Save or scan it again.", name=name)
         ) from None

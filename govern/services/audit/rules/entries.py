@@ -75,7 +75,7 @@ def details_of(payload: bytes) -> dict[str, Any]:
         content = json.loads(payload)["with"]
         label = LABELS.get(content["label"], content["label"])
         return {"label": label, "before": content["before"] or {}, "after": content["after"] or {}}
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return {"label": "", "before": {}, "after": {}}
 
 
@@ -93,5 +93,5 @@ def columns_of(payload: bytes) -> dict[str, Any]:
             "object_id": key,
             "user_id": content["user"],
         }
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return {}

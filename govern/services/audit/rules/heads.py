@@ -39,7 +39,7 @@ def fingerprint(public_key: bytes) -> str:
     return sha256_hex(public_key)
 
 
-def public_bytes(key: "Ed25519PrivateKey") -> bytes:
+def public_bytes(key: Ed25519PrivateKey) -> bytes:
     return key.public_key().public_bytes_raw()
 
 
@@ -49,7 +49,7 @@ def signed_bytes(size: int, root: bytes, signed_at: datetime, key_id: str) -> by
     )
 
 
-def sign_head(key: "Ed25519PrivateKey", size: int, root: bytes, signed_at: datetime) -> Head:
+def sign_head(key: Ed25519PrivateKey, size: int, root: bytes, signed_at: datetime) -> Head:
     """Sign and return the head of a tree of ``size`` leaves with this ``root``."""
     public_key = public_bytes(key)
     key_id = fingerprint(public_key)
@@ -64,7 +64,7 @@ def is_valid_signature(public_key: bytes, signature: bytes, data: bytes) -> bool
 
     try:
         Ed25519PublicKey.from_public_bytes(public_key).verify(signature, data)
-    except (InvalidSignature, ValueError):
+    except InvalidSignature, ValueError:
         return False
     return True
 
@@ -124,7 +124,7 @@ def _size(given: Mapping[str, Any]) -> int:
 def _hex(given: Mapping[str, Any], name: str, length: int) -> bytes:
     try:
         found = bytes.fromhex(given[name])
-    except (KeyError, TypeError, ValueError):
+    except KeyError, TypeError, ValueError:
         found = b""
     if len(found) != length:
         raise InputError(f"The witness has no usable {name}: {length * 2} hexadecimal digits are needed.")
@@ -134,7 +134,7 @@ def _hex(given: Mapping[str, Any], name: str, length: int) -> bytes:
 def _instant(given: Mapping[str, Any]) -> datetime:
     try:
         found = datetime.fromisoformat(given["signed_at"])
-    except (KeyError, TypeError, ValueError):
+    except KeyError, TypeError, ValueError:
         found = None
     if found is None or found.tzinfo is None:
         raise InputError(

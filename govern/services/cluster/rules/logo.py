@@ -65,7 +65,7 @@ def _read_picture(content: bytes) -> Image.Image:
             picture.thumbnail(WORKING_SIZE)
     except Image.DecompressionBombError:
         raise _too_many_pixels() from None
-    except (OSError, ValueError, SyntaxError, EOFError, RuntimeError):  # each of Pillow's readers fails in its own way
+    except OSError, ValueError, SyntaxError, EOFError, RuntimeError:  # each of Pillow's readers fails in its own way
         if b"<svg" in content:
             raise InputError(
                 _(

@@ -74,7 +74,7 @@ class Box(NamedTuple):
     right: float
     top: float
 
-    def holds(self, other: "Box") -> bool:
+    def holds(self, other: Box) -> bool:
         across = self.left - LEEWAY <= other.left and other.right <= self.right + LEEWAY
         upward = self.bottom - LEEWAY <= other.bottom and other.top <= self.top + LEEWAY
         return self.page == other.page and across and upward

@@ -116,7 +116,7 @@ def _type_of_zip(content: bytes) -> str | None:
             if "mimetype" in names:  # OpenDocument says what it is
                 with archive.open("mimetype") as file:
                     declared_type = file.read(100).decode("ascii", "replace")
-    except (zipfile.BadZipFile, zlib.error, EOFError, OSError, RuntimeError, NotImplementedError):
+    except zipfile.BadZipFile, zlib.error, EOFError, OSError, RuntimeError, NotImplementedError:
         return None
     # LibreOffice keeps this mark on a text that began as a web page.
     declared_type = declared_type.removesuffix("-web")

@@ -186,7 +186,7 @@ def _passes_probe(mail: DueMail, error: Exception, settings: Settings) -> bool |
             with suppress(smtplib.SMTPRecipientsRefused), _connect(settings) as connection:
                 connection.send_message(probe)
                 return True
-    except (OSError, MessageError, ValueError):
+    except OSError, MessageError, ValueError:
         return False
     return None
 

@@ -96,5 +96,5 @@ def _reason(error: HTTPError) -> str:
     """Return Microsoft's own explanation of a refusal, without the numbers for its support."""
     try:
         return str(json.load(error)["error_description"]).partition("Trace ID")[0]
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return str(error)

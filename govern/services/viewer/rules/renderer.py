@@ -63,7 +63,7 @@ class Renderer:
             pickle.dump((content, seconds), process.stdin)
             process.stdin.flush()
             answer: Joined | str = pickle.load(process.stdout)  # noqa: S301 - from a program of ours
-        except (OSError, EOFError, pickle.UnpicklingError):
+        except OSError, EOFError, pickle.UnpicklingError:
             self.close()
             return f"the renderer ended with {process.returncode}"
         return answer

@@ -83,7 +83,7 @@ def _merged(reader: PdfReader, alone: PdfDocument) -> tuple[bytes, set[int]]:
         links_of(page, onto.mediabox)  # a damaged link raises here, and not later in the worker
         try:
             draw(writer, onto, page, onto.mediabox)
-        except (PyPdfError, ValueError, KeyError, TypeError, AttributeError, NotImplementedError, ZeroDivisionError):
+        except PyPdfError, ValueError, KeyError, TypeError, AttributeError, NotImplementedError, ZeroDivisionError:
             failed.add(number)
     out = BytesIO()
     writer.write(out)

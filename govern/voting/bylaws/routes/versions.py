@@ -314,7 +314,7 @@ def _preview(form: BylawForm, *, on_roll: bool = True) -> dict[str, Any]:
         }
     except InputError as refused:
         trouble = refused.faults
-    except (RuleBrokenError, ValueError, LookupError, TypeError):
+    except RuleBrokenError, ValueError, LookupError, TypeError:
         trouble = []
     told = [message for _field, message in form_errors(form)] or trouble
     return {"trouble": told or [_("Enter the majority required.")], "casting": True}

@@ -54,7 +54,7 @@ def days(count: int) -> Message:
     return ngettext("%(num)s day", "%(num)s days", count)
 
 
-def days_of(count: int, terms: "Terms") -> Message:
+def days_of(count: int, terms: Terms) -> Message:
     """Write a number of days as the rule counts them: ``14 days`` or ``14 working days``."""
     if terms.day_kind == "working":
         return ngettext("%(num)s working day", "%(num)s working days", count)

@@ -53,7 +53,7 @@ class Remark:
     """A comment with its replies and what this reader may do with it."""
 
     comment: Comment
-    replies: list["Remark"]
+    replies: list[Remark]
     answer: Tag | None
     is_waiting: bool
     may_edit: bool

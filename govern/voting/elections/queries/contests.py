@@ -56,7 +56,7 @@ class ContestDetail:
     # Totals that take the place of those that were typed in the room.
     corrected: Mapping[str, Any] | None = None
 
-    def with_conditions(self, terms: Terms) -> "ContestDetail":
+    def with_conditions(self, terms: Terms) -> ContestDetail:
         """Return the contest with the conditions it would open under: its by-law's, or those left by a ballot."""
         if self.contest.frozen:
             return self

@@ -98,7 +98,7 @@ def _unseal_ballots(vote: Vote, private: bytes) -> tuple[list[str], int]:
             padded = sealing.unseal(private, sealed, secrecy.ballot_context(vote.id, code))
             content = ballots.parse(paper, padded)
             contents.append(ballots.to_bytes(content).decode())
-        except (sealing.SealBrokenError, InputError):
+        except sealing.SealBrokenError, InputError:
             # One damaged ballot must not keep all the others from being counted.
             invalid += 1
     return contents, invalid

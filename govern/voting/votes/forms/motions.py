@@ -80,7 +80,7 @@ class MotionForm(EditForm):
     follows = HiddenField()
     part = HiddenField()
     closes_on = DayToCome(_l("Last day of voting"), validators=[Optional()])
-    subjects: "FieldList[Any]"
+    subjects: FieldList[Any]
     document: MainDocument | None = None
     """The one that the motion keeps unless another file is chosen."""
 

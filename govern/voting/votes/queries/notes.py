@@ -33,16 +33,16 @@ class Notes(NamedTuple):
     proxies: tuple[tuple[str, str], ...] = ()
     earlier: str = ""
 
-    def told_to(self, actor: Actor) -> "Notes":
+    def told_to(self, actor: Actor) -> Notes:
         """Without the grounds of recusals where the reader may not know them."""
         if may_read_recusal_grounds(actor):
             return self
         return self.without_grounds()
 
-    def without_proxies(self, named_already: Collection[tuple[str, str]]) -> "Notes":
+    def without_proxies(self, named_already: Collection[tuple[str, str]]) -> Notes:
         return self._replace(proxies=tuple(proxy for proxy in self.proxies if proxy not in named_already))
 
-    def without_grounds(self) -> "Notes":
+    def without_grounds(self) -> Notes:
         return self._replace(recused=tuple((name, "") for name, _why in self.recused))
 
 

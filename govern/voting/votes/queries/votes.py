@@ -39,7 +39,7 @@ class VoteDetail:
     decision: Decision | None
 
     @classmethod
-    def of(cls, row: Row[*tuple[Any, ...]]) -> "VoteDetail":
+    def of(cls, row: Row[*tuple[Any, ...]]) -> VoteDetail:
         """Out of a row of ``select_details``, whatever stands behind its columns."""
         return cls(*row[: len(fields(cls))])
 

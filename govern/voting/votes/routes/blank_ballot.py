@@ -59,7 +59,7 @@ def describe_blank_ballot(vote_id: int) -> dict[str, Any] | None:
         return None
     try:
         check_gates(me, voter, clock.now())
-    except (NotAllowedError, RuleBrokenError):
+    except NotAllowedError, RuleBrokenError:
         return None
     if voter.vote_has_conflicts and find_ground(me, get_vote(vote_id)) is not None:
         return None

@@ -82,10 +82,10 @@ class MainDocument:
     def caution_for(self, amendment: DocumentAmendment) -> str:
         return "" if amendment.sha256 == self.sha256 else TO_EARLIER_FILE
 
-    def amended(self, *amendments: DocumentAmendment) -> "MainDocument":
+    def amended(self, *amendments: DocumentAmendment) -> MainDocument:
         return replace(self, amendments=(*self.amendments, *amendments))
 
-    def in_place_of(self, earlier: "MainDocument | None") -> "MainDocument":
+    def in_place_of(self, earlier: MainDocument | None) -> MainDocument:
         """Return it with the amendments to an ``earlier`` one. The same file under another name changes nothing."""
         if earlier is None:
             return self
@@ -93,7 +93,7 @@ class MainDocument:
             return earlier
         return replace(earlier, name=self.name, sha256=self.sha256)
 
-    def says_the_same(self, other: "MainDocument") -> bool:
+    def says_the_same(self, other: MainDocument) -> bool:
         return (self.sha256, self.amendments) == (other.sha256, other.amendments)
 
 
