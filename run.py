@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Start Govern, or work on it, with nothing but Python 3.11.
+"""Start Govern, or work on it, with nothing but Python.
 
     python3 run.py                  the demo on http://127.0.0.1:8000 (the same as: python3 run.py demo)
     python3 run.py demo --port 8001
@@ -14,25 +14,19 @@
     python3 run.py govern ARGS      any command of Govern, for example: govern count FILE --method irv
 
 The first start makes .venv beside this file and installs the locked packages into it; later starts only
-compare a stamp.
+compare a stamp. Govern needs Python 3.15: if this machine has none, the first start downloads one into .python.
 """
 
-# Parsed by every Python 3 that is likely to meet it, so that an old one gets a sentence instead of a syntax error.
+# This file alone must run on every Python from 3.6, so it quotes the annotations that those cannot evaluate.
 import os
 import sys
 
-if sys.version_info < (3, 11):  # noqa: UP036 - the very case it is here for
-    sys.exit(
-        f"Govern needs Python 3.11 or newer, and this is Python {sys.version.split()[0]}: install a newer one, and "
-        "start with it, for example python3.11 run.py"
-    )
 if os.name != "posix":
     sys.exit("Govern runs on Linux and macOS; on Windows, start it inside WSL.")
 
 import errno
 import fcntl
 import hashlib
-import importlib.util
 import re
 import shutil
 import signal
@@ -46,6 +40,8 @@ from pathlib import Path
 from typing import NoReturn
 
 HERE = Path(__file__).resolve().parent
+VERSION = "3.15"
+"""The Python for which the locks are tested. A newer one is taken only where this one is not installed."""
 VENV = HERE / ".venv"
 PYTHON = VENV / "bin" / "python"
 STAMP = VENV / "govern-stamp"
@@ -81,9 +77,14 @@ CAUSES = (
         "A downloaded package is not the one the lock names, so it was not used: check the package index of your pip.",
     ),
     (
+        r"No module named ensurepip",
+        "This Python cannot install packages: on Debian and Ubuntu, run apt install python3-venv (for a Python that "
+        "is not the system's own: python{version}-venv) and start again.",
+    ),
+    (
         r"Failed (?:building wheel for|to build) '?(?P<package>[\w.-]+)",
-        "{package} has no wheel (ready-made package) for Python {python} on this system, and could not be built: "
-        "start with another Python, for example python3.11 run.py",
+        "{package} has no wheel (ready-made package) for this system, and could not be built: make sure that "
+        "python{version} is on your PATH, or use Docker.",
     ),
     (
         r"(?i)connection|name resolution|unreachable|max retries|timed out|dns error|certificate|error sending request"
@@ -93,17 +94,22 @@ CAUSES = (
     (
         # pip says this without a network too, but only after the signs above.
         r"Could not find a version that satisfies the requirement (?P<package>[\w.=-]+)",
-        "The package index of your pip has no wheel (ready-made package) of {package} for Python {python} on this "
-        "system: check that index, or start with another Python, for example python3.11 run.py",
+        "The package index of your pip has no wheel (ready-made package) of {package} for this system: check that "
+        "index, and that python{version} is on your PATH.",
     ),
 )
+NO_PYTHON = (
+    f"Govern needs Python {VERSION} and could not download it: allow this machine to reach its package index and "
+    f"github.com, or install it so that python{VERSION} is on your PATH, and start again."
+)
+PIP_INSTALL = ("install", "-q", "--no-input", "--disable-pip-version-check", "--retries", "2")
 
 
 class StopError(Exception):
     """The one sentence that tells why there is no start, and what to do."""
 
 
-def main(arguments: list[str]) -> int:
+def main(arguments: "list[str]") -> int:
     """Do what the command line asks; the exit status is that of what was started."""
     command, rest = (arguments[0], arguments[1:]) if arguments else ("demo", [])
     # Set in many containers, it would have every process of ours compile the same hundred thousand lines again.
@@ -127,13 +133,13 @@ def main(arguments: list[str]) -> int:
     return 1
 
 
-def demo(arguments: list[str]) -> int:
+def demo(arguments: "list[str]") -> int:
     """Seed the story when the instance is empty, and serve it."""
     refuse_taken_port(arguments)
     return govern(["demo", *arguments])
 
 
-def govern(arguments: list[str]) -> int:
+def govern(arguments: "list[str]") -> int:
     """Become the ``govern`` command: files are named from the caller's directory, signals reach it directly.
 
     The data stay beside run.py whatever directory it is called from, unless a setting says otherwise.
@@ -143,7 +149,7 @@ def govern(arguments: list[str]) -> int:
     become([str(PYTHON), "-P", "-m", "govern", *arguments])
 
 
-def oidc(_arguments: list[str]) -> int:
+def oidc(_arguments: "list[str]") -> int:
     """Install the extra, now and with every later change of the locks."""
     (HERE / ".oidc").touch()
     provide(RUNTIME)
@@ -151,7 +157,7 @@ def oidc(_arguments: list[str]) -> int:
     return 0
 
 
-def pades(_arguments: list[str]) -> int:
+def pades(_arguments: "list[str]") -> int:
     """Install the extra, now and with every later change of the locks."""
     (HERE / ".pades").touch()
     provide(RUNTIME)
@@ -159,7 +165,7 @@ def pades(_arguments: list[str]) -> int:
     return 0
 
 
-def list_lock_files(lock: str) -> list[str]:
+def list_lock_files(lock: str) -> "list[str]":
     """The files to install for ``lock``. Those of the tests contain the extras; a plain start adds the wanted ones."""
     if lock == DEVELOPMENT:
         return [lock]
@@ -169,23 +175,23 @@ def list_lock_files(lock: str) -> list[str]:
     return [lock, *wanted]
 
 
-def bench(arguments: list[str]) -> int:
+def bench(arguments: "list[str]") -> int:
     """Become the benchmark run."""
     become_tool("bench", arguments)
 
 
-def pictures(arguments: list[str]) -> int:
+def pictures(arguments: "list[str]") -> int:
     """Become the program that takes pictures of every page."""
     become_tool("tests.pictures", arguments)
 
 
-def check(_arguments: list[str]) -> int:
+def check(_arguments: "list[str]") -> int:
     """Run the tools that read the code, all at once; 0 when none has anything to say."""
     provide(DEVELOPMENT)
     return 0 if checks_hold(stop_at_first=False) else 1
 
 
-def test(arguments: list[str]) -> int:
+def test(arguments: "list[str]") -> int:
     """Run the tests with the checks beside them. A check that fails stops everything."""
     provide(DEVELOPMENT if arguments else PLAIN_TESTS)
     # Asked for a part, one process is quicker than starting several.
@@ -212,14 +218,14 @@ COMMANDS = {
 }
 
 
-def become_tool(module: str, arguments: list[str]) -> NoReturn:
+def become_tool(module: str, arguments: "list[str]") -> NoReturn:
     """Become a program of the development environment, in the project's directory."""
     provide(DEVELOPMENT)
     os.chdir(HERE)
     become([str(PYTHON), "-m", module, *arguments])
 
 
-def become(command: list[str]) -> NoReturn:
+def become(command: "list[str]") -> NoReturn:
     """Replace this process, so that Ctrl+C and a supervisor's signals need no passing on."""
     sys.stdout.flush()
     sys.stderr.flush()
@@ -231,9 +237,10 @@ def cores() -> int:
     return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
 
 
-def start_tool(options: tuple[str, ...]) -> subprocess.Popen[str]:
+def start_tool(options: "tuple[str, ...]") -> "subprocess.Popen[str]":
     """Start one checking tool of the environment in the project's directory."""
-    return subprocess.Popen([PYTHON, *options], cwd=HERE, text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+    command = [str(PYTHON), *options]
+    return subprocess.Popen(command, cwd=HERE, encoding="utf-8", stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
 
 
 def checks_hold(*, stop_at_first: bool) -> bool:
@@ -261,7 +268,7 @@ def checks_hold(*, stop_at_first: bool) -> bool:
     return not failed
 
 
-def interrupt(tests: subprocess.Popen[bytes]) -> None:
+def interrupt(tests: "subprocess.Popen[bytes]") -> None:
     """Stop the tests as Ctrl+C does, so that they stop their servers. A job in the background ignores that signal."""
     tests.send_signal(signal.SIGINT)
     try:
@@ -270,7 +277,7 @@ def interrupt(tests: subprocess.Popen[bytes]) -> None:
         tests.kill()
 
 
-def refuse_taken_port(arguments: list[str]) -> None:
+def refuse_taken_port(arguments: "list[str]") -> None:
     """Say before any work that the demo's port is taken; a port that is no number is the command's to refuse."""
     wanted = str(DEFAULT_PORT)
     for position, argument in enumerate(arguments):
@@ -309,8 +316,7 @@ def provide(lock: str) -> None:
         if not is_current(enough):
             # Tools that were there before are renewed as well.
             installed, _space, _digest = read_stamp().partition(" ")
-            with meanwhile([sys.executable, "-m", "compileall", "-q", "govern"]):
-                install(installed if installed in enough else lock)
+            install(installed if installed in enough else lock)
 
 
 def stamp_for(lock: str) -> str:
@@ -322,7 +328,7 @@ def stamp_for(lock: str) -> str:
     return f"{lock} {digest.hexdigest()}"
 
 
-def is_current(locks: tuple[str, ...]) -> bool:
+def is_current(locks: "tuple[str, ...]") -> bool:
     """Whether one of ``locks`` is completely installed."""
     said = read_stamp()
     return bool(said) and PYTHON.exists() and said in [stamp_for(lock) for lock in locks]
@@ -347,29 +353,109 @@ def install(lock: str) -> None:
     """Install ``lock`` and the package itself. The stamp comes last: a start cut off is repaired by the next."""
     say("Preparing Govern, once: the packages go into .venv beside run.py and nowhere else.")
     say("Step 1 of 3: making the environment.")
-    if read_stamp() == UNFINISHED or not answers():
-        make_environment()
-    STAMP.write_text(UNFINISHED)
+    if read_stamp().endswith(UNFINISHED) or not is_new_enough(PYTHON):
+        replace_environment(lock)
+    else:
+        STAMP.write_text(f"{lock} {UNFINISHED}")
+        install_packages(VENV, lock)
+    STAMP.write_text(stamp_for(lock))
+    say("Installed. Starting.")
+
+
+def is_new_enough(python: Path) -> bool:
+    """Whether this interpreter starts, and is one that Govern runs on."""
+    check = f"import sys; sys.exit(sys.version_info < ({VERSION.replace('.', ', ')}))"
+    return python.exists() and attempt([str(python), "-c", check]) is None
+
+
+def replace_environment(lock: str) -> None:
+    """Make a new environment beside .venv, which stays as it is until the new one works."""
+    if VENV.exists() and VENV.stat().st_uid != os.geteuid():
+        # Root could do it, but might choose a Python that the owner's services cannot read.
+        raise StopError(f"{VENV} must be made again, and belongs to another account: start as that account.")
+    with scratch(".venv-new") as new, scratch(".venv-old") as old:
+        make_environment(new)
+        install_packages(new, lock)
+        if VENV.exists():
+            require([str(new / "bin" / "python"), "-c", "import govern.app"])
+        rename_in_scripts(new)
+        if os.path.lexists(VENV):
+            old.mkdir()
+            VENV.rename(old / VENV.name)
+        new.rename(VENV)
+
+
+@contextmanager
+def scratch(name: str) -> "Iterator[Path]":
+    """A place beside .venv that is free when the block begins, even after a killed start, and when it ends."""
+    folder = HERE / name
+    if folder.exists():
+        shutil.rmtree(folder)
+    try:
+        yield folder
+    finally:
+        shutil.rmtree(folder, ignore_errors=True)
+
+
+def make_environment(venv: Path) -> None:
+    """Make an empty environment with a Python that Govern runs on."""
+    python = find_python()
+    if python:
+        require([python, "-m", "venv", "--without-pip", str(venv)])
+        return
+    say(f"There is no python{VERSION} on your PATH, so uv fetches one into .python beside run.py.")
+    with scratch(".venv-uv") as helper:
+        require([sys.executable, "-m", "venv", "--without-pip", str(helper)])
+        if not add_uv(helper):
+            raise StopError(NO_PYTHON)
+        said = attempt([str(helper / "bin" / "uv"), "venv", "--no-project", "--python", VERSION, str(venv)])
+    if said is not None:
+        raise StopError(NO_PYTHON)
+
+
+def find_python() -> "str | None":
+    """The installed Python to make the environment with: the tested version, else this one if it is newer."""
+    if "{}.{}".format(*sys.version_info) == VERSION:
+        return sys.executable
+    for python in (shutil.which(f"python{VERSION}"), sys.executable):
+        # A launcher such as pyenv's may be on the PATH without the Python that it names.
+        if python and is_new_enough(Path(python)):
+            return python
+    return None
+
+
+def rename_in_scripts(venv: Path) -> None:
+    """Prepare an environment for becoming .venv: its commands and ``activate`` hold its whole path."""
+    for script in (venv / "bin").iterdir():
+        if script.is_symlink() or not script.is_file():
+            continue
+        content = script.read_bytes()
+        if venv.name.encode() in content:
+            script.write_bytes(content.replace(venv.name.encode(), VENV.name.encode()))
+
+
+def install_packages(venv: Path, lock: str) -> None:
+    """Install ``lock`` and then Govern, with the first installer that succeeds."""
     say("Step 2 of 3: installing the locked packages.")
+    python = str(venv / "bin" / "python")
     packages = ["--require-hashes", *(part for name in list_lock_files(lock) for part in ("-r", str(HERE / name)))]
     package = ["--no-deps", "--no-build-isolation", "-e", str(HERE)]
-    said: str | None = None
-    for installer in installers():
-        said = attempt([*installer, *packages])
-        if said is not None:
-            continue
-        say("Step 3 of 3: installing Govern.")
-        with meanwhile([str(PYTHON), "-c", f"import {LARGE_LIBRARIES}"]):
-            said = attempt([*installer, *package])
-        if said is None:
-            STAMP.write_text(stamp_for(lock))
-            say("Installed. Starting.")
-            return
+    said = None
+    with meanwhile([python, "-m", "compileall", "-q", "govern"]):
+        for installer in installers(venv):
+            said = attempt([*installer, *packages])
+            if said is not None:
+                continue
+            say("Step 3 of 3: installing Govern.")
+            with meanwhile([python, "-c", f"import {LARGE_LIBRARIES}"]):
+                said = attempt([*installer, *package])
+            if said is None:
+                return
     raise StopError(explain(said or ""))
 
 
 @contextmanager
-def meanwhile(command: list[str]) -> Iterator[None]:
+def meanwhile(command: "list[str]") -> "Iterator[None]":
     """Compile on another core while the block installs. What is left undone is compiled when it is imported."""
     quiet = subprocess.DEVNULL
     with subprocess.Popen(command, cwd=HERE, stdin=quiet, stdout=quiet, stderr=quiet) as process:
@@ -379,49 +465,27 @@ def meanwhile(command: list[str]) -> Iterator[None]:
             process.kill()
 
 
-def make_environment() -> None:
-    """A fresh .venv, in place of a missing or half-made one."""
-    for module in ("venv", "ensurepip"):
-        if importlib.util.find_spec(module) is None:
-            raise StopError(
-                "This Python cannot make a virtual environment: install the package for it, on Debian and Ubuntu with "
-                "apt install python3-venv"
-            )
-    if VENV.is_symlink() or VENV.is_file():
-        VENV.unlink()
-    elif VENV.exists():
-        shutil.rmtree(VENV)
-    VENV.mkdir()
-    STAMP.write_text(UNFINISHED)
-    said = attempt([sys.executable, "-m", "venv", "--without-pip", str(VENV)])
-    if said is not None:
-        raise StopError(explain(said))
-
-
-def answers() -> bool:
-    """Whether the environment's interpreter starts."""
-    return PYTHON.exists() and attempt([str(PYTHON), "-c", ""]) is None
-
-
-def installers() -> Iterator[list[str]]:
+def installers(venv: Path) -> "Iterator[list[str]]":
     """Ways to install, the quickest first: uv in its locked version, then pip."""
-    install = ["install", "-q", "--no-input", "--disable-pip-version-check", "--retries", "2"]
-    uv = [str(PYTHON), "-m", "uv", "pip", "install", "-q", "--python", str(PYTHON)]
-    only = VENV / "uv.txt"
-    only.write_text(lock_entry("uv"))
-    get_uv = [*install, "--require-hashes", "-r", str(only)]
-    # The pip of this interpreter can fetch it, if there is one; making another inside takes several seconds.
-    fetched = attempt([sys.executable, "-m", "pip", "--python", str(PYTHON), *get_uv]) is None
-    if fetched:
-        yield uv
-    said = attempt([str(PYTHON), "-m", "ensurepip"])
-    if said is not None:
-        raise StopError(explain(said))
-    pip = [str(PYTHON), "-m", "pip"]
-    if not fetched and attempt([*pip, *get_uv]) is None:
-        yield uv
+    python = str(venv / "bin" / "python")
+    if add_uv(venv):
+        yield [python, "-m", "uv", "pip", "install", "-q", "--python", python]
     # uv does not read the settings of pip (an index of the house, certificates): pip may well succeed.
-    yield [*pip, *install]
+    require([python, "-m", "ensurepip"])
+    yield [python, "-m", "pip", *PIP_INSTALL]
+
+
+def add_uv(venv: Path) -> bool:
+    """Install the locked uv into an environment; False if it cannot be had."""
+    python = str(venv / "bin" / "python")
+    only = venv / "uv.txt"
+    only.write_text(lock_entry("uv"))
+    get_uv = [*PIP_INSTALL, "--require-hashes", "-r", str(only)]
+    # The pip of this interpreter can fetch it, if there is one; making another inside takes several seconds.
+    if attempt([sys.executable, "-m", "pip", "--python", python, *get_uv]) is None:
+        return True
+    require([python, "-m", "ensurepip"])
+    return attempt([python, "-m", "pip", *get_uv]) is None
 
 
 def lock_entry(name: str) -> str:
@@ -435,23 +499,33 @@ def lock_entry(name: str) -> str:
     return "\n".join(taken) + "\n"
 
 
-def attempt(command: list[str]) -> str | None:
+def require(command: "list[str]") -> None:
+    """Run quietly, and stop with the cause if it fails."""
+    said = attempt(command)
+    if said is not None:
+        raise StopError(explain(said))
+
+
+def attempt(command: "list[str]") -> "str | None":
     """Run quietly: None when it went well, else everything it said."""
     # A user's habits must not reach into the environment; certificates are those the system trusts, as pip has it.
     settings = {**os.environ, "PIP_USER": "0", "PYTHONNOUSERSITE": "1"}
+    settings["UV_PYTHON_INSTALL_DIR"] = str(HERE / ".python")
     settings.setdefault("UV_SYSTEM_CERTS", "1")
     for name in ("PYTHONHOME", "PYTHONPATH", "PIP_TARGET", "PIP_PREFIX"):
         settings.pop(name, None)
-    done = subprocess.run(command, cwd=HERE, env=settings, text=True, capture_output=True, close_fds=False, check=False)
-    return None if done.returncode == 0 else done.stdout + done.stderr
+    done = subprocess.run(
+        command, cwd=HERE, env=settings, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, close_fds=False, check=False
+    )
+    return None if done.returncode == 0 else done.stdout.decode(errors="replace")
 
 
-def cause_of(said: str) -> str | None:
+def cause_of(said: str) -> "str | None":
     """The sentence for a known cause in what a program said, else None."""
     for signs, sentence in CAUSES:
         found = re.search(signs, said)
         if found:
-            return sentence.format(here=HERE, python=sys.version.split()[0], **found.groupdict())
+            return sentence.format(here=HERE, version=VERSION, **found.groupdict())
     return None
 
 

@@ -2,17 +2,20 @@
 
 import ast
 import importlib.util
+import os
 import re
 import socket
 import subprocess
 import sys
 from pathlib import Path
+from types import SimpleNamespace
 from unittest.mock import patch
 
 import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
 SOURCE = ROOT / "run.py"
+OLD_PYTHON = b"#!/bin/sh\nexit 1\n"
 NO_VERSION = "ERROR: Could not find a version that satisfies the requirement pyrage==1.4.0 (from versions: none)"
 
 
@@ -48,9 +51,13 @@ def steps(run, monkeypatch):
 
     def attempt(command):
         recorded.append(" ".join(command))
-        if "-m venv" in recorded[-1]:
-            run.PYTHON.parent.mkdir(parents=True)
-            run.PYTHON.symlink_to(sys.executable)
+        if "venv" in command:
+            scripts = Path(command[-1], "bin")
+            scripts.mkdir(parents=True)
+            (scripts / "python").symlink_to(sys.executable)
+            (scripts / "govern").write_text(f"#!{scripts}/python\n")
+        if "sys.version_info" in command[-1] and Path(command[0]).read_bytes() == OLD_PYTHON:
+            return ""
         return next((said for word, said in recorded.fails.items() if word in recorded[-1]), None)
 
     def execv(program, command):
@@ -79,19 +86,115 @@ def refused(run, capsys, *arguments):
     return capsys.readouterr().err.strip().splitlines()[-1]
 
 
-def test_an_old_python_gets_a_sentence():
-    ast.parse(SOURCE.read_text(), feature_version=(3, 6))
-    old = "import sys, runpy; sys.version_info = (3, 9, 2); sys.version = '3.9.2 (old)'; sys.argv = ['', 'help'];"
-    done = subprocess.run(
-        [sys.executable, "-c", f"{old} runpy.run_path({str(SOURCE)!r}, run_name='__main__')"],
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-    assert done.returncode == 1
-    assert done.stdout == ""
-    assert done.stderr.startswith("Govern needs Python 3.11 or newer, and this is Python 3.9.2")
-    assert len(done.stderr.splitlines()) == 1
+@pytest.fixture
+def old_venv(run):
+    """What an earlier release installed with an older Python, tools included."""
+    run.PYTHON.parent.mkdir(parents=True)
+    run.PYTHON.write_bytes(OLD_PYTHON)
+    run.STAMP.write_text("requirements-dev.txt 1234")
+
+
+@pytest.fixture
+def started_by(run, monkeypatch, tmp_path_factory):
+    """Pretends that a Python of this minor version started run.py; returns the only folder on its PATH."""
+
+    def pretend(minor):
+        folder = tmp_path_factory.mktemp("bin")
+        python = folder / "python3"
+        python.write_bytes(OLD_PYTHON if minor < 15 else b"")
+        pretended = SimpleNamespace(**vars(sys) | {"version_info": (3, minor, 0), "executable": str(python)})
+        monkeypatch.setattr(run, "sys", pretended)
+        monkeypatch.setenv("PATH", str(folder))
+        return folder
+
+    return pretend
+
+
+def list_files(folder):
+    return {path: path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+
+
+def test_an_old_python_can_read_it():
+    tree = ast.parse(SOURCE.read_text(), feature_version=(3, 6))
+    functions = [node for node in ast.walk(tree) if isinstance(node, ast.FunctionDef)]
+    annotations = [node.returns for node in functions]
+    annotations += [argument.annotation for node in functions for argument in node.args.args + node.args.kwonlyargs]
+    assert [ast.unparse(node) for node in annotations if not isinstance(node, ast.Name | ast.Constant)] == []
+
+
+def test_everything_names_the_same_python(run):
+    assert (ROOT / ".python-version").read_text().strip() == run.VERSION
+    assert f'requires-python = ">={run.VERSION}"' in (ROOT / "pyproject.toml").read_text()
+    for name in ("Dockerfile", ".github/workflows/ci.yml"):
+        assert set(re.findall(r"python:([\d.]+)", (ROOT / name).read_text())) == {run.VERSION}
+
+
+@pytest.mark.parametrize("minor", [11, 16])
+def test_another_python_takes_the_tested_one_from_the_path(run, steps, started_by, minor):
+    tested = started_by(minor) / "python3.15"
+    tested.touch(0o755)
+    started(run)
+    assert [step.split()[0] for step in steps if "-m venv" in step] == [str(tested)]
+
+
+def test_a_newer_python_serves_where_the_tested_one_is_missing(run, steps, started_by):
+    folder = started_by(16)
+    started(run)
+    assert [step.split()[0] for step in steps if " venv " in step] == [str(folder / "python3")]
+
+
+def test_an_old_python_has_uv_fetch_one_and_only_once(run, steps, started_by):
+    launcher = started_by(11) / "python3.15"
+    launcher.write_bytes(OLD_PYTHON)
+    launcher.chmod(0o755)
+    assert started(run)[0] == str(run.PYTHON)
+    assert f"{run.HERE}/.venv-uv/bin/uv venv --no-project --python 3.15 {run.HERE}/.venv-new" in steps
+    steps.clear()
+    started(run)
+    assert steps == []
+
+
+def test_a_fetched_python_stays_in_the_checkout(run):
+    said = run.attempt(["sh", "-c", 'printf %s "$UV_PYTHON_INSTALL_DIR"; exit 1'])
+    assert said == str(run.HERE / ".python")
+    assert "/.python/" in (ROOT / ".gitignore").read_text().splitlines()
+
+
+@pytest.mark.parametrize("where", ["uv.txt", "uv venv"])
+def test_a_python_that_cannot_be_fetched_gets_a_sentence(run, steps, capsys, started_by, where):
+    started_by(11)
+    steps.fails = {where: "error sending request"}
+    assert refused(run, capsys).startswith("Govern needs Python 3.15 and could not download it")
+
+
+def test_only_an_interpreter_of_the_version_or_later_is_new_enough(run, monkeypatch):
+    for minor, is_enough in ((sys.version_info.minor, True), (sys.version_info.minor + 1, False), (9, True)):
+        monkeypatch.setattr(run, "VERSION", f"3.{minor}")
+        assert run.is_new_enough(Path(sys.executable)) == is_enough
+
+
+def test_the_environment_of_an_older_python_is_replaced_with_its_tools(run, steps, old_venv):
+    (run.HERE / ".venv-new" / "bin").mkdir(parents=True)  # what a killed start left
+    started(run)
+    assert run.PYTHON.resolve() == Path(sys.executable).resolve()
+    assert (run.VENV / "bin" / "govern").read_text() == f"#!{run.PYTHON}\n"
+    assert any("requirements-dev.txt" in step for step in steps)
+    assert list(run.HERE.glob(".venv*")) == [run.VENV]
+
+
+@pytest.mark.parametrize("where", ["-m venv", "requirements-dev.txt", "-e ", "import govern.app"])
+def test_the_old_environment_stays_until_the_new_one_works(run, steps, capsys, old_venv, where):
+    before = list_files(run.HERE)
+    steps.fails = {where: "Killed"}
+    assert refused(run, capsys) == "Killed"
+    assert list_files(run.HERE) == before
+
+
+def test_the_environment_of_another_account_is_not_replaced(run, steps, capsys, old_venv, monkeypatch):
+    other = os.geteuid() + 1
+    monkeypatch.setattr(run.os, "geteuid", lambda: other)
+    assert "start as that account" in refused(run, capsys)
+    assert run.PYTHON.read_bytes() == OLD_PYTHON
 
 
 def test_help_works_from_any_directory(tmp_path):
@@ -109,7 +212,7 @@ def test_first_start_installs_by_uv_from_the_lock_and_serves_the_demo(run, steps
     command = started(run)
     assert command[-3:] == ["-m", "govern", "demo"]
     assert [re.sub(r".*-m (\S+).*", r"\1", step) for step in steps] == ["venv", "pip", "uv", "uv"]
-    assert f"{sys.executable} -m pip --python {run.PYTHON}" in steps[1]
+    assert f"{sys.executable} -m pip --python {run.HERE}/.venv-new/bin/python" in steps[1]
     assert "--require-hashes" in steps[1]
     assert (run.VENV / "uv.txt").read_text().startswith("uv==")
     assert steps[2].endswith(f"--require-hashes -r {run.HERE}/requirements.txt")
@@ -154,15 +257,17 @@ def test_the_plain_tests_install_only_their_own_packages(run, steps, monkeypatch
 
 
 def test_a_renewal_that_was_cut_off_is_repaired_as_well(run, steps, capsys):
-    started(run)
-    with (run.HERE / "requirements.txt").open("a") as lock:
+    started(run, "bench")
+    with (run.HERE / "requirements-dev.txt").open("a") as lock:
         lock.write("# another\n")
-    steps.fails = {"requirements.txt": "Killed"}
+    steps.fails = {"requirements-dev.txt": "Killed"}
     refused(run, capsys)
+    run.VENV.joinpath("half").touch()
     steps.fails = {}
     steps.clear()
     started(run)
-    assert "-m venv" in steps[0]
+    assert not run.VENV.joinpath("half").exists(), "made anew, since nobody knows what is whole"
+    assert any("requirements-dev.txt" in step for step in steps)
 
 
 def test_a_changed_lock_is_installed_into_what_is_there(run, steps):
@@ -175,18 +280,6 @@ def test_a_changed_lock_is_installed_into_what_is_there(run, steps):
     started(run)
     assert not any("-m venv" in step for step in steps)
     assert any("requirements-dev.txt" in step for step in steps), "the tools are renewed with the rest"
-
-
-@pytest.mark.parametrize("where", ["venv", "requirements.txt", "-e "])
-def test_a_start_that_was_cut_off_is_repaired_by_the_next(run, steps, capsys, where):
-    steps.fails = {where: "Killed"}
-    assert "Killed" in refused(run, capsys)
-    run.VENV.joinpath("half").touch()
-    steps.fails = {}
-    steps.clear()
-    started(run)
-    assert "-m venv" in steps[0], "made anew, since nobody knows what is whole"
-    assert not run.VENV.joinpath("half").exists()
 
 
 def test_a_python_without_pip_gets_one_inside(run, steps):
@@ -213,7 +306,7 @@ def test_pip_takes_over_where_uv_cannot_be_had_or_fails(run, steps):
         ("ERROR: THESE PACKAGES DO NOT MATCH THE HASHES FROM THE REQUIREMENTS FILE.", "not the one the lock names"),
         ("Failed to establish a new connection: Temporary failure in name resolution", "check the network"),
         (f"WARNING: Retrying after connection broken by 'NewConnectionError'\n{NO_VERSION}", "check the network"),
-        (NO_VERSION, f"no wheel (ready-made package) of pyrage==1.4.0 for Python {sys.version.split()[0]}"),
+        (NO_VERSION, "no wheel (ready-made package) of pyrage==1.4.0"),
         ("copying connection.py\n  ERROR: Failed building wheel for lxml", "lxml has no wheel"),
         ("[Errno 13] Permission denied: '/usr/lib'", "No write permission"),
     ],
@@ -228,9 +321,8 @@ def test_an_unknown_failure_shows_the_last_words(run, steps, capsys):
     assert refused(run, capsys) == "something new"
 
 
-def test_a_python_without_venv_says_what_to_install(run, steps, capsys, monkeypatch):
-    find = importlib.util.find_spec
-    monkeypatch.setattr(run.importlib.util, "find_spec", lambda name: None if name == "ensurepip" else find(name))
+def test_a_python_without_venv_says_what_to_install(run, steps, capsys):
+    steps.fails = {"pip --python": "No module named pip", "ensurepip": "No module named ensurepip"}
     assert "apt install python3-venv" in refused(run, capsys)
     assert not run.VENV.exists()
 
