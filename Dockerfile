@@ -1,18 +1,19 @@
 # Govern in one container, with its data and its backups in the volume /data. compose.yaml adds HTTPS.
-ARG BASE=debian:bookworm-slim
+# The tag names Debian 12, which has the client for the PostgreSQL of compose.yaml. Keep the two at one version.
+ARG BASE=python:3.15-slim-bookworm
 
 FROM ${BASE} AS system
 # Pango and the fonts make PDF files; PostgreSQL's client makes backups where that is the database.
 RUN apt-get update \
     && apt-get install -y --no-install-recommends \
-        ca-certificates python3 postgresql-client \
+        postgresql-client-15 \
         libpango-1.0-0 libpangoft2-1.0-0 libharfbuzz-subset0 fonts-dejavu-core fonts-noto-core \
     && rm -rf /var/lib/apt/lists/*
+# The base image has no compiled standard library, and Govern's account cannot write one.
+RUN python3 -m compileall -q -x '/(test|site-packages)/' "$(python3 -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"
 
 FROM system AS build
-RUN apt-get update \
-    && apt-get install -y --no-install-recommends python3-venv \
-    && python3 -m venv /opt/govern
+RUN python3 -m venv /opt/govern
 WORKDIR /source
 # The locked packages come first, so that a change of the code does not install them again.
 COPY requirements.txt requirements-oidc.txt requirements-pades.txt ./

@@ -30,6 +30,16 @@ def test_a_pull_cannot_change_the_system_that_sorts_for_postgresql():
     assert f"`{system}`" in (config.ROOT.parent / "docs/how-to/upgrade.md").read_text()
 
 
+def test_the_image_has_the_client_for_the_postgresql_beside_it():
+    compose = (config.ROOT.parent / "compose.yaml").read_text()
+    image = (config.ROOT.parent / "Dockerfile").read_text()
+    [server] = re.findall(r"image: postgres:(\d+)", compose)
+    [system] = re.findall(r"BASE=python:.*-(\w+)\n", image)
+    in_debian = {"bookworm": "15", "trixie": "17"}
+    assert re.findall(r"postgresql-client\S*", image) == [f"postgresql-client-{server}"]
+    assert in_debian[system] == server
+
+
 @pytest.mark.parametrize(
     ("container", "has_service", "advice"),
     [("1", False, "docker compose stop govern"), ("", True, "systemctl stop govern"), ("", False, "end govern run")],
