@@ -19,38 +19,37 @@ jobs:
     runs-on: ubuntu-latest
     # .ci/run installs Debian's packages. --init reaps the servers that the tests kill.
     container:
-      image: debian:bookworm
+      image: python:3.15-slim-bookworm
       options: --init
     timeout-minutes: 180
     steps:
-      # Without git, the checkout would be a plain folder, and some tests read the history.
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
-      - uses: actions/checkout@v5
+      # Without git, the checkout would be a plain folder, and some tests read the history. Node.js needs libatomic1.
+      - run: apt-get update && apt-get install -y --no-install-recommends git libatomic1
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - if: github.event_name != 'schedule'
         run: .ci/run
-      # Once a week, every test runs. The programs of others that some of them talk to need micromamba and hledger.
+      # Once a week, every test runs. The programs of others that some of them talk to need Node.js and hledger.
       - if: github.event_name == 'schedule'
-        uses: mamba-org/setup-micromamba@v2
+        uses: actions/setup-node@v7
         with:
-          micromamba-binary-path: /usr/local/bin/micromamba
-          init-shell: none
+          node-version: 26
       - if: github.event_name == 'schedule'
         run: apt-get update -q && apt-get install -q -y hledger && tests/peers/install && .ci/run --all
 
-  # What the README promises: the newest Python and git, without root, Pango, a compiler, PostgreSQL or a browser.
+  # What the README promises: Python and git, without root, Pango, a compiler, PostgreSQL or a browser.
   plain:
     runs-on: ubuntu-latest
     container:
-      image: python:3-slim
+      image: python:3.15-slim
       options: --init
     timeout-minutes: 30
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends git
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: useradd --create-home newcomer && chown -R newcomer .
