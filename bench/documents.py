@@ -44,14 +44,14 @@ def document_rows(invoices: int) -> Iterator[Row]:
     yield Row(
         f"{invoices:,} invoices as PDF, in the worker",
         [Figure("time : WeasyPrint's alone", seconds / floor, TO_WEASYPRINT)],
-        f"{both(seconds / invoices * 1000)} each with {os.cpu_count()} processes that print",
+        f"{both(seconds / invoices * 1000)} each with {os.process_cpu_count()} processes that print",
     )
 
 
 def _printing_alone(invoices: int) -> float:
     """Seconds for the same pages when their HTML is ready and the processes that print are running."""
     documents = [pdf_document(copy) for copy in list_copies(list_issued(YEAR, after=0, limit=invoices))]
-    pdf.render_all(documents[: 2 * (os.cpu_count() or 1)])
+    pdf.render_all(documents[: 2 * (os.process_cpu_count() or 1)])
     began = time.monotonic()
     pdf.render_all(documents)
     return time.monotonic() - began

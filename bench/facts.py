@@ -18,7 +18,7 @@ SYNCS = 200
 def machine_facts() -> dict[str, str]:
     """Label -> value, in the order to be shown."""
     return {
-        "Processor": f"{_processor()}, {len(os.sched_getaffinity(0))} usable",
+        "Processor": f"{_processor()}, {os.process_cpu_count()} usable",
         "Memory": f"{os.sysconf('SC_PHYS_PAGES') * os.sysconf('SC_PAGE_SIZE') / 2**30:.0f} GiB",
         "Load when it began": f"{os.getloadavg()[0]:.1f} (1 minute), {os.getloadavg()[2]:.1f} (15 minutes)",
         "Disk": f"{_file_system()}, one durable 4 KiB write {_sync_milliseconds():.2f} ms (median)",

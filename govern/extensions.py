@@ -11,7 +11,7 @@ from flask_wtf import CSRFProtect
 from sqlalchemy import MetaData
 from sqlalchemy.orm import DeclarativeBase
 
-from govern.kernel.catalogues import SOURCE, catalogue
+from govern.kernel.catalogues import catalogue
 
 
 class Model(DeclarativeBase):
@@ -44,14 +44,14 @@ class Migrations:
         return Migrate(db=db, directory=self.directory)
 
 
-class PoDomain(Domain):  # type: ignore[misc]  # Flask-Babel has no types
+class PoDomain(Domain):
     """Translations from the ``.po`` files themselves, so that nothing has to be compiled."""
 
     def get_translations(self) -> NullTranslations:
-        return catalogue(str(get_locale() or SOURCE))
+        return catalogue(str(get_locale()))
 
 
-class PoBabel(Babel):  # type: ignore[misc]
+class PoBabel(Babel):
     """Flask-Babel with that domain."""
 
     domain_instance = PoDomain()

@@ -5,13 +5,10 @@ hand in belongs to that application, so sending and asking need an application c
 """
 
 from collections.abc import Callable, Mapping
-from typing import Any, Generic, ParamSpec, TypeVar
+from typing import Any
 
 from flask import Flask, current_app
 
-P = ParamSpec("P")
-K = TypeVar("K")
-T = TypeVar("T")
 EXTENSION = "govern_hooks"
 
 
@@ -25,7 +22,7 @@ def _store(app: Flask, hook: object, value: object) -> None:
     app.extensions[EXTENSION] = {**_hooks(app), hook: value}
 
 
-class Signal(Generic[P, T]):
+class Signal[**P, T]:
     """Calls its receivers in the order in which they were connected, in the sender's transaction."""
 
     def connect(self, app: Flask, *receivers: Callable[P, T]) -> None:
@@ -39,7 +36,7 @@ class Signal(Generic[P, T]):
         return [receiver(*args, **kwargs) for receiver in self.receivers()]
 
 
-class Slot(Generic[T]):
+class Slot[T]:
     """Holds the one answer to a question."""
 
     def fill(self, app: Flask, answer: T) -> None:
@@ -56,7 +53,7 @@ class Slot(Generic[T]):
         return _hooks(current_app).get(self)
 
 
-class KeyedSlot(Generic[K, T]):
+class KeyedSlot[K, T]:
     """Holds one answer for each key, in the order in which they were given."""
 
     def fill(self, app: Flask, answers: Mapping[K, T]) -> None:

@@ -141,7 +141,7 @@ def main(words):
             house.mails()
             renew_manual(house.address)
         return
-    started, many = time.monotonic(), os.cpu_count()
+    started, many = time.monotonic(), os.process_cpu_count()
     shutil.rmtree(FOLDER, ignore_errors=True)
     with served_demo(seed_long_story) as house:
         with house.app.app_context():

@@ -39,7 +39,7 @@ def extract_texts(root=ROOT):
     with (ROOT / "babel.cfg").open() as file:
         methods, options = parse_mapping_cfg(file)
     texts = {}
-    keywords = DEFAULT_KEYWORDS | {"_l": None, "lazy": None}
+    keywords = DEFAULT_KEYWORDS | {"_l": None}
     for name, line, text, _comments, context in extract_from_dir(root, methods, options, keywords):
         texts.setdefault(with_context(text, context), f"{name}:{line}")
     return texts

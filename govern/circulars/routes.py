@@ -5,7 +5,6 @@ from typing import Any
 from flask import Blueprint, redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 
 from govern.circulars import queries, rules
 from govern.circulars.actions import send_circular
@@ -28,6 +27,7 @@ from govern.services.attachments.rules.uploads import MOST_AT_ONCE
 from govern.services.cluster.queries import get_cluster
 from govern.web import formats, paging
 from govern.web.access import actor, allow, reader
+from govern.web.choices import SelectChoice
 from govern.web.forms import attempt, flash_message, text_value
 from govern.web.pages import page
 from govern.web.shell import wants_fragment

@@ -43,12 +43,6 @@ def count_workers(cores: int, memory_bytes: int) -> int:
     return max(1, min(cores, fitting, MOST_WORKERS))
 
 
-def _usable_cores() -> int:
-    if hasattr(os, "sched_getaffinity"):
-        return len(os.sched_getaffinity(0))
-    return os.cpu_count() or 1
-
-
 def _usable_memory() -> int:
     installed = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE")
     with suppress(OSError, ValueError):  # outside a container, or the file says "max"
@@ -110,7 +104,7 @@ def serve_until_stopped(app: WSGIApplication, listener: int, workers: int | None
     lifeline = Lifeline()
     options: dict[str, object] = {
         "bind": f"fd://{listener}",
-        "workers": workers or count_workers(_usable_cores(), _usable_memory()),
+        "workers": workers or count_workers(os.process_cpu_count() or 1, _usable_memory()),
         "worker_class": HttpWorker,
         "graceful_timeout": STOP_SECONDS + 1,
         "timeout": 300,  # decrypting a large backup keeps a worker from giving signs of life

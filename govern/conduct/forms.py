@@ -6,6 +6,7 @@ from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
+from flask_babel.speaklater import LazyString
 from flask_wtf.file import MultipleFileField
 from wtforms import (
     BooleanField,
@@ -18,7 +19,6 @@ from wtforms import (
     StringField,
     TextAreaField,
 )
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import AnyOf, InputRequired, Length, NumberRange, Optional
 
 from govern.conduct.rules.letters import LetterKind
@@ -28,6 +28,7 @@ from govern.kernel.errors import InputError
 from govern.services.attachments.forms import uploads
 from govern.services.files.rules.uploads import LARGEST, CheckedUpload, check_upload
 from govern.services.notifications.forms import EnteredLetterForm, LetterSentForm
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, EditForm, an_email
 
@@ -46,11 +47,11 @@ def _stripped(text: str | None) -> str:
     return (text or "").replace("\r\n", "\n").strip()
 
 
-def _text(label: str, *, required: bool = True, hint: str = "") -> Any:
+def _text(label: LazyString, *, required: bool = True, hint: str | LazyString = "") -> Any:
     return TextAreaField(label, [_WRITTEN, _LONG] if required else [_LONG], [_stripped], description=hint)
 
 
-def _postal_address(hint: str = "") -> Any:
+def _postal_address(hint: str | LazyString = "") -> Any:
     return TextAreaField(_l("Postal address"), [Length(max=LONGEST_LINE)], [_stripped], description=hint)
 
 
@@ -367,7 +368,7 @@ class ReportForm(StepForm):
     report = _text(_l("Report"))
 
 
-def _days(label: str, least: int = 1) -> Any:
+def _days(label: LazyString, least: int = 1) -> Any:
     return IntegerField(label, [InputRequired(_l("Enter a number.")), NumberRange(least, 365)])
 
 

@@ -24,7 +24,7 @@ PIECE = 1 << 20
 LONGEST_NAME = 500
 # What is left of a dash or a quotation mark that was read in the wrong encoding: published files have it in names.
 MISREAD = frozenset(map(chr, range(0x80, 0xA0))) - {"\x85"}
-REQUIRED: Any = object()
+REQUIRED = sentinel("REQUIRED")
 Plain = Callable[[Any, int], bool]
 """Takes an element by its place in the list, and returns whether it was one in which nothing is odd."""
 

@@ -8,9 +8,7 @@ from array import array
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from fractions import Fraction
-from typing import Generic, TypeVar
 
-Marked = TypeVar("Marked")
 Ranking = tuple[tuple[int, ...], ...]
 # Integers where the weights are whole, which is much faster than fractions.
 Weight = int | Fraction
@@ -51,7 +49,7 @@ def ranking_of(marks: str) -> Ranking:
     return tuple(map(tuple, ranks))
 
 
-class Papers(Generic[Marked]):
+class Papers[Marked]:
     """All papers of one kind: how much weight is marked alike, and where the first such paper stands in the file."""
 
     __slots__ = ("_place_pattern", "_places", "weights")

@@ -106,7 +106,7 @@ def only_papers(ballots: Ballots, method: str, wanted: str) -> None:
     }
     for kind, papers in kinds.items():
         if kind not in wanted.split("/"):
-            for _, _, position_in_file in papers.piles():
+            for _marks, _weight, position_in_file in papers.piles():
                 wrong = f"has {kind}, which {method} does not count"
                 faults.add(papers.told(position_in_file), wrong, f"Use {wanted.replace('/', ' or ')}.")
     faults.check()
@@ -117,7 +117,7 @@ def single_orders(ballots: Ballots, method: str) -> dict[str, Weight]:
     only_papers(ballots, method, "ranking")
     faults = Faults(ballots.file)
     if ballots.rankings.has_equals():
-        for marks, _, position_in_file in ballots.rankings.piles():
+        for marks, _weight, position_in_file in ballots.rankings.piles():
             if EQUAL in marks:
                 wrong = f"ranks options equally, which {method} does not allow"
                 faults.add(ballots.rankings.told(position_in_file), wrong, "Give one option to each rank.")

@@ -20,8 +20,7 @@ OWN_LETTERS = {
 
 
 def _replacements() -> dict[str, str]:
-    locale = get_locale()
-    own_letters = OWN_LETTERS.get(locale.language, {}) if locale else {}
+    own_letters = OWN_LETTERS.get(get_locale().language, {})
     replacements: dict[str, str] = {}
     for letters, follows in own_letters.items():
         # The tilde sorts after z, so "c~" comes between every c and d.

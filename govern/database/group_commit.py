@@ -9,7 +9,7 @@ import threading
 from collections.abc import Callable
 from concurrent.futures import Future
 from contextvars import Context, copy_context
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 from weakref import WeakKeyDictionary
 
 from sqlalchemy import Engine
@@ -18,8 +18,6 @@ from govern.database.compiled import Work
 from govern.database.sqlite import queues
 from govern.database.transactions import short_write
 from govern.extensions import db
-
-T = TypeVar("T")
 
 
 class _Act(NamedTuple):
@@ -82,7 +80,7 @@ class _Group:
 _groups = WeakKeyDictionary[Engine, _Group]()
 
 
-def write_in_group(write: Callable[[Work], T]) -> T:
+def write_in_group[T](write: Callable[[Work], T]) -> T:
     """Run ``write`` with a driver's connection in a writing transaction; returns its result once that is stored."""
     queue = queues.get(db.engine)
     if queue is None:

@@ -2,15 +2,13 @@
 
 from collections.abc import Collection
 from functools import cache
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlalchemy import Column, Table, select
 from sqlalchemy.schema import sort_tables
 
 from govern.extensions import Model, db
 from govern.kernel.errors import NotFoundError
-
-Row = TypeVar("Row", bound=Model)
 
 
 def columns_referring_to(table_name: str) -> list[Column[Any]]:
@@ -38,7 +36,7 @@ def find_referred(model: type[Model], ids: Collection[int], *, besides: Collecti
     return referred
 
 
-def fetch(table: type[Row], key: object) -> Row:
+def fetch[Row: Model](table: type[Row], key: object) -> Row:
     """The row with this key, or NotFoundError."""
     found = db.session.get(table, key)
     if found is None:

@@ -2,18 +2,17 @@
 
 from collections.abc import Callable, Sequence
 from functools import lru_cache
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from sqlalchemy import Executable, Row, Select
 
 from govern.extensions import db
 from govern.kernel import memory
 
-Builder = TypeVar("Builder", bound=Callable[..., Executable])
 STATEMENTS_PER_BUILDER = 32
 
 
-def build_once(build: Builder) -> Builder:
+def build_once[Builder: Callable[..., Executable]](build: Builder) -> Builder:
     """Reuse the statement that ``build`` returns for the same arguments.
 
     Home runs some thirty small queries, and SQLAlchemy takes far longer to build one than the database to answer it.

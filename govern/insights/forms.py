@@ -3,11 +3,11 @@
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from wtforms import SelectField, StringField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length
 
 from govern.overview.rules.costs import ACTION_NAMES, Action
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 
 
 class ThresholdForm(FlaskForm):

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from functools import cache
 from io import BytesIO
-from itertools import islice
+from itertools import batched
 from pathlib import Path
 from threading import Lock
 from typing import BinaryIO
@@ -56,8 +56,8 @@ def read_catalogue(language: str, folder: Path) -> NullTranslations:
         entries = _split_entries(file)
         header = next(entries)
         translations = _compile(header, language)
-        while some_entries := b"".join(islice(entries, ENTRIES_AT_ONCE)):
-            translations.merge(_compile(header + some_entries, language))
+        for batch in batched(entries, ENTRIES_AT_ONCE, strict=False):
+            translations.merge(_compile(header + b"".join(batch), language))
     return translations
 
 

@@ -4,12 +4,12 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
-from typing import Any, Generic
+from typing import Any
 
 from govern.hooks import KeyedSlot
 from govern.kernel.actor import Actor
 from govern.moving_in.models import TableImport
-from govern.moving_in.rules.plans import Item, Plan
+from govern.moving_in.rules.plans import Plan
 from govern.moving_in.rules.rows import Column, Row
 
 Made = Mapping[str, Sequence[int]]
@@ -20,7 +20,7 @@ Cells = Sequence[str | int | date | Decimal]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class TableKind(Generic[Item]):
+class TableKind[Item]:
     """A kind of table that can be imported. Its texts are messages of ``govern.kernel.messages``."""
 
     key: str

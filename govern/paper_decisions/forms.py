@@ -5,7 +5,6 @@ from dataclasses import replace
 from flask_babel import lazy_gettext as _l
 from flask_wtf.file import FileField
 from wtforms import BooleanField, SelectField, StringField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, Optional
 
 from govern.paper_decisions.rules import LONGEST_NUMBER, LONGEST_TEXT, LONGEST_TITLE, NewDecision
@@ -13,6 +12,7 @@ from govern.people.bodies.queries import list_bodies
 from govern.services.attachments.forms import ask_about_unseen
 from govern.voting.votes.forms.competition import CompetitionForm
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import Required, choices_to_pick, date_value, text_value
 

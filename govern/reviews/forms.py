@@ -1,11 +1,10 @@
 """Shape of what is sent about reviews."""
 
-from flask_babel import LazyString
 from flask_babel import lazy_gettext as _l
+from flask_babel.speaklater import LazyString
 from flask_wtf.file import FileField
 from werkzeug.datastructures import MultiDict
 from wtforms import BooleanField, IntegerField, RadioField, SelectField, StringField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, Optional
 
 from govern.kernel.actor import Actor
@@ -19,6 +18,7 @@ from govern.services.attachments.forms import ask_about_unseen
 from govern.services.cluster.forms import DayToCome
 from govern.services.notifications.forms import EnteredLetterForm
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, Required, text_value
 from govern.web.years import asked_year

@@ -1,7 +1,5 @@
 """What packages above this one hear of it, and answer for it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date

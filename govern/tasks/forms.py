@@ -8,7 +8,6 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from werkzeug.datastructures import MultiDict
 from wtforms import BooleanField, Field, RadioField, SelectField, SelectMultipleField, StringField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, Optional
 
 from govern.database import fetch
@@ -36,6 +35,7 @@ from govern.tasks.rules import (
 )
 from govern.web.access import LARGEST_KEY
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.forms import EditForm, Required, text_value
 from govern.web.paging import read_cursor
 from govern.web.years import asked_year
@@ -235,8 +235,8 @@ class GivingForm(TaskForm):
             self.owner.data = str(offer.owners[0][0])
         self.offered = offer.people
         self.owners = [owner_named(str(key)) for key, _name in offer.owners]
-        self.person.choices = [SelectChoice("", _("Nobody in particular"))]
-        self.person.choices += [SelectChoice(str(person.id), self.label_of(person)) for person in offer.people]
+        choices = [SelectChoice(str(person.id), self.label_of(person)) for person in offer.people]
+        self.person.choices = [SelectChoice("", _("Nobody in particular")), *choices]
         self.people.choices = [SelectChoice(person.id, person.name) for person in offer.people]
         if offer.body is not None:
             self.to_tick = _list_to_tick(offer.people, offer.body)

@@ -2,7 +2,6 @@
 
 from collections.abc import Hashable, Mapping
 from contextlib import suppress
-from typing import TypeVar
 
 from babel.numbers import get_decimal_symbol
 from flask_babel import gettext as _
@@ -13,14 +12,14 @@ from govern.kernel.currency import exponent
 from govern.kernel.errors import InputError
 from govern.web import formats
 
-K = TypeVar("K", bound=Hashable)
-
 
 def readers_decimal_sign() -> str:
     return "," if get_decimal_symbol(formats.current().style.locale) == "," else "."
 
 
-def read_amounts(typed: Mapping[K, str], currency: str, decimal: str = "") -> tuple[dict[K, int], dict[K, str]]:
+def read_amounts[K: Hashable](
+    typed: Mapping[K, str], currency: str, decimal: str = ""
+) -> tuple[dict[K, int], dict[K, str]]:
     """Return the minor units of what was typed, and what is wrong with the rest; empty cells are left out.
 
     The decimal sign is the one that an amount shows, or else the others, or else the one of the reader's language: a

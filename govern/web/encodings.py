@@ -6,11 +6,11 @@ from typing import Any
 from flask import Response, request
 from flask_babel import lazy_gettext as _l
 from wtforms import RadioField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired
 
 from govern.tables.doubts import Doubt
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.forms import accepted, text_value
 from govern.web.pages import page
 

@@ -104,7 +104,7 @@ class Formats(Writer):
 
 def current() -> Formats:
     """The formats of the reader's language; English where nobody reads."""
-    return _formats(str(get_locale() or "en"))
+    return _formats(str(get_locale()))
 
 
 @lru_cache(maxsize=100)

@@ -3,14 +3,13 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import date, time
 from json import dumps
-from types import MappingProxyType
-from typing import Any, Self, TypeVar
+from typing import Any, Self
 
 from flask import flash, request, url_for
 from flask_babel import get_locale
 from flask_babel import gettext as _
+from flask_babel.speaklater import LazyString
 from wtforms import BooleanField, Field, FieldList, FileField, HiddenField, SelectField, SelectMultipleField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.form import BaseForm
 from wtforms.validators import InputRequired, StopValidation, ValidationError
 from wtforms.widgets import CheckboxInput, ListWidget
@@ -20,12 +19,9 @@ from govern.kernel.countries import country_names
 from govern.kernel.emails import is_email
 from govern.kernel.errors import InputError, QuestionError, RuleBrokenError, StepMissingError
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.shell import is_own_mail_waiting
 from govern.web.transaction import release
-
-T = TypeVar("T")
-F = TypeVar("F", bound=FlaskForm)
-E = TypeVar("E", bound="EditForm")
 
 
 class Required(InputRequired):
@@ -68,7 +64,7 @@ class EditForm(FlaskForm):
 
     mark_name = "seen"
     mark = ""
-    stored_values: Mapping[str, str] = MappingProxyType({})
+    stored_values: Mapping[str, str] = frozendict()
     _unseen: Sequence[tuple[str, Field]] = ()
     _unseen_texts: Sequence[tuple[str, str]] = ()
 
@@ -160,7 +156,7 @@ class CheckboxList(SelectMultipleField):
     widget = ListWidget(prefix_label=False)
     option_widget = CheckboxInput()
 
-    def offer(self, names: Mapping[str, str]) -> None:
+    def offer(self, names: Mapping[str, str | LazyString]) -> None:
         self.choices = [SelectChoice(key, name) for key, name in names.items()]
 
 
@@ -179,7 +175,7 @@ def int_value(field: Field) -> int:
     return number
 
 
-def prefilled(form_class: type[F], **values: Any) -> F:
+def prefilled[F: FlaskForm](form_class: type[F], **values: Any) -> F:
     """Return the form as it was sent, or else with ``values`` (``obj=`` or by field) in it.
 
     WTForms alone would also put them in the place of fields that a POST leaves out.
@@ -188,7 +184,7 @@ def prefilled(form_class: type[F], **values: Any) -> F:
     return form
 
 
-def _filled(form_class: type[F], values: Mapping[str, Any]) -> F:
+def _filled[F: FlaskForm](form_class: type[F], values: Mapping[str, Any]) -> F:
     """Return the form with ``values``; one given by field wins over an attribute of ``obj`` of the same name."""
     form: F = form_class(formdata=None, **values)
     for name in values:
@@ -202,7 +198,7 @@ def sent_or(data: Mapping[str, Any] | None) -> dict[str, Any]:
     return {"formdata": None, "data": data} if data else {}
 
 
-def editing(form_class: type[E], **stored: Any) -> E:
+def editing[E: EditForm](form_class: type[E], **stored: Any) -> E:
     """Return the form ``prefilled`` with what is ``stored``, and guarded against a second writer."""
     return prefilled(form_class, **stored).guard(_filled(form_class, stored))
 
@@ -238,7 +234,7 @@ def _with_link(refused: StepMissingError) -> LinkedRefusal:
     return message
 
 
-def attempt(form: FlaskForm, act: Callable[[], T]) -> T | None:
+def attempt[T](form: FlaskForm, act: Callable[[], T]) -> T | None:
     """Run ``act``; when a by-law or the input refuses, roll back, keep what was typed and show why on the form.
 
     Returns what ``act`` returned, or None after a refusal (``form.errors`` is then not empty, so ``page(form=form)``
@@ -290,7 +286,9 @@ def run_and_flash(act: Callable[[], object], done: str, *, kind: str = "ok") -> 
             flash_message(str(why), kind="warn")
 
 
-def flash_message(text: str, *, kind: str = "ok", href: str | None = None, href_text: str | None = None) -> None:
+def flash_message(
+    text: str | LazyString, *, kind: str = "ok", href: str | None = None, href_text: str | None = None
+) -> None:
     """Put one message at the top of the next page; it stays until dismissed. ``kind``: ok, info, warn, bad."""
     if kind == "ok" and is_own_mail_waiting():
         kind = "warn"
@@ -303,7 +301,7 @@ def countries() -> dict[str, str]:
     return {"": _("Not known"), **country_names(str(get_locale()))}
 
 
-def choices_to_pick(prompt: str, options: Iterable[tuple[str, str]]) -> list[SelectChoice]:
+def choices_to_pick(prompt: str | LazyString, options: Iterable[tuple[str, str]]) -> list[SelectChoice]:
     """Return the choices of a select in which none is chosen beforehand, unless there is only one."""
     choices = [SelectChoice(key, text) for key, text in options]
     if len(choices) == 1:

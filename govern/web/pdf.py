@@ -140,7 +140,7 @@ class Printers:
     """
 
     def __init__(self) -> None:
-        self._count = os.cpu_count() or 1
+        self._count = os.process_cpu_count() or 1
         self._free: LifoQueue[Printer] = LifoQueue()  # the one that runs already is taken first
         for _nth in range(self._count):
             self._free.put(Printer())

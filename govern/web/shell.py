@@ -70,7 +70,7 @@ def wants_fragment() -> bool:
 def build_shell(errors: Sequence[tuple[str, str]] = (), counts: dict[str, int] | None = None) -> Shell:
     """Return the frame for this request. Pass ``counts`` for the menu where the page has just worked them out."""
     frame: Frame = current_app.extensions["govern_frame"]
-    locale = get_locale() or Locale("en")
+    locale = get_locale()
     shell = Shell(
         lang=locale.language,
         dir="rtl" if locale.language in RIGHT_TO_LEFT else "ltr",

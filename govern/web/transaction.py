@@ -5,7 +5,7 @@ commit becomes a clear page, never a success shown for something that was not st
 """
 
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 from flask import Flask, current_app, request, session
 from flask_babel import gettext as _
@@ -24,7 +24,6 @@ FLASHES = "_flashes"
 """Where the cookie holds the messages for the next page."""
 BESIDE_FILES = 512 * 1024
 """Bytes of a form beside its files. Less than a megabyte, so that a refusal names the same limit as the form."""
-View = TypeVar("View", bound=Callable[..., Any])
 
 
 class UnreadableError(Exception):
@@ -72,7 +71,7 @@ class GovernApp(Flask):
         return response
 
 
-def reads_first(view: View) -> View:
+def reads_first[View: Callable[..., Any]](view: View) -> View:
     """Declare a view that reads a file, sent now or earlier: it holds no write lock until ``start_writing``."""
     vars(view)["reads_first"] = True
     return view

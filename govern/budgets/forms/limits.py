@@ -5,13 +5,13 @@ from collections.abc import Sequence
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from wtforms import BooleanField, IntegerField, SelectField, StringField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange
 
 from govern.budgets.forms.spending import PROOF_NAMES
 from govern.budgets.rules.limits import name_of_kind
 from govern.budgets.rules.spending import PROOFS, USUAL
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.forms import CheckboxList, Required
 
 LONGEST = 200

@@ -6,12 +6,11 @@ beside it wherever the line is named: in a review, an order or a statement.
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import Generic, NamedTuple, TypeVar
+from typing import NamedTuple
 
 from govern.budgets.rules.limits import Costed, total
 
 BETWEEN = " \N{SINGLE RIGHT-POINTING ANGLE QUOTATION MARK} "
-Line = TypeVar("Line", bound=Costed)
 
 
 class Title(NamedTuple):
@@ -31,7 +30,7 @@ def join_title(*parts: str) -> str:
 
 
 @dataclass(frozen=True, slots=True)
-class LineGroup(Generic[Line]):
+class LineGroup[Line: Costed]:
     """The lines of one group. ``name`` is "" for those that have none."""
 
     name: str
@@ -49,7 +48,7 @@ class LineGroup(Generic[Line]):
         return sum(line.shares.get(payer_id, 0) for line in self.lines)
 
 
-def group_lines(lines: Iterable[Line]) -> list[LineGroup[Line]]:
+def group_lines[Line: Costed](lines: Iterable[Line]) -> list[LineGroup[Line]]:
     """Return the groups in the order of their first lines, and last the lines that have none."""
     groups: dict[str, LineGroup[Line]] = {}
     for line in lines:

@@ -2,14 +2,12 @@
 
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
-from govern.budgets.rules.groups import Line, split_title
+from govern.budgets.rules.groups import split_title
 from govern.budgets.rules.limits import Costed
 from govern.budgets.rules.sheets import SheetLine
 from govern.tables.headings import key_of
-
-Key = TypeVar("Key")
 
 
 class LostShare(NamedTuple):
@@ -40,24 +38,24 @@ def list_ended_shares(lines: Sequence[Costed], earlier: Sequence[Costed]) -> lis
     return [share for share in list_lost_shares(lines, list(continued.values())) if not share.now]
 
 
-def match_titles(lines: Sequence[Costed], known: Sequence[Line]) -> dict[str, Line]:
+def match_titles[Line: Costed](lines: Sequence[Costed], known: Sequence[Line]) -> dict[str, Line]:
     """Return by its code the known line that each line continues by more than that code."""
     names = {line.code: key_of(split_title(line.title).name) for line in lines}
     continued = match_lines(lines, known)
     return {code: old for code, old in continued.items() if key_of(split_title(old.title).name) == names[code]}
 
 
-def match_lines(lines: Sequence[Costed], known: Sequence[Line]) -> dict[str, Line]:
+def match_lines[Line: Costed](lines: Sequence[Costed], known: Sequence[Line]) -> dict[str, Line]:
     """Return by its code the known line that each line continues."""
     return _pair({line.code: line for line in lines}, known)
 
 
-def recognise(lines: Sequence[SheetLine], known: Sequence[Line]) -> dict[int, Line]:
+def recognise[Line: Costed](lines: Sequence[SheetLine], known: Sequence[Line]) -> dict[int, Line]:
     """Return by its row the known line that each line of a sheet continues."""
     return _pair({line.row: line for line in lines}, known)
 
 
-def _pair(lines: Mapping[Key, SheetLine | Costed], known: Sequence[Line]) -> dict[Key, Line]:
+def _pair[Key, Line: Costed](lines: Mapping[Key, SheetLine | Costed], known: Sequence[Line]) -> dict[Key, Line]:
     """Pair lines with known ones. Titles come before codes, which may count rows."""
     found: dict[Key, Line] = {}
     ways: list[Callable[[SheetLine | Costed], object]] = [

@@ -39,6 +39,7 @@ from govern.people.accounts.routes.session import candidate_of, first_step_done
 from govern.people.accounts.rules.sign_in import SHORTEST_PASSWORD
 from govern.web import access, assets, formats, headers, markdown, pages, shell
 from govern.web.access import public
+from govern.web.choices import SelectChoice
 from govern.web.forms import prefilled, text_value
 from govern.web.pages import page
 from govern.web.transaction import take_files
@@ -210,7 +211,7 @@ def sign_in() -> Response:
             abort(HTTPStatus.GONE)
         administrators = installation.list_administrators()
         form = AdministratorForm()
-        form.person.choices = list(administrators.items())
+        form.person.choices = [SelectChoice(key, name) for key, name in administrators.items()]
         if form.validate_on_submit():
             return _let_in(form.person.data, "installation.confirm_restore")
         return page("first_start/restored.html", form=form, administrators=administrators)

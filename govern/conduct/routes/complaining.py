@@ -124,7 +124,8 @@ def _complaint(form: ComplaintForm) -> Complaint:
     # account, because a complaint is not linked to one.
     once = values.pop("once") or ""
     sent = submission_key(once, "complaint", 0, {name: str(value) for name, value in values.items() if name != "files"})
-    return Complaint(**values | {"member_id": int(values["member_id"])}, locale=str(get_locale()), sent=sent)
+    values["member_id"] = int(values["member_id"])
+    return Complaint(**values, locale=str(get_locale()), sent=sent)
 
 
 @bp.route("/cases/new", methods=["GET", "POST"])

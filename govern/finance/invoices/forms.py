@@ -4,14 +4,15 @@ from dataclasses import asdict, replace
 from fractions import Fraction
 from typing import Any
 
+from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from wtforms import RadioField, SelectField, StringField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, Optional, Regexp
 
 from govern.finance.invoices.rules.sender import INVOICES, NOTICES, Sender
 from govern.finance.invoices.rules.tax import EXEMPT, OUTSIDE, TAXED, rate_text
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.forms import EditForm, Required, countries, text_value
 
 LONG = 300
@@ -51,7 +52,9 @@ class SenderForm(FlaskForm):
         default=OUTSIDE,
     )
     exemption = StringField(
-        _l("Why no VAT is charged"), [Length(max=LONG)], default=_l("Membership dues are outside the scope of VAT.")
+        _l("Why no VAT is charged"),
+        [Length(max=LONG)],
+        default=lambda: _("Membership dues are outside the scope of VAT."),
     )
     tax_name = StringField(_l("Tax name"), [Length(max=20)])
     tax_rate = StringField(

@@ -55,7 +55,7 @@ class Uses:
 
 before_closing: Signal[[date], Sequence[ClosingPoint]] = Signal()
 """Asks for further points of the checklist before everything up to a day is closed."""
-same_money: Slot[Callable[[str, int, date, int | None], Row[Any] | None]] = Slot()
+same_money: Slot[Callable[[str, int, date, int | None], Row[Entry, int] | None]] = Slot()
 """Finds (Entry, minor) that may be the money somebody types: on an account, so much, on a day, for a member."""
 bank_words: Slot[Callable[[Collection[int]], dict[int, Words]]] = Slot()
 """Finds what the bank wrote about entries (by key) that its transactions have made or confirmed."""

@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any, TypeVar
+from typing import Any
 
 from flask import current_app
 from sqlalchemy import update
@@ -24,7 +24,6 @@ from govern.people.accounts.queries.signed_in import find_actor
 from govern.services.cluster.queries import in_cluster_language
 from govern.services.files.models import ExportJob
 
-T = TypeVar("T")
 LOCK = "lock"
 SECONDS_BETWEEN_NOTES = 1
 
@@ -111,7 +110,7 @@ def _store(export: ExportJob, **values: Any) -> bool:
         return connection.execute(statement.values(values)).rowcount > 0
 
 
-def _read(query: Callable[[], T]) -> T:
+def _read[T](query: Callable[[], T]) -> T:
     """Run a query in a reading transaction that ends at once."""
     with database.in_mode(database.READ), current_app.app_context():
         return query()

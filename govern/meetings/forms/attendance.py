@@ -5,7 +5,6 @@ from typing import Any
 
 from flask_babel import lazy_gettext as _l
 from wtforms import BooleanField, RadioField, SelectField, SelectMultipleField, StringField, TimeField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, NumberRange, Optional, ValidationError
 from wtforms.widgets import CheckboxInput
 
@@ -15,6 +14,7 @@ from govern.meetings.queries.member_rows import MemberRow
 from govern.meetings.rules.lifecycle import PRESENCES, Presence
 from govern.people.accounts.models import User
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required, text_value
 
@@ -90,8 +90,8 @@ class MemberRowForm(FlaskForm):
             choices.append(SelectChoice(BY_PROXY, _l("Another member, by proxy")))
         choices.append(SelectChoice(NOBODY, _l("Nobody")))
         self.came.choices = choices
-        self.holder.choices = [SelectChoice(0, _l("Choose a person"))]
-        self.holder.choices += [SelectChoice(line.id, line.name_with_organisation) for line in holders]
+        holder_choices = [SelectChoice(line.id, line.name_with_organisation) for line in holders]
+        self.holder.choices = [SelectChoice(0, _l("Choose a person")), *holder_choices]
 
     def validate_name(self, field: StringField) -> None:
         if self.came.data == SOMEBODY_ELSE and not text_value(field):

@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from textwrap import shorten
 
 from flask_babel import lazy_gettext as _l
+from flask_babel.speaklater import LazyString
 from wtforms import BooleanField, IntegerField, RadioField, SelectField, StringField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, NoneOf, NumberRange, Optional
 
 from govern.kernel.errors import InputError
@@ -16,13 +16,14 @@ from govern.meetings.models import ItemDecision
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.voting.votes.rules.minuted import STATED_OUTCOMES, StatedOutcome, StatedResult
 from govern.voting.votes.rules.room import Numbers
+from govern.web.choices import SelectChoice
 from govern.web.forms import EditForm, Required, text_value
 
 MOST_VOTES = 10**12
 UNANSWERED = "?"
 
 
-def figure_field(label: str) -> IntegerField:
+def figure_field(label: str | LazyString) -> IntegerField:
     return IntegerField(label, [Optional(), NumberRange(0, MOST_VOTES, message=_l("Enter numbers of 0 or more."))])
 
 

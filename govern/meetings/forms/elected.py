@@ -6,7 +6,6 @@ from typing import Any, NamedTuple
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from wtforms import BooleanField, Field, SelectField, StringField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, Optional
 
 from govern.meetings.actions.elected import ElectionDraft, Newcomer
@@ -17,6 +16,7 @@ from govern.people.accounts.queries.mailboxes import is_usable_address
 from govern.people.bodies.models import Seat
 from govern.people.bodies.queries import SeatLine
 from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import Required, date_value, text_value
 

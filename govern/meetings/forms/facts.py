@@ -6,7 +6,6 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from werkzeug.datastructures import MultiDict
 from wtforms import SelectField, StringField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length
 
 from govern.kernel.errors import InputError, NotFoundError
@@ -28,6 +27,7 @@ from govern.meetings.rules.marks import Notes, ParagraphMark, Typed
 from govern.people.bodies.rules import BodyKind
 from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.forms import CheckboxList, LinkedRefusal, text_value
 
 KEPT_FIELDS = ("chaired", "guests", "own_item", "approves", "settles", "done")

@@ -5,7 +5,6 @@ from dataclasses import replace
 
 from flask_babel import lazy_gettext as _l
 from wtforms import BooleanField, SelectField, StringField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length
 
 from govern.kernel.actor import Actor
@@ -14,6 +13,7 @@ from govern.kernel.messages import gettext as _
 from govern.meetings.forms.limits import LONGEST_TITLE
 from govern.voting.elections.rules.contests import OptionDraft
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.forms import text_value
 
 

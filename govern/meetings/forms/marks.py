@@ -11,7 +11,6 @@ from flask_babel import lazy_gettext as _l
 from sqlalchemy import Row
 from werkzeug.datastructures import MultiDict
 from wtforms import BooleanField, HiddenField, SelectField, StringField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, Optional
 
 from govern.kernel.texts import fold
@@ -37,6 +36,7 @@ from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import purpose_of
 from govern.voting.votes.signals import WaitingDraft
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.forms import Required, text_value
 
 LONGEST_PROPOSED_HEADING = 80
@@ -49,10 +49,11 @@ class ItemChoiceForm(FlaskForm):
     heading = StringField(_l("Or the title of another item"), [Length(max=LONGEST_TITLE)])
 
     def offer_items(self, items: Sequence[AgendaItem]) -> None:
-        self.item.choices = [SelectChoice(0, _("Choose"))]
+        choices = [SelectChoice(0, _("Choose"))]
         for item in items:
             note = f" ({_('Closed to others')})" if item.confidential else ""
-            self.item.choices.append(SelectChoice(item.id, f"{item.number_label}{item.shown_title}{note}"))
+            choices.append(SelectChoice(item.id, f"{item.number_label}{item.shown_title}{note}"))
+        self.item.choices = choices
 
 
 class MarkedDecisionForm(DecidedForm, ItemChoiceForm):

@@ -3,12 +3,12 @@
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from wtforms import Field, RadioField, SelectField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.form import BaseForm
 from wtforms.validators import ValidationError
 
 from govern.meetings.rules.old_minutes import Readers
 from govern.services.cluster.queries import today_here
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required
 

@@ -18,7 +18,6 @@ from wtforms import (
     TextAreaField,
     TimeField,
 )
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, NumberRange, Optional, ValidationError
 
 from govern.kernel import clock
@@ -31,6 +30,7 @@ from govern.services.attachments.forms import ask_about_unseen
 from govern.services.cluster.forms import MeetingDay
 from govern.voting.votes.forms.competition import CompetitionForm
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required
 

@@ -5,13 +5,13 @@ from collections.abc import Mapping, Sequence
 from flask_babel import gettext as _
 from werkzeug.datastructures import MultiDict
 from wtforms import Form, SelectField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 
 from govern.meetings.models import Attendance
 from govern.meetings.queries.attendance import find_replaced
 from govern.meetings.rules.marks import Typed
 from govern.people.bodies.models import Seat
 from govern.people.bodies.rules import SeatFacts
+from govern.web.choices import SelectChoice
 
 SUBSTITUTE_PREFIX = "substitute"
 

@@ -5,7 +5,6 @@ from typing import Any
 
 from flask_babel import lazy_gettext as _l
 from wtforms import BooleanField, HiddenField, RadioField, SelectField, StringField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length
 
 from govern.kernel.messages import gettext as _
@@ -16,6 +15,7 @@ from govern.voting.votes.queries.room import Voice
 from govern.voting.votes.rules.lifecycle import Choice
 from govern.voting.votes.rules.room import Numbers
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.forms import Required
 
 NO_HAND = "none"

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 from datetime import datetime
+from itertools import batched
 
 from flask_babel import gettext as _
 from flask_babel import ngettext
@@ -47,8 +48,8 @@ def _propose(meeting: Meeting, since: Moment) -> list[ItemText]:
     items = []
     for advisory in (False, True):
         numbers = [row.number for row in results if row.advisory == advisory and row.number not in named]
-        for first in range(0, len(numbers), NUMBERS_IN_A_TITLE):
-            items.append(_write_item(numbers[first : first + NUMBERS_IN_A_TITLE], advisory=advisory))
+        for batch in batched(numbers, NUMBERS_IN_A_TITLE, strict=False):
+            items.append(_write_item(batch, advisory=advisory))
     return items
 
 

@@ -2,7 +2,7 @@
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 from werkzeug.wrappers import Response
 
 from govern.meetings.actions import approval as approval_actions
@@ -23,7 +23,7 @@ from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, accepted, flash_message, run_and_flash, submitted
 from govern.web.pages import page
 
-AWAITS_CONFIRMATION = lazy(
+AWAITS_CONFIRMATION = _l(
     "The approved minutes have been corrected. They will be sealed once the chair of the meeting confirms them."
 )
 

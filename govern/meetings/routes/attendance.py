@@ -2,7 +2,6 @@
 
 import re
 from enum import StrEnum
-from typing import TypeVar
 
 from flask import request
 from flask_babel import gettext as _
@@ -37,8 +36,6 @@ from govern.web.access import actor, allow
 from govern.web.forms import accepted, editing, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 from govern.web.shell import wants_fragment
-
-Choice = TypeVar("Choice", bound=StrEnum)
 
 
 @bp.get("/<int:meeting_id>/attendance")
@@ -210,7 +207,7 @@ def _show_attendee(attendance: Attendance, form: NameForm) -> Response:
     )
 
 
-def _choice(kind: type[Choice], text: str) -> Choice:
+def _choice[Choice: StrEnum](kind: type[Choice], text: str) -> Choice:
     try:
         return kind(text)
     except ValueError:

@@ -5,7 +5,6 @@ from dataclasses import asdict
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
@@ -40,6 +39,7 @@ from govern.voting.votes.queries.lists import in_state
 from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, select_details
 from govern.voting.votes.rules.lifecycle import VoteKind, VoteState
 from govern.web.access import actor, allow
+from govern.web.choices import SelectChoice
 from govern.web.forms import PlainForm, editing, flash_message, submitted
 from govern.web.pages import page
 

@@ -66,7 +66,7 @@ def _draft(template: str, file_name: str, found: Minutes) -> Wording:
 
     They stay separate so that a later copy can leave out items which its reader may not see or has not chosen.
     """
-    context = _context(found) | {"is_extract": template == EXTRACT_TEMPLATE}
+    context: dict[str, Any] = _context(found) | {"is_extract": template == EXTRACT_TEMPLATE}
     parts = {OPENING: draft_block(template, OPENING, **context)}
     for line in found.lines:
         parts[item_part(line.item.position)] = draft_part(ITEM_TEMPLATE, line=line, **context)

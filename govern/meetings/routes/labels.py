@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 from flask_login import current_user
 
 from govern.counting.parameters import COLLEGE
@@ -44,24 +44,24 @@ __all__ = ["KINDS", "is_open_to_floor", "is_own_purchase", "names_no_subject", "
 MODES = {**OFFERED_MODES, Mode.UNSTATED: ""}
 
 STATES = {
-    MeetingState.PREPARED: ("plain", lazy("Being prepared"), "pencil"),
-    MeetingState.CALLED: ("info", lazy("Called"), "send"),
-    MeetingState.HELD: ("mute", lazy("Held"), "check"),
-    MeetingState.CANCELLED: ("bad", lazy("Cancelled"), "ban"),
+    MeetingState.PREPARED: ("plain", _l("Being prepared"), "pencil"),
+    MeetingState.CALLED: ("info", _l("Called"), "send"),
+    MeetingState.HELD: ("mute", _l("Held"), "check"),
+    MeetingState.CANCELLED: ("bad", _l("Cancelled"), "ban"),
 }
 MINUTES = {
-    MinutesState.DRAFT: ("plain", lazy("Minutes being written"), "pencil"),
-    MinutesState.CIRCULATED: ("warn", lazy("Minutes circulated"), "send"),
-    MinutesState.APPROVED: ("ok", lazy("Minutes approved"), "stamp"),
+    MinutesState.DRAFT: ("plain", _l("Minutes being written"), "pencil"),
+    MinutesState.CIRCULATED: ("warn", _l("Minutes circulated"), "send"),
+    MinutesState.APPROVED: ("ok", _l("Minutes approved"), "stamp"),
 }
 
-DUTIES = {Duty.CHAIR: lazy("Chairs the meeting"), Duty.MINUTES: lazy("Takes the minutes")}
+DUTIES = {Duty.CHAIR: _l("Chairs the meeting"), Duty.MINUTES: _l("Takes the minutes")}
 MARKS = {
-    Mark.HERE: lazy("Here"),
-    Mark.ONLINE: lazy("Online"),
-    Mark.OUT: lazy("Leaves"),
-    Mark.EXCUSED: lazy("Excused"),
-    Mark.ABSENT: lazy("Absent"),
+    Mark.HERE: _l("Here"),
+    Mark.ONLINE: _l("Online"),
+    Mark.OUT: _l("Leaves"),
+    Mark.EXCUSED: _l("Excused"),
+    Mark.ABSENT: _l("Absent"),
 }
 ARRIVALS = (Mark.HERE, Mark.ONLINE)
 
@@ -117,18 +117,18 @@ def state_tag(meeting: Meeting) -> tuple[str, str, str]:
 
 
 ANSWERS = {
-    Answer.YES: lazy("I am coming"),
-    Answer.ONLINE: lazy("Online"),
-    Answer.NO: lazy("I cannot come"),
-    Answer.ALTERNATE: lazy("Somebody else is coming"),
+    Answer.YES: _l("I am coming"),
+    Answer.ONLINE: _l("Online"),
+    Answer.NO: _l("I cannot come"),
+    Answer.ALTERNATE: _l("Somebody else is coming"),
 }
 
 
 ANSWERS_OF_OTHERS = {
-    Answer.YES: lazy("is coming"),
-    Answer.ONLINE: lazy("is coming online"),
-    Answer.NO: lazy("cannot come"),
-    Answer.ALTERNATE: lazy("is sending somebody else"),
+    Answer.YES: _l("is coming"),
+    Answer.ONLINE: _l("is coming online"),
+    Answer.NO: _l("cannot come"),
+    Answer.ALTERNATE: _l("is sending somebody else"),
 }
 
 

@@ -98,6 +98,8 @@ def show(meeting: Meeting) -> Response:
     lines = list_item_lines(actor(), meeting.id)
     # Before the meeting, chair and secretariat see whether enough have said yes for a quorum.
     shows_forecast = meeting.state is MeetingState.CALLED and oversees
+    now = describe_now(get_glance(meeting.id))
+    now["meeting"] = meeting
     return page(
         "meetings/show.html",
         fragment="items",
@@ -108,7 +110,7 @@ def show(meeting: Meeting) -> Response:
         later_acts=_find_later_acts(meeting, lines),
         open_tasks=list_tasks_for(actor(), meeting),
         steps=steps_of(meeting, lines, in_room=False),
-        **describe_now(get_glance(meeting.id)) | {"meeting": meeting},
+        **now,
         second_call=meeting.second_call_after and meeting.starts_at + timedelta(minutes=meeting.second_call_after),
         gives_proxy=may_give_proxy(actor(), meeting) and takes_proxies(meeting),
         arrives=is_arrival_time(meeting, clock.now()),

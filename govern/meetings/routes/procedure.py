@@ -5,7 +5,7 @@ from datetime import date, datetime
 from typing import Any
 
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 from flask_babel import ngettext
 
 from govern.meetings.models import Meeting
@@ -16,11 +16,11 @@ from govern.voting.elections.rules.particulars import Candidate, seat_words
 from govern.web import formats
 
 WAYS = {
-    "online": lazy("The vote was held online."),
-    "paper": lazy("The vote was by paper ballot."),
-    "phones": lazy("The vote was held on phones."),
-    "hands": lazy("The vote was by show of hands."),
-    "mixed": lazy("The vote was held on phones and by show of hands."),
+    "online": _l("The vote was held online."),
+    "paper": _l("The vote was by paper ballot."),
+    "phones": _l("The vote was held on phones."),
+    "hands": _l("The vote was by show of hands."),
+    "mixed": _l("The vote was held on phones and by show of hands."),
 }
 
 

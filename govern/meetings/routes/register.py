@@ -36,7 +36,7 @@ def back_to_register(meeting: Meeting) -> Response:
 
 def show_register(meeting: Meeting, refused: SecondCallForm | None = None, *, swaps_opening: bool = False) -> Response:
     """Render the list. ``swaps_opening`` also renews the time of the opening, which stands beside typed minutes."""
-    shown = describe_register(meeting) | {"swaps_opening": swaps_opening}
+    shown: dict[str, Any] = describe_register(meeting) | {"swaps_opening": swaps_opening}
     if refused is not None:
         shown["second_call_form"] = refused
     return page("meetings/attendance.html", fragment="list", form=refused, meeting=meeting, labels=labels, **shown)
@@ -46,7 +46,7 @@ def show_row(meeting: Meeting, line: Attendance) -> Response:
     """Render one line of the register, together with the quorum and the proxies, which its change may affect."""
     person = get_with_movements(line)
     count = count_register(meeting)
-    shown = _describe_quorum(meeting, count) | {"person": person, "pressed": True}
+    shown: dict[str, Any] = _describe_quorum(meeting, count) | {"person": person, "pressed": True}
     if meeting.body_kind is BodyKind.ASSEMBLY and person.member_id is not None:
         names = {member.member_id: member.label for member in count.roll if member.member_id == person.member_id}
         [shown["row"]] = make_member_rows(meeting, names, [person], count.proxies)

@@ -18,7 +18,6 @@ from flask import redirect, request, url_for
 from sqlalchemy import select
 from werkzeug.wrappers import Response
 from wtforms import SelectField, SelectMultipleField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
@@ -61,6 +60,7 @@ from govern.tasks.rules import Terms
 from govern.texts import plain
 from govern.texts.files import read_file
 from govern.texts.markers import read_marker
+from govern.web.choices import SelectChoice
 from govern.web.forms import PlainForm, accepted, submitted
 from govern.web.pages import page
 

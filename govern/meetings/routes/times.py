@@ -3,7 +3,6 @@
 from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 
 from govern.meetings.actions import roll_calls, second_call
 from govern.meetings.actions.attendance import mark_from_start
@@ -21,6 +20,7 @@ from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.web import formats
 from govern.web.access import actor, allow
+from govern.web.choices import SelectChoice
 from govern.web.forms import accepted, editing, run_and_flash, submitted
 from govern.web.pages import page
 from govern.web.shell import wants_fragment

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime, timedelta
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
@@ -45,9 +45,6 @@ class Attendee(Protocol):
     presence: Presence
 
 
-Line = TypeVar("Line", bound=Attendee)
-
-
 class DatedMeeting(Protocol):
     """Which body met, and when."""
 
@@ -71,7 +68,7 @@ class Signing(Protocol):
         """The account of whoever wrote the minutes."""
 
 
-def find_chair(lines: Iterable[Line]) -> Line | None:
+def find_chair[Line: Attendee](lines: Iterable[Line]) -> Line | None:
     """Return the line of whoever presided: the person noted as chair, or else the first seat holder who came.
 
     The list is in the order of the seats. The result is None where nobody is noted and no seat holder came.

@@ -384,7 +384,7 @@ class _Planner:
             elif not self.has_ended(row):
                 remarks += self._describe_books(row, office.seat)
         else:
-            remarks.append(ROLE_NAMES[office.role])
+            remarks.append(str(ROLE_NAMES[office.role]))
         self.plan.add(row, office, " · ".join(map(str, remarks)), **shown)
 
     def _describe_books(self, row: Row, seat: PlannedSeat) -> list[str]:

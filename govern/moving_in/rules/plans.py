@@ -3,14 +3,13 @@
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from typing import Any, Generic, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from govern.kernel.errors import GovernError
 from govern.kernel.messages import gettext as _
 from govern.moving_in.rules.rows import Fault, Row
 from govern.tables.headings import key_of
 
-Item = TypeVar("Item")
 KNOWN = _("Already in Govern")
 REPEATED = _("This duplicates an earlier row. Delete one of them.")
 
@@ -63,7 +62,7 @@ class Proposal:
 
 
 @dataclass(slots=True)
-class Plan(Generic[Item]):
+class Plan[Item]:
     """``items`` are what gets stored. ``notes`` stand above the button, such as who will be able to read the rows."""
 
     items: list[Item] = field(default_factory=list)

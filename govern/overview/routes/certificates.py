@@ -4,6 +4,7 @@ import json
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
+from typing import Any
 
 from flask import url_for
 from sqlalchemy import select
@@ -60,7 +61,7 @@ def _draft(decision: Decision) -> Wording:
     if certificate is None:
         raise NotFoundError
     detail = get_vote_detail(decision.vote_id)
-    context = describe_certificate(detail, decision, certificate) | {
+    context: dict[str, Any] = describe_certificate(detail, decision, certificate) | {
         "vote": detail,
         "outcome": outcome_tag(decision.outcome, advisory=decision.advisory).word,
         "sender": letterhead_on(day_here(certificate.certified_at)),

@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from flask import url_for
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 
 from govern.overview.rules.decision_state import DecisionState
 from govern.reviews.rules.effects import Effect
@@ -24,16 +24,16 @@ class Tag(NamedTuple):
 
 OUTCOMES = {outcome: Tag(tone, word) for outcome, (tone, word, _icon) in votes.OUTCOMES.items()}
 EFFECTS = {
-    DecisionState.IN_FORCE: Tag("ok", lazy("In force")),
-    DecisionState.UNDER_REVIEW: Tag("info", lazy("Under review")),
-    DecisionState.OBJECTED: Tag("bad", lazy("Objected")),
-    DecisionState.STAYED: Tag("warn", lazy("Suspended")),
-    DecisionState.SUPERSEDED: Tag("mute", lazy("Replaced")),
-    DecisionState.RESCINDED: Tag("mute", lazy("Revoked")),
-    DecisionState.ANNULLED: Tag("bad", lazy("Annulled")),
-    DecisionState.STEP: Tag("mute", lazy("Step of a motion")),
-    DecisionState.ADVICE: Tag("info", lazy("Advice only")),
-    DecisionState.NONE: Tag("mute", lazy("No effect")),
+    DecisionState.IN_FORCE: Tag("ok", _l("In force")),
+    DecisionState.UNDER_REVIEW: Tag("info", _l("Under review")),
+    DecisionState.OBJECTED: Tag("bad", _l("Objected")),
+    DecisionState.STAYED: Tag("warn", _l("Suspended")),
+    DecisionState.SUPERSEDED: Tag("mute", _l("Replaced")),
+    DecisionState.RESCINDED: Tag("mute", _l("Revoked")),
+    DecisionState.ANNULLED: Tag("bad", _l("Annulled")),
+    DecisionState.STEP: Tag("mute", _l("Step of a motion")),
+    DecisionState.ADVICE: Tag("info", _l("Advice only")),
+    DecisionState.NONE: Tag("mute", _l("No effect")),
 }
 
 

@@ -7,7 +7,8 @@ from typing import Any, NamedTuple
 
 from flask import make_response, url_for
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
+from flask_babel.speaklater import LazyString
 from werkzeug.wrappers import Response
 
 from govern.finance.invoices.queries.papers import sender_on
@@ -59,13 +60,13 @@ PAPER = "overview/dossier.html"
 ON_PAPER = 1000
 """Electors that are printed; an export lists every one of them in roll.json."""
 REVIEW_WORDS = {
-    ReviewState.UNTOLD: ("warn", lazy("Not told yet")),
-    ReviewState.RUNNING: ("info", lazy("Running")),
-    ReviewState.PAUSED: ("warn", lazy("Paused")),
-    ReviewState.NO_OBJECTION: ("ok", lazy("No objection")),
-    ReviewState.DEEMED: ("ok", lazy("No response, treated as no objection")),
-    ReviewState.OBJECTED: ("bad", lazy("Objected")),
-    ReviewState.WITHDRAWN: ("mute", lazy("Withdrawn")),
+    ReviewState.UNTOLD: ("warn", _l("Not told yet")),
+    ReviewState.RUNNING: ("info", _l("Running")),
+    ReviewState.PAUSED: ("warn", _l("Paused")),
+    ReviewState.NO_OBJECTION: ("ok", _l("No objection")),
+    ReviewState.DEEMED: ("ok", _l("No response, treated as no objection")),
+    ReviewState.OBJECTED: ("bad", _l("Objected")),
+    ReviewState.WITHDRAWN: ("mute", _l("Withdrawn")),
 }
 CLERK = Actor(
     user_id=0,
@@ -357,7 +358,7 @@ def _roll_row(entry: RollEntry, detail: VoteDetail, question: dict[str, Any], re
     return row if answer == entry.choice else row._replace(note=_("Corrected"))
 
 
-def _tag_review(line: ReviewLine) -> tuple[str, str]:
+def _tag_review(line: ReviewLine) -> tuple[str, str | LazyString]:
     if line.only_seems_silent:
         return "info", ANSWER_WAITS
     return REVIEW_WORDS[line.state]

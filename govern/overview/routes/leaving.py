@@ -5,7 +5,7 @@ from typing import Any, NamedTuple
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 from werkzeug.wrappers import Response
 
 from govern.finance.dues.queries.accounts import last_voting_day, standing_of
@@ -41,50 +41,50 @@ class HoldingRow(NamedTuple):
 
 GROUPS = {
     "vote": HoldingsHeading(
-        lazy("Votes not closed"),
-        lazy("Votes cast before that date will still count. After that, nobody can vote on behalf of this member."),
+        _l("Votes not closed"),
+        _l("Votes cast before that date will still count. After that, nobody can vote on behalf of this member."),
     ),
     "proxy": HoldingsHeading(
-        lazy("Proxies"),
-        lazy("They will end on that date. Votes already cast by proxy will still count."),
+        _l("Proxies"),
+        _l("They will end on that date. Votes already cast by proxy will still count."),
     ),
     "candidate": HoldingsHeading(
-        lazy("Candidates"),
-        lazy(
+        _l("Candidates"),
+        _l(
             "People from this member can no longer stand in members-only elections. They will stay on"
             " the ballot in votes that are already open."
         ),
     ),
     "seat": HoldingsHeading(
-        lazy("Seats"),
-        lazy("They will become vacant on that date. You will then be asked to fill them."),
+        _l("Seats"),
+        _l("They will become vacant on that date. You will then be asked to fill them."),
     ),
     "coming_term": HoldingsHeading(
-        lazy("Terms of office that have not begun"),
-        lazy("A term that begins on or after that date will still go ahead. To prevent this, end it under People."),
+        _l("Terms of office that have not begun"),
+        _l("A term that begins on or after that date will still go ahead. To prevent this, end it under People."),
     ),
     "task": HoldingsHeading(
-        lazy("Tasks"),
-        lazy("The secretariat will take over open tasks on that date. Open a task to assign it to somebody else now."),
+        _l("Tasks"),
+        _l("The secretariat will take over open tasks on that date. Open a task to assign it to somebody else now."),
     ),
     "meeting": HoldingsHeading(
-        lazy("Invitations"),
-        lazy("The member's representatives will not be invited to meetings after that date."),
+        _l("Invitations"),
+        _l("The member's representatives will not be invited to meetings after that date."),
     ),
     "agreement": HoldingsHeading(
-        lazy("Agreements"),
-        lazy("They will no longer count from that date. The other members will be told."),
+        _l("Agreements"),
+        _l("They will no longer count from that date. The other members will be told."),
     ),
     "case": HoldingsHeading(
-        lazy("Complaints"),
-        lazy(
+        _l("Complaints"),
+        _l(
             "The cases will continue. After a merger, the successor becomes a party in the member's "
             "place and gets its own deadline to respond."
         ),
     ),
     "person": HoldingsHeading(
-        lazy("People"),
-        lazy("After that date they will be able to see only the member's dues. Each of them will get an email."),
+        _l("People"),
+        _l("After that date they will be able to see only the member's dues. Each of them will get an email."),
     ),
 }
 

@@ -2,7 +2,7 @@
 
 from flask import redirect, url_for
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 from werkzeug.wrappers import Response
 
 from govern.overview.forms import ActForm, EndForm
@@ -18,10 +18,10 @@ from govern.web.forms import prefilled, submitted
 from govern.web.pages import page
 
 ACTS = {
-    ActKind.SUPERSEDED: lazy("Replaced"),
-    ActKind.RESCINDED: lazy("Revoked"),
-    ActKind.STAYED: lazy("Suspended"),
-    ActKind.ENDED: lazy("Entry ended"),
+    ActKind.SUPERSEDED: _l("Replaced"),
+    ActKind.RESCINDED: _l("Revoked"),
+    ActKind.STAYED: _l("Suspended"),
+    ActKind.ENDED: _l("Entry ended"),
 }
 
 

@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from flask import Response, request, url_for
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 
 from govern.overview import signals
 from govern.overview.queries.search import SearchResult, search_everything
@@ -33,17 +33,17 @@ class Place(NamedTuple):
 
 
 PLACES = {
-    "member": Place("members.show", "member_id", "building-2", lazy("Members")),
-    "person": Place("people.show", "user_id", "user", lazy("People")),
-    "invoice": Place("dues.invoice", "invoice_id", "receipt-text", lazy("Invoices")),
-    "decision": Place("overview.decision", "decision_id", "gavel", lazy("Decisions")),
-    "vote": Place("votes.show", "vote_id", "vote", lazy("Voting")),
-    "meeting": Place("meetings.show", "meeting_id", "calendar", lazy("Meetings")),
-    "item": Place("meetings.item", "agenda_item_id", "calendar", lazy("Agenda items")),
-    "minute": Place("meetings.item", "agenda_item_id", "file-text", lazy("Minutes")),
-    "minutes": Place("meetings.show_document", "document_id", "file-text", lazy("Uploaded minutes")),
-    "paper": Place("attachments.show", "paper_id", "paperclip", lazy("Documents")),
-    "task": Place("tasks.show", "task_id", "list-checks", lazy("Tasks")),
+    "member": Place("members.show", "member_id", "building-2", _l("Members")),
+    "person": Place("people.show", "user_id", "user", _l("People")),
+    "invoice": Place("dues.invoice", "invoice_id", "receipt-text", _l("Invoices")),
+    "decision": Place("overview.decision", "decision_id", "gavel", _l("Decisions")),
+    "vote": Place("votes.show", "vote_id", "vote", _l("Voting")),
+    "meeting": Place("meetings.show", "meeting_id", "calendar", _l("Meetings")),
+    "item": Place("meetings.item", "agenda_item_id", "calendar", _l("Agenda items")),
+    "minute": Place("meetings.item", "agenda_item_id", "file-text", _l("Minutes")),
+    "minutes": Place("meetings.show_document", "document_id", "file-text", _l("Uploaded minutes")),
+    "paper": Place("attachments.show", "paper_id", "paperclip", _l("Documents")),
+    "task": Place("tasks.show", "task_id", "list-checks", _l("Tasks")),
 }
 """In the order of the page."""
 

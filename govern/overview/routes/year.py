@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from flask import current_app, url_for
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 from flask_babel import ngettext
 from werkzeug.wrappers import Response
 
@@ -23,11 +23,11 @@ from govern.web.pages import page
 from govern.web.years import asked_year
 
 STATES = {
-    PartState.DONE: ("ok", lazy("Done")),
-    PartState.LATE: ("bad", lazy("Overdue")),
-    PartState.TO_DO: ("warn", lazy("To do")),
-    PartState.LATER: ("mute", lazy("Later")),
-    PartState.MISSED: ("mute", lazy("Not done")),
+    PartState.DONE: ("ok", _l("Done")),
+    PartState.LATE: ("bad", _l("Overdue")),
+    PartState.TO_DO: ("warn", _l("To do")),
+    PartState.LATER: ("mute", _l("Later")),
+    PartState.MISSED: ("mute", _l("Not done")),
 }
 
 

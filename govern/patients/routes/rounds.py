@@ -9,7 +9,6 @@ from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
 from werkzeug.wrappers import Response
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 
 from govern.kernel.errors import InputError
 from govern.patients import actions
@@ -26,6 +25,7 @@ from govern.patients.rules.rounds import Question, first_day_of_result, may_ask_
 from govern.people.members.queries.categories import list_categories
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
+from govern.web.choices import SelectChoice
 from govern.web.forms import (
     PlainForm,
     editing,

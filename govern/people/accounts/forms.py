@@ -8,7 +8,6 @@ from flask import request
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from wtforms import BooleanField, Field, HiddenField, PasswordField, RadioField, SelectField, StringField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.form import BaseForm
 from wtforms.validators import InputRequired, Length, Optional, Regexp, ValidationError
 
@@ -21,6 +20,7 @@ from govern.people.accounts.rules.leaving import Departure, Successor
 from govern.services.cluster.forms import DayToCome
 from govern.services.cluster.queries import today_here
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, EditForm, Required, an_email, date_value, text_value
 
@@ -72,7 +72,7 @@ class ProofForm(OwnForm):
     person = RadioField(_l("Who are you?"), [InputRequired(_l("Choose your name."))], coerce=int)
 
     def offer(self, people: Sequence[User]) -> ProofForm:
-        self.person.choices = [(user.id, user.name) for user in people]
+        self.person.choices = [SelectChoice(user.id, user.name) for user in people]
         return self
 
 
@@ -239,9 +239,10 @@ def knows_whose(form: Any, actor: Actor, member_id: int) -> bool:
     if not actor.is_staff and not all(acts_for(user.id, member_id) for user in people.values()):
         form.email.errors = [_("This address is registered under another name. Ask the secretariat.")]
         return False
-    form.whose.choices = [(key, _known_as(user)) for key, user in people.items()]
+    choices = [SelectChoice(key, _known_as(user)) for key, user in people.items()]
     if name:
-        form.whose.choices.append((NEW, _("%(name)s, who uses the same mailbox", name=name)))
+        choices.append(SelectChoice(NEW, _("%(name)s, who uses the same mailbox", name=name)))
+    form.whose.choices = choices
     if form.whose.data in people:
         form.name.data = people[form.whose.data].name
     elif form.whose.data != NEW or not name:

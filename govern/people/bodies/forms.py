@@ -4,11 +4,11 @@ from collections.abc import Sequence
 
 from flask_babel import lazy_gettext as _l
 from wtforms import BooleanField, HiddenField, IntegerField, RadioField, SelectField, StringField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from govern.people.bodies.rules import SEAT_KINDS, BodyKind
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, EditForm, Required
 
@@ -66,8 +66,8 @@ class SeatForm(EditForm):
 
     def offer(self, members: Sequence[tuple[int, str]], colleges: Sequence[tuple[int, str]]) -> None:
         """Fill the lists; 0 stands for none."""
-        self.member.choices = [SelectChoice(0, _l("No member: whoever is elected or appointed"))]
-        self.member.choices += [SelectChoice(key, name) for key, name in members]
+        choices = [SelectChoice(key, name) for key, name in members]
+        self.member.choices = [SelectChoice(0, _l("No member: whoever is elected or appointed")), *choices]
         self.college.choices = [SelectChoice(0, _l("None"))] + [SelectChoice(key, name) for key, name in colleges]
 
 

@@ -5,7 +5,6 @@ from dataclasses import replace
 from flask_babel import lazy_gettext as _l
 from werkzeug.wrappers import Response
 from wtforms import RadioField, SelectField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length
 
 from govern.reviews.actions.letters import add_letter
@@ -22,6 +21,7 @@ from govern.reviews.rules.letters import LetterDraft, LetterKind
 from govern.voting.votes.queries.votes import get_vote
 from govern.web.access import actor, allow
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.forms import attempt, text_value
 
 

@@ -5,7 +5,7 @@ from typing import Any
 
 from flask import make_response, url_for
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 from werkzeug.wrappers import Response
 
 from govern.finance.invoices.queries.papers import sender_on
@@ -30,8 +30,8 @@ from govern.web.sheets import Cell
 
 TEMPLATE = "reviews/year.html"
 YEAR = "/years/<int:year_id>/departments/<int:department_id>"
-ACTS = {ActKind.SUPERSEDED: lazy("Replaced"), ActKind.RESCINDED: lazy("Revoked"), ActKind.STAYED: lazy("Suspended")}
-BUDGET_HEAD = (lazy("Budget year"), lazy("Share decided"), lazy("Share replaced"), lazy("Stands today"), lazy("Spent"))
+ACTS = {ActKind.SUPERSEDED: _l("Replaced"), ActKind.RESCINDED: _l("Revoked"), ActKind.STAYED: _l("Suspended")}
+BUDGET_HEAD = (_l("Budget year"), _l("Share decided"), _l("Share replaced"), _l("Stands today"), _l("Spent"))
 
 
 def _check_year(year_id: int) -> int:

@@ -123,5 +123,5 @@ def _agrees(stored: Any, logged: Any) -> bool:
     if isinstance(logged, dict):
         return all(_agrees(stored[name], value) for name, value in logged.items() if name in stored)
     if isinstance(logged, list):
-        return len(stored) == len(logged) and all(map(_agrees, stored, logged))
+        return len(stored) == len(logged) and all(map(_agrees, stored, logged, strict=True))
     return bool(stored == logged)

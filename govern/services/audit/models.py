@@ -8,11 +8,10 @@ from sqlalchemy import Column, Index, LargeBinary, Table
 from sqlalchemy.orm import Mapped, mapped_column
 
 from govern.database import Instant
-from govern.database.rows import Row
 from govern.extensions import Model
 
 
-def certified(*, without: Collection[str] = ()) -> Callable[[type[Row]], type[Row]]:
+def certified[Row: Model](*, without: Collection[str] = ()) -> Callable[[type[Row]], type[Row]]:
     """Declare the columns of a table as facts that ``govern check`` compares with the log, each under its name.
 
     Leave ``without`` what is secret, what a person can have erased, and what is written past the session.

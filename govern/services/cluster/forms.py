@@ -7,15 +7,16 @@ from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
+from flask_babel.speaklater import LazyString
 from flask_wtf.file import FileField
 from wtforms import BooleanField, Field, RadioField, SelectField, StringField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import DataRequired, Length, Optional, Regexp, StopValidation, ValidationError
 
 from govern.kernel.clock import is_zone
 from govern.services.cluster.queries import today_here
 from govern.services.cluster.rules.settings import Extra
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, EditForm, Required, an_email, countries, text_value
 
@@ -117,7 +118,7 @@ class ExtrasForm(EditForm):
 class CountryField(SelectField):
     """The cluster's country; ``without`` names the empty choice. Forms of earlier releases do not send it."""
 
-    def __init__(self, without: str, **kwargs: Any) -> None:
+    def __init__(self, without: LazyString, **kwargs: Any) -> None:
         choices = countries() | {"": str(without)}
         super().__init__(_l("Country"), [Optional()], choices=choices, default="", **kwargs)
 
@@ -207,5 +208,5 @@ class StageForm(FlaskForm):
     decide_by = DayToCome(_l("Decided by"), [Optional()])
 
     def offer(self, stages: Mapping[str, str]) -> StageForm:
-        self.stage.choices = list(stages.items())
+        self.stage.choices = [SelectChoice(key, name) for key, name in stages.items()]
         return self

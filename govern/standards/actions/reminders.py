@@ -3,6 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date, timedelta
 from functools import partial
+from itertools import batched
 from typing import Any
 from uuid import uuid4
 
@@ -57,7 +58,7 @@ def plan_reminders(_arguments: object = None) -> None:
     # Nothing waits any more for a member that has left.
     db.session.execute(delete(Waiting).where(Waiting.member_id.not_in(member_ids)))
     store_gaps()
-    groups = [member_ids[start : start + MEMBERS_PER_JOB] for start in range(0, len(member_ids), MEMBERS_PER_JOB)]
+    groups = [list(group) for group in batched(member_ids, MEMBERS_PER_JOB, strict=False)]
     for number, group in enumerate(groups):
         enqueue(f"commitments:{run}:{number}", "standards.remind_members", {"members": group})
     plan_announcements(groups)

@@ -6,7 +6,6 @@ from typing import Any
 from flask_babel import lazy_gettext as _l
 from flask_wtf.file import FileField, MultipleFileField
 from wtforms import BooleanField, HiddenField, RadioField, SelectField, StringField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, Optional
 
 from govern.services.attachments.actions import Upload
@@ -17,6 +16,7 @@ from govern.services.notifications.forms import EnteredLetterForm
 from govern.standards.actions.letters import GivenLetter
 from govern.standards.rules.commitments import CHOICE_NAMES, Verdict
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, EditForm, Required, text_value
 

@@ -17,7 +17,6 @@ from wtforms import (
     StringField,
     TextAreaField,
 )
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, ValidationError
 
 from govern import texts
@@ -34,6 +33,7 @@ from govern.standards.rules.suggestions import signs_of_level, suggest_label, su
 from govern.texts.markers import read_marker
 from govern.voting.votes.forms.motions import PassageForm
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.forms import CheckboxList, EditForm, text_value
 
 LONGEST_PARAGRAPH = 20_000

@@ -30,6 +30,7 @@ from govern.standards.rules.access import may_draft_standard, may_read_answers
 from govern.standards.rules.clauses import Clause
 from govern.standards.rules.commitments import Proof
 from govern.web.access import actor, allow
+from govern.web.choices import SelectChoice
 from govern.web.forms import editing, submitted, text_value
 from govern.web.pages import page
 from govern.web.paging import PAGE_SIZE
@@ -102,7 +103,8 @@ def checker(standard: Standard) -> Response:
     """Name who checks evidence and requests for this standard, beside the secretariat."""
     form = editing(CheckerForm, checker_id=standard.checker_id or 0)
     people = list_possible_checkers(today_here())
-    form.checker_id.choices = [(0, _("Only the secretariat")), *((user.id, user.name) for user in people)]
+    choices = [SelectChoice(user.id, user.name) for user in people]
+    form.checker_id.choices = [SelectChoice(0, _("Only the secretariat")), *choices]
     back = url_for(".matrix", standard=standard.code)
     if submitted(form, lambda: name_checker(actor(), standard, form.checker_id.data or None), _("Saved.")):
         return redirect(back, code=303)

@@ -5,7 +5,7 @@ from typing import Any, NamedTuple
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 from flask_babel import ngettext
 from werkzeug.wrappers import Response
 
@@ -47,18 +47,18 @@ class StateTag(NamedTuple):
 
 
 STATES = {
-    State.OPEN: StateTag("mute", lazy("No answer")),
-    State.ENDED: StateTag("warn", lazy("Exception ended")),
-    State.REFUSED: StateTag("warn", lazy("Request refused")),
-    State.SHOWN: StateTag("ok", lazy("With evidence")),
-    State.SUBMITTED: StateTag("info", lazy("Evidence not checked yet")),
-    State.KEPT: StateTag("info", lazy("Self-declared")),
-    State.UNPROVEN: StateTag("warn", lazy("Evidence missing")),
-    State.NO_PARTNER: StateTag("warn", lazy("No agreement")),
-    State.REQUESTED: StateTag("info", lazy("Request awaiting decision")),
-    State.EXCEPTION: StateTag("warn", lazy("Exception")),
-    State.EXEMPT: StateTag("mute", lazy("Does not apply")),
-    State.DISSENT: StateTag("mute", lazy("Dissent")),
+    State.OPEN: StateTag("mute", _l("No answer")),
+    State.ENDED: StateTag("warn", _l("Exception ended")),
+    State.REFUSED: StateTag("warn", _l("Request refused")),
+    State.SHOWN: StateTag("ok", _l("With evidence")),
+    State.SUBMITTED: StateTag("info", _l("Evidence not checked yet")),
+    State.KEPT: StateTag("info", _l("Self-declared")),
+    State.UNPROVEN: StateTag("warn", _l("Evidence missing")),
+    State.NO_PARTNER: StateTag("warn", _l("No agreement")),
+    State.REQUESTED: StateTag("info", _l("Request awaiting decision")),
+    State.EXCEPTION: StateTag("warn", _l("Exception")),
+    State.EXEMPT: StateTag("mute", _l("Does not apply")),
+    State.DISSENT: StateTag("mute", _l("Dissent")),
 }
 
 

@@ -21,6 +21,7 @@ from govern.standards.routes.blueprint import bp
 from govern.standards.rules.access import may_manage_standards
 from govern.standards.rules.reading import Reading
 from govern.web.access import actor, allow
+from govern.web.choices import SelectChoice
 from govern.web.forms import attempt, editing, run_and_flash, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first
@@ -85,7 +86,8 @@ def remove(standard: Standard) -> Response:
 
 
 def _offer_choices(form: StandardForm) -> None:
-    form.body.choices = [("", _("Only the secretariat")), *((str(body.id), body.name) for body in list_bodies())]
+    choices = [SelectChoice(str(body.id), body.name) for body in list_bodies()]
+    form.body.choices = [SelectChoice("", _("Only the secretariat")), *choices]
     form.reviewers.offer({str(department.id): department.name for department in list_departments()})
 
 

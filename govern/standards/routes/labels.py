@@ -2,7 +2,7 @@
 
 from flask import url_for
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 from flask_babel import ngettext
 
 from govern.standards.forms.paragraphs import LEVEL_NAMES, RELATION_NAMES
@@ -22,41 +22,41 @@ LEVELS = {
     Level.SHOULD: ("mute", LEVEL_NAMES[Level.SHOULD], "circle"),
     Level.SHOULD_NOT: ("mute", LEVEL_NAMES[Level.SHOULD_NOT], "circle-minus"),
     Level.MAY: ("plain", LEVEL_NAMES[Level.MAY], "circle"),
-    Level.AS_WORDED: ("info", lazy("Binding"), "circle-dot"),
+    Level.AS_WORDED: ("info", _l("Binding"), "circle-dot"),
 }
 RELATIONS = RELATION_NAMES
 ASIDES = {
-    Why.MARGIN: lazy("Header or footer, left out"),
-    Why.CONTENTS: lazy("Table of contents, left out"),
-    Why.PROPERTIES: lazy("File properties, left out"),
-    Why.COMMENT: lazy("Comment, left out"),
-    Why.PICTURE: lazy("Picture or page without text, left out"),
-    Why.DELETED: lazy("Deleted, struck through or hidden in the file, left out"),
-    Why.HYPHEN: lazy("Broken at the end of a line. Check the spelling"),
-    Why.INSERTED: lazy("Inserted as a tracked change, and now in the text"),
+    Why.MARGIN: _l("Header or footer, left out"),
+    Why.CONTENTS: _l("Table of contents, left out"),
+    Why.PROPERTIES: _l("File properties, left out"),
+    Why.COMMENT: _l("Comment, left out"),
+    Why.PICTURE: _l("Picture or page without text, left out"),
+    Why.DELETED: _l("Deleted, struck through or hidden in the file, left out"),
+    Why.HYPHEN: _l("Broken at the end of a line. Check the spelling"),
+    Why.INSERTED: _l("Inserted as a tracked change, and now in the text"),
 }
 CORRECT = {
-    Action.HEADING: lazy("Make a heading"),
-    Action.TEXT: lazy("Not a heading"),
-    Action.JOIN: lazy("Join to the line above"),
-    Action.SPLIT: lazy("Start a new paragraph"),
-    Action.LEAVE_OUT: lazy("Leave out"),
+    Action.HEADING: _l("Make a heading"),
+    Action.TEXT: _l("Not a heading"),
+    Action.JOIN: _l("Join to the line above"),
+    Action.SPLIT: _l("Start a new paragraph"),
+    Action.LEAVE_OUT: _l("Leave out"),
 }
 CORRECTED = {
-    Action.HEADING: lazy("Now a heading"),
-    Action.TEXT: lazy("No longer a heading"),
-    Action.JOIN: lazy("Joined to the line above"),
-    Action.SPLIT: lazy("Now a paragraph of its own"),
-    Action.LEAVE_OUT: lazy("Left out of the text"),
+    Action.HEADING: _l("Now a heading"),
+    Action.TEXT: _l("No longer a heading"),
+    Action.JOIN: _l("Joined to the line above"),
+    Action.SPLIT: _l("Now a paragraph of its own"),
+    Action.LEAVE_OUT: _l("Left out of the text"),
 }
-UNCORRECT = {Action.JOIN: lazy("Separate again"), Action.LEAVE_OUT: lazy("Put back")}
+UNCORRECT = {Action.JOIN: _l("Separate again"), Action.LEAVE_OUT: _l("Put back")}
 SUBSTANTIAL = {
-    Substantial.LEVEL: lazy("Its level has changed."),
-    Substantial.FIGURE: lazy("A figure or period has changed."),
-    Substantial.PROOF: lazy("How it is proved has changed."),
-    Substantial.PARTNER: lazy("The partner that it needs has changed."),
+    Substantial.LEVEL: _l("Its level has changed."),
+    Substantial.FIGURE: _l("A figure or period has changed."),
+    Substantial.PROOF: _l("How it is proved has changed."),
+    Substantial.PARTNER: _l("The partner that it needs has changed."),
 }
-REACHES = {Reach.NATIONAL: lazy("National"), Reach.REGIONAL: lazy("Regional"), Reach.CITY: lazy("City")}
+REACHES = {Reach.NATIONAL: _l("National"), Reach.REGIONAL: _l("Regional"), Reach.CITY: _l("City")}
 
 
 def sources(clause: Clause) -> str:

@@ -25,6 +25,7 @@ from govern.standards.routes.blueprint import bp
 from govern.standards.rules.access import may_manage_standards, may_read_standards, may_record_law_change
 from govern.standards.rules.clauses import Clause, comes_from
 from govern.web.access import actor, allow
+from govern.web.choices import SelectChoice
 from govern.web.forms import attempt, editing, submitted, text_value
 from govern.web.pages import page
 
@@ -47,7 +48,7 @@ def laws() -> Response:
 @allow(may_manage_standards)
 def new_law() -> Response:
     form = LawForm()
-    form.level.choices = [(key.value, name) for key, name in labels.REACHES.items()]
+    form.level.choices = [SelectChoice(key.value, name) for key, name in labels.REACHES.items()]
     if form.validate_on_submit():
         given: dict[str, Any] = {name: form[name].data or "" for name in ("code", "title", "level", "link")}
         if attempt(form, lambda: add_instrument(actor(), **given)):
@@ -62,7 +63,8 @@ def change_law() -> Response:
         raise NotAllowedError(_("Your department does not review any standards. Inform the secretariat of the change."))
     form = ChangeForm()
     known = list_instruments()
-    form.instrument.choices = [("", ""), *((code, f"{code}, {law.title}") for code, law in known.items())]
+    choices = [SelectChoice(code, f"{code}, {law.title}") for code, law in known.items()]
+    form.instrument.choices = [SelectChoice("", ""), *choices]
     if form.validate_on_submit():
         given: dict[str, Any] = {name: form[name].data or "" for name in ("article", "from_on", "note")}
         if attempt(form, lambda: record_change(actor(), known[form.instrument.data], **given)):

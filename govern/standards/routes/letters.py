@@ -22,6 +22,7 @@ from govern.standards.routes.blueprint import bp
 from govern.standards.rules.access import may_read_answers
 from govern.tasks.mails.readers import readers_for_member
 from govern.web.access import actor, allow
+from govern.web.choices import SelectChoice
 from govern.web.forms import PlainForm, flash_message, submitted
 from govern.web.pages import page
 from govern.web.transaction import take_files
@@ -47,10 +48,11 @@ def offer_letters(form: LetterForm, member_id: int) -> None:
     """Offer the member's last letters, so that one that says several things is scanned once."""
     letters = list_recent_letters(member_id, actor().signature)
     titles = {paper.on_id: paper.title for paper in papers_of(LETTER_PLACE, *(letter.id for letter in letters))}
-    form.earlier_letter.choices = [(0, _("A new letter"))]
+    choices = [SelectChoice(0, _("A new letter"))]
     for letter in letters:
         if letter.id in titles:
-            form.earlier_letter.choices.append((letter.id, f"{_name_letter(letter)}: {titles[letter.id]}"))
+            choices.append(SelectChoice(letter.id, f"{_name_letter(letter)}: {titles[letter.id]}"))
+    form.earlier_letter.choices = choices
 
 
 def flash_entered(member_id: int) -> None:

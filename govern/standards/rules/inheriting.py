@@ -102,7 +102,7 @@ def _like_its_section(block: Block, audience: Audience) -> Block:
 
 def _list_predecessors(found: Sequence[Block], draft: Sequence[Block], in_force: Sequence[Block]) -> list[Placed]:
     """Return the paragraphs of the draft, and before them those in force that a wrong file has put out of it."""
-    drafted = list(map(Placed, _headings_above(draft), draft))
+    drafted = list(map(Placed, _headings_above(draft), draft, strict=True))
     brought = {block.words for block in found}
     # What the drafter has decided about the very same words goes before the edition in force.
     decided = {(heading, block.words) for heading, block in drafted if block.kind is not Kind.OPEN}

@@ -6,7 +6,6 @@ from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
 from werkzeug.wrappers import Response
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.rules.browsers import local_path
@@ -39,6 +38,7 @@ from govern.tasks.routes.rows import answer_in_row, is_from_row
 from govern.tasks.rules import Share
 from govern.tasks.signals import MinutedLine
 from govern.web.access import actor, allow
+from govern.web.choices import SelectChoice
 from govern.web.forms import PlainForm, accepted, flash_message, prefilled, run_and_flash, submitted, text_value
 from govern.web.pages import page
 

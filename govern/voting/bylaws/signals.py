@@ -1,7 +1,5 @@
 """What packages above this one hear of it, and answer for it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from datetime import date
 from typing import TYPE_CHECKING

@@ -4,7 +4,6 @@ from datetime import datetime
 
 from flask_babel import lazy_gettext as _l
 from wtforms import HiddenField, IntegerField, RadioField, StringField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from govern.kernel import clock
@@ -12,6 +11,7 @@ from govern.kernel.messages import pgettext
 from govern.services.cluster.forms import DayToCome
 from govern.voting.discussion.rules.comments import LONGEST_COMMENT, LONGEST_REASON, MOST_GRACE, Disposition
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.forms import EditForm, Required
 
 LONGEST_CLAUSE = 20_000

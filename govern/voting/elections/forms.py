@@ -5,6 +5,7 @@ from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
+from flask_babel.speaklater import LazyString
 from wtforms import (
     BooleanField,
     FieldList,
@@ -16,7 +17,6 @@ from wtforms import (
     StringField,
     TextAreaField,
 )
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from govern.kernel.currency import major_text
@@ -29,6 +29,7 @@ from govern.voting.votes.forms.motions import LONGEST_TEXT, LONGEST_TITLE
 from govern.voting.votes.rules.ballots import ContentKind
 from govern.web.amounts import minor_typed
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.forms import EditForm, Required, choices_to_pick, sent_or
 
 SPARE_ROWS = 3
@@ -213,7 +214,7 @@ def contest_form(  # noqa: PLR0913 - what the lists of the form offer
     return form
 
 
-def _choices(empty_label: str, choices: Sequence[tuple[str, str]]) -> list[Any]:
+def _choices(empty_label: LazyString, choices: Sequence[tuple[str, str]]) -> list[SelectChoice]:
     return [SelectChoice("", empty_label)] + [SelectChoice(value, name) for value, name in choices]
 
 

@@ -3,22 +3,22 @@
 from collections.abc import Sequence
 
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 from wtforms import BooleanField, RadioField, SelectField, StringField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length
 
 from govern.voting.bylaws.rules.roll import LONGEST_RESOLUTION
 from govern.voting.votes.forms.ballots import CHOICES
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.forms import Required
 
 
 class ProxyForm(FlaskForm):
-    member = SelectField(lazy("Member"), coerce=int)
-    holder = SelectField(lazy("Who votes on its behalf"), coerce=int)
-    document = StringField(lazy("Document"), validators=[Required(), Length(max=500)])
-    whole_meeting = BooleanField(lazy("For all votes at this meeting"))
+    member = SelectField(_l("Member"), coerce=int)
+    holder = SelectField(_l("Who votes on its behalf"), coerce=int)
+    document = StringField(_l("Document"), validators=[Required(), Length(max=500)])
+    whole_meeting = BooleanField(_l("For all votes at this meeting"))
 
     def offer(self, members: Sequence[tuple[int, str]], holders: Sequence[tuple[int, str]]) -> ProxyForm:
         self.member.choices = [SelectChoice(key, name) for key, name in members]
@@ -30,11 +30,11 @@ class CarriedForm(FlaskForm):
     """A member's answer to a motion, given by whoever carries its proxy."""
 
     choice = RadioField(
-        lazy("Its vote"),
+        _l("Its vote"),
         choices=[SelectChoice(c.value, text) for c, text in CHOICES.items()],
-        validators=[InputRequired(lazy("Choose For, Against or Abstain."))],
+        validators=[InputRequired(_l("Choose For, Against or Abstain."))],
     )
-    mandate = StringField(lazy("Member's resolution number"), validators=[Length(max=LONGEST_RESOLUTION)])
+    mandate = StringField(_l("Member's resolution number"), validators=[Length(max=LONGEST_RESOLUTION)])
 
     def is_complete(self, resolution: str | None) -> bool:
         """Validate the form. ``resolution`` is None if the member needs none, and "" if its number is not known yet."""

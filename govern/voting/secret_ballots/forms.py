@@ -7,6 +7,7 @@ from flask_babel import lazy_gettext as _l
 from wtforms import IntegerField, PasswordField, SelectField
 
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.forms import EditForm, Required
 
 
@@ -24,7 +25,7 @@ class HoldersForm(EditForm):
 
     def offer(self, people: Sequence[tuple[int, str]]) -> None:
         for field in self.people:
-            field.choices = [("", ""), *((str(key), name) for key, name in people)]
+            field.choices = [SelectChoice("", ""), *(SelectChoice(str(key), name) for key, name in people)]
 
     def chosen(self) -> list[int]:
         return [int(field.data) for field in self.people if field.data]

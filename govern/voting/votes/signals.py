@@ -1,7 +1,5 @@
 """The hooks through which higher packages hear of votes and add to them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping, Sequence
 from datetime import date, datetime
 from typing import TYPE_CHECKING, Any, NamedTuple

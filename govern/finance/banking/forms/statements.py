@@ -7,7 +7,6 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf.file import FileField, FileRequired, MultipleFileField
 from wtforms import BooleanField, RadioField, SelectField, StringField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length
 
 from govern.bankfiles.model import Question
@@ -15,6 +14,7 @@ from govern.finance.banking.models import BankAccount
 from govern.finance.ledger.forms.books import MoneyAccountField
 from govern.finance.ledger.queries.chart import account_label
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Sequence
 from datetime import date
-from typing import Any
 
 from sqlalchemy import ColumnElement, Row, false, select
 
@@ -29,7 +28,7 @@ def list_candidates(row: LineRow, members: Collection[int] = ()) -> list[Unconfi
     return matcher.find(row.line.amount_minor, row.ledger_account, row.movement.booked_on, members)
 
 
-def find_same_money(account: str, minor: int, day: date, member_id: int | None) -> Row[Any] | None:
+def find_same_money(account: str, minor: int, day: date, member_id: int | None) -> Row[Entry, int] | None:
     """Return (Entry, minor) of the nearest money in the books that somebody seems to be typing a second time."""
     is_returned = Entry.id.in_(select(Payment.entry_id).where(Payment.reversed_on.is_not(None)))
     money = select_money(Entry.booked_on.between(day - LATE_AT_BANK, day + LATE_AT_BANK), ~is_returned).subquery()

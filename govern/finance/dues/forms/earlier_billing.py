@@ -5,11 +5,11 @@ from datetime import date
 
 from flask_babel import lazy_gettext as _l
 from wtforms import SelectField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Optional
 
 from govern.tariffs import Payer
 from govern.web import formats
+from govern.web.choices import SelectChoice
 from govern.web.forms import CheckboxList, EditForm
 
 

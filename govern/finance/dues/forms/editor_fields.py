@@ -7,7 +7,6 @@ from typing import Any
 
 from werkzeug.datastructures import MultiDict
 from wtforms import Field, SelectField, SelectMultipleField, StringField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from govern.finance.dues.forms.numbers import read_formula_field, read_plain_amount
@@ -22,6 +21,7 @@ from govern.tariffs.parts import PERCENT
 from govern.tariffs.places import Faults, read_formula
 from govern.tariffs.rounding import plain
 from govern.tariffs.years import IN_A_YEAR
+from govern.web.choices import SelectChoice
 
 MOST_ROWS = 200
 MONTH_DIGITS = 3

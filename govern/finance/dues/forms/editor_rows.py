@@ -4,8 +4,8 @@ from dataclasses import dataclass, field
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
+from flask_babel.speaklater import LazyString
 from wtforms import RadioField, StringField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Optional
 
 from govern.finance.dues.forms import fee_table
@@ -23,6 +23,7 @@ from govern.finance.dues.forms.shapes import ASKED_MODE, RULE, UNIT
 from govern.tariffs import editing, key_of_label
 from govern.tariffs.model import YEAR
 from govern.tariffs.parts import MOST_STEPS
+from govern.web.choices import SelectChoice
 
 JOINING = "joining_fee-amount"
 AMOUNTS = ("fixed", "each", "floor", "cap", JOINING)
@@ -129,7 +130,7 @@ def _add_bands(walk: Walk, row: FeeRow) -> None:
     )
 
 
-def _cell(label: str, value: str) -> StringField:
+def _cell(label: str | LazyString, value: str) -> StringField:
     return StringField(label, default=value, render_kw={"autocomplete": "off"})
 
 

@@ -4,7 +4,6 @@ from typing import Any
 
 from flask_babel import lazy_gettext as _l
 from wtforms import BooleanField, HiddenField, RadioField, SelectField, StringField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, Optional
 
 from govern.finance.dues.forms.fields import LONG, until_today
@@ -12,6 +11,7 @@ from govern.finance.dues.rules.differences import DIFFERENCES, Difference, ask_a
 from govern.finance.ledger.forms.books import MoneyAccountField, MoneyForm, OnceForm
 from govern.kernel.errors import QuestionError
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import Required
 

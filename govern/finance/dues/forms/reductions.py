@@ -4,13 +4,13 @@ from collections.abc import Sequence
 
 from flask_babel import lazy_gettext as _l
 from wtforms import RadioField, SelectField, StringField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length
 
 from govern.finance.dues.forms.fields import LONG
 from govern.finance.dues.rules.reductions import Cause
 from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.forms.books import OnceForm
+from govern.web.choices import SelectChoice
 from govern.web.forms import Required
 
 CAUSES = {

@@ -5,7 +5,6 @@ from datetime import date, timedelta
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from wtforms import IntegerField, RadioField, SelectField, StringField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from govern.finance.dues.forms.fields import LONG
@@ -14,6 +13,7 @@ from govern.finance.dues.rules.standing import Standing
 from govern.services.cluster.forms import DayToCome
 from govern.web import formats
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import Required
 

@@ -81,7 +81,10 @@ def _blank_tariff(year: int, *, with_zeros: bool) -> str:
     # The names become part of the record, so they are in the cluster's language.
     with translated_for():
         name = _("Fee scale %(year)s", year=year)
-        rule_for_everybody = {"name": _("Members"), "components": [{"fixed": 0 if with_zeros else ""}]}
+        rule_for_everybody: dict[str, object] = {
+            "name": _("Members"),
+            "components": [{"fixed": 0 if with_zeros else ""}],
+        }
     document = {
         "format": FORMAT,
         "name": name,

@@ -9,7 +9,6 @@ from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
 from werkzeug.wrappers import Response
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 
 from govern.finance.dues.actions.marking import Marked, mark_as_paid
 from govern.finance.dues.actions.naming import change_named_invoice
@@ -26,6 +25,7 @@ from govern.kernel.errors import InputError
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web import formats
 from govern.web.access import actor, allow
+from govern.web.choices import SelectChoice
 from govern.web.forms import attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 

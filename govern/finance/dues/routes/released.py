@@ -7,7 +7,6 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from werkzeug.wrappers import Response
 from wtforms import StringField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length
 
 from govern.finance.dues.actions.accounts import lock_accounts
@@ -54,6 +53,7 @@ from govern.services.files.models import ExportJob
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed, read_amount
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.forms import PlainForm, Required, attempt, date_value, int_value, submitted, text_value
 
 

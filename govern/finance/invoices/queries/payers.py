@@ -87,7 +87,7 @@ def contacts_of(members: Iterable[int], on: date, *, with_delegates: bool = Fals
     )
     people: dict[int, dict[Role | None, list[Contact]]] = defaultdict(lambda: defaultdict(list))
     for member_id, name, addresses, role, user in db.session.execute(statement):
-        if user is not None:
+        if user:
             people[member_id][Role(role)].append(Contact(user.id, user.name, user.email, user.locale or ""))
         else:
             people[member_id][None] = [Contact(None, name, email) for email in addresses_in(addresses)]

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, datetime
+from itertools import batched
 
 from sqlalchemy import insert, update
 
@@ -104,8 +105,8 @@ def post_entries(actor: Actor, drafts: Sequence[EntryDraft], *, currency: str) -
         check_balanced(draft.legs, currency)
         check_open(draft.booked_on, last_closed_day)
     entry_ids: list[int] = []
-    for start in range(0, len(drafts), AT_ONCE):
-        entry_ids += _post_batch(actor, drafts[start : start + AT_ONCE], currency, now)
+    for batch in batched(drafts, AT_ONCE, strict=False):
+        entry_ids += _post_batch(actor, batch, currency, now)
     return entry_ids
 
 

@@ -7,9 +7,9 @@ from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
+from flask_babel.speaklater import LazyString
 from flask_wtf.file import FileField, FileRequired
 from wtforms import BooleanField, FieldList, Form, FormField, HiddenField, SelectField, StringField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length
 
 from govern.finance.ledger import signals
@@ -28,6 +28,7 @@ from govern.services.jobs.rules import submission_key
 from govern.tables.days import read_day
 from govern.web.amounts import minor_typed
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required, text_value
 
@@ -67,7 +68,7 @@ def with_chosen_use(choices: list[SelectChoice], key: str | None) -> list[Select
 class MoneyAccountField(SelectField):
     """The bank account, cash box or provider of typed money. Left out, it is the account that invoices name."""
 
-    def __init__(self, label: str, **options: Any) -> None:
+    def __init__(self, label: LazyString, **options: Any) -> None:
         usual = usual_money_account(today_here())
         choices = [
             SelectChoice(account.code, account_label(account.code, account.name)) for account in list_money_accounts()
@@ -211,8 +212,8 @@ class FundForm(FlaskForm):
     department = SelectField(_l("Department"), coerce=int, default=0)
 
     def offer(self, departments: Iterable[Any]) -> FundForm:
-        self.department.choices = [SelectChoice(value=0, label=_("None"))]
-        self.department.choices += [SelectChoice(value=d.id, label=d.name) for d in departments]
+        choices = [SelectChoice(department.id, department.name) for department in departments]
+        self.department.choices = [SelectChoice(0, _("None")), *choices]
         return self
 
 
@@ -238,8 +239,8 @@ class PromiseForm(FlaskForm):
 
     def offer(self, departments: Iterable[Any], funds: Iterable[Any]) -> PromiseForm:
         self.department.choices = [SelectChoice(value=str(d.id), label=d.name) for d in departments]
-        self.fund.choices = [SelectChoice(value="", label=_("The payer's own fund"))]
-        self.fund.choices += [SelectChoice(value=fund.code, label=fund.name) for fund in funds]
+        choices = [SelectChoice(fund.code, fund.name) for fund in funds]
+        self.fund.choices = [SelectChoice("", _("The payer's own fund")), *choices]
         return self
 
     def read_parts(self, currency: str) -> list[tuple[date, int]]:

@@ -6,7 +6,6 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf.file import FileField
 from wtforms import HiddenField, SelectField, StringField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length
 
 from govern.finance.ledger.forms.books import LONG, MoneyForm, offer_use, with_chosen_use
@@ -20,6 +19,7 @@ from govern.kernel.currency import Money
 from govern.kernel.errors import InputError, QuestionError
 from govern.services.cluster.queries import get_cluster
 from govern.web.amounts import minor_typed, read_amount
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, Required, date_value, text_value
 
@@ -60,17 +60,17 @@ class CostForm(MoneyForm):
     def prepare(self) -> None:
         """Fill in the budget lines and the accounts to choose from."""
         self.line.choices = with_chosen_use(offer_use(offer_uses()), self.line.data)
-        self.account.choices = [
-            SelectChoice("", _("As usual for the budget line") if self.line.choices else _("Choose"))
-        ]
-        self.paid.choices = [SelectChoice("", _("Choose"))]
+        cost_accounts = [SelectChoice("", _("As usual for the budget line") if self.line.choices else _("Choose"))]
+        money_accounts = [SelectChoice("", _("Choose"))]
         for account in list_accounts(usable=True):
             choice = SelectChoice(account.code, account_label(account.code, account.name))
             if account.cash:
-                self.paid.choices.append(choice)
+                money_accounts.append(choice)
             elif account.kind == AccountKind.EXPENSE and account.code != WRITTEN_OFF:
-                self.account.choices.append(choice)
-        self.paid.choices.append(SelectChoice(UNPAID, _("Not received yet") if self.refund.data else _("Not paid yet")))
+                cost_accounts.append(choice)
+        money_accounts.append(SelectChoice(UNPAID, _("Not received yet") if self.refund.data else _("Not paid yet")))
+        self.account.choices = cost_accounts
+        self.paid.choices = money_accounts
 
     def read(self) -> TypedCost:
         minor = minor_typed(text_value(self.amount), get_cluster().currency)

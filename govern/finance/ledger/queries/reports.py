@@ -32,7 +32,7 @@ def _booked_in(span: Span) -> tuple[ColumnElement[bool], ...]:
     return Entry.posted.is_(True), Entry.booked_on.between(span.first, span.last)
 
 
-def _of_fund(statement: Select[Any], fund: str) -> Select[Any]:
+def _of_fund[*Columns](statement: Select[*Columns], fund: str) -> Select[*Columns]:
     return statement.where(Leg.fund_code == fund) if fund else statement
 
 

@@ -1,7 +1,6 @@
 """Read a day or a span of time from the address, and name it for people."""
 
 from datetime import date, timedelta
-from typing import TypeVar
 
 from babel.dates import format_skeleton
 from flask import request
@@ -43,10 +42,7 @@ def name_of_period(last_on: date, closed_through: date | None) -> str:
     return str(_("Up to %(day)s", day=formats.current().day(last_on)))
 
 
-Day = TypeVar("Day")
-
-
-def day_of(name: str, otherwise: Day) -> date | Day:
+def day_of[Day](name: str, otherwise: Day) -> date | Day:
     """The day the address names; ``otherwise`` without one."""
     try:
         return date.fromisoformat(request.args.get(name, ""))

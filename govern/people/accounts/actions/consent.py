@@ -1,7 +1,7 @@
 """Who has to agree to an appointment before it gives any right, and asking them."""
 
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 
 from govern import config
 from govern.kernel import messages
@@ -17,10 +17,10 @@ from govern.services.cluster.queries import today_here
 from govern.services.notifications.actions.queue import queue_mail
 
 AWAITED = {
-    Awaits.INVITATION: lazy("Not invited yet"),
-    Awaits.PERSON: lazy("Has not accepted yet"),
-    Awaits.MEMBER: lazy("Waiting for the member"),
-    Awaits.SECRETARIAT: lazy("Waiting for the secretariat"),
+    Awaits.INVITATION: _l("Not invited yet"),
+    Awaits.PERSON: _l("Has not accepted yet"),
+    Awaits.MEMBER: _l("Waiting for the member"),
+    Awaits.SECRETARIAT: _l("Waiting for the secretariat"),
 }
 
 

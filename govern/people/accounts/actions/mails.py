@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 from flask_babel import get_locale
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 
 from govern import config
 from govern.extensions import db
@@ -25,27 +25,27 @@ from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Part
 
 ROLE_NAMES = {
-    Role.DELEGATE: lazy("delegate"),
-    Role.ALTERNATE: lazy("deputy"),
-    Role.DUES_CONTACT: lazy("dues contact"),
-    Role.MEMBER_ADMIN: lazy("member administrator"),
-    Role.SEAT: lazy("seat holder"),
-    Role.CHAIR: lazy("chair"),
-    Role.SECRETARIAT: lazy("secretariat"),
-    Role.ADMIN: lazy("system administrator"),
-    Role.TREASURER: lazy("treasurer"),
-    Role.AUDITOR: lazy("auditor"),
-    Role.OBSERVER: lazy("observer"),
-    Role.LIAISON: lazy("department liaison"),
+    Role.DELEGATE: _l("delegate"),
+    Role.ALTERNATE: _l("deputy"),
+    Role.DUES_CONTACT: _l("dues contact"),
+    Role.MEMBER_ADMIN: _l("member administrator"),
+    Role.SEAT: _l("seat holder"),
+    Role.CHAIR: _l("chair"),
+    Role.SECRETARIAT: _l("secretariat"),
+    Role.ADMIN: _l("system administrator"),
+    Role.TREASURER: _l("treasurer"),
+    Role.AUDITOR: _l("auditor"),
+    Role.OBSERVER: _l("observer"),
+    Role.LIAISON: _l("department liaison"),
 }
 WORK = {
-    Role.DELEGATE: lazy(
+    Role.DELEGATE: _l(
         "You will vote on behalf of your organisation and get notices of meetings. We will email "
         "you when you need to do something."
     ),
-    Role.ALTERNATE: lazy("You can vote on behalf of your organisation when its delegate does not."),
-    Role.DUES_CONTACT: lazy("You will get your organisation's bills and can see what it has paid."),
-    Role.LIAISON: lazy(
+    Role.ALTERNATE: _l("You can vote on behalf of your organisation when its delegate does not."),
+    Role.DUES_CONTACT: _l("You will get your organisation's bills and can see what it has paid."),
+    Role.LIAISON: _l(
         "You will respond on behalf of your department when a decision concerns its money or its licences."
     ),
 }

@@ -274,4 +274,4 @@ def name_office(appointment: Appointment) -> str:
         return get_appointment_label(appointment)
     if appointment.kind in KINDS_WITH_TARGET:
         return appointment_text(appointment)
-    return appointment.title or ROLE_NAMES[appointment.role]
+    return appointment.title or str(ROLE_NAMES[appointment.role])

@@ -37,6 +37,7 @@ from govern.people.accounts.signals import declinable_seats
 from govern.people.bodies.models import Seat
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
+from govern.web.choices import SelectChoice
 from govern.web.forms import attempt, date_value, flash_message, prefilled, text_value
 from govern.web.pages import page
 
@@ -199,7 +200,7 @@ def _leaving_page(person: Person, form: LeavingForm, other_roles: OtherRolesForm
     offices = group_by_office(labels)
     belongings = list_belongings(actor(), person.user)
     firsts = [office[0] for office in offices if office[0].id not in other_roles.appointment_ids]
-    form.ends.choices = [(first.id, with_role(labels[first], first)) for first in firsts]
+    form.ends.choices = [SelectChoice(first.id, with_role(labels[first], first)) for first in firsts]
     form.passes.offer({belonging.key: belonging.label for belonging in belongings})
     may_sign_out = may_sign_out_person(actor(), person)
     return page(

@@ -32,6 +32,7 @@ from govern.services.cluster.rules.settings import Extra
 from govern.services.files.routes import send_table
 from govern.services.notifications.queries import list_undelivered
 from govern.web.access import actor, allow
+from govern.web.choices import is_offered
 from govern.web.forms import attempt, date_value, flash_message, text_value
 from govern.web.pages import page
 from govern.web.paging import cut, keyset
@@ -90,7 +91,8 @@ def new() -> Response:
     form = _invitation()
     if not form.is_submitted():
         for field, name in ((form.role, "role"), (form.target, "target")):
-            if (chosen := request.args.get(name, "")) in (field.choices or ()):
+            chosen = request.args.get(name, "")
+            if is_offered(field, chosen):
                 field.data = chosen
     is_valid = form.validate_on_submit()
     holder = _find_holder(form)
@@ -120,7 +122,7 @@ def new() -> Response:
 def _find_seat_id(form: InvitationForm) -> int | None:
     target = text_value(form.target)
     kind, _colon, key = target.partition(":")
-    is_seat = kind == Capacity.SEAT and target in (form.target.choices or ())
+    is_seat = kind == Capacity.SEAT and is_offered(form.target, target)
     return int(key) if is_seat and form.role.data in {Role.SEAT, Role.CHAIR} else None
 
 

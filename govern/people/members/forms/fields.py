@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from flask_babel import lazy_gettext as _l
+from flask_babel.speaklater import LazyString
 from wtforms import Field, IntegerField
 from wtforms.validators import InputRequired, NumberRange, ValidationError
 
@@ -43,5 +44,5 @@ def category_choices(categories: Iterable[Category], *, blank: str) -> dict[str,
     return {"": blank} | {category.code: category.name for category in categories}
 
 
-def whole_number_field(label: str, least: int, most: int) -> IntegerField:
+def whole_number_field(label: str | LazyString, least: int, most: int) -> IntegerField:
     return IntegerField(label, [InputRequired(_l("Enter a whole number.")), NumberRange(least, most)])

@@ -6,7 +6,6 @@ from typing import Any
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from wtforms import BooleanField, HiddenField, IntegerField, SelectField, StringField, TextAreaField, ValidationError
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, Optional
 
 from govern.people.members.forms.billing import BillingFields
@@ -15,6 +14,7 @@ from govern.people.members.forms.figures import FigureField
 from govern.people.members.forms.people_details import SharedMailboxForm
 from govern.people.members.queries.duplicates import find_likeness
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required, countries
 

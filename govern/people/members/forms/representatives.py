@@ -5,13 +5,13 @@ from collections.abc import Mapping
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from wtforms import Field, IntegerField, RadioField, SelectField, StringField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange, Optional, ValidationError
 
 from govern.kernel.actor import Role
 from govern.people.accounts.forms import WhoseForm, a_usable_address
 from govern.people.members.forms.fields import LONG
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import Required, text_value
 
@@ -57,7 +57,8 @@ class DeputyForm(WhoseForm):
     valid_to = DateField(_l("Last day"), [Required()])
 
     def offer(self, colleagues: Mapping[int, str]) -> DeputyForm:
-        self.deputy.choices = [*colleagues.items(), (0, _("Somebody else"))]
+        choices = [SelectChoice(key, name) for key, name in colleagues.items()]
+        self.deputy.choices = [*choices, SelectChoice(0, _("Somebody else"))]
         return self
 
     def validate_email(self, field: Field) -> None:

@@ -151,6 +151,7 @@ def list_roll(on: date, among: Collection[int] | None = None) -> Sequence[RollMe
     if among is not None:
         statement = statement.where(Member.id.in_(among))
     roll = []
+    fields: list[Any]
     # The columns are in the order of the fields of RollMember. A roll has thousands of rows, and names cost time.
     for *fields, class_name, class_votes, restricted, in_colleges in db.session.execute(statement):
         fields.append(_rights(class_name, class_votes, restricted, in_colleges))

@@ -58,7 +58,8 @@ def history(member: Card) -> Response:
     restrictions: Sequence[Restriction] = []
     if sees_reasons or may_see_standing(reader):
         restrictions = membership.list_restrictions(member_id)
-    terms = describe_terms(member_id=member_id) | {"role_names": ROLE_NAMES}
+    terms = describe_terms(member_id=member_id)
+    terms["role_names"] = ROLE_NAMES
     return page(
         "members/history.html",
         card=member,

@@ -20,6 +20,7 @@ from govern.people.members.rules.access import may_manage_members
 from govern.people.members.rules.status import GONE, ON_THE_ROLL, TRANSITIONS, MemberStatus
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
+from govern.web.choices import SelectChoice
 from govern.web.forms import date_value, submitted, text_value
 from govern.web.pages import page
 
@@ -65,10 +66,11 @@ def _offer(form: StatusForm, card: Card, planned: StatusChange | None, *, with_l
     form.status.choices = choices
 
     former_appointments = _former_appointments(card)
-    form.again.choices = []
+    again = []
     for appointment in former_appointments:
         role_name = ROLE_NAMES.get(appointment.role, appointment.role)
-        form.again.choices.append((appointment.id, f"{appointment.user.name}, {role_name}"))
+        again.append(SelectChoice(appointment.id, f"{appointment.user.name}, {role_name}"))
+    form.again.choices = again
     return former_appointments
 
 

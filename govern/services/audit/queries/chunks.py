@@ -1,15 +1,11 @@
 """Cut long lists into pieces that fit one statement."""
 
 from collections.abc import Iterable, Iterator
-from itertools import islice
-from typing import TypeVar
+from itertools import batched
 
-T = TypeVar("T")
 CHUNK_SIZE = 500
 
 
-def in_chunks(items: Iterable[T]) -> Iterator[list[T]]:
+def in_chunks[T](items: Iterable[T]) -> Iterator[tuple[T, ...]]:
     """Yield as many at a time as one statement, or one entry, should hold."""
-    rest = iter(items)
-    while chunk := list(islice(rest, CHUNK_SIZE)):
-        yield chunk
+    return batched(items, CHUNK_SIZE, strict=False)

@@ -5,6 +5,7 @@ right, such as a name with a quotation mark, is compared value by value afterwar
 """
 
 from collections.abc import Iterator, Sequence
+from itertools import batched
 
 from sqlalchemy import Connection
 
@@ -53,8 +54,8 @@ def list_unclear() -> list[int]:
 def list_altered(connection: Connection, entry_ids: Sequence[int]) -> Iterator[Fault]:
     """Yield a fault for each of these entries that has a column which does not say what its payload says."""
     at = _AT[connection.dialect.name]
-    for start in range(0, len(entry_ids), KEYS_AT_ONCE):
-        ids = ",".join(str(int(entry_id)) for entry_id in entry_ids[start : start + KEYS_AT_ONCE])
+    for batch in batched(entry_ids, KEYS_AT_ONCE, strict=False):
+        ids = ",".join(str(int(entry_id)) for entry_id in batch)
         for entry_id, payload, *values in connection.exec_driver_sql(_VALUES.format(at=at, ids=ids)):
             wrong = differing_columns(payload, dict(zip(COLUMNS, values, strict=True)))
             if wrong:

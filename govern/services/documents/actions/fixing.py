@@ -1,6 +1,7 @@
 """Fix the wording of documents."""
 
 from collections.abc import Sequence
+from itertools import batched
 
 import structlog
 from sqlalchemy import select
@@ -28,8 +29,8 @@ def fix_documents(kind: str, subject_ids: Sequence[int]) -> None:
     One that is fixed already stays as it is.
     """
     logo_id = _keep_logo()
-    for start in range(0, len(subject_ids), AT_ONCE):
-        unfixed = without_fixed(kind, subject_ids[start : start + AT_ONCE])
+    for batch in batched(subject_ids, AT_ONCE, strict=False):
+        unfixed = without_fixed(kind, batch)
         drafted = signals.kinds.get(kind).draft(unfixed)
         wordings = {subject_id: wording for subject_id, wording in drafted.items() if not wording.disproved}
         if not wordings:
@@ -48,11 +49,9 @@ def fix_documents(kind: str, subject_ids: Sequence[int]) -> None:
 def fix_earlier_documents() -> None:
     """Fix the documents that an earlier version issued; for the end of every upgrade."""
     for kind in signals.kinds.all():
-        unfixed = list_unfixed(kind)
-        for start in range(0, len(unfixed), AT_ONCE):
-            some = unfixed[start : start + AT_ONCE]
-            if not _try_to_fix(kind, some):
-                for subject_id in some:
+        for batch in batched(list_unfixed(kind), AT_ONCE, strict=False):
+            if not _try_to_fix(kind, batch):
+                for subject_id in batch:
                     _try_to_fix(kind, [subject_id])
 
 

@@ -2,7 +2,6 @@
 
 from datetime import datetime
 
-from babel import Locale
 from flask_babel import get_locale
 
 from govern.config import address
@@ -14,12 +13,12 @@ from govern.kernel.writing import Writer, city_of
 
 def closing_text(instant: datetime) -> str:
     """Write a deadline. Midnight belongs to the day that ends: "Thu 24 Dec 2026, 24:00"."""
-    return Writer(get_locale() or Locale("en")).closing_text(instant)
+    return Writer(get_locale()).closing_text(instant)
 
 
 def zone_text() -> str:
     """Name the cluster's time zone as it is written behind an hour: "Lisbon"."""
-    return city_of(str(zone_here()), get_locale() or Locale("en"))
+    return city_of(str(zone_here()), get_locale())
 
 
 def moment_with_zone(instant: datetime) -> str:

@@ -76,7 +76,7 @@ def queue_mail(  # noqa: PLR0913 - the parts of a mail
         "text": layout.as_text(),
         "button": Layout(buttons).as_text().strip(),
         "layout": layout.as_json(),
-        "language": str(get_locale() or "en"),
+        "language": str(get_locale()),
         "secret": secret,
         "unsubscribe": unsubscribe,
         "enclosure": enclosure,

@@ -10,7 +10,6 @@ from typing import Any
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from wtforms import FieldList, IntegerField, SelectField, SelectMultipleField, StringField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, NumberRange, Optional
 
 from govern.counting.parameters import COLLEGE, parameters
@@ -31,6 +30,7 @@ from govern.voting.bylaws.forms.shares import ShareField
 from govern.voting.bylaws.rules.sentences import COURSE, Bylaw
 from govern.voting.bylaws.rules.terms import Terms
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required
 
@@ -202,7 +202,9 @@ class BylawForm(AdoptionForm):
         """InputError for a share of 0: the preview reads forms that are not valid yet."""
         if any(field.share == 0 for field in self.shares):
             raise InputError(_("Enter a share above 0 and no more than 1, such as 2/3."))
-        found = Rule(**read_parameters(Rule, self) | {"quorum": self._asked("quorum")})
+        parameters = read_parameters(Rule, self)
+        parameters["quorum"] = self._asked("quorum")
+        found = Rule(**parameters)
         criteria = []
         for at, criterion in enumerate(found.criteria, 1):
             if criterion.name:

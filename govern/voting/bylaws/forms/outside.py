@@ -4,12 +4,12 @@ from collections.abc import Sequence
 
 from flask_babel import lazy_gettext as _l
 from wtforms import Field, IntegerField, SelectField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import NumberRange, Optional
 
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.bylaws.rules.choices import OUTSIDE_MEETING
+from govern.web.choices import SelectChoice
 from govern.web.forms import EditForm, editing
 
 

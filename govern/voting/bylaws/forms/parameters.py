@@ -6,7 +6,6 @@ from typing import Any
 
 from flask_babel import lazy_gettext as _l
 from wtforms import BooleanField, FieldList, Form, FormField, IntegerField, SelectField, StringField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, NumberRange, Optional
 
 from govern.counting.document import REQUIRED
@@ -27,6 +26,7 @@ from govern.counting.parameters import (
     parameters,
 )
 from govern.voting.bylaws.forms.shares import ShareField
+from govern.web.choices import SelectChoice
 
 MOST_ROWS = 12
 LONGEST_TITLE = 200

@@ -297,7 +297,7 @@ def _preview(form: BylawForm, *, on_roll: bool = True) -> dict[str, Any]:
         terms = form.terms()
         check_terms(terms)
         check_method(terms)
-        beside = read_parameters(Bylaw, form) | {"body": body.name, "noun": noun_of(body.kind)}
+        beside: dict[str, Any] = read_parameters(Bylaw, form) | {"body": body.name, "noun": noun_of(body.kind)}
         bylaw = Bylaw(rule, terms, **beside)
         presided = body.kind is not BodyKind.ASSEMBLY or form["tie"].data == "casting_vote"
         simulation = None
@@ -321,7 +321,7 @@ def _preview(form: BylawForm, *, on_roll: bool = True) -> dict[str, Any]:
 
 
 def _store_version(form: BylawForm) -> str:
-    beside = read_parameters(Bylaw, form) | {"body": get_body_by_id(form.body.data)}
+    beside: dict[str, Any] = read_parameters(Bylaw, form) | {"body": get_body_by_id(form.body.data)}
     draft = ProfileDraft(
         code=(form.code.data or "").strip() or _free_code(form.name.data or ""),
         name=form.name.data or "",

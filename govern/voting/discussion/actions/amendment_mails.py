@@ -1,7 +1,7 @@
 """The emails about an amendment: to the secretariat when it is proposed, and to its author when it is settled."""
 
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 
 from govern.kernel.actor import VOTING_ROLES, Actor, Capacity, Role
 from govern.kernel.texts import caseless
@@ -20,10 +20,10 @@ from govern.voting.votes.queries.votes import votes_of
 from govern.voting.votes.queries.wording import readable
 
 FATES = {
-    AmendmentState.ADOPTED: lazy("Your amendment has been adopted"),
-    AmendmentState.REJECTED: lazy("Your amendment has not been adopted"),
-    AmendmentState.WITHDRAWN: lazy("Your amendment has been withdrawn"),
-    AmendmentState.FALLEN: lazy("Your amendment has lapsed"),
+    AmendmentState.ADOPTED: _l("Your amendment has been adopted"),
+    AmendmentState.REJECTED: _l("Your amendment has not been adopted"),
+    AmendmentState.WITHDRAWN: _l("Your amendment has been withdrawn"),
+    AmendmentState.FALLEN: _l("Your amendment has lapsed"),
 }
 
 

@@ -1,7 +1,7 @@
 """Writing, changing and answering comments on a motion."""
 
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 
 from govern import texts
 from govern.extensions import db
@@ -121,10 +121,10 @@ def dispose_comment(actor: Actor, forum: Forum, comment: Comment, *, disposition
 
 
 ANSWER_SENTENCES = {
-    Disposition.ACCEPTED: lazy("Your comment was accepted."),
-    Disposition.PARTLY: lazy("Your comment was accepted in part."),
-    Disposition.REJECTED: lazy("Your comment was not accepted."),
-    Disposition.NOTED: lazy("Your comment was noted."),
+    Disposition.ACCEPTED: _l("Your comment was accepted."),
+    Disposition.PARTLY: _l("Your comment was accepted in part."),
+    Disposition.REJECTED: _l("Your comment was not accepted."),
+    Disposition.NOTED: _l("Your comment was noted."),
 }
 
 

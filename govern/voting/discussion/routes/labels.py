@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from itertools import groupby
 
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 
 from govern import texts
 from govern.kernel import clock
@@ -30,22 +30,22 @@ from govern.voting.votes.rules.main_document import is_of_document, read_amendme
 from govern.web import formats
 
 ANSWERS = {
-    Disposition.ACCEPTED: Tag("ok", lazy("Accepted"), "check"),
-    Disposition.PARTLY: Tag("ok", lazy("Accepted in part"), "circle-check"),
-    Disposition.REJECTED: Tag("bad", lazy("Rejected"), "x"),
-    Disposition.NOTED: Tag("mute", lazy("Noted"), "info"),
+    Disposition.ACCEPTED: Tag("ok", _l("Accepted"), "check"),
+    Disposition.PARTLY: Tag("ok", _l("Accepted in part"), "circle-check"),
+    Disposition.REJECTED: Tag("bad", _l("Rejected"), "x"),
+    Disposition.NOTED: Tag("mute", _l("Noted"), "info"),
 }
 STATES = {
-    AmendmentState.PROPOSED: Tag("info", lazy("Proposed"), "git-compare"),
-    AmendmentState.VOTING: Tag("warn", lazy("Being voted on"), "vote"),
-    AmendmentState.ADOPTED: Tag("ok", lazy("Adopted"), "circle-check"),
-    AmendmentState.REJECTED: Tag("bad", lazy("Not adopted"), "circle-x"),
-    AmendmentState.WITHDRAWN: Tag("mute", lazy("Withdrawn"), "undo-2"),
-    AmendmentState.FALLEN: Tag("mute", lazy("Lapsed"), "circle-minus"),
+    AmendmentState.PROPOSED: Tag("info", _l("Proposed"), "git-compare"),
+    AmendmentState.VOTING: Tag("warn", _l("Being voted on"), "vote"),
+    AmendmentState.ADOPTED: Tag("ok", _l("Adopted"), "circle-check"),
+    AmendmentState.REJECTED: Tag("bad", _l("Not adopted"), "circle-x"),
+    AmendmentState.WITHDRAWN: Tag("mute", _l("Withdrawn"), "undo-2"),
+    AmendmentState.FALLEN: Tag("mute", _l("Lapsed"), "circle-minus"),
 }
 
 
-GONE = lazy("A clause that is no longer in the text")
+GONE = _l("A clause that is no longer in the text")
 
 
 @dataclass(frozen=True, slots=True)

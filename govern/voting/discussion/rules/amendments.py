@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from enum import StrEnum
 from itertools import combinations
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from govern import texts
 from govern.kernel.actor import Actor
@@ -38,9 +38,6 @@ class StoredAmendment(Protocol):
     new_text: str
     distance: int
     state: AmendmentState
-
-
-P = TypeVar("P", bound=StoredAmendment)
 
 
 def is_to_document(amendment: StoredAmendment) -> bool:
@@ -80,7 +77,7 @@ def collides(first: StoredAmendment, second: StoredAmendment) -> bool:
     return _merge(first.old_text, first.new_text, second.new_text) is None
 
 
-def furthest_first(amendments: Iterable[P]) -> list[P]:
+def furthest_first[P: StoredAmendment](amendments: Iterable[P]) -> list[P]:
     """Return the amendments in voting order: the one that goes furthest first, and of equal ones the earlier."""
     return sorted(amendments, key=lambda amendment: (-amendment.distance, amendment.id))
 

@@ -5,7 +5,7 @@ from fractions import Fraction
 from typing import Any
 
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 from flask_babel import ngettext
 
 from govern.kernel.messages import shown
@@ -32,10 +32,10 @@ from govern.voting.votes.rules.lifecycle import Choice
 from govern.voting.votes.rules.ties import describe_ties
 
 STANDINGS = {
-    Standing.NOMINATED: Tag("warn", lazy("Not answered"), "hourglass"),
-    Standing.ACCEPTED: Tag("ok", lazy("Accepted"), "circle-check"),
-    Standing.WITHDRAWN: Tag("mute", lazy("Has withdrawn"), "undo-2"),
-    Standing.DECLINED: Tag("mute", lazy("Declined"), "circle-x"),
+    Standing.NOMINATED: Tag("warn", _l("Not answered"), "hourglass"),
+    Standing.ACCEPTED: Tag("ok", _l("Accepted"), "circle-check"),
+    Standing.WITHDRAWN: Tag("mute", _l("Has withdrawn"), "undo-2"),
+    Standing.DECLINED: Tag("mute", _l("Declined"), "circle-x"),
 }
 
 

@@ -134,14 +134,14 @@ def check_marks(vote_id: int) -> Response:
         content, _mandate = _read_ballot(ballot, fields)
     except InputError as refused:
         return _show_ballot_again(ballot, fields, refused.faults)
-    values = _page_values(ballot.vote, ballot.detail) | {"in_place": in_place(ballot.vote)}
     review = page(
         "elections/review.html",
         fragment="ballots",
         own=ballot.own,
         lines=contest_labels.content_lines(content, ballot.detail.paper.labels),
         fields=_hidden_fields(fields),
-        **values,
+        in_place=in_place(ballot.vote),
+        **_page_values(ballot.vote, ballot.detail),
     )
     return scroll_into_view(review)
 
@@ -249,7 +249,6 @@ def _show_ballot_again(ballot: _OpenBallot, fields: Fields | None, faults: list[
     if ballot.own.ballot and not ballot.vote.vote.secret:
         stored = content_of(ballot.own.ballot)
     sent = None if request.method == "GET" else fields
-    values = _page_values(ballot.vote, ballot.detail) | {"in_place": in_place(ballot.vote)}
     alone = page(
         "elections/carried_ballot.html",
         fragment="ballots",
@@ -257,7 +256,8 @@ def _show_ballot_again(ballot: _OpenBallot, fields: Fields | None, faults: list[
         own=ballot.own,
         carried=ballot.carried,
         field_values=_field_values(ballot.detail, stored, sent),
-        **values,
+        in_place=in_place(ballot.vote),
+        **_page_values(ballot.vote, ballot.detail),
     )
     return scroll_into_view(alone)
 

@@ -87,7 +87,8 @@ def list_for_meeting(meeting_id: int, day: date, at: datetime | None = None) -> 
 def find_meeting_id(vote_id: int) -> int | None:
     """Return the id of the meeting that has the vote on its agenda, or None."""
     agenda = meeting_schedule.get().agenda
-    return db.session.scalar(select(agenda.c.meeting_id).where(agenda.c.vote_id == vote_id))
+    meeting_id: int | None = db.session.scalar(select(agenda.c.meeting_id).where(agenda.c.vote_id == vote_id))
+    return meeting_id
 
 
 def list_members_carried(user_id: int, vote_id: int) -> Sequence[Row[int, str]]:

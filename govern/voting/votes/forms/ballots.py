@@ -3,13 +3,13 @@
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from wtforms import RadioField, StringField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length
 
 from govern.voting.bylaws.rules.roll import LONGEST_RESOLUTION
 from govern.voting.votes.rules.casting import LONGEST_STATEMENT
 from govern.voting.votes.rules.lifecycle import Choice
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 
 CHOICES = {Choice.YES: _l("For"), Choice.NO: _l("Against"), Choice.ABSTAIN: _l("Abstain")}
 

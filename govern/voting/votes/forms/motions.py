@@ -17,7 +17,6 @@ from wtforms import (
     StringField,
     TextAreaField,
 )
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, Optional
 from wtforms.widgets import CheckboxInput, ListWidget
 
@@ -29,6 +28,7 @@ from govern.voting.votes.rules.main_document import MainDocument
 from govern.voting.votes.rules.subjects import SubjectDraft
 from govern.web.amounts import minor_typed
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.forms import EditForm, Required, choices_to_pick, sent_or, text_value
 
 SPARE_ROWS = 2

@@ -1,13 +1,12 @@
 """The forms that recuse electors, object to a recusal, and rule on the objection."""
 
 from flask_babel import lazy_gettext as _l
-from flask_babel import lazy_gettext as lazy
 from wtforms import HiddenField, RadioField, TextAreaField
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length
 
 from govern.voting.votes.forms.motions import LONGEST_TEXT
 from govern.web.base_form import FlaskForm
+from govern.web.choices import SelectChoice
 from govern.web.forms import Required
 
 
@@ -27,17 +26,17 @@ class RecusingForm(FlaskForm):
 
 class ContestForm(FlaskForm):
     code = HiddenField()
-    reason = TextAreaField(lazy("Why you dispute the reason given"), validators=[Required()])
+    reason = TextAreaField(_l("Why you dispute the reason given"), validators=[Required()])
 
 
 class RulingForm(FlaskForm):
     code = HiddenField()
     lifted = RadioField(
-        lazy("Ruling"),
+        _l("Ruling"),
         choices=[
-            SelectChoice("stands", lazy("They may not vote")),
-            SelectChoice("lifted", lazy("They may vote")),
+            SelectChoice("stands", _l("They may not vote")),
+            SelectChoice("lifted", _l("They may vote")),
         ],
         validators=[Required()],
     )
-    reason = TextAreaField(lazy("Reason for the ruling"), validators=[Required(), Length(max=2000)])
+    reason = TextAreaField(_l("Reason for the ruling"), validators=[Required(), Length(max=2000)])

@@ -135,7 +135,7 @@ def barred_in_all(by_role: Mapping[Actor, Barred]) -> Barred:
 
 
 @lru_cache(maxsize=64)
-def _select_stored_bars(capacity: Capacity, body_id: int | None) -> CompoundSelect[Any]:
+def _select_stored_bars(capacity: Capacity, body_id: int | None) -> CompoundSelect[*tuple[Any, ...]]:
     """Select (vote, ground) of the reader's stored conflicts, and (vote, NULL) of the votes closed to the reader.
 
     ``MEMBERS`` and ``OWN_SEATS`` are parameters for those that the reader acts for. A third column has the agenda

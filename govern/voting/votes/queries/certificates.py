@@ -99,7 +99,7 @@ def translate_sentences(detail: VoteDetail, stored: Sequence[str]) -> list[str]:
 
     It counts the ballots again, except for English. A sentence that rule and ballots no longer give stays English.
     """
-    if str(get_locale() or "en").startswith("en"):
+    if str(get_locale()).startswith("en"):
         return list(stored)
     bylaw = bylaw_of_vote(detail)
     if kind := signals.vote_kinds.find(detail.vote.kind):

@@ -6,7 +6,7 @@ from typing import Any
 
 from flask import jsonify, request
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 from werkzeug.wrappers import Response
 
 from govern.extensions import db
@@ -25,9 +25,9 @@ from govern.web.access import actor, allow
 from govern.web.pages import page
 
 BALLOT_FIELDS = {
-    "choice": lazy("Vote"),
-    "reason": lazy("Reason"),
-    "mandate": lazy("Member's resolution number"),
+    "choice": _l("Vote"),
+    "reason": _l("Reason"),
+    "mandate": _l("Member's resolution number"),
 }
 
 

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 from babel.numbers import get_decimal_symbol
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as lazy
+from flask_babel import lazy_gettext as _l
 from flask_babel import ngettext
 from markupsafe import Markup, escape
 
@@ -43,34 +43,34 @@ class Tag(NamedTuple):
 
 
 STATES = {
-    VoteState.PREPARED: Tag("plain", lazy("Being prepared"), "pencil"),
-    VoteState.OPEN: Tag("info", lazy("Open"), "circle-dot"),
-    VoteState.CLOSED: Tag("warn", lazy("Closed, not declared"), "lock"),
-    VoteState.DECLARED: Tag("mute", lazy("Declared"), "stamp"),
-    VoteState.WITHDRAWN: Tag("mute", lazy("Withdrawn"), "undo-2"),
+    VoteState.PREPARED: Tag("plain", _l("Being prepared"), "pencil"),
+    VoteState.OPEN: Tag("info", _l("Open"), "circle-dot"),
+    VoteState.CLOSED: Tag("warn", _l("Closed, not declared"), "lock"),
+    VoteState.DECLARED: Tag("mute", _l("Declared"), "stamp"),
+    VoteState.WITHDRAWN: Tag("mute", _l("Withdrawn"), "undo-2"),
 }
 STAGES = {
-    Stage.DISCUSSION: Tag("plain", lazy("Under discussion"), "message-square"),
-    Stage.TALLIED: Tag("warn", lazy("Counted, not declared"), "lock"),
-    Stage.FINAL: Tag("mute", lazy("Final"), "stamp"),
-    Stage.EXPIRED: Tag("mute", lazy("Expired"), "clock"),
-    Stage.ANNULLED: Tag("bad", lazy("Annulled"), "ban"),
+    Stage.DISCUSSION: Tag("plain", _l("Under discussion"), "message-square"),
+    Stage.TALLIED: Tag("warn", _l("Counted, not declared"), "lock"),
+    Stage.FINAL: Tag("mute", _l("Final"), "stamp"),
+    Stage.EXPIRED: Tag("mute", _l("Expired"), "clock"),
+    Stage.ANNULLED: Tag("bad", _l("Annulled"), "ban"),
 }
 OUTCOMES = {
-    "adopted": Tag("ok", lazy("Adopted"), "circle-check"),
-    "rejected": Tag("bad", lazy("Rejected"), "circle-x"),
-    "no_quorum": Tag("warn", lazy("No quorum"), "circle-minus"),
-    "tied": Tag("warn", lazy("Tied"), "scale"),
-    "elected": Tag("ok", lazy("Elected"), "circle-check"),
-    "chosen": Tag("ok", lazy("Chosen"), "circle-check"),
-    "selected": Tag("ok", lazy("Selected"), "circle-check"),
-    "further_ballot": Tag("warn", lazy("Further ballot"), "vote"),
-    "vacant": Tag("warn", lazy("Vacant"), "circle-minus"),
+    "adopted": Tag("ok", _l("Adopted"), "circle-check"),
+    "rejected": Tag("bad", _l("Rejected"), "circle-x"),
+    "no_quorum": Tag("warn", _l("No quorum"), "circle-minus"),
+    "tied": Tag("warn", _l("Tied"), "scale"),
+    "elected": Tag("ok", _l("Elected"), "circle-check"),
+    "chosen": Tag("ok", _l("Chosen"), "circle-check"),
+    "selected": Tag("ok", _l("Selected"), "circle-check"),
+    "further_ballot": Tag("warn", _l("Further ballot"), "vote"),
+    "vacant": Tag("warn", _l("Vacant"), "circle-minus"),
 }
 VOTED = {
-    Choice.YES: Tag("ok", lazy("For"), "check"),
-    Choice.NO: Tag("bad", lazy("Against"), "x"),
-    Choice.ABSTAIN: Tag("mute", lazy("Abstained"), "minus"),
+    Choice.YES: Tag("ok", _l("For"), "check"),
+    Choice.NO: Tag("bad", _l("Against"), "x"),
+    Choice.ABSTAIN: Tag("mute", _l("Abstained"), "minus"),
 }
 
 

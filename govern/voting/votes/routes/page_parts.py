@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-from flask_babel import LazyString
+from flask_babel.speaklater import LazyString
 from werkzeug.wrappers import Response
 
 from govern.services.cluster.rules.settings import Extra

@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable
 from datetime import date
 from enum import StrEnum
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
@@ -49,10 +49,7 @@ class Act(Protocol):
     ends_id: int | None
 
 
-A = TypeVar("A", bound=Act)
-
-
-def standing_act(acts: Iterable[A], day: date) -> A | None:
+def standing_act[A: Act](acts: Iterable[A], day: date) -> A | None:
     """Return the act that decides a decision's state on ``day``, or None where none applies.
 
     Rescinded goes before superseded, and that before stayed. Among acts of one kind the newest counts.

@@ -38,7 +38,7 @@ def proposal_for(minor, text="", invoices=INVOICES, **sender):
 
 
 def gives_reasons(proposal, reasons):
-    return len(proposal.reasons) == len(reasons) and all(map(says, map(str, proposal.reasons), reasons))
+    return len(proposal.reasons) == len(reasons) and all(map(says, map(str, proposal.reasons), reasons, strict=True))
 
 
 @pytest.mark.parametrize(("owed_minor", "is_ticked"), [(0, False), (74_99, False), (75_00, True), (140_00, True)])
