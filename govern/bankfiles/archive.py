@@ -12,6 +12,7 @@ from govern.bankfiles.model import BankFile, UnclearTableError
 from govern.bankfiles.text import LARGEST
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.kernel.zips import READABLE
 from govern.tables.packing import unpack
 from govern.tables.sheet import ZIP, is_open_document
 
@@ -121,6 +122,10 @@ def _parts(archive: ZipFile) -> list[ZipInfo]:
         is_pdf = part.filename.lower().endswith(".pdf")
         if not (part.is_dir() or is_hidden or is_pdf):
             bank_files.append(part)
+    if any(part.compress_type not in READABLE for part in bank_files):
+        raise InputError(
+            _("The ZIP file is compressed in a way that Govern cannot read. Unzip it and import its files.")
+        )
     return sorted(bank_files, key=lambda part: part.filename)
 
 

@@ -16,6 +16,7 @@ from typing import IO, Any
 from govern.kernel import clock
 from govern.kernel.canonical import instant_text
 from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.zips import open_part
 
 FORMAT = "govern-backup/1"
 MANIFEST = "manifest.json"
@@ -127,8 +128,8 @@ def file_digest(file: Path) -> str:
 def find_verdict(file: Path) -> Verdict | None:
     """What the check said when the backup was made; None when there was none, or it cannot be read."""
     try:
-        with zipfile.ZipFile(file) as archive:
-            return Verdict(**json.loads(archive.read(VERDICT)))
+        with zipfile.ZipFile(file) as archive, open_part(archive, archive.getinfo(VERDICT)) as verdict:
+            return Verdict(**json.load(verdict))
     except zipfile.BadZipFile, zlib.error, OSError, KeyError, ValueError, TypeError:
         return None
 
@@ -158,10 +159,11 @@ def _manifest(archive: zipfile.ZipFile, file: Path) -> Manifest:
         info = archive.getinfo(MANIFEST)
         fields = {}
         if info.file_size <= LARGEST_MANIFEST:
-            fields = json.loads(archive.read(info))
+            with open_part(archive, info) as source:
+                fields = json.load(source)
         manifest = Manifest(**fields)
         usable = manifest.format == FORMAT and manifest.database in manifest.files
-    except KeyError, ValueError, TypeError, AttributeError:
+    except zlib.error, KeyError, ValueError, TypeError, AttributeError:
         usable = False
     if not usable:
         raise InputError(f"{file} is not a backup of Govern: it has no manifest of the format {FORMAT}.")
@@ -192,7 +194,7 @@ def _unpack(archive: zipfile.ZipFile, manifest: Manifest, folder: Path) -> list[
         target.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
         handle = os.open(target, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
         try:
-            with archive.open(name) as source, os.fdopen(handle, "wb") as out:
+            with os.fdopen(handle, "wb") as out, open_part(archive, archive.getinfo(name)) as source:
                 same = _copy(source, out) == dict(wanted)
         except zipfile.BadZipFile, zlib.error:
             same = False

@@ -1,18 +1,29 @@
-"""The canonical zip of an export: the same content always gives the same bytes.
+"""Opening a part of any zip, and the canonical zip of an export, whose content always gives the same bytes.
 
-Names are sorted, times are fixed, everything is stored uncompressed, and nothing stands between or behind the
+Its names are sorted, times are fixed, everything is stored uncompressed, and nothing stands between or behind the
 members; so a reader can build the file again from its content and find every byte that differs.
 """
 
 import io
 import zipfile
+import zlib
 from collections.abc import Mapping
+from typing import IO
 
 from govern.kernel.errors import InputError
 
 FIXED_TIME = (1980, 1, 1, 0, 0, 0)
 REGULAR_FILE = 0o100644 << 16
 LARGEST = 512 * 1024 * 1024
+READABLE = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
+"""What office programs, banks and Govern write. Python unpacks the other methods without a limit on memory."""
+
+
+def open_part(archive: zipfile.ZipFile, part: zipfile.ZipInfo) -> IO[bytes]:
+    """Open a file of a zip for reading; BadZipFile unless it is stored or deflated."""
+    if part.compress_type not in READABLE:
+        raise zipfile.BadZipFile(f"{part.filename} is compressed in an unusual way")
+    return archive.open(part)
 
 
 def pack(files: Mapping[str, bytes]) -> bytes:
@@ -44,8 +55,9 @@ def unpack(data: bytes) -> dict[str, bytes]:
 
 def _content(archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> bytes:
     try:
-        return archive.read(member)
-    except zipfile.BadZipFile:
+        with open_part(archive, member) as file:
+            return file.read()
+    except zipfile.BadZipFile, zlib.error:
         raise InputError(f"{member.filename}: its content was altered (checksum).") from None
 
 

@@ -7,6 +7,7 @@ from zipfile import ZipFile, ZipInfo
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.kernel.zips import open_part
 
 MOST_TAGS = 6_000_000
 """Of a spreadsheet, without its empty cells: 50,000 rows of 20 columns."""
@@ -19,19 +20,16 @@ _NEVER_READ = ("xl/calcChain", "xl/pivotCache/")
 _FORMULA = rb"<f(?:\s[^<>]*)?(?:/>|>[^<]*</f>)"
 _EMPTY_CELL = rb"<c\s[^<>]*(?:/>|>(?:" + _FORMULA + rb")?(?:<v\s*/>|<v></v>)?</c>)"
 """A cell with a format alone, or with a formula that gives nothing."""
-_EMPTY_ROW = rb"<row\s[^<>]*(?:/>|>(?>\s|" + _EMPTY_CELL + rb")*+</row>)"
-_EMPTY = re.compile(re.sub(rb"(</?)(?=[a-z])", rb"\1(?:\\w+:)?", rb"(?>%b|%b)++" % (_EMPTY_ROW, _EMPTY_CELL)))
-"""Any number of both; some programs write a prefix before every name.
-
-The repeated groups are atomic: before Python 3.11.5 a possessive repeat keeps what its last, failed round has read.
-"""
+_EMPTY_ROW = rb"<row\s[^<>]*(?:/>|>(?:\s|" + _EMPTY_CELL + rb")*+</row>)"
+_EMPTY = re.compile(re.sub(rb"(</?)(?=[a-z])", rb"\1(?:\\w+:)?", rb"(?:%b|%b)++" % (_EMPTY_ROW, _EMPTY_CELL)))
+"""Any number of both; some programs write a prefix before every name."""
 _UNPLACED = re.compile(rb"<(?:\w+:)?(?:c|row)(?![^<>]*\sr=)[\s/>]")
 """A cell or row that does not say where it stands: it follows the one before, so even empty ones count."""
 
 
 def unpack(archive: ZipFile, part: ZipInfo) -> bytes:
     """Return a file of a ZIP at no more cost than the size it states. ``ZipFile.read`` would unpack all first."""
-    with archive.open(part) as file:
+    with open_part(archive, part) as file:
         return file.read(part.file_size + 1)
 
 

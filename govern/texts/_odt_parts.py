@@ -4,12 +4,13 @@ import io
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager
-from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile
+from zipfile import BadZipFile, ZipFile
 
 from lxml import etree
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.kernel.zips import open_part
 from govern.tables.packing import unpack
 from govern.texts.docx_parts import DAMAGE, DEEPEST, LARGEST_UNPACKED, MOST_TAGS, Element, strip_namespaces
 from govern.texts.limits import too_long
@@ -45,8 +46,6 @@ def _read_parts(content: bytes) -> list[Element]:
     too_large = InputError(_("This file is too large to read. Paste its text instead."))
     with ZipFile(io.BytesIO(content)) as archive:
         parts = [archive.getinfo(name) for name in ("content.xml", "styles.xml") if name in archive.namelist()]
-        if any(part.compress_type not in {ZIP_STORED, ZIP_DEFLATED} for part in parts):
-            raise BadZipFile
         if sum(part.file_size for part in parts) > LARGEST_UNPACKED:
             raise too_large
         unpacked = [unpack(archive, part) for part in parts]
@@ -65,9 +64,7 @@ def is_formula(archive: ZipFile, folder: str) -> bool:
         part = archive.getinfo(f"{folder.removeprefix('./').rstrip('/')}/content.xml")
     except KeyError:
         return False
-    if part.compress_type not in {ZIP_STORED, ZIP_DEFLATED}:
-        raise BadZipFile
-    with archive.open(part) as file:
+    with open_part(archive, part) as file:
         return _FORMULA.search(file.read(1000)) is not None
 
 

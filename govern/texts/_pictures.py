@@ -8,7 +8,7 @@ import io
 import time
 from dataclasses import replace
 from typing import NamedTuple
-from zipfile import ZIP_DEFLATED, ZIP_STORED, ZipFile
+from zipfile import ZipFile
 
 from PIL import Image, ImageOps
 from PIL.JpegImagePlugin import JpegImageFile
@@ -98,7 +98,7 @@ class Album:
         """Return a picture of which only the head is read, unless it is of another format or beyond a limit."""
         with ZipFile(io.BytesIO(self.content)) as archive:
             part = archive.getinfo(name)
-            if part.file_size > LARGEST_SOURCE or part.compress_type not in {ZIP_STORED, ZIP_DEFLATED}:
+            if part.file_size > LARGEST_SOURCE:
                 return None
             content = unpack(archive, part)
         source: Image.Image

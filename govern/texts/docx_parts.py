@@ -4,7 +4,7 @@ import io
 import re
 import zlib
 from typing import Any
-from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile
+from zipfile import BadZipFile, ZipFile
 
 from lxml import etree
 
@@ -43,9 +43,6 @@ def read_parts(content: bytes, longest: int, names: re.Pattern[str] = _PART) -> 
                 wanted.append((name[1], part))
         if not any(kind == "document" for kind, _part in wanted):
             raise InputError(_("This is not a Word file. Save it as .docx, PDF or plain text and try again."))
-        # Word uses no other compression.
-        if any(part.compress_type not in {ZIP_STORED, ZIP_DEFLATED} for _kind, part in wanted):
-            raise BadZipFile
         # A small file can unpack to a huge one, so each size is checked before the step that would pay for it.
         if sum(part.file_size for _kind, part in wanted) > LARGEST_UNPACKED:
             raise too_large

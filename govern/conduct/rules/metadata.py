@@ -12,6 +12,7 @@ from PIL import ExifTags, Image
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.kernel.zips import open_part
 from govern.services.files.rules.uploads import JPEG, PNG, CheckedUpload
 
 SEARCHED = 200_000
@@ -113,6 +114,6 @@ def _unpack(content: bytes) -> bytes:
     damaged = zipfile.BadZipFile, zlib.error, EOFError, OSError, RuntimeError
     with suppress(*damaged), zipfile.ZipFile(BytesIO(content)) as archive:
         for name in sorted(wanted.intersection(archive.namelist())):
-            with archive.open(name) as part:
+            with open_part(archive, archive.getinfo(name)) as part:
                 parts.append(part.read(SEARCHED))
     return b" ".join(parts)

@@ -12,6 +12,7 @@ from io import BytesIO
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.writing import MEGABYTE
+from govern.kernel.zips import open_part
 
 LARGEST = 8 * MEGABYTE
 """Bytes of an uploaded file; what Govern makes itself may be larger."""
@@ -114,7 +115,7 @@ def _type_of_zip(content: bytes) -> str | None:
         with zipfile.ZipFile(BytesIO(content)) as archive:
             names = set(archive.namelist())
             if "mimetype" in names:  # OpenDocument says what it is
-                with archive.open("mimetype") as file:
+                with open_part(archive, archive.getinfo("mimetype")) as file:
                     declared_type = file.read(100).decode("ascii", "replace")
     except zipfile.BadZipFile, zlib.error, EOFError, OSError, RuntimeError, NotImplementedError:
         return None
