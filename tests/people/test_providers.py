@@ -1,7 +1,6 @@
 """OpenID Connect with the presets. Nothing leaves this process: the answers of Microsoft and Google are made here."""
 
 import json
-import ssl
 import time
 from datetime import timedelta
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -163,8 +162,7 @@ def test_a_provider_is_trusted_when_the_system_trusts_its_authority(lite_app, tm
             self.wfile.write(json.dumps(addresses).encode())
 
     certificate = make_certificate(tmp_path)
-    context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
-    context.load_cert_chain(*certificate)
+    context = certificate.server_context()
     for name in ("REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE", "SSL_CERT_FILE"):
         monkeypatch.delenv(name, raising=False)
     monkeypatch.setenv("no_proxy", "*")
@@ -176,7 +174,7 @@ def test_a_provider_is_trusted_when_the_system_trusts_its_authority(lite_app, tm
         issuer = f"https://127.0.0.1:{server.server_port}"
         given = {"name": "Hospital", "issuer": issuer, "client_id": "govern", "secret": "hush-hush"}
         unknown = admin.post(EDIT, data=given)
-        monkeypatch.setenv("SSL_CERT_FILE", str(certificate[0]))
+        monkeypatch.setenv("SSL_CERT_FILE", str(certificate.authority))
         known = admin.post(EDIT, data=given)
         server.shutdown()
     assert (unknown.status_code, known.status_code) == (422, 303)

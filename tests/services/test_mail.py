@@ -1,7 +1,6 @@
 """Mail really travels: a server with TLS and accounts, good and bad certificates, crashes and refusals."""
 
 import socket
-import ssl
 import warnings
 from contextlib import contextmanager
 from dataclasses import replace
@@ -11,6 +10,7 @@ from email import message_from_bytes, policy
 import pytest
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
+from cryptography import x509
 from sqlalchemy import select, update
 
 from govern import config
@@ -66,8 +66,7 @@ def server(request, certificate):
 
 def serve(scheme, certificate):
     inbox = Inbox()
-    context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
-    context.load_cert_chain(*certificate)
+    context = certificate.server_context()
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
         port = probe.getsockname()[1]
@@ -92,7 +91,7 @@ def serve(scheme, certificate):
 
 
 def settings(app, address, certificate=None, password=ENCODED, **given):
-    trusted = str(certificate[0]) if certificate else ""
+    trusted = str(certificate.authority) if certificate else ""
     values = {"mail_url": address.format(password), "mail_ca_file": trusted, "mail_from": "Govern <govern@example.org>"}
     return replace(app.config["GOVERN"], **values, **given)
 
@@ -149,12 +148,25 @@ def test_a_certificate_nobody_vouches_for_is_refused(app, server):
     assert (mail.sent_at, mail.leased_until, mail.tries) == (None, None, 0)
 
 
-def test_a_certificate_of_another_name_is_refused(app, server, certificate):
-    inbox, address = server
-    queue()
-    send_due(settings(app, address.replace("@localhost", "@localhost.localdomain"), certificate))
+@pytest.mark.parametrize(
+    ("name", "is_trusted", "advice"),
+    [
+        ("mail.example.org", True, "Its certificate is not valid for this name."),
+        ("localhost", False, "cannot be trusted: unable to get local issuer certificate."),
+    ],
+)
+def test_the_mail_form_says_what_is_wrong_with_a_certificate(app, tmp_path, name, is_trusted, advice):
+    certificate = make_certificate(tmp_path, [x509.DNSName(name)])
+    factories.cluster()
+    admin = app.test_client().as_user(factories.staff("Ada Keller", Role.ADMIN), "staff")
+    if is_trusted:
+        config.store(app.config["GOVERN"].instance, {"GOVERN_MAIL_CA_FILE": str(certificate.authority)})
+    with contextmanager(serve)("smtp+starttls", certificate) as (inbox, address):
+        typed = {"host": "localhost", "port": address.rpartition(":")[2], "user": USER, "sender": "govern@example.org"}
+        refused = admin.post("/settings/mail", data=typed | {"password": PASSWORD})
+    assert refused.status_code == 422
+    assert advice in refused.text
     assert inbox.got == []
-    assert rows()[0].sent_at is None
 
 
 def test_a_wrong_password_is_not_written_anywhere(app, server, certificate):
@@ -299,7 +311,7 @@ def test_the_mail_form_finds_that_a_server_on_this_machine_wants_starttls(app, c
     factories.appointment(ada, Capacity.STAFF, Role.ADMIN)
     db.session.commit()
     browser, instance = app.test_client().as_user(ada, "staff"), app.config["GOVERN"].instance
-    config.store(instance, {"GOVERN_MAIL_CA_FILE": str(certificate[0])})
+    config.store(instance, {"GOVERN_MAIL_CA_FILE": str(certificate.authority)})
     with contextmanager(serve)("smtp+starttls", certificate) as (inbox, address):
         typed = {"host": "localhost", "port": address.rpartition(":")[2], "user": USER, "sender": "govern@example.org"}
         assert browser.post("/settings/mail", data=typed | {"password": PASSWORD}).status_code == 303

@@ -1,6 +1,5 @@
 """Speak to a provider through Authlib: the code flow with state, nonce and PKCE. No transaction stays open."""
 
-import ssl
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any
@@ -8,6 +7,9 @@ from typing import Any
 import structlog
 from flask import current_app, request
 from werkzeug.wrappers import Response
+lazy from authlib.common.errors import AuthlibBaseError
+lazy from authlib.integrations.flask_client import OAuth
+lazy from joserfc.errors import JoseError
 
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -16,6 +18,7 @@ from govern.people.providers import rules
 from govern.people.providers.models import Provider
 from govern.people.providers.queries import is_installed, return_address
 from govern.web.transaction import release
+lazy from govern.people.providers.client import Client
 
 log = structlog.get_logger()
 SECONDS = 10
@@ -29,26 +32,16 @@ def _client(provider: Provider, refusal: str) -> Iterator[Any]:
     """Yield Authlib's client; whatever goes wrong with the provider becomes the ``refusal``, and a line in the log."""
     if not is_installed():
         raise RuleBrokenError(NOT_INSTALLED)
-    from authlib.common.errors import AuthlibBaseError  # noqa: PLC0415 - optional
-    from authlib.integrations.flask_client import OAuth  # noqa: PLC0415
-    from joserfc.errors import JoseError  # noqa: PLC0415
-
     issuer = provider.issuer
     scope = "openid profile" if issuer in rules.PRESETS else "openid"  # both demand it; nothing of it is kept
-    # Left alone, requests trusts only its own list of authorities. A hospital's is in that of the system.
-    authorities = ssl.get_default_verify_paths().cafile or True
     client = OAuth(current_app).register(
         f"provider{provider.id}",
+        client_cls=Client,
         client_id=provider.client_id,
         client_secret=provider.client_secret,
         issuer=rules.declared_issuer(issuer),
         server_metadata_url=f"{issuer.rstrip('/')}/.well-known/openid-configuration",
-        client_kwargs={
-            "scope": scope,
-            "code_challenge_method": "S256",
-            "default_timeout": SECONDS,
-            "verify": authorities,
-        },
+        client_kwargs={"scope": scope, "code_challenge_method": "S256", "default_timeout": SECONDS},
     )
     release()
     try:

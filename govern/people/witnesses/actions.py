@@ -11,6 +11,7 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.kernel.tls import client_context
 from govern.people.accounts.queries.people import list_holders
 from govern.people.installation.queries import awaits_confirmation
 from govern.people.installation.rules.addresses import check_address
@@ -161,7 +162,7 @@ def _ask(address: str, key: str, signed_size: int) -> Cosignature | Fault:
 def _post(url: str, body: str) -> tuple[int, str]:
     """Return the answer's status (0 for none) and text. No redirect is followed: a competitor may run a witness."""
     opener = OpenerDirector()
-    for handler in (ProxyHandler(), HTTPHandler(), HTTPSHandler()):
+    for handler in (ProxyHandler(), HTTPHandler(), HTTPSHandler(context=client_context())):
         opener.add_handler(handler)
     try:
         asked = Request(url, body.encode(), {"Content-Type": "text/plain"})  # noqa: S310 - HTTP(S) alone is handled

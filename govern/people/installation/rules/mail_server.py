@@ -76,6 +76,10 @@ def _advice(error: Exception, answer: str) -> str:
         )
     if "5.7.9 " in answer:
         return _("Google needs an app password here, not the account password.")
+    if isinstance(error, ssl.SSLCertVerificationError):
+        if error.verify_code in WRONG_NAME:
+            return _("Its certificate is not valid for this name. Enter the name given by your provider.")
+        return _("The mail server's certificate cannot be trusted: %(reason)s.", reason=error.verify_message)
     cause = cause_in(answer)
     if cause in {Cause.LIMIT, Cause.PACE}:
         return _("The mail account has reached its provider's limit. Try again later.")
@@ -87,6 +91,8 @@ def _advice(error: Exception, answer: str) -> str:
     return _("The mail server did not accept the email.")
 
 
+WRONG_NAME = {62, 64}
+"""OpenSSL's codes for a certificate of another host name, and of another IP address."""
 ADVICE: tuple[tuple[type[Exception], str], ...] = (
     (TokenRefusedError, _("Microsoft has rejected this tenant, application or secret. The secret may have expired.")),
     (TokenError, _("Microsoft's sign-in service is not responding. Try again later.")),
@@ -97,10 +103,6 @@ ADVICE: tuple[tuple[type[Exception], str], ...] = (
     ),
     (smtplib.SMTPRecipientsRefused, _("The mail server is rejecting emails to this address.")),
     (smtplib.SMTPNotSupportedError, _("The mail server does not support encryption on this port. Try port 465.")),
-    (
-        ssl.SSLCertVerificationError,
-        _("Its certificate is not valid for this name. Enter the name given by your provider."),
-    ),
     (ssl.SSLError, _("The mail server does not use the expected encryption on this port. Try port 587 or 465.")),
     (socket.gaierror, _("There is no mail server with this name. Check the spelling.")),
     (smtplib.SMTPException, _("The mail server did not accept the email.")),

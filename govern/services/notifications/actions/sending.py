@@ -3,7 +3,6 @@
 import os
 import smtplib
 import socket
-import ssl
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from datetime import timedelta
@@ -21,6 +20,7 @@ from flask_babel import gettext as _
 
 from govern.config import Settings, SettingsError
 from govern.kernel import clock
+from govern.kernel.tls import client_context
 from govern.services.notifications.actions.claiming import (
     bring_up_to_date,
     claim,
@@ -328,7 +328,7 @@ def _is_open(connection: smtplib.SMTP) -> bool:
 def _connect(settings: Settings) -> smtplib.SMTP:
     """Return a connection that is signed in. The server's certificate and name are checked before the password goes."""
     server = read_server(settings.mail_url)
-    context = ssl.create_default_context(cafile=settings.mail_ca_file or None)
+    context = client_context(settings.mail_ca_file)
     own_name = _find_own_name(settings.origin)
     host = server.host
     if server.scheme == PLAIN and host == DOCKER_HOST:

@@ -10,6 +10,7 @@ from urllib.parse import quote, urlencode
 from urllib.request import urlopen
 
 from govern.kernel import clock
+from govern.kernel.tls import client_context
 from govern.services.notifications.rules.server import Server, TokenError, TokenRefusedError
 
 MICROSOFT_SERVER = "smtp.office365.com:587"
@@ -79,8 +80,9 @@ def _fetch_token(server: Server) -> tuple[str, datetime]:
         "client_secret": server.password,
         "scope": SCOPE,
     }
+    body = urlencode(form).encode()
     try:
-        with urlopen(url, urlencode(form).encode(), timeout=TOKEN_SECONDS) as response:  # noqa: S310 - our constant
+        with urlopen(url, body, timeout=TOKEN_SECONDS, context=client_context()) as response:  # noqa: S310 - our constant
             answer = json.load(response)
         return answer["access_token"], clock.now() + timedelta(seconds=int(answer["expires_in"]))
     except HTTPError as error:
