@@ -14,11 +14,20 @@ from contextlib import suppress
 from datetime import UTC, datetime
 from multiprocessing.connection import Connection
 from typing import Any
+from xml.etree import ElementTree
+
+# Lazy, because their absence is an answer and not a crash.
+lazy import pydyf
+lazy import weasyprint
+lazy from weasyprint.text.fonts import FontConfiguration
+lazy from weasyprint.urls import URLFetcher
 
 FIXED = datetime(2000, 1, 1, tzinfo=UTC)
 """Instants inside the file that would say when it was printed; SOURCE_DATE_EPOCH is fontTools' word for them."""
 VARIANT = "pdf/a-3a"
 """Archival, tagged (level A holds the structure that screen readers follow), attachments allowed."""
+RDF = "http://www.w3.org/1999/02/22-rdf-syntax-ns#"
+FACTUR_X = "urn:factur-x:pdfa:CrossIndustryDocument:invoice:1p0#"
 
 
 class Printer:
@@ -26,15 +35,11 @@ class Printer:
 
     def __init__(self, stylesheet: str) -> None:
         """``stylesheet``: a path; ImportError or OSError where WeasyPrint or the libraries it needs are missing."""
-        # Here, because their absence is an answer and not a crash.
-        import weasyprint  # noqa: PLC0415
-        from weasyprint.text.fonts import FontConfiguration  # noqa: PLC0415
-        from weasyprint.urls import URLFetcher  # noqa: PLC0415
-
+        # Factur-X prescribes this prefix. WeasyPrint writes the metadata with ElementTree, which would invent one.
+        ElementTree.register_namespace("fx", FACTUR_X)
+        self.fonts = FontConfiguration()
         logging.getLogger("weasyprint").setLevel(logging.CRITICAL)
         logging.getLogger("fontTools").setLevel(logging.CRITICAL)
-        self.weasyprint = weasyprint
-        self.fonts = FontConfiguration()
         # A document loads nothing, not from the network and not from this machine's files: what it shows is in it.
         self.fetcher = URLFetcher(allowed_protocols=["data"])
         self.css = weasyprint.CSS(filename=stylesheet, font_config=self.fonts)
@@ -46,18 +51,19 @@ class Printer:
         """The PDF of a request: ``html``, ``attachments`` as govern.web.pdf has them, ``xmp`` and ``signable``."""
         text = wanted["html"]
         # Without the hints WeasyPrint ignores <ol start> and <li value>, and prints point 17 as point 1.
-        document = self.weasyprint.HTML(string=text, url_fetcher=self.fetcher).render(
+        document = weasyprint.HTML(string=text, url_fetcher=self.fetcher).render(
             stylesheets=[self.css], font_config=self.fonts, presentational_hints=True
         )
         document.metadata.attachments = [self.attachment(one) for one in wanted["attachments"]]
-        into_metadata(document.metadata, "".join(wanted["xmp"]).encode())
+        descriptions = "".join(wanted["xmp"])
+        document.metadata.xmp_metadata = [f'<rdf:RDF xmlns:rdf="{RDF}">{descriptions}</rdf:RDF>'.encode()]
         mark = hashlib.sha256(text.encode()).digest()[:16]
         finisher = add_empty_form if wanted["signable"] else None
         made: bytes = document.write_pdf(pdf_variant=VARIANT, pdf_identifier=mark, finisher=finisher)
         return made
 
     def attachment(self, given: dict[str, Any]) -> Any:
-        return self.weasyprint.Attachment(
+        return weasyprint.Attachment(
             string=given["content"],
             name=given["name"],
             description=given["description"],
@@ -67,22 +73,8 @@ class Printer:
         )
 
 
-def into_metadata(metadata: Any, more: bytes) -> None:
-    """Put further RDF descriptions where all others are: a file has one RDF element, WeasyPrint would add a second."""
-    plain = metadata.generate_rdf_metadata
-    end = b"</rdf:RDF>"
-
-    def with_more(*given: Any) -> bytes:
-        made: bytes = plain(*given)
-        return made.replace(end, more + end)
-
-    metadata.generate_rdf_metadata = with_more
-
-
 def add_empty_form(_document: Any, pdf: Any) -> None:
     """Signatures are fields of a form, and pyHanko can judge added ones only against a form that was there before."""
-    import pydyf  # noqa: PLC0415 - comes with WeasyPrint
-
     form = pydyf.Dictionary({"Fields": pydyf.Array()})
     pdf.add_object(form)
     pdf.catalog["AcroForm"] = form.reference

@@ -4,7 +4,6 @@ import hashlib
 from collections.abc import Sequence
 from contextlib import suppress
 from email.errors import MessageError
-from email.header import Header
 from email.headerregistry import Address
 from email.message import EmailMessage, MIMEPart
 from email.policy import SMTP, EmailPolicy
@@ -25,25 +24,20 @@ from govern.services.notifications import signals
 from govern.services.notifications.rules.mail import DueMail, Enclosure, Letterhead
 
 
-class _Whole(EmailPolicy):
-    """Keeps every space of a long subject, and a long link as it is.
-
-    Python 3.11 loses the spaces between two encoded words, and encodes a link that is longer than a line.
-    """
+class _WholeLink(EmailPolicy):
+    """Keeps the link to unsubscribe as it is. Python would encode one that is longer than a line."""
 
     def fold(self, name: str, value: str) -> str:
         if name == "List-Unsubscribe" and value.isascii():
             return f"{name}: {value}{self.linesep}"
-        if name != "Subject" or value.isascii():
-            return str(super().fold(name, value))
-        return f"{name}: {Header(str(value), 'utf-8', header_name=name).encode(linesep=self.linesep)}{self.linesep}"
+        return str(super().fold(name, value))
 
     def fold_binary(self, name: str, value: str) -> bytes:
         return self.fold(name, value).encode("ascii")
 
 
 # Other letters are written in ASCII, which every server passes on unharmed.
-SAFE = _Whole(linesep=SMTP.linesep, cte_type="7bit")
+SAFE = _WholeLink(linesep=SMTP.linesep, cte_type="7bit")
 UNREADABLE_ADDRESS = (MessageError, ValueError, IndexError)
 """The last is Python's answer to an address that ends too soon."""
 LOGO = "logo"
