@@ -22,6 +22,7 @@ PLURAL = ("%(num)s member", "%(num)s members")
 
 def catalogue_of(language, text, translation):
     catalogue = Catalog(locale=language)
+    catalogue.mime_headers = [("Plural-Forms", "nplurals=2; plural=(n != 1);")]
     catalogue.add(text, translation)
     return {language: catalogue}
 
