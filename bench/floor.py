@@ -14,6 +14,7 @@ import threading
 from collections.abc import Callable
 
 from sqlalchemy import make_url
+lazy import psycopg
 
 INSERT = "INSERT INTO bench_floor (body) VALUES ('yes')"
 KEY = {"sqlite": "INTEGER PRIMARY KEY", "postgresql": "BIGSERIAL PRIMARY KEY"}
@@ -56,8 +57,6 @@ def _into_sqlite(path: str) -> Callable[[], None]:
 
 
 def _into_postgresql(url: str) -> Callable[[], None]:
-    import psycopg  # noqa: PLC0415 - the floor must not make a server on SQLite larger
-
     local = threading.local()
 
     def insert() -> None:

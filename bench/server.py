@@ -14,6 +14,10 @@ from flask import Flask
 from bench import floor
 from bench.serving import WORKERS
 from govern.cli.web_server import listen, serve_until_stopped
+lazy from govern import config
+lazy from govern.app import create_app
+lazy from govern.cli.forking import prepare_to_fork
+lazy from govern.kernel import memory
 
 PREFIX = "/floor/"
 Wsgi = Callable[[dict[str, Any], Any], Iterable[bytes]]
@@ -23,11 +27,6 @@ def make_app() -> Wsgi:
     """Build both from the environment; the settings are those of a production server."""
     # structlog loads it (6 MB) where development tools are installed, which is not so in production.
     sys.modules["rich"] = None  # type: ignore[assignment]
-    from govern import config  # noqa: PLC0415
-    from govern.app import create_app  # noqa: PLC0415
-    from govern.cli.forking import prepare_to_fork  # noqa: PLC0415
-    from govern.kernel import memory  # noqa: PLC0415
-
     memory.one_arena()  # as govern.wsgi does
     memory.collect_rarely()
     settings = config.load()

@@ -10,6 +10,7 @@ from flask_sqlalchemy import SQLAlchemy
 from flask_wtf import CSRFProtect
 from sqlalchemy import MetaData
 from sqlalchemy.orm import DeclarativeBase
+lazy from flask_migrate import Migrate
 
 from govern.kernel.catalogues import catalogue
 
@@ -39,8 +40,6 @@ class Migrations:
 
     @property
     def migrate(self) -> Any:
-        from flask_migrate import Migrate  # noqa: PLC0415
-
         return Migrate(db=db, directory=self.directory)
 
 

@@ -10,6 +10,10 @@ from govern.bankfiles.text import LARGEST, TOO_MANY
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.tables.sheet import MOST_ROWS
+lazy from govern.bankfiles.camt import read_camt
+lazy from govern.bankfiles.csvfile import read_csv
+lazy from govern.bankfiles.mt940 import read_mt940
+lazy from govern.bankfiles.ofx import read_ofx
 
 MOST_ENTRIES = 100_000
 MOST_LINES = 2_000_000
@@ -77,11 +81,6 @@ def _read(content: bytes, given: Mapping[str, Any]) -> BankFile:
     for mark, what in _BINARY.items():
         if content.startswith(mark):
             raise InputError(what)
-    from govern.bankfiles.camt import read_camt  # noqa: PLC0415 - one reader per file is enough
-    from govern.bankfiles.csvfile import read_csv  # noqa: PLC0415 - as above
-    from govern.bankfiles.mt940 import read_mt940  # noqa: PLC0415 - as above
-    from govern.bankfiles.ofx import read_ofx  # noqa: PLC0415 - as above
-
     format_name = format_of(content)
     if format_name == "table":
         return read_csv(content, given)

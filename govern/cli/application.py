@@ -12,6 +12,7 @@ from govern import config
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import GovernError
+lazy from govern.app import create_app
 
 COMMAND_LINE = Actor(user_id=0, name="Govern", label="the command line")
 _KEPT_OPEN = "govern_kept_open"
@@ -19,8 +20,6 @@ _KEPT_OPEN = "govern_kept_open"
 
 def make_app(mode: str | None = None, instance: str | None = None, origin: str = "") -> Flask:
     """Return the application for a command, and make its instance folder. ``origin`` applies unless one is set."""
-    from govern.app import create_app
-
     env = dict(os.environ)
     if origin:
         env.setdefault("GOVERN_ORIGIN", origin)

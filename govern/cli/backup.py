@@ -30,6 +30,11 @@ from govern.kernel.messages import gettext as _
 from govern.people.installation.rules.alarms import Event
 from govern.services.audit.keys import VARIABLES
 from govern.system.rules.tasks import Step
+lazy from govern.app import create_app
+lazy from govern.services.audit.queries.key_check import find_wrong_keys
+lazy from govern.system.actions.findings import store_check
+lazy from govern.system.queries.findings import count_accepted
+lazy from govern.voting.secret_ballots.queries.exposure import has_sealed_ballots, list_wiped_periods
 
 Progress = Callable[[Step, float], None]
 """Hears the step, and which share of it is done. It stops the backup by raising."""
@@ -130,9 +135,6 @@ def write_copy(
     A database of another version is copied without a verdict: the checks are written for this one. A copy that
     is not kept counts as no backup.
     """
-    from govern.services.audit.queries.key_check import find_wrong_keys
-    from govern.system.actions.findings import store_check
-
     there, needed = revisions()
     if there is None:
         require_version()
@@ -173,17 +175,11 @@ def write_copy(
 
 
 def _list_wiped() -> list[tuple[datetime, datetime]]:
-    from govern.voting.secret_ballots.queries.exposure import list_wiped_periods
-
     return list_wiped_periods()
 
 
 def _check_copy(settings: config.Settings, view: databases.View, progress: Progress) -> tuple[list[Finding], Verdict]:
     """Check the copy, not the database that goes on changing beside it."""
-    from govern.app import create_app
-    from govern.system.queries.findings import count_accepted
-    from govern.voting.secret_ballots.queries.exposure import has_sealed_ballots
-
     with opened(create_app(replace(settings, database_url=view.url))):
         if view.begin:
             event.listen(db.engine, "begin", lambda connection: connection.exec_driver_sql(view.begin))

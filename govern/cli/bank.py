@@ -4,6 +4,8 @@ import sys
 
 import click
 
+lazy from govern.bankfiles.command import run
+
 
 @click.command()
 @click.argument("file", type=click.Path())
@@ -13,8 +15,6 @@ import click
 @click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
 def bank(file: str, map_file: str | None, *, as_json: bool) -> None:
     """Show what FILE (camt, MT940, OFX, CSV, Excel, or a ZIP of them) says. No database is touched."""
-    from govern.bankfiles.command import run
-
     code, out, told = run(file, map_file, as_json=as_json)
     click.echo(out, nl=False)
     click.echo(told, nl=False, err=True)

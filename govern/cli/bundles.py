@@ -8,6 +8,17 @@ import click
 from govern.cli.archives import write_private
 from govern.cli.refusing import refuse
 from govern.kernel.errors import InputError, NotFoundError
+lazy from govern.cli.application import make_app, opened
+lazy from govern.cli.full_export import export_everything
+lazy from govern.cli.migrating import require_database
+lazy from govern.extensions import db
+lazy from govern.overview.queries.bundle import build_bundle
+lazy from govern.overview.routes.dossiers import DossierPrinter
+lazy from govern.overview.rules.verification.bundle import verify as check
+lazy from govern.services.audit.actions import SEALED_AT_ONCE, seal
+lazy from govern.services.audit.rules.checkpoints import parse_witness_key, read_checkpoint
+lazy from govern.services.audit.rules.heads import parse_head
+lazy from govern.voting.votes.queries.decisions import get_decision_by_number, list_decisions
 
 MOST = 1_000_000
 """More decisions than any register holds."""
@@ -26,18 +37,8 @@ def export(number: str | None, out: Path, *, all_decisions: bool, everything: bo
     if with_cases and not everything:
         raise click.UsageError("--with-cases needs --everything.")
     if everything:
-        from govern.cli.full_export import export_everything
-
         export_everything(out, with_cases=with_cases)
         return
-    from govern.cli.application import make_app, opened
-    from govern.cli.migrating import require_database
-    from govern.extensions import db
-    from govern.overview.queries.bundle import build_bundle
-    from govern.overview.routes.dossiers import DossierPrinter
-    from govern.services.audit.actions import SEALED_AT_ONCE, seal
-    from govern.voting.votes.queries.decisions import get_decision_by_number, list_decisions
-
     with opened(make_app()):
         require_database()
         # A bundle can prove only entries that are sealed.
@@ -76,10 +77,6 @@ def export(number: str | None, out: Path, *, all_decisions: bool, everything: bo
 @click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
 def verify(file: Path, key: str | None, witness: Path | None, cosigners: tuple[str, ...], *, as_json: bool) -> None:
     """Recompute a bundle from the file alone, or check an extract of minutes or the PDF of a certificate."""
-    from govern.overview.rules.verification.bundle import verify as check
-    from govern.services.audit.rules.checkpoints import parse_witness_key, read_checkpoint
-    from govern.services.audit.rules.heads import parse_head
-
     witnessed = None
     if witness:
         content = witness.read_bytes()

@@ -22,6 +22,15 @@ from govern.people.installation.rules.alarms import Event
 from govern.services.audit.queries.self_checks import CHECKS, check_log
 from govern.services.audit.rules.heads import Head, head_document, head_text, parse_head
 from govern.services.jobs.rules import describe_error
+lazy from govern.people.installation.actions import end_alarms, raise_alarm
+lazy from govern.people.installation.queries import list_alarms
+lazy from govern.services.audit.queries.entries import find_last_entry
+lazy from govern.services.audit.queries.heads import find_latest_head
+lazy from govern.services.audit.queries.key_check import find_wrong_keys
+lazy from govern.services.audit.signals import checks
+lazy from govern.services.cluster.queries import find_cluster
+lazy from govern.system.actions.findings import store_check
+lazy from govern.system.queries.findings import without_accepted
 
 
 @click.command()
@@ -33,8 +42,6 @@ from govern.services.jobs.rules import describe_error
 @click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
 def check(witness: Path | None, *, as_json: bool) -> None:
     """Verify the books and the register: every invariant, with its count. For cron."""
-    from govern.services.audit.queries.heads import find_latest_head
-
     witnessed_head = None
     if witness and witness.exists():
         witnessed_head = parse_head(witness.read_bytes())
@@ -108,12 +115,6 @@ def run_checks(witness: Head | None = None, progress: Callable[[float], None] = 
 
     Accepted faults become notes. ``progress`` hears which share of the checks is done.
     """
-    from govern.services.audit.queries.entries import find_last_entry
-    from govern.services.audit.queries.key_check import find_wrong_keys
-    from govern.services.audit.signals import checks
-    from govern.services.cluster.queries import find_cluster
-    from govern.system.queries.findings import without_accepted
-
     database.set_mode(database.READ)
     try:
         wrong_keys = find_wrong_keys()
@@ -159,9 +160,6 @@ def note_outcome(
 
     ``checked``: what a check has found and when it began, for the page System.
     """
-    from govern.people.installation.queries import list_alarms
-    from govern.system.actions.findings import store_check
-
     try:
         with opened(app):
             # Look first, so that a run with nothing to report never waits for the lock of the writers.
@@ -184,8 +182,6 @@ def note_outcome(
 
 def store_outcome(*, failed: Event | None = None, reason: str = "", mended: Sequence[Event] = ()) -> None:
     """Tell the administrator of a failure, and end the alarms that are mended. The caller commits."""
-    from govern.people.installation.actions import end_alarms, raise_alarm
-
     end_alarms(*mended)
     if failed:
         raise_alarm(failed, reason)

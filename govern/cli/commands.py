@@ -9,6 +9,7 @@ from govern import __version__
 from govern.cli.refusing import refuse
 from govern.kernel import memory
 from govern.kernel.errors import GovernError, InputError
+lazy from govern.config import SettingsError
 
 
 class Subcommand(NamedTuple):
@@ -85,9 +86,6 @@ def main() -> None:
             raise
         refuse(f"{error.filename}: {error.strerror}")  # a folder or file that this account cannot use
     except Exception as error:
-        # Imported only now, because the settings bring in what `govern count` can do without.
-        from govern.config import SettingsError
-
         if not isinstance(error, SettingsError):
             raise
         refuse(str(error))

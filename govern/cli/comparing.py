@@ -3,15 +3,17 @@
 import json
 import re
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
 
 from govern.kernel.errors import InputError
-
-if TYPE_CHECKING:
-    from govern.texts import Change
-    from govern.texts.asides import Brought
+lazy from govern import texts
+lazy from govern.standards.rules.reading import as_outlined
+lazy from govern.texts import Change
+lazy from govern.texts.asides import Brought
+lazy from govern.texts.comparing import LONGEST
+lazy from govern.texts.files import LARGEST_DOCUMENT, read_file
+lazy from govern.texts.limits import too_long
 
 MARKS = {"same": "{}", "removed": "[-{}-]", "added": "{{+{}+}}"}
 
@@ -22,8 +24,6 @@ MARKS = {"same": "{}", "removed": "[-{}-]", "added": "{{+{}+}}"}
 @click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
 def compare(old: Path, new: Path, *, as_json: bool) -> None:
     """Show which passages of OLD and NEW (Word, PDF, Markdown, text) differ in their words. No database is touched."""
-    from govern import texts
-
     changes = texts.compare(*_read_alike(old, new))
     found = texts.report(changes)
     if as_json:
@@ -38,10 +38,6 @@ def compare(old: Path, new: Path, *, as_json: bool) -> None:
 
 def _read_alike(*paths: Path) -> list[str]:
     """Return the texts of the files with the paragraphs and headings that an import finds in them."""
-    from govern.standards.rules.reading import as_outlined
-    from govern.texts.comparing import LONGEST
-    from govern.texts.limits import too_long
-
     files = {path: read_path(path, LONGEST) for path in paths}
     # Markdown beside Markdown says by itself where its headings are.
     is_marked = all(_is_markdown(path, brought) for path, brought in files.items())
@@ -62,8 +58,6 @@ def _is_markdown(path: Path, brought: Brought) -> bool:
 
 def read_path(path: Path, longest: int) -> Brought:
     """The text of a file; InputError that names it."""
-    from govern.texts.files import LARGEST_DOCUMENT, read_file
-
     try:
         with path.open("rb") as file:
             return read_file(file.read(LARGEST_DOCUMENT + 1), longest)

@@ -11,6 +11,7 @@ from govern.extensions import db
 from govern.kernel.local_time import zone_here
 from govern.people.installation.rules.restoring import SERIES, SKIPPED, LastNumbers
 from govern.services.audit.rules.gaps import describe_gap
+lazy from govern.people.installation import handlers
 
 SKIPS = f"Without it, {SKIPPED} numbers are skipped."
 
@@ -27,8 +28,6 @@ def confirm_restore(*, nothing_lost: bool, **typed: Sequence[str]) -> None:
 
     Give the last numbers that went out, once for each year since the backup, so that none is given twice.
     """
-    from govern.people.installation import handlers
-
     with opened(make_app()):
         require_database()
         set_mode(WRITE)

@@ -15,6 +15,7 @@ from govern.cli.locks import RUNNING, WORKING, locked_folder
 from govern.database.old_database import MOVED_FROM, find_old_database
 from govern.full_export.rules.access import FOLDER as EXPORTS
 from govern.system.rules.tasks import FOLDER as DOWNLOADS
+lazy from govern.services.audit.actions import record
 
 SECRET_VARIABLE = "GOVERN_SECRET_KEY"  # noqa: S105 - the name of a variable
 DATABASE_VARIABLE = "GOVERN_DATABASE_URL"
@@ -30,8 +31,6 @@ def list_flaws() -> list[str]:
 
 
 def record_backup(action: str, digest: str, after: dict[str, object]) -> None:
-    from govern.services.audit.actions import record
-
     record(COMMAND_LINE, action, "backup", digest[:16], after={"sha256": digest} | after)
 
 

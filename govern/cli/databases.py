@@ -7,17 +7,16 @@ import subprocess
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, closing, contextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
+from typing import Any, NamedTuple, Protocol
 
 from sqlalchemy import URL, make_url
+lazy import psycopg
 
 from govern.config import database_url
 from govern.database.client_programs import SERVER_VERSION, Misfit, find_misfit, find_tool
 from govern.kernel import clock
 from govern.kernel.errors import InputError, RuleBrokenError
-
-if TYPE_CHECKING:
-    import psycopg
+lazy from govern.extensions import db
 
 LOCK_HOLDER = "govern: keeps servers out"
 """The name of the connection to PostgreSQL that only holds a lock."""
@@ -155,8 +154,6 @@ class PostgresDatabase:
 
     def connect(self) -> psycopg.Connection[Any]:
         """Open a connection of its own; RuleBrokenError when the server does not answer."""
-        import psycopg
-
         try:
             return psycopg.connect(self.url.set(drivername="postgresql").render_as_string(hide_password=False))
         except psycopg.OperationalError as error:
@@ -207,8 +204,6 @@ def of_url(url: str) -> Database:
 
 
 def of_application() -> Database:
-    from govern.extensions import db
-
     return of_url(db.engine.url.render_as_string(hide_password=False))
 
 

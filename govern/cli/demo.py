@@ -15,6 +15,14 @@ from govern.cli.demo_start import DemoStart, Step
 from govern.cli.http_server import HttpServer, serving_in_thread
 from govern.cli.ports import check_port
 from govern.kernel import memory
+lazy from govern import database
+lazy from govern.cli.application import make_app
+lazy from govern.cli.locks import running
+lazy from govern.cli.upgrading import upgrade_database
+lazy from govern.cli.work import start_worker_thread
+lazy from govern.demo.seed import seed_demo
+lazy from govern.people.accounts.queries.demo import list_demo_people
+lazy from govern.services.cluster.queries import find_cluster, today_here
 
 HOST = "127.0.0.1"
 
@@ -49,10 +57,6 @@ def demo(port: int, instance: str | None) -> None:
 
 def _prepare(start: DemoStart, instance: str | None, origin: str) -> Flask:
     """Load Govern, bring its database up to date, and write the story if there is none."""
-    from govern.cli.application import make_app
-    from govern.cli.upgrading import upgrade_database
-    from govern.services.cluster.queries import find_cluster
-
     # Links in the demo's mails lead to where it is served.
     app = make_app(mode=config.DEMO, instance=instance, origin=origin)
     click.echo(f"The demo keeps its files in {app.config['GOVERN'].instance}; the first start writes its story there.")
@@ -61,8 +65,6 @@ def _prepare(start: DemoStart, instance: str | None, origin: str) -> Flask:
     upgrade_database(app, copy_first=False)
     with app.app_context():
         if find_cluster() is None:
-            from govern.demo.seed import seed_demo
-
             click.echo("Writing the story: a year of members, dues, votes and meetings.")
             start.step = Step.STORY
             seed_demo(start.note_story)
@@ -70,10 +72,6 @@ def _prepare(start: DemoStart, instance: str | None, origin: str) -> Flask:
 
 
 def _describe_people(app: Flask) -> list[str]:
-    from govern import database
-    from govern.people.accounts.queries.demo import list_demo_people
-    from govern.services.cluster.queries import today_here
-
     lines = []
     with app.app_context():
         database.set_mode(database.READ)
@@ -84,9 +82,6 @@ def _describe_people(app: Flask) -> list[str]:
 
 
 def _start_working(app: Flask, until: ExitStack) -> None:
-    from govern.cli.locks import running
-    from govern.cli.work import start_worker_thread
-
     until.enter_context(running(app))
     worker = start_worker_thread(app)
     until.callback(worker.stop)

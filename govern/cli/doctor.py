@@ -7,15 +7,14 @@ import click
 from govern import database
 from govern.cli.application import make_app, opened
 from govern.cli.refusing import refuse
+lazy from govern.cli.health import examine
+lazy from govern.people.installation.rules.signs import BAD
 
 
 @click.command()
 @click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
 def doctor(*, as_json: bool) -> None:
     """Look at the installation: versions, settings, file rights, mail, backups, the worker, the clock."""
-    from govern.cli.health import examine
-    from govern.people.installation.rules.signs import BAD
-
     with opened(make_app()) as app:
         database.set_mode(database.READ)
         signs = examine(app.config["GOVERN"])

@@ -6,6 +6,8 @@ from pathlib import Path
 import click
 
 from govern.cli.refusing import refuse
+lazy from govern import tariffs as engine
+lazy from govern.kernel import clock
 
 
 @click.group("dues")
@@ -21,9 +23,6 @@ def dues_group() -> None:
 @click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
 def preview_dues(tariff: Path, members: Path, year: int | None, on: datetime | None, *, as_json: bool) -> None:
     """Every member's amount under TARIFF (JSON) for MEMBERS (CSV, Excel or ODS), with its steps. Needs no database."""
-    from govern import tariffs as engine
-    from govern.kernel import clock
-
     try:
         text = tariff.read_text(encoding="utf-8-sig")
     except UnicodeDecodeError as fault:

@@ -5,6 +5,7 @@ from collections.abc import Callable, Mapping
 
 import click
 from flask import Flask, url_for
+lazy from babel.numbers import list_currencies
 
 from govern import config, database
 from govern.cli.application import COMMAND_LINE, make_app, opened
@@ -21,6 +22,14 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.models import User
 from govern.services.cluster.queries import find_cluster, in_cluster_language, today_here
+lazy from govern.kernel.emails import is_email
+lazy from govern.people.accounts.actions.inviting import renew_invitation
+lazy from govern.people.accounts.actions.people import add_user, appoint
+lazy from govern.people.accounts.queries.people import get_user, list_holders
+lazy from govern.people.bodies.actions.bodies import add_body
+lazy from govern.people.bodies.rules import BodyKind
+lazy from govern.services.audit.actions import record
+lazy from govern.services.cluster.actions import add_department, found_cluster
 
 
 @click.command(hidden=True)  # the part of setup that came first; scripts still call it
@@ -81,8 +90,6 @@ def found(  # noqa: PLR0913 - one per answer
 @click.argument("name")
 def department(code: str, name: str) -> None:
     """Add a department (ministry, public body) that reviews decisions, such as: health "Department of Health"."""
-    from govern.services.cluster.actions import add_department
-
     code = _text(code)
     name = _text(name)
     with opened(make_app()):
@@ -97,8 +104,6 @@ def department(code: str, name: str) -> None:
 
 def _again(app: Flask, cluster: str, email: str | None) -> str:
     """The cluster is there: nothing is founded twice, but an administrator who cannot get in gets a new link."""
-    from govern.people.accounts.queries.people import list_holders
-
     click.echo(f"The database is up to date, and {cluster} is founded already.")
     if email is None:
         click.echo("For a new sign-in link of an administrator, add --admin-email ADDRESS.")
@@ -113,11 +118,6 @@ def _again(app: Flask, cluster: str, email: str | None) -> str:
 
 def add_cluster(answers: Mapping[str, str], *, email: str, person: str) -> User:
     """Add the cluster with this profile, its assembly and its first administrator. The caller commits."""
-    from govern.people.accounts.actions.people import add_user, appoint
-    from govern.people.bodies.actions.bodies import add_body
-    from govern.people.bodies.rules import BodyKind
-    from govern.services.cluster.actions import found_cluster
-
     db.session.rollback()
     database.set_mode(database.WRITE)
     found_cluster(
@@ -139,10 +139,6 @@ def add_cluster(answers: Mapping[str, str], *, email: str, person: str) -> User:
 
 
 def _link(app: Flask, user_id: int) -> str:
-    from govern.people.accounts.actions.inviting import renew_invitation
-    from govern.people.accounts.queries.people import get_user
-    from govern.services.audit.actions import record
-
     database.set_mode(database.WRITE)
     link, token = renew_invitation(get_user(user_id))
     record(COMMAND_LINE, "invitation.made", "user", user_id, after={"until": link.expires_at})
@@ -192,16 +188,12 @@ def _country(text: str) -> str:
 
 
 def _currency(text: str) -> str:
-    from babel.numbers import list_currencies
-
     if text.upper() not in list_currencies():
         raise click.UsageError(f"{text} is no currency. Use its three letters of ISO 4217, such as EUR.")
     return text.upper()
 
 
 def _email(text: str) -> str:
-    from govern.kernel.emails import is_email
-
     if not is_email(text):
         raise click.UsageError(f"{text} is no email address. Use one like name@example.org.")
     return text.strip().lower()

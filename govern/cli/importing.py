@@ -3,7 +3,7 @@
 import json
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
 
@@ -16,9 +16,16 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import GovernError, InputError, NotFoundError
-
-if TYPE_CHECKING:
-    from govern.standards.rules.reading import Reading
+lazy from govern.finance.banking.actions.past import import_past, undo_past
+lazy from govern.finance.banking.queries.past import get_past_import, last_past_import
+lazy from govern.finance.banking.queries.past import plan_of as plan_of_payments
+lazy from govern.people.members.actions.import_undo import undo_import
+lazy from govern.people.members.actions.importing import apply_import, upload_import
+lazy from govern.people.members.queries.imports import get_run, last_run, plan_of
+lazy from govern.services.cluster.queries import find_cluster
+lazy from govern.standards.actions.importing import import_edition
+lazy from govern.standards.rules.faults import stray_duties
+lazy from govern.standards.rules.reading import LONGEST, Reading, read_standard
 
 MOST_WARNINGS_PRINTED = 20
 
@@ -77,9 +84,6 @@ def _import_members(
     name: str, content: bytes, given: dict[str, str], *, dry_run: bool, skip_refused: bool
 ) -> tuple[dict[str, Any], list[dict[str, Any]]]:
     """The report and the rows that stop the import; a dry run is rolled back whatever it finds."""
-    from govern.people.members.actions.importing import apply_import, upload_import
-    from govern.people.members.queries.imports import plan_of
-
     today = clock.today(zone_of_cluster())
     plan = plan_of(content, given, today=today)
     report = plan.report()
@@ -95,8 +99,6 @@ def _import_members(
 
 def zone_of_cluster() -> str:
     """The zone of the cluster; one sentence when there is no cluster to import into yet."""
-    from govern.services.cluster.queries import find_cluster
-
     cluster = find_cluster()
     if cluster is None:
         raise GovernError("There is no cluster yet to import members into. Found it first.")
@@ -129,9 +131,6 @@ def _print_members_report(report: dict[str, Any], *, dry_run: bool, written: boo
 @click.argument("run", type=int, required=False)
 def undo(run: int | None) -> None:
     """Take import RUN back as a whole, or the last one."""
-    from govern.people.members.actions.import_undo import undo_import
-    from govern.people.members.queries.imports import get_run, last_run
-
     with opened(make_app()):
         require_database()
         try:
@@ -168,11 +167,8 @@ def _import_payments(
     name: str, content: bytes, given: dict[str, str], *, dry_run: bool, skip_refused: bool
 ) -> tuple[dict[str, Any], list[dict[str, Any]]]:
     """Return the report and the rows that stop the import; a dry run is rolled back whatever it finds."""
-    from govern.finance.banking.actions.past import import_past
-    from govern.finance.banking.queries.past import plan_of
-
     today = clock.today(zone_of_cluster())
-    report: dict[str, Any] = plan_of(content, given, today=today).report()
+    report: dict[str, Any] = plan_of_payments(content, given, today=today).report()
     faults = [] if skip_refused else report["refused"]
     if dry_run or faults:
         db.session.rollback()
@@ -201,9 +197,6 @@ def _print_payments_report(report: dict[str, Any], *, written: bool) -> None:
 @click.argument("run", type=int, required=False)
 def undo_payments(run: int | None) -> None:
     """Take import RUN of past payments back as a whole, or the last one."""
-    from govern.finance.banking.actions.past import undo_past
-    from govern.finance.banking.queries.past import get_past_import, last_past_import
-
     with opened(make_app()):
         require_database()
         try:
@@ -223,9 +216,6 @@ def undo_payments(run: int | None) -> None:
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
 def standard(file: Path, *, dry_run: bool, as_json: bool) -> None:
     """Draft an edition of a standard from FILE (Word, PDF, Markdown or plain text), all of it or nothing."""
-    from govern.standards.rules.faults import stray_duties
-    from govern.standards.rules.reading import LONGEST, read_standard
-
     read = read_standard(read_path(file, LONGEST))
     read = replace(read, title=read.title or file.stem)
     where = ""
@@ -252,8 +242,6 @@ def standard(file: Path, *, dry_run: bool, as_json: bool) -> None:
 
 
 def _draft(read: Reading) -> str:
-    from govern.standards.actions.importing import import_edition
-
     with opened(make_app()):
         require_database()
         edition = import_edition(SYSTEM, read)

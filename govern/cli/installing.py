@@ -7,6 +7,7 @@ from secrets import token_hex
 from urllib.parse import urlsplit
 
 import click
+lazy from idna import IDNAError, encode
 
 from govern import config
 from govern.cli.application import describe_unused_database, make_app
@@ -14,6 +15,8 @@ from govern.cli.founding import answer, found, show_link
 from govern.cli.services import KEEP, PORT, Plan, find_plan, make_backup_folder, show_next, write_services
 from govern.config import Settings
 from govern.kernel.errors import RuleBrokenError
+lazy from govern.services.notifications.actions.composing import read_sender
+lazy from govern.services.notifications.actions.server_url import guess_server, read_server, server_url
 
 
 @click.command()
@@ -82,8 +85,6 @@ def _store_settings(address: str | None, mail: str | None, mail_from: str | None
 
 def _read_origin(text: str) -> str:
     """The address with https:// unless another way is given; a name with other letters as servers know it."""
-    from idna import IDNAError, encode
-
     address = text.strip()
     if "://" not in address:
         address = f"https://{address}"
@@ -100,9 +101,6 @@ def _read_origin(text: str) -> str:
 
 def _ask_mail_settings(given: str | None, sender: str | None, domain: str) -> dict[str, str]:
     """The settings of the mail server; none when it is to be set later."""
-    from govern.services.notifications.actions.composing import read_sender
-    from govern.services.notifications.actions.server_url import guess_server, read_server, server_url
-
     question = "Mail server, such as mail.example.org (empty: set it later in the browser)"
     text = answer("--mail", question, given, str, "")
     if not text.strip():

@@ -18,6 +18,7 @@ from govern.cli import databases
 from govern.cli.application import opened
 from govern.cli.migrating import require_database
 from govern.kernel.errors import RuleBrokenError
+lazy from govern.extensions import db
 
 RUNNING = "running.lock"
 WORKING = "worker.round"
@@ -29,8 +30,6 @@ INSTALLED_SERVICE = Path("/etc/systemd/system/govern.service")
 @contextmanager
 def running(app: Flask) -> Iterator[None]:
     """Inside, a server or a worker runs; it waits for a restore to end. GovernError as ``require_database``."""
-    from govern.extensions import db
-
     with mark_running(app):
         try:
             yield
@@ -41,8 +40,6 @@ def running(app: Flask) -> Iterator[None]:
 
 def mark_running(app: Flask) -> IO[bytes]:
     """Take the locks, then ``require_database``; they end with the file returned and the application's connections."""
-    from govern.extensions import db
-
     with ExitStack() as undo:
         with opened(app):
             engine = db.engine

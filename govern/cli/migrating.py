@@ -7,6 +7,7 @@ import click
 from flask import Flask
 from sqlalchemy import inspect, text
 from sqlalchemy.exc import DatabaseError
+lazy from flask_migrate import upgrade
 
 from govern import config, database
 from govern.cli.application import COMMAND_LINE, opened
@@ -15,6 +16,18 @@ from govern.cli.triggers import lacks_triggers, restore_triggers
 from govern.database.old_database import check_not_moved
 from govern.extensions import Model, db
 from govern.kernel.errors import RuleBrokenError
+lazy from govern.finance.banking.actions.upgrading import link_earlier_books
+lazy from govern.finance.banking.queries.misread import check_misread
+lazy from govern.finance.direct_debits.queries.upgrading import list_returned_debits
+lazy from govern.finance.dues.actions.upgrading import carry_over
+lazy from govern.finance.invoices.actions.billing import follow_cluster_name
+lazy from govern.finance.ledger.actions.chart import seed_chart
+lazy from govern.overview.handlers.search_texts import renew_search_texts
+lazy from govern.services.audit.actions import note_keys, record, replace_keys
+lazy from govern.services.audit.handlers import enter_as_found
+lazy from govern.services.audit.queries.key_check import check_keys
+lazy from govern.services.cluster.queries import find_cluster
+lazy from govern.services.documents.actions.fixing import fix_earlier_documents
 
 
 def revisions() -> tuple[str | None, str]:
@@ -50,15 +63,6 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
 
     WrongKeyError when the keys are not those of the database: the tables are migrated then, and nothing is recorded.
     """
-    from govern.finance.banking.queries.misread import check_misread
-    from govern.finance.invoices.actions.billing import follow_cluster_name
-    from govern.finance.ledger.actions.chart import seed_chart
-    from govern.overview.handlers.search_texts import renew_search_texts
-    from govern.services.audit.actions import note_keys, record, replace_keys
-    from govern.services.audit.handlers import enter_as_found
-    from govern.services.cluster.queries import find_cluster
-    from govern.services.documents.actions.fixing import fix_earlier_documents
-
     database.set_mode(database.WRITE)  # whatever this process did before
     with opened(app):
         _make_private_file()
@@ -108,17 +112,11 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
 
 def _upgrade_finance() -> list[str]:
     """Derive what earlier versions did not store of members' accounts and of the bank. Return notes about it."""
-    from govern.finance.banking.actions.upgrading import link_earlier_books
-    from govern.finance.direct_debits.queries.upgrading import list_returned_debits
-    from govern.finance.dues.actions.upgrading import carry_over
-
     return [*carry_over(), *link_earlier_books(list_returned_debits)]
 
 
 def _run_migrations(there: str | None) -> list[str]:
     """Run the migrations, all or none; return the triggers that had to be restored before they would run."""
-    from flask_migrate import upgrade
-
     try:
         upgrade(directory=str(config.MIGRATIONS))
     except DatabaseError:
@@ -148,8 +146,6 @@ def _check_columns() -> None:
 
 def require_database() -> None:
     """GovernError unless the database is there, is of this version, and knows the keys of this machine."""
-    from govern.services.audit.queries.key_check import check_keys
-
     check_not_moved(config.current())
     require_version()
     try:

@@ -11,6 +11,7 @@ from flask import Flask
 from psycopg import sql
 from psycopg.errors import InsufficientPrivilege
 from sqlalchemy import make_url
+lazy from flask_migrate import upgrade
 
 from govern import config, database
 from govern.cli import databases, table_copy
@@ -24,6 +25,7 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.services.audit.actions import record
 from govern.voting.secret_ballots.actions.destruction import destroy_remains
 from govern.voting.secret_ballots.queries.exposure import has_sealed_ballots
+lazy from govern.app import create_app
 
 # This table marks a database that a move has begun to fill. Only such a database is ever emptied again.
 UNFINISHED = "govern_unfinished_move"
@@ -100,8 +102,6 @@ def _check_target(target: databases.PostgresDatabase) -> None:
 
 def _fill_and_prove(app: Flask, target: databases.PostgresDatabase) -> int:
     """Copy, compare and check; return the number of rows. After a failure the target holds none of them."""
-    from govern.app import create_app
-
     url = target.url.render_as_string(hide_password=False)
     new_app = create_app(replace(app.config["GOVERN"], database_url=url))
     with opened(app), database.in_mode(database.WRITE):
@@ -138,8 +138,6 @@ def _begin_afresh(target: databases.PostgresDatabase) -> None:
 
 
 def _make_tables(new_app: Flask) -> None:
-    from flask_migrate import upgrade
-
     click.echo("Making the tables.")
     with opened(new_app), database.in_mode(database.WRITE):
         upgrade(directory=str(config.MIGRATIONS))

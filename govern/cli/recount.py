@@ -5,6 +5,7 @@ import sys
 import click
 
 from govern.counting.command import METHODS
+lazy from govern.counting.command import run
 
 
 @click.command()
@@ -18,8 +19,6 @@ from govern.counting.command import METHODS
 @click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
 def count(file: str, method: str, seats: int | None, tie_order: str | None, *, as_json: bool, **rules: str) -> None:
     """Count FILE (.json, .blt, .pb). No database is touched and no setting is needed."""
-    from govern.counting.command import run
-
     lot = [name.strip() for name in tie_order.split(",")] if tie_order else None
     code, out, told = run(file, method, seats=seats, tie_order=lot, as_json=as_json, **rules)
     click.echo(out, nl=False)

@@ -36,6 +36,10 @@ from govern.kernel.local_time import zone_here
 from govern.kernel.messages import gettext as _
 from govern.people.installation.rules.alarms import Event
 from govern.services.audit.keys import VARIABLES
+lazy from govern.app import create_app
+lazy from govern.people.installation.actions import note_restored, raise_alarm
+lazy from govern.system.actions.findings import store_check
+lazy from govern.system.actions.tasks import forget_tasks
 
 
 class FlawedCopyError(InputError):
@@ -166,10 +170,6 @@ def _describe_setting(name: str, value: str) -> str:
 
 def _upgrade_and_check(app: Flask, digest: str, made_at: str, *, accept_flaws: bool) -> tuple[Sequence[str], tzinfo]:
     """Bring the restored installation to this version and check it; return the flaws accepted, and its zone."""
-    from govern.people.installation.actions import note_restored, raise_alarm
-    from govern.system.actions.findings import store_check
-    from govern.system.actions.tasks import forget_tasks
-
     has_keys = True
     try:
         migrate_database(app)
@@ -218,8 +218,6 @@ def _write_services(plan: services.Plan) -> None:
 
 
 def _app_in(instance: Path, url: str) -> Flask:
-    from govern.app import create_app
-
     env = os.environ | {"GOVERN_INSTANCE": str(instance), DATABASE_VARIABLE: url}
     return create_app(config.load(env, mode=mode_of(env)))
 

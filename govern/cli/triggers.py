@@ -5,11 +5,17 @@ from contextlib import contextmanager
 from typing import NamedTuple
 
 from sqlalchemy import Connection, create_engine, event
+lazy from alembic.migration import MigrationContext
+lazy from alembic.operations import Operations
+lazy from alembic.script import ScriptDirectory
 
 from govern import config
 from govern.cli.baseline import read_baseline_revision, run_baseline
 from govern.database import sqlite
 from govern.extensions import db
+lazy from govern.finance.ledger.queries.invariants import check_triggers as check_books
+lazy from govern.services.audit.queries.self_checks import check_triggers as check_log
+lazy from govern.voting.votes.queries.checks import check_frozen_triggers as check_votes
 
 _SCRATCH = "govern_scratch"
 _OWN_FUNCTIONS = """
@@ -36,10 +42,6 @@ class Trigger(NamedTuple):
 
 def lacks_triggers() -> bool:
     """Tell whether ``govern check`` would miss a trigger. Unlike ``restore_triggers``, this is quick."""
-    from govern.finance.ledger.queries.invariants import check_triggers as check_books
-    from govern.services.audit.queries.self_checks import check_triggers as check_log
-    from govern.voting.votes.queries.checks import check_frozen_triggers as check_votes
-
     return any(check().faults for check in (check_log, check_books, check_votes))
 
 
@@ -85,10 +87,6 @@ def _empty_database(connection: Connection) -> Iterator[Connection]:
 
 
 def _migrate(connection: Connection, revision: str) -> None:
-    from alembic.migration import MigrationContext
-    from alembic.operations import Operations
-    from alembic.script import ScriptDirectory
-
     reached = "base"
     baseline = read_baseline_revision()
     if connection.dialect.name == "sqlite" and revision >= baseline:

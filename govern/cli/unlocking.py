@@ -7,6 +7,9 @@ from govern.cli.application import COMMAND_LINE, make_app, opened
 from govern.cli.migrating import require_database
 from govern.extensions import db
 from govern.kernel.errors import RuleBrokenError
+lazy from govern.people.accounts.actions.auth_methods import stop_second_step
+lazy from govern.people.accounts.queries.mailboxes import list_people_at
+lazy from govern.people.accounts.rules.names import same_name
 
 
 @click.command()
@@ -17,10 +20,6 @@ def unlock(email: str, name: str) -> None:
 
     For whoever runs the server. A secretariat of two or more people does it under People.
     """
-    from govern.people.accounts.actions.auth_methods import stop_second_step
-    from govern.people.accounts.queries.mailboxes import list_people_at
-    from govern.people.accounts.rules.names import same_name
-
     with opened(make_app()):
         require_database()
         database.set_mode(database.WRITE)

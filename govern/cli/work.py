@@ -19,6 +19,14 @@ from govern.cli.locks import WORKING, running
 from govern.cli.refusing import refuse
 from govern.config import Settings
 from govern.extensions import db
+lazy from govern.areas import PERIODIC, deliver
+lazy from govern.cli.system_tasks import do_tasks
+lazy from govern.full_export.handlers.worker import write_requested
+lazy from govern.people.installation.actions import note_round, note_start
+lazy from govern.people.installation.queries import awaits_confirmation
+lazy from govern.people.witnesses.actions import send_heads
+lazy from govern.services.jobs.actions.queue import free_abandoned
+lazy from govern.services.notifications.actions.claiming import free_abandoned_mails
 
 PAUSE_SECONDS = 3
 STOP_SECONDS = 30
@@ -46,9 +54,6 @@ def work(once: bool) -> None:  # noqa: FBT001 - click passes options by name
 
 def lock_as_only_worker(app: Flask) -> IO[bytes]:
     """The file that a worker locks while it runs. The only one takes over what another had begun when it ended."""
-    from govern.services.jobs.actions.queue import free_abandoned
-    from govern.services.notifications.actions.claiming import free_abandoned_mails
-
     settings: Settings = app.config["GOVERN"]
     file = (settings.instance / WORKING).open("ab")
     with suppress(BlockingIOError), app.app_context():
@@ -60,8 +65,6 @@ def lock_as_only_worker(app: Flask) -> IO[bytes]:
 
 def announce_worker(app: Flask) -> None:
     """Tell the pages and the monitors that a worker is starting, so that they raise no alarm yet."""
-    from govern.people.installation.actions import note_start
-
     _run_in_transaction(app, note_start)
 
 
@@ -73,9 +76,6 @@ def run_round(app: Flask) -> list[str]:
 
 def _run_periodic(app: Flask) -> list[str]:
     """Run every entry of govern.areas.PERIODIC, each in its own transaction; return what failed."""
-    from govern.areas import PERIODIC
-    from govern.people.installation.actions import note_round
-
     failures = []
     for step in (*PERIODIC, note_round):
         failures += _run_in_transaction(app, step)
@@ -88,28 +88,19 @@ def _send_mails(app: Flask, go_on: Callable[[], bool]) -> list[str]:
 
 def _deliver(go_on: Callable[[], bool]) -> None:
     """A restored copy may be a trial beside the original: its mails wait."""
-    from govern.areas import deliver
-    from govern.people.installation.queries import awaits_confirmation
-
     if not awaits_confirmation():
         deliver(go_on)
 
 
 def _ask_witnesses(app: Flask) -> list[str]:
-    from govern.people.witnesses.actions import send_heads
-
     return _run_in_transaction(app, send_heads)
 
 
 def _write_exports(app: Flask, go_on: Callable[[], bool]) -> list[str]:
-    from govern.full_export.handlers.worker import write_requested
-
     return _run_in_transaction(app, partial(write_requested, go_on))
 
 
 def _do_system_tasks(app: Flask, go_on: Callable[[], bool]) -> list[str]:
-    from govern.cli.system_tasks import do_tasks
-
     return _run_in_transaction(app, partial(do_tasks, app, go_on))
 
 

@@ -6,6 +6,8 @@ from typing import Any
 
 from sqlalchemy import Column, Table, select
 from sqlalchemy.schema import sort_tables
+lazy from sqlalchemy.dialects.postgresql import insert as postgresql_insert
+lazy from sqlalchemy.dialects.sqlite import insert as sqlite_insert
 
 from govern.extensions import Model, db
 from govern.kernel.errors import NotFoundError
@@ -47,9 +49,5 @@ def fetch[Row: Model](table: type[Row], key: object) -> Row:
 def upsert_into(table: Any) -> Any:
     """An INSERT that knows ON CONFLICT, of the engine in use; the other engine's dialect is several MB nobody needs."""
     if db.engine.dialect.name == "sqlite":
-        from sqlalchemy.dialects.sqlite import insert  # noqa: PLC0415
-
-        return insert(table)
-    from sqlalchemy.dialects.postgresql import insert as postgresql_insert  # noqa: PLC0415
-
+        return sqlite_insert(table)
     return postgresql_insert(table)

@@ -6,10 +6,13 @@ with its tag (16 bytes more than the content). Every box has a key of its own, s
 """
 
 from secrets import token_bytes
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from cryptography.hazmat.primitives.ciphers.aead import ChaCha20Poly1305
+lazy from cryptography.exceptions import InvalidTag
+lazy from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey, X25519PublicKey
+lazy from cryptography.hazmat.primitives.ciphers.aead import ChaCha20Poly1305
+lazy from cryptography.hazmat.primitives.hashes import SHA256
+lazy from cryptography.hazmat.primitives.kdf.hkdf import HKDF
+lazy from cryptography.hazmat.primitives.kdf.scrypt import Scrypt
 
 KEY_BYTES = 32
 SALT_BYTES = 16
@@ -34,15 +37,11 @@ def new_salt() -> bytes:
 
 def key_from(passphrase: str, salt: bytes) -> bytes:
     """The private key that a passphrase stands for; slow on purpose."""
-    from cryptography.hazmat.primitives.kdf.scrypt import Scrypt  # noqa: PLC0415
-
     kdf = Scrypt(salt=salt, length=KEY_BYTES, **SCRYPT)
     return kdf.derive(" ".join(passphrase.split()).encode())
 
 
 def public_of(private: bytes) -> bytes:
-    from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey  # noqa: PLC0415
-
     return X25519PrivateKey.from_private_bytes(private).public_key().public_bytes_raw()
 
 
@@ -58,8 +57,6 @@ def seal(public: bytes, content: bytes, bound: bytes) -> bytes:
 
 def unseal(private: bytes, box: bytes, bound: bytes) -> bytes:
     """The content of a box; SealBrokenError for another key, other ``bound`` bytes, or an altered box."""
-    from cryptography.exceptions import InvalidTag  # noqa: PLC0415
-
     sender = box[:KEY_BYTES]
     try:
         return _cipher(private, sender, sender, public_of(private)).decrypt(NONCE, box[KEY_BYTES:], bound)
@@ -68,11 +65,6 @@ def unseal(private: bytes, box: bytes, bound: bytes) -> bytes:
 
 
 def _cipher(private: bytes, public: bytes, sender: bytes, receiver: bytes) -> ChaCha20Poly1305:
-    from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey, X25519PublicKey  # noqa: PLC0415
-    from cryptography.hazmat.primitives.ciphers.aead import ChaCha20Poly1305  # noqa: PLC0415
-    from cryptography.hazmat.primitives.hashes import SHA256  # noqa: PLC0415
-    from cryptography.hazmat.primitives.kdf.hkdf import HKDF  # noqa: PLC0415
-
     shared = X25519PrivateKey.from_private_bytes(private).exchange(X25519PublicKey.from_public_bytes(public))
     key = HKDF(algorithm=SHA256(), length=KEY_BYTES, salt=sender + receiver, info=INFO).derive(shared)
     return ChaCha20Poly1305(key)

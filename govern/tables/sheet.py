@@ -12,6 +12,12 @@ from datetime import date, datetime
 from functools import lru_cache
 from itertools import islice, product
 from typing import Any, NamedTuple
+lazy import zlib
+lazy from zipfile import BadZipFile
+
+lazy from openpyxl import load_workbook
+lazy from openpyxl.utils.escape import unescape
+lazy from openpyxl.utils.exceptions import InvalidFileException
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
@@ -362,11 +368,6 @@ def _lines(text: str) -> Iterator[str]:
 
 
 def _xlsx_tables(content: bytes, written: Written) -> dict[str, list[Row]]:
-    import zlib  # noqa: PLC0415 - only for spreadsheets
-    from zipfile import BadZipFile  # noqa: PLC0415 - as above
-
-    from openpyxl.utils.exceptions import InvalidFileException  # noqa: PLC0415 - heavy, and most files are CSV
-
     try:
         with warnings.catch_warnings():
             # What openpyxl leaves out (colours, drop-down lists) is nothing an import reads.
@@ -390,8 +391,6 @@ def _xlsx_tables(content: bytes, written: Written) -> dict[str, list[Row]]:
 
 
 def _book_tables(content: bytes, written: Written) -> dict[str, list[Row]]:
-    from openpyxl import load_workbook  # noqa: PLC0415 - heavy, and most files are CSV
-
     trimmed = trim_workbook(content, LARGEST_UNPACKED, _check_size)
     with closing(load_workbook(trimmed, read_only=True, data_only=True, keep_links=False)) as book:
         return {sheet.title: _sheet_rows(sheet, written) for sheet in book.worksheets}
@@ -467,8 +466,6 @@ def _cell(value: object) -> Cell:
         return str(int(value))
     text = str(value)
     if "_x" in text:
-        from openpyxl.utils.escape import unescape  # noqa: PLC0415 - heavy, and few texts have such escapes
-
         text = unescape(text)
     return _clean(printable(text))
 

@@ -11,14 +11,13 @@ from govern.texts.asides import Why
 from govern.texts.files import _read_whole
 from govern.texts.limits import NO_LIMIT
 from govern.texts.reading import Reading
+lazy from govern.texts._pdf_unseen import find_in_pdf
 
 _LONGEST_EXAMPLE = 100
 
 
 def find_unseen(content: bytes, reading: Reading | None = None) -> list[Unseen]:
     """Check a PDF, Word or OpenDocument file, or the ``reading`` that was already made of it. This is slow."""
-    from govern.texts._pdf_unseen import find_in_pdf  # noqa: PLC0415 - pypdf is slow to load
-
     if content.startswith(b"%PDF"):
         return find_in_pdf(content)
     try:

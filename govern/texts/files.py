@@ -11,6 +11,14 @@ from govern.texts.layout import Layout
 from govern.texts.limits import NO_LIMIT, too_long
 from govern.texts.reading import Reading
 from govern.texts.text_layout import read_text_layout
+lazy from govern.texts._docx_reader import read_word
+lazy from govern.texts._odt_parts import is_odt
+lazy from govern.texts._odt_reader import read_open_document
+lazy from govern.texts._pictures import Album
+lazy from govern.texts.docx import read_docx
+lazy from govern.texts.odt import read_odt
+lazy from govern.texts.pdf import read_pdf
+lazy from govern.texts.pdf_layout import read_pdf_layout
 
 LARGEST = 4 * MEGABYTE
 """Bytes of a file that is read as a text."""
@@ -29,10 +37,6 @@ def read_file(content: bytes, longest: int = NO_LIMIT, country: str = "") -> Bro
     A Word file or PDF is refused as soon as it is found to have more than ``longest`` signs.
     ``country`` is where the file was probably saved, which helps with a text file that is not UTF-8.
     """
-    from govern.texts.docx import read_docx  # noqa: PLC0415 - lxml is slow to load
-    from govern.texts.odt import is_odt, read_odt  # noqa: PLC0415 - as above
-    from govern.texts.pdf import read_pdf  # noqa: PLC0415 - as above
-
     if not _check_document(content):
         return Brought(decode(content, country))
     if content.startswith(_PDF):
@@ -57,12 +61,6 @@ def read_layout(content: bytes, longest: int = NO_LIMIT, country: str = "") -> L
 
 
 def _read_whole(content: bytes, longest: int, country: str, *, with_pictures: bool) -> Reading:
-    from govern.texts._docx_reader import read_word  # noqa: PLC0415 - lxml and Pillow are slow to load
-    from govern.texts._odt_parts import is_odt  # noqa: PLC0415 - as above
-    from govern.texts._odt_reader import read_open_document  # noqa: PLC0415 - as above
-    from govern.texts._pictures import Album  # noqa: PLC0415 - as above
-    from govern.texts.pdf_layout import read_pdf_layout  # noqa: PLC0415 - as above
-
     if not _check_document(content):
         return Reading(layout_of_text(decode(content, country), longest))
     album = Album(content) if with_pictures else None

@@ -9,6 +9,8 @@ from decimal import Decimal
 from itertools import chain, islice
 from typing import IO, Any
 
+lazy import xlsxwriter
+
 from govern.kernel.messages import gettext as _
 from govern.kernel.writing import number_pattern
 
@@ -61,8 +63,6 @@ def write_xlsx(
 
     With a folder as ``scratch``, the rows wait there and not in memory.
     """
-    import xlsxwriter  # noqa: PLC0415 - a server that exports nothing does without
-
     options: dict[str, Any] = {"strings_to_formulas": False, "strings_to_urls": False, "strings_to_numbers": False}
     if scratch:
         options |= {"constant_memory": True, "tmpdir": scratch, "use_zip64": True}

@@ -28,6 +28,7 @@ from govern.services.files.rules.uploads import JPEG, PDF, PNG
 from govern.services.viewer.rules.renderer import Joined, Renderer
 from govern.web.access import allow
 from govern.web.pdf import Document, PdfMissingError, render, render_document, render_print
+lazy from govern.services.viewer.rules.merging import join_at_ids
 
 TEMPLATE = "conduct/copy.html"
 
@@ -46,8 +47,6 @@ def copy(case: Case, party: str) -> Response:
 
 
 def _make_pdf(reading: CaseReading) -> bytes:
-    from govern.services.viewer.rules.merging import join_at_ids  # noqa: PLC0415 - pypdf is slow to load
-
     joined = _prepare_files(reading)
     frame = render(Document(render_document(TEMPLATE, joined=joined, **_context(reading))))
     if not joined:

@@ -6,6 +6,11 @@ from collections.abc import Callable
 from io import BytesIO
 from typing import Any
 
+lazy from lxml import etree
+lazy from PIL import Image
+lazy from pypdf import PdfReader, PdfWriter
+lazy from pypdf.generic import StreamObject
+
 from govern.conduct.rules.metadata import strip_picture
 from govern.kernel.writing import MEGABYTE
 from govern.services.files.rules.uploads import DOCX, ODS, ODT, PDF, PPTX, XLSX, CheckedUpload
@@ -56,9 +61,6 @@ def _copy(file: CheckedUpload, make: Callable[[bytes], bytes]) -> CheckedUpload 
 
 
 def _draw_pdf(content: bytes) -> bytes:
-    from PIL import Image  # noqa: PLC0415 - slow to load
-    from pypdf import PdfReader, PdfWriter  # noqa: PLC0415 - as above
-
     count = len(PdfReader(BytesIO(content)).pages)
     if count > MOST_DRAWN_PAGES:
         raise ValueError("too many pages to draw while somebody waits")
@@ -74,8 +76,6 @@ def _draw_pdf(content: bytes) -> bytes:
 
 def _strip_pdf(content: bytes) -> bytes:
     """Write the PDF anew, which also leaves its earlier versions behind."""
-    from pypdf import PdfReader, PdfWriter  # noqa: PLC0415 - slow to load
-
     reader = PdfReader(BytesIO(content))
     for key in set(reader.root_object) - _PDF_ROOT:
         del reader.root_object[key]
@@ -111,8 +111,6 @@ def _strip_object(thing: Any) -> None:
     if "/V" in thing and isinstance(thing["/V"], dict) and "/ByteRange" in thing["/V"]:
         del thing["/V"]  # a signature, whose certificate names the signer
     if thing.get("/Subtype") == "/Image" and thing.get("/Filter") in ("/DCTDecode", ["/DCTDecode"]):
-        from pypdf.generic import StreamObject  # noqa: PLC0415 - slow to load
-
         # A photo is put into a PDF as it is, with its camera and place. The plain setter does not code it again.
         photo = StreamObject.get_data(thing)
         StreamObject.set_data(thing, strip_picture(photo) or photo)
@@ -134,8 +132,6 @@ def _strip_office(content: bytes) -> bytes:
 
 
 def _strip_xml(name: str, xml: bytes) -> bytes:
-    from lxml import etree  # noqa: PLC0415 - slow to load
-
     root: Any = etree.fromstring(xml, etree.XMLParser(resolve_entities=False))
     # The part itself stays, because others refer to it.
     if _PROPERTY_PARTS.fullmatch(name):

@@ -2,10 +2,10 @@
 
 from datetime import UTC
 from email.utils import parseaddr
-from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from flask_babel import gettext as _
+lazy from icalendar import Calendar, Event, vCalAddress, vText
 
 from govern.config import address, sender
 from govern.kernel import clock
@@ -15,9 +15,6 @@ from govern.meetings.queries.meetings import get_meeting
 from govern.people.accounts.queries.mailboxes import list_people_at
 from govern.services.cluster.queries import get_cluster, translated_for
 from govern.services.notifications.rules.mail import Enclosure
-
-if TYPE_CHECKING:
-    from icalendar import Event
 
 PRODUCT = "-//Govern//Meetings//EN"
 INVITED = "meeting"
@@ -49,8 +46,6 @@ def calendar_entry(meeting: Meeting, method: str = "PUBLISH", *, to: str = "") -
     ``method`` is PUBLISH for a download, REQUEST for an invitation and CANCEL for taking one back. The last two are
     addressed ``to`` somebody's e-mail address.
     """
-    from icalendar import Calendar  # noqa: PLC0415 - 4 MB for few mails
-
     calendar = Calendar()
     calendar.add("prodid", PRODUCT)
     calendar.add("version", "2.0")
@@ -65,8 +60,6 @@ def event_of(meeting: Meeting, method: str = "PUBLISH", *, to: str = "") -> Even
     ``method`` is that of the iCalendar file; with CANCEL the event is taken out of the calendar. ``to`` is the e-mail
     address of the invited person, or "" for a download.
     """
-    from icalendar import Event, vCalAddress, vText  # noqa: PLC0415 - large, and rarely needed
-
     # The installation's own address, not the request's: whoever imports the file from elsewhere has the same meeting.
     link = address(f"/meetings/{meeting.id}")
     cluster = get_cluster()

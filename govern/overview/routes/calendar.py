@@ -2,12 +2,13 @@
 
 from collections.abc import Iterable, Sequence
 from datetime import UTC, date, timedelta
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlsplit
 
 from flask import url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
+lazy from icalendar import Alarm, Calendar, Event
 
 from govern.config import address
 from govern.kernel import clock
@@ -30,9 +31,6 @@ from govern.voting.votes.queries.reminders import count_extensions, list_closing
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
 from govern.voting.votes.rules.access import may_see_vote
 from govern.web.access import allow, public
-
-if TYPE_CHECKING:
-    from icalendar import Event
 
 PRODUCT = "-//Govern//Calendar//EN"
 SHOWN_AS = timedelta(minutes=30)
@@ -80,8 +78,6 @@ def _open_tasks(user_id: int, appointments: Iterable[Any]) -> list[Task]:
 
 def _closing_events(votes: Sequence[tuple[Any, ...]]) -> list[Event]:
     """Return an entry that ends at the closing for each (vote, title, label), with an alarm a day before."""
-    from icalendar import Alarm  # noqa: PLC0415 - the library takes 4 MB, and few pages need it
-
     extensions = count_extensions([vote.id for vote, _title, _label in votes])
     events = []
     for vote, title, label in votes:
@@ -120,8 +116,6 @@ def _task_event(task: Task, due_on: date) -> Event:
 
 
 def _new_event(key: str, path: str, summary: str, label: str) -> Event:
-    from icalendar import Event  # noqa: PLC0415
-
     link = address(path)
     event = Event()
     event.add("uid", f"{key}@{urlsplit(link).hostname}")
@@ -135,8 +129,6 @@ def _new_event(key: str, path: str, summary: str, label: str) -> Event:
 
 
 def _send_calendar(events: Iterable[Event], file_name: str) -> Response:
-    from icalendar import Calendar  # noqa: PLC0415
-
     ical = Calendar()
     ical.add("prodid", PRODUCT)
     ical.add("version", "2.0")

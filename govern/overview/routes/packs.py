@@ -22,6 +22,7 @@ from govern.services.files.rules.exports import ExportFile, ExportProgress, Expo
 from govern.web.access import actor, allow
 from govern.web.pages import page
 from govern.web.pdf import Document, render, render_document
+lazy from govern.services.viewer.rules.merging import join_at_end
 
 PACK_SECONDS = 300
 
@@ -63,8 +64,6 @@ def make_pack_pdf(step: ExportProgress) -> list[ExportFile]:
     First a frame is printed: the agenda, and one empty page with a heading for each page of each paper. Then the
     papers are laid onto those pages.
     """
-    from govern.services.viewer.rules.merging import join_at_end  # noqa: PLC0415 - only the worker needs it
-
     meeting, chapters = read_pack(step.arguments)
     cluster = get_cluster()
     sender = letterhead_on(today_here())

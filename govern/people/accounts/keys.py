@@ -11,6 +11,7 @@ from functools import cache
 import pyotp
 from argon2 import PasswordHasher
 from argon2.exceptions import InvalidHashError, VerificationError
+lazy import segno
 
 TOTP_SECONDS = 30
 # A code is taken one step early or late: clocks of phones drift.
@@ -79,8 +80,6 @@ def totp_address(secret: str, *, email: str, issuer: str) -> str:
 
 def qr_svg(text: str) -> bytes:
     """Draw ``text`` as a QR code, in an SVG file without styles, which the content security policy would block."""
-    import segno  # noqa: PLC0415 - a megabyte for a page that is rarely asked for
-
     out = io.BytesIO()
     segno.make(text, error="m").save(out, kind="svg", scale=5, border=4, light="#fff", svgclass=None, lineclass=None)
     return out.getvalue()

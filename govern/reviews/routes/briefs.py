@@ -38,6 +38,7 @@ from govern.voting.votes.routes.printed_document import for_pdf, for_printing
 from govern.voting.votes.rules.access import may_see_vote
 from govern.web.access import actor, allow
 from govern.web.pdf import Attachment, Document, PdfMissingError, render, render_document, render_print
+lazy from govern.services.viewer.rules.merging import join_at_end
 
 TEMPLATE = "reviews/brief.html"
 LARGEST_ENCLOSED = 5 * MEGABYTE
@@ -62,8 +63,6 @@ def brief(vote: VoteDetail, department: Department) -> Response:
 
 def make_brief(vote: VoteDetail, department: Department) -> bytes:
     """Make the PDF. A document that cannot be shown as pages, such as a spreadsheet, travels inside it as a file."""
-    from govern.services.viewer.rules.merging import join_at_end  # noqa: PLC0415 - pypdf is slow to load
-
     papers = []
     inside = {}
     bytes_left = MOST_AT_ONCE

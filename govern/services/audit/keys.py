@@ -7,14 +7,11 @@ command and no server gets that far where the database knows another key (``quer
 import hmac
 import os
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from flask import current_app
+lazy from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from govern.config import SettingsError, private_file
-
-if TYPE_CHECKING:
-    from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 AUDIT = "audit"
 SIGNING = "signing"
@@ -28,9 +25,6 @@ def mac_key() -> bytes:
 
 def signing_key() -> Ed25519PrivateKey:
     """Return the Ed25519 key that signs heads; SettingsError when the configured one is malformed."""
-    # Loaded here: 5 MB that only the process that seals or verifies needs.
-    from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey  # noqa: PLC0415
-
     return Ed25519PrivateKey.from_private_bytes(_secret(SIGNING))
 
 

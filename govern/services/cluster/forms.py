@@ -11,6 +11,7 @@ from flask_babel.speaklater import LazyString
 from flask_wtf.file import FileField
 from wtforms import BooleanField, Field, RadioField, SelectField, StringField, TextAreaField
 from wtforms.validators import DataRequired, Length, Optional, Regexp, StopValidation, ValidationError
+lazy from babel.numbers import list_currencies
 
 from govern.kernel.clock import is_zone
 from govern.services.cluster.queries import today_here
@@ -78,8 +79,6 @@ def a_zone(_form: FlaskForm, field: Field) -> None:
 
 
 def a_currency(_form: FlaskForm, field: Field) -> None:
-    from babel.numbers import list_currencies  # noqa: PLC0415 - a table no other page needs
-
     field.data = text_value(field).upper()
     if field.data not in list_currencies():
         raise ValidationError(_l("Enter the three-letter currency code, such as EUR."))

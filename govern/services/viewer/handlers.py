@@ -5,6 +5,7 @@ from contextlib import closing
 
 from govern.services.viewer.rules.renderer import Joined, Renderer
 from govern.web import pdf
+lazy from govern.services.viewer.rules.merging import join_at_ids
 
 
 def render_joined(files: Mapping[str, bytes], make_frame: Callable[[Mapping[str, Joined]], pdf.Document]) -> bytes:
@@ -22,6 +23,4 @@ def render_joined(files: Mapping[str, bytes], make_frame: Callable[[Mapping[str,
     frame = pdf.render(make_frame(joinable))
     if not joinable:
         return frame
-    from govern.services.viewer.rules.merging import join_at_ids  # noqa: PLC0415 - pypdf is slow to load
-
     return join_at_ids(frame, joinable)

@@ -10,6 +10,9 @@ from datetime import date
 from textwrap import wrap
 from xml.etree import ElementTree as ET
 
+lazy from sepaxml import SepaDD
+lazy from text_unidecode import unidecode
+
 from govern.finance.direct_debits.rules.mandates import Scheme
 from govern.finance.invoices.rules.sender import Sender
 from govern.kernel.countries import country_code
@@ -56,8 +59,6 @@ _EEA = frozenset(
 
 def bank_letters(text: str) -> str:
     """Return a text in the letters that every bank takes: "Müller & Söhne #2" becomes "Muller + Sohne 2"."""
-    from text_unidecode import unidecode  # noqa: PLC0415 - a server that collects nothing does without
-
     return " ".join(_REFUSED.sub(" ", unidecode(text).translate(_SUBSTITUTES)).split())
 
 
@@ -86,8 +87,6 @@ def write_pain(  # noqa: PLR0913 - what the file says
     sender: Sender, collections: Sequence[Collection], *, scheme: Scheme, collect_on: date, message: str, version: str
 ) -> bytes:
     """Return the file for the bank. ``message`` is its name, by which the bank's statement refers to it later."""
-    from sepaxml import SepaDD  # noqa: PLC0415 - a server that collects nothing does without
-
     creditor = {
         "name": bank_letters(sender.seller)[:LONGEST_NAME],
         "IBAN": sender.iban,

@@ -4,16 +4,13 @@ import base64
 import struct
 import zlib
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
 from flask_babel import gettext as _
 from markupsafe import Markup
+lazy import segno
 
 from govern.finance.invoices.rules.payment_codes import may_have_qr, payment_address, transfer_text
 from govern.finance.invoices.rules.sender import Sender
-
-if TYPE_CHECKING:
-    import segno
 
 MASK = 6
 """Every reader takes every mask. Looking for the best of the eight costs more than the rest of the code together."""
@@ -44,8 +41,6 @@ def _code(sender: Sender, reference: str, minor: int, currency: str) -> segno.QR
         text = transfer_text(sender, reference, minor)
     elif not (text := payment_address(sender, reference, minor, currency)):
         return None
-    import segno  # noqa: PLC0415 - a server that prints nothing does without
-
     return segno.make_qr(text.encode(), error="m", boost_error=False, mask=MASK)
 
 

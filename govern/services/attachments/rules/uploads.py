@@ -2,6 +2,9 @@
 
 from io import BytesIO
 
+lazy from pypdf import PdfReader
+lazy from pypdf.errors import PyPdfError
+
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.writing import MEGABYTE
@@ -24,9 +27,6 @@ def check_paper(name: str, content: bytes) -> CheckedUpload:
 
 def _check_pdf(name: str, content: bytes) -> None:
     """Refuse a PDF that its readers could not open: one that is damaged, needs a password, or has no pages."""
-    from pypdf import PdfReader  # noqa: PLC0415 - for uploads alone
-    from pypdf.errors import PyPdfError  # noqa: PLC0415
-
     try:
         reader = PdfReader(BytesIO(content))
         # A PDF that only forbids printing or copying is encrypted too, with an empty password.

@@ -11,6 +11,9 @@ import sys
 from collections.abc import Callable, Sequence
 from hashlib import sha256
 from typing import Any
+lazy import sqlite3
+
+lazy import psycopg
 
 UNCLEAR = bytes(32)
 # Plain SQL and few columns: a million rows have two seconds.
@@ -49,8 +52,6 @@ def checked(rows: Sequence[Any], wanted: int) -> bytes:
 
 
 def _sqlite(path: str) -> Read:
-    import sqlite3  # noqa: PLC0415 - one engine is enough
-
     connection = sqlite3.connect(path, isolation_level=None)
     connection.execute("PRAGMA query_only=ON")
     connection.execute("BEGIN")
@@ -58,8 +59,6 @@ def _sqlite(path: str) -> Read:
 
 
 def _postgresql(address: str) -> Read:
-    import psycopg  # noqa: PLC0415
-
     connection = psycopg.connect(address)
     connection.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY")
 

@@ -8,14 +8,14 @@ import json
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy from cryptography.exceptions import InvalidSignature
+lazy from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
 
 from govern.kernel.canonical import canonical_bytes, instant_text, sha256_hex
 from govern.kernel.errors import InputError
 from govern.services.audit.rules.merkle import HASH_BYTES
-
-if TYPE_CHECKING:
-    from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 FORMAT = "govern-head/1"
 KEY_BYTES = 32
@@ -59,9 +59,6 @@ def sign_head(key: Ed25519PrivateKey, size: int, root: bytes, signed_at: datetim
 
 def is_valid_signature(public_key: bytes, signature: bytes, data: bytes) -> bool:
     """Tell whether this Ed25519 key made the signature over ``data``."""
-    from cryptography.exceptions import InvalidSignature  # noqa: PLC0415 - 5 MB only who verifies needs
-    from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey  # noqa: PLC0415
-
     try:
         Ed25519PublicKey.from_public_bytes(public_key).verify(signature, data)
     except InvalidSignature, ValueError:

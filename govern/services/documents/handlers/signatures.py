@@ -25,6 +25,8 @@ from govern.services.documents.queries.signatures import (
 from govern.services.documents.rules.signatures import Seal, check_installed
 from govern.services.documents.rules.wording import Copy
 from govern.services.files.queries import content_of, get_file
+lazy from govern.services.documents.rules.sealing import add_seal, open_seal
+lazy from govern.services.documents.rules.validation import read_new_signatures
 
 
 def seal_next(_arguments: dict[str, Any]) -> Callable[[], None]:
@@ -60,8 +62,6 @@ def seal_selection(copy: Copy) -> None:
 def _seal(copy: Copy, seal: Seal) -> actions.Signed:
     """Return the PDF of a copy with the cluster's seal on it."""
     check_installed()
-    from govern.services.documents.rules.sealing import add_seal  # noqa: PLC0415 - needs the extra
-
     current = find_current_file(copy)
     if current is None:
         original = render_copy(copy)
@@ -77,8 +77,6 @@ def _seal(copy: Copy, seal: Seal) -> actions.Signed:
 def try_seal(pkcs12: bytes, password: str, stamp_address: str) -> Seal:
     """Return the seal if it works, with its time-stamp service. Hold no write lock meanwhile."""
     check_installed()
-    from govern.services.documents.rules.sealing import open_seal  # noqa: PLC0415 - needs the extra
-
     return open_seal(pkcs12, password, stamp_address, clock.now())
 
 
@@ -88,8 +86,6 @@ def accept_upload(actor: Actor, copy: Copy, content: bytes) -> None:
     For a view with ``reads_first``: writing starts once the file is checked.
     """
     check_installed()
-    from govern.services.documents.rules.validation import read_new_signatures  # noqa: PLC0415 - needs the extra
-
     current = find_current_file(copy)
     candidates: Iterable[bytes]
     if current is None:

@@ -5,6 +5,7 @@ Each sentence stands with the parameter it belongs to (``terms``, ``govern.count
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+lazy from difflib import SequenceMatcher
 
 from govern.counting.parameters import Choice, Declared, Kind, Whole, declare
 from govern.counting.rule import Rule
@@ -108,8 +109,6 @@ def _election(terms: Terms) -> list[str]:
 
 def compare(before: Sequence[str], after: Sequence[str]) -> list[tuple[str, str]]:
     """Compare two versions of a by-law: return each sentence behind its fate, "same", "added" or "removed"."""
-    from difflib import SequenceMatcher  # noqa: PLC0415 - only the comparison needs it
-
     changes: list[tuple[str, str]] = []
     matcher = SequenceMatcher(None, before, after, autojunk=False)
     for operation, old_start, old_end, new_start, new_end in matcher.get_opcodes():
