@@ -99,8 +99,8 @@ CAUSES = (
     ),
 )
 NO_PYTHON = (
-    f"Govern needs Python {VERSION} and could not download it: allow this machine to reach its package index and "
-    f"github.com, or install it so that python{VERSION} is on your PATH, and start again."
+    "Govern needs Python {version} and could not download it ({reason}): put that right, or install it so that "
+    "python{version} is on your PATH, and start again."
 )
 PIP_INSTALL = ("install", "-q", "--no-input", "--disable-pip-version-check", "--retries", "2")
 
@@ -407,10 +407,11 @@ def make_environment(venv: Path) -> None:
     with scratch(".venv-uv") as helper:
         require([sys.executable, "-m", "venv", "--without-pip", str(helper)])
         if not add_uv(helper):
-            raise StopError(NO_PYTHON)
+            raise StopError(NO_PYTHON.format(version=VERSION, reason="pip cannot get uv from its package index"))
         said = attempt([str(helper / "bin" / "uv"), "venv", "--no-project", "--python", VERSION, str(venv)])
     if said is not None:
-        raise StopError(NO_PYTHON)
+        reason = said.strip().rpartition("\n")[2].strip()
+        raise StopError(NO_PYTHON.format(version=VERSION, reason=f'uv says "{reason}"'))
 
 
 def find_python() -> "str | None":
