@@ -145,6 +145,10 @@ def show_next(settings: Settings) -> None:
         click.echo(
             "\nYou are root, and so would Govern be. Better make an account for it and run this as that account."
         )
+    for path in (sys.prefix, sys.base_prefix):
+        # PrivateTmp gives each service empty temporary folders of its own.
+        if re.match(r"(/var)?/tmp/", os.path.realpath(path)):
+            click.echo(f"\nThe services cannot run the Python in {path}, a temporary folder. Install it elsewhere.")
     click.echo(
         f"\nTo start it now and with the machine, run as root:\n"
         f"  install {folder / COMMAND} /usr/local/bin/\n"

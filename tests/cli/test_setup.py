@@ -5,8 +5,10 @@ import re
 import shutil
 import sqlite3
 import subprocess
+import sys
 from contextlib import closing
 from datetime import timedelta
+from types import SimpleNamespace
 
 import pytest
 
@@ -14,6 +16,7 @@ from govern import config, database
 from govern.cli.backup import backup
 from govern.cli.installing import setup
 from govern.cli.restore import restore
+from govern.cli.services import show_next
 from govern.cli.upgrading import upgrade
 from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError
@@ -272,3 +275,11 @@ def test_a_setting_may_stand_in_quotes(folder, quote):
     config.store(folder, {"GOVERN_ORIGIN": f"{quote}https://lake.example.org{quote}", "GOVERN_MAIL_FROM": sender})
     assert (config.load().origin, config.load().https) == ("https://lake.example.org", True)
     assert config.read_file(folder / "settings.env")["GOVERN_MAIL_FROM"] == sender
+
+
+@pytest.mark.parametrize(("python", "is_hidden"), [("/var/tmp/python", True), ("/srv/govern/tmp/.python", False)])
+def test_a_python_that_the_services_cannot_see_is_named(machine, monkeypatch, capsys, python, is_hidden):
+    monkeypatch.setattr(sys, "prefix", "/srv/govern/code/.venv")
+    monkeypatch.setattr(sys, "base_prefix", python)
+    show_next(SimpleNamespace(instance=machine, https=False))
+    assert (f"cannot run the Python in {python}" in capsys.readouterr().out) == is_hidden
