@@ -160,11 +160,11 @@ def test_a_fetched_python_stays_in_the_checkout(run):
     assert "/.python/" in (ROOT / ".gitignore").read_text().splitlines()
 
 
-@pytest.mark.parametrize(("where", "reason"), [("uv.txt", "pip cannot get uv"), ("uv venv", 'uv says "dns error"')])
-def test_a_python_that_cannot_be_fetched_gets_a_sentence(run, steps, capsys, started_by, where, reason):
+def test_a_python_that_cannot_be_fetched_gets_a_sentence(run, steps, capsys, started_by):
     started_by(11)
-    steps.fails = {where: "Failed to download\n  dns error\n"}
-    assert refused(run, capsys).startswith(f"Govern needs Python 3.15 and could not download it ({reason}")
+    for where, reason in (("uv.txt", "pip cannot get uv"), ("uv venv", 'uv says "dns error"')):
+        steps.fails = {where: "Failed to download\n  dns error\n"}
+        assert refused(run, capsys).startswith(f"Govern needs Python 3.15 and could not download it ({reason}")
 
 
 def test_only_an_interpreter_of_the_version_or_later_is_new_enough(run, monkeypatch):
