@@ -15,8 +15,6 @@ ROOT = Path(__file__).resolve().parents[2]
 LOCKS = ("requirements.txt", "requirements-dev.txt")
 EXTRAS = ("requirements-oidc.txt", "requirements-pades.txt")
 PLAIN_TESTS = "requirements-test.txt"
-# Used where it is there: an SQLite newer than the system's.
-OPTIONAL = {"pysqlite3"}
 
 
 def wanted(lock):
@@ -82,7 +80,7 @@ def imported(*folders):
                 names |= {alias.name.split(".")[0] for alias in node.names}
             elif isinstance(node, ast.ImportFrom) and node.module:
                 names.add(node.module.split(".")[0])
-    return names - sys.stdlib_module_names - {"govern", "tests", "bench"} - OPTIONAL
+    return names - sys.stdlib_module_names - {"govern", "tests", "bench"}
 
 
 @pytest.mark.slow
