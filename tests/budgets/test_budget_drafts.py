@@ -372,9 +372,7 @@ def test_an_amendment_drops_a_share_only_after_a_question(house):
 
 
 def test_sums_follow_what_is_typed_and_nothing_is_kept(house):
-    page = house.client.post(
-        "/budgets/2027/draft/sums", data=typed(house, FIRST), headers={"HX-Request": "true", "HX-Target": "sums"}
-    )
+    page = house.client.post("/budgets/2027/draft/sums", data=typed(house, FIRST), headers={"HX-Request": "true"})
     assert '<output id="sum-1" hx-swap-oob="true">60,000.00</output>' in page.text
     assert figures_in(page, "all-lines") == ["60,000.00", "75"], "the sum, and the share of public money"
     assert "75 % of line L2" in page.text

@@ -214,7 +214,14 @@ class Visitor:
         self.noise = []
         self.page.on("console", lambda message: self.noise.append(message.text) if message.type != "info" else None)
         self.page.on("pageerror", lambda error: self.noise.append(str(error)))
+        self.page.on("response", self._note_failed_swap)
         self.page.set_default_timeout(60_000)
+
+    def _note_failed_swap(self, response):
+        """A failed request of htmx leaves the page as it was, so a journey could go on without noticing."""
+        has_failed = response.status >= 400 and response.status != 422
+        if has_failed and "hx-request" in response.request.headers:
+            self.noise.append(f"htmx got {response.status} from {response.url}")
 
     def goto(self, path):
         self.page.goto(self.address + path)
@@ -224,7 +231,7 @@ class Visitor:
     def _open_sign_in(self):
         self.page.goto(self.address + "/sign-in")
         # Putting the clock forward ends sessions. If the page left behind polled since then, it was rightly refused.
-        self.noise = [text for text in self.noise if not text.startswith("Response Status Error Code 401 ")]
+        self.noise = [text for text in self.noise if not text.startswith("htmx got 401 ")]
 
     def sign_in(self, name):
         """With the demo's one-press sign-in."""

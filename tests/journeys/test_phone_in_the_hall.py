@@ -2,6 +2,7 @@
 
 import re
 from datetime import time, timedelta
+from unittest.mock import Mock
 
 from playwright.sync_api import expect
 
@@ -88,7 +89,6 @@ def test_the_ballot_arrives_by_itself_and_is_then_left_alone(house, visitor, mon
         register(petra, DELEGATE, "Returns")
     poll(phone)
     against.press("Space")
-    phone.clock.run_for(100)  # kept text comes back once the swap has settled
     assert reason.input_value() == "", "it was typed for another vote"
     expect(phone.locator("#live")).to_contain_text("recorded as present")
     # What Caddy answers while Govern restarts.
@@ -100,6 +100,41 @@ def test_the_ballot_arrives_by_itself_and_is_then_left_alone(house, visitor, mon
     assert cast.value.status == 200
     poll(phone)
     expect(phone.locator("#now .note.ok")).to_be_visible()
+
+
+def test_a_ballot_that_is_not_counted_says_so_and_can_be_cast_again(house, visitor, monkeypatch):
+    quick(monkeypatch)
+    petra, meeting = begin(house, visitor)
+    open_on_phones(item(petra, 1), "Put to the vote")
+    miguel = visitor(width=390).sign_in(DELEGATE)
+    miguel.page.clock.install()
+    phone = miguel.goto(f"/meetings/{meeting}")
+    cast = phone.locator("#ballot").get_by_role("button")
+    against = phone.locator("#choice input[value=no]")
+    cast.press("Enter")
+    expect(phone.locator("#ballot .err")).to_be_in_viewport()
+
+    against.press("Space")
+    miguel.context.set_offline(True)
+    cast.press("Enter")
+    expect(phone.locator("#lost")).to_be_in_viewport()
+    miguel.context.set_offline(False)
+    poll(phone)
+    expect(phone.locator("#now-watch.htmx-request")).to_have_count(0)
+    expect(phone.locator("#lost")).to_be_in_viewport()
+
+    with monkeypatch.context() as broken:
+        broken.setattr("govern.voting.votes.routes.ballots.cast_and_store", Mock(side_effect=RuntimeError))
+        for _attempt in range(2):
+            cast.scroll_into_view_if_needed()
+            expect(phone.locator("#no-answer")).not_to_be_in_viewport()
+            cast.press("Enter")
+            expect(phone.locator("#no-answer").get_by_text("Your vote was not counted")).to_be_in_viewport()
+    expect(against).to_be_checked()
+
+    cast.press("Enter")
+    expect(phone.locator("#now .note.ok")).to_contain_text("Against")
+    expect(phone.locator("#no-answer")).to_be_empty()
 
 
 def test_somebody_who_is_typing_is_taken_to_the_top_of_the_next_ballot(house, visitor, monkeypatch):

@@ -35,11 +35,11 @@ def test_the_projector_warns_until_the_connection_is_back(chair):
 
 @pytest.mark.ci
 def test_the_projector_warns_when_the_session_has_ended(house, chair):
-    with chair.page.expect_console_message(lambda message: "Error Code 401" in message.text):
+    with chair.page.expect_response(lambda response: response.status == 401):
         house.ahead += timedelta(days=16)
     expect(chair.page.get_by_text(WARNING)).to_be_in_viewport(ratio=1)
 
     # The refused poll fails a journey that goes on as if it were signed in, but not one that signs in again.
-    with pytest.raises(AssertionError, match="Error Code 401"):
+    with pytest.raises(AssertionError, match="htmx got 401"):
         chair.check()
     chair.sign_in(CHAIR)

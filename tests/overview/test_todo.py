@@ -160,7 +160,7 @@ def test_other_pages_count_again_only_after_a_few_minutes(app, house, at_d):
         assert not counted_again(client, "/members/")
         assert sum(menu(client.get("/members/")).values()) == 1
     with clock.frozen_at(at_d + timedelta(minutes=3)):
-        assert not counted_again(client, "/members/", headers=HTMX | {"HX-Target": "list"})
+        assert not counted_again(client, "/members/", headers=HTMX)
         assert sum(menu(client.get("/members/")).values()) == 2
 
 

@@ -40,7 +40,7 @@ def test_new_words_and_the_definitions_that_a_clause_uses_are_marked_wherever_it
             assert added(second.member.get(address)) == words
         assert db.session.scalar(db.select(Gap.code).filter_by(member_id=member_id)) == "1.2"
         second.member.post(f"{own}/evidence/again", data={"evidence": line.offers[0].id, "words": line.question.key})
-        for headers in ({}, {"HX-Request": "true", "HX-Target": "proof"}):
+        for headers in ({}, {"HX-Request": "true"}):
             page = second.office.get(f"/standards/evidence/{newest(Evidence).id}", headers=headers)
             assert added(page, "proof") == words
     assert db.session.scalar(db.select(Gap.code).filter_by(member_id=member_id)) is None

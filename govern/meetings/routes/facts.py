@@ -83,7 +83,7 @@ def preview_minutes(meeting: Meeting) -> Response:
         return FactsPage(meeting).show()
 
     _save_typed(meeting)
-    if request.headers.get("HX-Trigger") == "autosave":
+    if request.headers.get("HX-Source") == "div#autosave":
         return Response(status=204)
     facts_page = FactsPage(meeting)
     if facts_page.form.validate() and (address := attempt(facts_page.form, facts_page.answer_press)):

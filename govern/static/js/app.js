@@ -73,7 +73,7 @@
   };
   const whenReady = (act) => {
     if (document.readyState === "complete") act();
-    else addEventListener("load", act);
+    else addEventListener("load", () => setTimeout(act)); // htmx starts on a timer, which may fire after the page has loaded
   };
   const restore = (form) => {
     const kept = store?.getItem(DRAFT + key(form));
@@ -198,9 +198,17 @@
   });
 
   // ---- htmx
-  document.addEventListener("htmx:configRequest", ({ detail: { verb, parameters } }) => {
-    if (verb === "get") Object.keys(parameters).forEach((name) => { if (parameters[name] === "") delete parameters[name]; });
+  const isSent = (ctx) => ctx.request.method !== "GET";
+  document.addEventListener("htmx:config:request", ({ detail: { ctx } }) => {
+    if (isSent(ctx)) return;
+    const fields = ctx.request.body;
+    [...fields.keys()].forEach((name) => { if (!fields.getAll(name).some(Boolean)) fields.delete(name); });
   });
+  // htmx neither follows a link that is opened in a new tab nor lets the browser do so.
+  document.addEventListener("click", (event) => {
+    const isForNewTab = event.ctrlKey || event.metaKey || event.shiftKey;
+    if (isForNewTab && event.target.closest("a[hx-get]")) event.stopPropagation();
+  }, true);
   // A press while the answer to the one before is under way waits for it: the answer brings new buttons.
   const pressed = [];
   document.addEventListener("click", (event) => {
@@ -216,74 +224,106 @@
     if (button) button.click();
     else pressNext();
   };
+
   let formLost = false; // a poll must not hide that a ballot got no answer
-  document.addEventListener("htmx:beforeRequest", (event) => {
-    if (event.detail.requestConfig.verb !== "get") formLost = false;
+  const hideLost = () => { if (!formLost) find("#lost")?.setAttribute("hidden", ""); };
+  const showLost = (ctx) => {
+    if (isSent(ctx)) formLost = true;
     const lost = find("#lost");
-    if (lost && !formLost) lost.hidden = true;
-  });
+    if (!lost) return;
+    lost.hidden = false;
+    // A poll tries again by itself, and must not move a ballot from under a finger.
+    if (!ctx.sourceElement.matches("[hx-trigger*='every']")) lost.scrollIntoView({ block: "center" });
+  };
+  // An error says itself what to do: the session has ended, somebody was faster.
+  const showFailure = (ctx) => {
+    if ([502, 504].includes(ctx.response.status) || !ctx.text) { showLost(ctx); return; } // the proxy got no answer
+    const failure = find("#no-answer");
+    const wasPressed = ["submit", "click"].includes(ctx.sourceEvent.type);
+    if (!failure || (failure.firstChild && !wasPressed)) return; // what is being read stays, but each press is answered
+    failure.replaceChildren(...new DOMParser().parseFromString(ctx.text, "text/html").body.childNodes);
+    failure.scrollIntoView({ block: "center" });
+  };
   // A form that failed must find its text again.
-  document.addEventListener("htmx:afterRequest", ({ detail: { requestConfig, xhr } }) => {
-    const form = requestConfig.elt;
-    const failed = !xhr.status || xhr.status >= 400;
-    if (failed && form.matches("form[data-keep]")) store?.removeItem(SENT + key(form));
+  const keepDraft = ({ sourceElement: form }) => { if (form.matches("form[data-keep]")) store?.removeItem(SENT + key(form)); };
+
+  document.addEventListener("htmx:before:request", (event) => {
+    const { ctx } = event.detail;
+    // A request that has waited its turn still has the fields and the target from before the last answer.
+    // An element that must not lose it has "again" among its triggers.
+    if (!ctx.sourceElement.isConnected || !ctx.target?.isConnected) {
+      event.preventDefault();
+      if (ctx.target && ctx.sourceElement.isConnected) ctx.sourceElement.dispatchEvent(new Event("again"));
+      return;
+    }
+    if (!isSent(ctx)) return;
+    formLost = false;
+    hideLost();
   });
-  const hadFocus = new WeakSet();
-  document.addEventListener("htmx:beforeSwap", ({ detail: { target, xhr } }) => {
-    if (target.contains(document.activeElement)) hadFocus.add(xhr);
+  document.addEventListener("htmx:after:request", (event) => {
+    const { ctx } = event.detail;
+    hideLost();
+    if (ctx.response.status < 400) return;
+    keepDraft(ctx);
+    if (ctx.response.status === 422) return; // a refused form is shown in place
+    event.preventDefault(); // any other error replaces nothing
+    showFailure(ctx);
   });
-  document.addEventListener("htmx:afterSettle", ({ detail: { elt: root, requestConfig, xhr } }) => {
-    const sent = requestConfig?.verb !== "get";
-    const taken = sent && xhr?.status < 400;
+  document.addEventListener("htmx:error", ({ detail: { ctx } }) => {
+    if (!ctx) return;
+    keepDraft(ctx);
+    showLost(ctx);
+  });
+
+  // htmx would rewrite the entry in the history at any first swap, even while the browser is sending a form.
+  document.addEventListener("htmx:before:swap", ({ detail: { ctx } }) => {
+    if (!ctx.push && !ctx.hx.replaceurl) htmx.config.history = false;
+  });
+  document.addEventListener("htmx:finally:swap", () => { htmx.config.history = "reload"; });
+
+  // Without a settle delay these three events follow each other at once, so there is one swap at a time.
+  let swap = null;
+  document.addEventListener("htmx:before:swap", ({ detail: { ctx, tasks } }) => {
+    const hadFocus = tasks.some(({ target }) => target?.contains(document.activeElement));
+    swap = { source: ctx.sourceElement, hadFocus, roots: [] };
+  });
+  document.addEventListener("htmx:after:settle", ({ target, detail: { task, newContent } }) => {
+    const roots = task.swapSpec.style === "outerHTML" ? newContent : [target];
+    swap.roots.push(...roots.filter((node) => node instanceof Element));
+  });
+  document.addEventListener("htmx:after:swap", ({ detail: { ctx } }) => swap.roots.forEach((root) => takeIn(root, ctx, swap)));
+  const takeIn = (root, ctx, { source, hadFocus }) => {
+    const sent = isSent(ctx);
+    const taken = sent && ctx.response.status < 400;
     if (sent) setTimeout(pressNext);
     if (sent) find("#no-answer")?.replaceChildren();
-    if (taken && requestConfig?.elt.matches("form[data-keep]")) forgetTaken(requestConfig.elt);
+    if (taken && source.matches("form[data-keep]")) forgetTaken(source);
     // A fragment does not count what waits, so the number of this place may be stale now. The next page has it again.
-    if (taken && !requestConfig?.elt.matches("textarea")) {
+    if (taken && !source.matches("textarea")) {
       all("nav [aria-current=page] :is(.count, .count + .vh)").forEach((node) => node.remove());
     }
-    if (root.dataset?.saved && requestConfig?.elt.matches("textarea")) {
-      const text = requestConfig.elt;
-      text.dataset.kept = requestConfig.parameters[text.name]; // also beside another one's text, which stands
-      if (root.dataset.saved === "yes") text.defaultValue = text.dataset.kept;
-      keep(text.form);
+    if (root.dataset.saved && source.matches("textarea")) {
+      source.dataset.kept = ctx.request.body.get(source.name); // also beside another one's text, which stands
+      if (root.dataset.saved === "yes") source.defaultValue = source.dataset.kept;
+      keep(source.form);
     }
     prepare(root);
     if (sent && showErrors(root)) return;
     const arrives = find("[data-arrives]", root);
     // The focus shows that the question has changed.
-    const focused = arrives && hadFocus.has(xhr);
-    if (focused || (sent && document.activeElement === document.body)) {
+    if ((arrives && hadFocus) || (sent && document.activeElement === document.body)) {
       root.tabIndex = -1;
       root.focus({ preventScroll: true });
     }
     // A ballot comes into view with what stands above it, such as its agenda item.
     if (arrives && !typing(document.activeElement)) root.parentElement.scrollIntoView({ block: "start" });
     announce(all("[data-announce]", root).map((node) => node.textContent).join(" "));
-  });
-  const showLost = (event) => {
-    if (event.detail.requestConfig.verb !== "get") formLost = true;
-    const lost = find("#lost");
-    if (!lost) return;
-    lost.hidden = false;
-    // A poll tries again by itself, and must not move a ballot from under a finger.
-    if (!event.target.matches("[hx-trigger*='every']")) lost.scrollIntoView({ block: "center" });
   };
-  ["htmx:sendError", "htmx:timeout"].forEach((name) => document.addEventListener(name, showLost));
-  // A refusal says itself what to do: the session has ended, somebody was faster.
-  document.addEventListener("htmx:responseError", (event) => {
-    const { status, responseText } = event.detail.xhr;
-    if ([502, 504].includes(status) || !responseText) { showLost(event); return; } // the proxy got no answer
-    const refused = find("#no-answer");
-    if (!refused || refused.firstChild) return; // what is being read stays
-    refused.replaceChildren(...new DOMParser().parseFromString(responseText, "text/html").body.childNodes);
-    refused.scrollIntoView({ block: "center" });
-  });
 
   forgetSent();
   prepare(document);
   // A form that was sent to a part of the page, such as a ballot, comes back there, once the browser has gone there itself.
   const wrong = location.hash && find('[aria-invalid="true"]');
-  if (wrong) whenReady(() => setTimeout(goTo, 0, wrong));
+  if (wrong) whenReady(() => goTo(wrong));
   else find("#error-summary")?.focus();
 })();

@@ -52,13 +52,14 @@
     clearInterval(timer);
     turn(KEYS[event.key]);
   });
-  document.addEventListener("htmx:afterSwap", fit);
-  document.addEventListener("htmx:afterSettle", fit);
+  document.addEventListener("htmx:after:swap", fit);
   // After a failed poll, the room must not take an old quorum or count for the current one.
-  document.addEventListener("htmx:afterRequest", (event) => {
-    document.getElementById("stale").hidden = Boolean(event.detail.successful);
+  const markStale = (isStale) => {
+    document.getElementById("stale").hidden = !isStale;
     fit();
-  });
+  };
+  document.addEventListener("htmx:after:request", ({ detail: { ctx } }) => markStale(ctx.response.status >= 400));
+  document.addEventListener("htmx:error", () => markStale(true));
   addEventListener("resize", fit);
   fit();
 })();
