@@ -8,6 +8,8 @@ import zipfile
 from collections import Counter
 
 import pytest
+from flask import Flask
+from flask_babel import Babel
 from openpyxl import Workbook
 
 from govern.budgets.forms.grid import list_shortened, sheet_rows
@@ -251,7 +253,11 @@ def test_a_line_keeps_its_group(sheet):
 
 def test_a_title_that_is_too_long_is_shortened_and_its_row_named():
     lines = read(f"Title|Amount / | / | / {'Long ' * 50}|7 / Total|7").lines
-    assert (list_shortened(lines), len(sheet_rows(lines, [], [], "EUR")[0]["title"])) == ([4], 200)
+    app = Flask(__name__)
+    Babel(app)
+    with app.app_context():  # the amounts are written in the reader's language
+        (row,) = sheet_rows(lines, [], [], "EUR")
+    assert (list_shortened(lines), len(row["title"])) == ([4], 200)
 
 
 def test_a_workbook_without_formats_writes_half_as_a_fraction():

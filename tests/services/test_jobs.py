@@ -12,7 +12,6 @@ from pathlib import Path
 import pytest
 from sqlalchemy import func, select
 
-from govern import areas
 from govern.cli import work
 from govern.extensions import db
 from govern.hooks import KeyedSlot
@@ -249,7 +248,7 @@ def test_a_round_goes_on_after_a_failure_and_names_it(app, monkeypatch):
         queue_mail(key="whole", to="a@example.org", subject="s", text="t")
         ran.append(1)
 
-    monkeypatch.setattr(areas, "PERIODIC", (breaks, writes))
+    monkeypatch.setattr(work, "PERIODIC", (breaks, writes))
     failed = work.run_round(app)
     assert len(failed) == 1
     assert "ValueError: no luck" in failed[0]
@@ -259,7 +258,7 @@ def test_a_round_goes_on_after_a_failure_and_names_it(app, monkeypatch):
 
 @pytest.mark.slow
 def test_the_worker_thread_works_and_stops(app, seen, monkeypatch):
-    monkeypatch.setattr(areas, "PERIODIC", (run_due,))
+    monkeypatch.setattr(work, "PERIODIC", (run_due,))
     monkeypatch.setattr(work, "PAUSE_SECONDS", 0.05)
     asked = threading.Event()
     monkeypatch.setattr(work, "_ask_witnesses", lambda _app: (asked.set(), time.sleep(1)))  # a slow witness

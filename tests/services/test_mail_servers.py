@@ -13,7 +13,6 @@ from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import SMTP
 from sqlalchemy import select, update
 
-from govern import areas
 from govern.cli import work
 from govern.extensions import db
 from govern.kernel import clock
@@ -136,7 +135,7 @@ def test_work_goes_on_while_a_mail_server_thinks(app, inbox, post, monkeypatch):
     inbox.may_answer.clear()
     inbox.late = 0.5  # so that the worker is told to stop before the answer comes
     rounds = []
-    monkeypatch.setattr(areas, "PERIODIC", (lambda: rounds.append(len(inbox.got)),))
+    monkeypatch.setattr(work, "PERIODIC", (lambda: rounds.append(len(inbox.got)),))
     queue("rep@example.org")
     worker = work.start_worker_thread(app)
     assert inbox.taken.wait(20)

@@ -28,7 +28,8 @@ def invoke(command, words=(), **options):
         return lent[-1]
 
     with pytest.MonkeyPatch.context() as patch:  # building an application is half of what a command costs
-        patch.setattr("govern.app.create_app", lend)
+        for module in ("application", "backup", "moving", "restore"):
+            patch.setattr(f"govern.cli.{module}.create_app", lend)
         result = CliRunner().invoke(command, [str(word) for word in words], **options)
     for app in lent:
         lender.take_back(app)

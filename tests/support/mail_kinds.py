@@ -118,6 +118,8 @@ def _returned(name, module):
 
 
 def _passed(name, module, function):
+    if not isinstance(function, ast.FunctionDef):
+        return set()
     positional = [argument.arg for argument in function.args.args]
     if name not in positional + [argument.arg for argument in function.args.kwonlyargs]:
         return set()
