@@ -86,6 +86,7 @@ def main() -> None:
             raise
         refuse(f"{error.filename}: {error.strerror}")  # a folder or file that this account cannot use
     except Exception as error:
+        # As a clause of its own it would load the settings at every exit, which `govern count` does without.
         if not isinstance(error, SettingsError):
             raise
         refuse(str(error))

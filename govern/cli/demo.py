@@ -1,6 +1,6 @@
 """``govern demo``: one process with the worker in it.
 
-Its address answers before Govern is loaded, which takes seconds. So whatever loads it is imported inside the functions.
+Its address answers before Govern is loaded, which takes seconds. So whatever loads it is imported lazily.
 """
 
 import socket
