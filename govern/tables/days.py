@@ -183,7 +183,8 @@ def day_of(year: int, month: int, day: int, where: str) -> date:
     try:
         return date(year, month, day)
     except ValueError:
-        why = _("%(day)s is not a real date", day=f"{year:04}-{month:02}-{day:02}")
+        written = f"{year:04}-{month:02}-{day:02}"
+        why = _("%(day)s is not a real date", day=written)
         raise InputError(f"{where}: {why}" if where else why) from None
 
 

@@ -117,7 +117,8 @@ def _write(
     is_confirmed: bool,
 ) -> MailText:
     """Word the email. ``is_confirmed``: its reader has accepted an invitation, so the address is known to be right."""
-    subject = _("%(title)s is in force", title=f"{adopted.standard.title} {adopted.edition.label}")
+    title = f"{adopted.standard.title} {adopted.edition.label}"
+    subject = _("%(title)s is in force", title=title)
     parts: list[Part] = [_("It applies from %(day)s.", day=shown(adopted.since))]
     for reservation in list_reservations([adopted.number]):
         headline = f"{reservation.line.department} · {name_reservation(reservation)}"

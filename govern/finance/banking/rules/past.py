@@ -183,11 +183,10 @@ def _find_columns(headers: Sequence[str], given: Mapping[str, str]) -> dict[str,
                 example='{"member": "heading"}',
             )
         )
-    faults += [
-        _("No column contains the %(name)s. Specify one: %(example)s.", name=name, example=f'{{"{name}": "heading"}}')
-        for name in ("date", "amount")
-        if name not in found
-    ]
+    for name in ("date", "amount"):
+        if name not in found:
+            example = f'{{"{name}": "heading"}}'
+            faults.append(_("No column contains the %(name)s. Specify one: %(example)s.", name=name, example=example))
     if faults:
         raise InputError(faults)
     return found
