@@ -78,7 +78,7 @@ class Request(HTTPRequestParser):  # type: ignore[misc]
         if self.expect_continue:
             # This client asks before it sends, so nobody knows whether its next bytes would be the body.
             self.expect_continue: bool = False
-            self.headers["CONNECTION"] = "close"
+            self.connection_close = True
 
     def received(self, data: bytes) -> int:
         """Drop an unwanted body as it comes. If we hung up instead, a browser would show no page at all."""
