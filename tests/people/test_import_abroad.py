@@ -44,6 +44,11 @@ def test_a_mexican_list_needs_one_answer_and_begins_the_fee_scale(secretary):
     assert "vote_suspended_after" in fields
 
 
+def test_a_brazilian_list_proposes_its_annual_fee(secretary):
+    plan = plan_of("Razão social;Categoria;Anuidade\nPousada Sol;Hotel;1.200,50".encode(), {}, today=TODAY)
+    assert list(plan.fees.values()) == ["1200.5"]
+
+
 @pytest.mark.parametrize(("heading", "fees"), [("AİDAT", {"OTEL": "45000"}), ("AYLIK AİDAT", {}), ("Aidat (USD)", {})])
 def test_a_turkish_list_proposes_only_an_annual_fee(secretary, heading, fees):
     content = f"FİRMA ÜNVANI;FAALİYET ALANI;YETKİLİ ADI SOYADI;{heading}\nİnci;Otel;Işıl Öztürk;45.000"
