@@ -65,6 +65,8 @@ class HttpServer:
             threads=THREADS,
             ident="govern",
             connection_limit=self.most_connections,
+            # Our loop polls. Unless it is told so, waitress drops every connection beyond about a thousand.
+            asyncore_use_poll=True,
             channel_timeout=limits.idle_seconds,
             max_request_header_size=LARGEST_HEAD,
             recv_bytes=64 * 1024,
@@ -103,7 +105,7 @@ class HttpServer:
         self.waitress.close()
 
     def _keep_limits(self) -> None:
-        # Waitress alone closes a silent connection only when it can write to it, which a stalled download never allows.
+        # Waitress alone leaves a silent connection open while a thread waits for its reader.
         cutoff = time.time() - self.limits.idle_seconds
         for connection in self.connections:
             if connection.awaits_client and connection.last_activity < cutoff:

@@ -104,6 +104,13 @@ def test_too_large_a_body_is_answered_before_it_comes_and_is_never_read_as_a_req
     assert read_answer(client) == (200, str(len(body)).encode())
 
 
+def test_a_connection_is_served_beside_a_thousand_others(serve):
+    served = serve()
+    for _other in range(1024):  # select() can watch no descriptor beyond these
+        served.stack.enter_context(socket.socket())
+    assert read_answer(served.send(head("POST", "/small", 3) + b"yes")) == (200, b"3")
+
+
 def test_a_client_that_asks_first_is_not_invited_to_send_too_much(serve):
     client = serve().send(head("POST", "/small", 5000, "Expect: 100-continue"))
     assert read_answer(client) == (200, b"0")
