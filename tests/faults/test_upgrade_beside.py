@@ -18,6 +18,8 @@ from tests.support.ports import free_port
 
 ROOT = Path(__file__).parents[2]
 pytestmark = pytest.mark.usefixtures("true_clock")
+NEED_OLDER_LIBRARIES = {"15ee3b4", "376f59b", "5bb051b"}
+"""These show no page with Flask-Babel 5, so the stand-in serves their data."""
 
 
 def code_of(release, folder):
@@ -77,7 +79,8 @@ def test_nothing_is_upgraded_until_the_server_of_the_release_has_stopped(release
     for key in instance.glob("*.key"):
         key.chmod(0o600)
     port = free_port()
-    with unvisited_server(code_of(release, tmp_path), instance, port):
+    code = None if release in NEED_OLDER_LIBRARIES else code_of(release, tmp_path)
+    with unvisited_server(code, instance, port):
         assert "so nothing was changed" in run(instance, "upgrade", status=1)
         with urlopen(f"http://127.0.0.1:{port}/sign-in") as page:
             assert page.status == 200

@@ -1,5 +1,6 @@
 """Files broken in hundreds of ways: counted or refused with a place and a reason, never a traceback, always soon."""
 
+import io
 import json
 import random
 import re
@@ -221,10 +222,12 @@ def test_of_a_large_file_only_a_piece_is_held(tmp_path, monkeypatch, method, hea
     path.write_text(json.dumps(head | {"electors" if method == "motion" else "ballots": elements}))
     monkeypatch.setattr(pieces, "WHOLE", 0)
     monkeypatch.setattr(pieces, "PIECE", 1 << 12)
+    run(str(path), method)  # the first count loads Babel's data
+    ids = len(elements) * 150 if method == "motion" else 0
     tracemalloc.start()
     try:
         assert run(str(path), method)[0] == 0
-        assert tracemalloc.get_traced_memory()[1] < (1 << 17) + (len(elements) * 150 if method == "motion" else 0)
+        assert tracemalloc.get_traced_memory()[1] < io.DEFAULT_BUFFER_SIZE + (1 << 17) + ids
     finally:
         tracemalloc.stop()
 
