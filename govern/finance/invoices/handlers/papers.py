@@ -33,7 +33,6 @@ MANY_PAPERS = 50
 """Fewer are printed by one process: each further one would take 50 MB to save a second or two."""
 PAPERS_A_STEP = 100
 INVOICES_ZIP = "dues.invoices_zip"
-HOW_TO_PAY = re.compile(r'<section class="pay">.*?</section>', re.DOTALL)
 
 
 def draft_wordings(invoice_ids: Sequence[int]) -> dict[int, Wording]:
@@ -150,8 +149,15 @@ def _as_void(invoice: Invoice, wording: Wording) -> Wording:
 
     A corrected import can bring the same number again, so the file gets a name of its own.
     """
-    parts = {name: HOW_TO_PAY.sub("", part) for name, part in wording.parts.items()}
+    parts = {name: _without_how_to_pay(part) for name, part in wording.parts.items()}
     return replace(wording, file_name=f"void-{invoice.id}-{wording.file_name}", parts=parts, files=(), xmp=())
+
+
+def _without_how_to_pay(html: str) -> str:
+    """Cut out the section "How to pay", which a paper has once or not at all."""
+    before, _start, rest = html.partition('<section class="pay">')
+    _section, _end, after = rest.partition("</section>")
+    return before + after
 
 
 def _note_text(answered: Invoice, note: Invoice) -> str:
