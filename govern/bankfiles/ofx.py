@@ -65,7 +65,7 @@ def read_ofx(content: bytes, currency: str | None = None) -> BankFile:
     InputError when there is none or it cannot be trusted.
     """
     text = _CDATA.sub(lambda section: escape(section[1]), _decode(content))
-    start = re.search(r"<OFX\b[^>]*>", text, re.IGNORECASE)
+    start = re.search(r"<OFX\b", text, re.IGNORECASE)
     if start is None:
         raise InputError(_("There is no <OFX> in the file."))
     if re.search(r"<!(DOCTYPE|ENTITY)", text, re.IGNORECASE):
