@@ -2,6 +2,7 @@
 
 import re
 import signal
+from itertools import accumulate
 from random import Random
 from time import perf_counter, thread_time
 
@@ -15,10 +16,17 @@ SIGNS = [" ", "\n", "1", "a", "A", ".", ",", "-", "_", "1.", "1 ", "a ", "a."]
 """Runs of these are tried on every pattern, and so are runs of each sign that the pattern names."""
 DRAWN = 100
 """Further texts for each pattern: the beginning of a match, with a run of a sign or of its own end."""
-LENGTHS = (30, 250, 2000)
-"""Each is about 8 times the one before, so a pattern that grows with the square takes 64 times as long."""
+LENGTHS = (250, 2000, 16000)
+"""Each is 8 times the one before, so a pattern that grows with the square takes 64 times as long.
+
+In a shorter text, a repeat with a limit such as ``{1,80}`` would look like one without.
+"""
+SUSPECT_GROWTH = 12
+"""From the first length to the second. Only such a run is tried at the third, which would take too long for all."""
 MOST_GROWTH = 28
+"""From the second length to the third."""
 NOTICED_SECONDS = 0.001
+"""Less than this may be the clock's noise. At the third length, even a fast machine needs far more for a square."""
 TRIES = 5
 MOST_SECONDS = 2
 
@@ -29,7 +37,10 @@ def list_runs(pattern):
     signs = list(dict.fromkeys([*SIGNS, *re.findall(r"[^\w\s]", written)]))
     lot = Random(written)  # noqa: S311 - the same texts on every run
     runs = [("", sign) for sign in signs]
-    for example in draw_examples(pattern, lot, examples(DRAWN)):
+    drawn = draw_examples(pattern, lot, examples(DRAWN))
+    # Such as a tag that is opened again and again, and never closed.
+    runs += [("", beginning) for beginning in accumulate(drawn[0])]
+    for example in drawn:
         cut = lot.randint(0, len(example))
         start = example[:cut]
         runs += [(start, lot.choice(SIGNS)), (start, start[-lot.choice([1, 1, 2, 3, cut]) :] or " ")]
@@ -42,21 +53,24 @@ def seconds(use, text, clock):
     return clock() - start
 
 
+def least_seconds(use, text):
+    return min(seconds(use, text, perf_counter) for _try in range(TRIES))
+
+
+def write_run(pattern, start, unit, length):
+    # The end is one that few patterns take, so that they try every way before they give up.
+    text = f"{start}{unit * (length // len(unit) + 1)}\x01\n\x01"
+    return text.encode() if isinstance(pattern.pattern, bytes) else text
+
+
 def grows_faster(pattern, method, start, unit):
     use = getattr(pattern, method)
-    shorter = None
-    for length in LENGTHS:
-        # The end is one that few patterns take, so that they try every way before they give up.
-        text = f"{start}{unit * (length // len(unit) + 1)}\x01\n\x01"
-        if isinstance(pattern.pattern, bytes):
-            text = text.encode()
-        if shorter and seconds(use, text, thread_time) > NOTICED_SECONDS:
-            # A busy machine cannot fail this: the long text counts only processor time, and only its best try.
-            allowed = MOST_GROWTH * seconds(use, shorter, perf_counter)
-            if all(seconds(use, text, thread_time) > max(allowed, NOTICED_SECONDS) for _try in range(TRIES)):
-                return True
-        shorter = text
-    return False
+    short, middle, long = (write_run(pattern, start, unit, length) for length in LENGTHS)
+    if seconds(use, middle, perf_counter) < SUSPECT_GROWTH * least_seconds(use, short):
+        return False
+    # A busy machine cannot fail this: the long text counts only processor time, and only its best try.
+    allowed = max(MOST_GROWTH * least_seconds(use, middle), NOTICED_SECONDS)
+    return all(seconds(use, long, thread_time) > allowed for _try in range(TRIES))
 
 
 def find_slow_run(pattern, method):
@@ -95,3 +109,7 @@ def test_no_pattern_grows_faster_than_its_input():
 
 def test_a_pattern_that_is_tried_again_from_every_space_is_noticed():
     assert find_slow_run(re.compile(r"\s*(?:x|y)"), "findall")
+
+
+def test_a_tag_that_is_never_closed_is_noticed():
+    assert find_slow_run(re.compile(r"<section[^>]*>"), "findall")
