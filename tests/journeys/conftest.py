@@ -38,6 +38,8 @@ CHROMIUM = shutil.which("chromium-headless-shell") or shutil.which("chromium") o
 AXE = next((Path(__file__).parents[1] / "vendor").glob("axe-core-*/axe.min.js"))
 LOAD_AXE = f"window.loadAxe = function () {{{AXE.read_text()}\n}}"
 """Given to a window once, it is compiled once; sent to each page, it took as long as the page."""
+QUIET_ONCE_LEFT = "addEventListener('pagehide', () => { console.error = () => {}; });"
+"""Chromium cuts the requests of a page that has gone, and htmx logs each as an error. Any poll may be one of them."""
 UNWANTED = (
     # Those of Playwright, whose list this one replaces.
     "AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose,HttpsUpgrades,HttpsFirstBalancedModeAutoEnable",
@@ -210,6 +212,7 @@ class Visitor:
         self.javascript = javascript
         if javascript:
             self.context.add_init_script(LOAD_AXE)
+            self.context.add_init_script(QUIET_ONCE_LEFT)
         self.page = self.context.new_page()
         self.noise = []
         self.page.on("console", lambda message: self.noise.append(message.text) if message.type != "info" else None)

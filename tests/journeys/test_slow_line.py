@@ -10,6 +10,7 @@ from tests.journeys.secretary import item
 
 NOTE = "It is at the notary."
 SEARCH = re.compile(r"/members/\?")
+KNOWN_COSTS = re.compile(r"/ledger/costs/known")
 
 
 def hold_next(page, address):
@@ -90,6 +91,44 @@ def test_a_list_shows_the_last_search_and_going_back_undoes_it(visitor):
     expect(page).to_have_url(re.compile(r"\?q=Sorriso$"))
     page.go_back()
     expect(rows).to_have_count(everybody)
+
+
+def test_a_request_that_is_cut_by_leaving_the_page_is_no_lost_connection(visitor):
+    petra = visitor().sign_in("Petra Lund")
+    page = petra.goto("/ledger/costs/new")
+    held = []
+
+    def hold(route):
+        held.append(route)
+
+    def start_a_request(supplier):
+        with page.expect_request(KNOWN_COSTS):
+            page.get_by_label("Supplier").fill(supplier)
+        expect(page.locator(".htmx-request")).to_have_count(1)
+
+    def cut_the_request():
+        held.pop().abort()
+        expect(page.locator(".htmx-request")).to_have_count(0)
+
+    page.route(KNOWN_COSTS, hold)
+    # Firefox and Safari cut it as soon as the next page is asked for. With 204 for an answer, this page stays in sight.
+    cancel = page.get_by_role("link", name="Cancel")
+    page.route(petra.address + cancel.get_attribute("href"), lambda route: route.fulfill(status=204), times=1)
+    start_a_request("Light")
+    cancel.click()
+    cut_the_request()
+    expect(page.locator("#lost")).to_be_hidden()
+
+    # Whoever has stayed, as after a download, is still told of a line that is cut.
+    start_a_request("Lighthouse")
+    cut_the_request()
+    expect(page.locator("#lost")).to_be_in_viewport()
+    petra.noise.clear()
+
+    # Chromium cuts it once the page has gone, which must not fail a journey.
+    start_a_request("Lighthouse Print")
+    petra.press("Cancel", role="link")
+    expect(page.get_by_label("Supplier")).to_have_count(0)
 
 
 def test_a_link_that_swaps_can_be_opened_in_a_new_tab(visitor):

@@ -225,6 +225,14 @@
     else pressNext();
   };
 
+  // Firefox and Safari cut their requests as soon as the next page is asked for. That is no lost connection.
+  let isLeaving = false;
+  addEventListener("beforeunload", () => { isLeaving = true; });
+  // Safari on a phone has no "beforeunload".
+  window.navigation?.addEventListener("navigate", ({ destination }) => { isLeaving ||= !destination.sameDocument; });
+  // After a download or a step back the page is still in use.
+  ["click", "input", "pageshow", "htmx:after:request"].forEach((name) => addEventListener(name, () => { isLeaving = false; }, true));
+
   let formLost = false; // a poll must not hide that a ballot got no answer
   const hideLost = () => { if (!formLost) find("#lost")?.setAttribute("hidden", ""); };
   const showLost = (ctx) => {
@@ -272,7 +280,7 @@
   document.addEventListener("htmx:error", ({ detail: { ctx } }) => {
     if (!ctx) return;
     keepDraft(ctx);
-    showLost(ctx);
+    if (!isLeaving) showLost(ctx);
   });
 
   // htmx would rewrite the entry in the history at any first swap, even while the browser is sending a form.
