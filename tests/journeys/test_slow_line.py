@@ -93,6 +93,7 @@ def test_a_list_shows_the_last_search_and_going_back_undoes_it(visitor):
     expect(rows).to_have_count(everybody)
 
 
+@pytest.mark.ci
 def test_a_request_that_is_cut_by_leaving_the_page_is_no_lost_connection(visitor):
     petra = visitor().sign_in("Petra Lund")
     page = petra.goto("/ledger/costs/new")
