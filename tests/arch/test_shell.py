@@ -111,7 +111,7 @@ def test_nothing_inline_that_the_content_security_policy_would_stop():
 
 def test_sizes():
     assert len(gzip.compress(CSS.encode(), compresslevel=9)) <= 14_500
-    assert len(gzip.compress(SCRIPT.encode(), compresslevel=9)) <= 5_500
+    assert len(gzip.compress(SCRIPT.encode(), compresslevel=9)) <= 5_600
 
 
 def test_layers_stand_in_their_order():

@@ -1,6 +1,7 @@
 """What htmx sends over a line that is slow or cut, or to a server that fails."""
 
 import re
+from contextlib import contextmanager
 from unittest.mock import Mock
 
 import pytest
@@ -93,43 +94,79 @@ def test_a_list_shows_the_last_search_and_going_back_undoes_it(visitor):
     expect(rows).to_have_count(everybody)
 
 
+class CutLine:
+    """Requests to an address hang until they are cut, as Firefox and Safari do when the next page is asked for."""
+
+    def __init__(self, page, address):
+        self.page = page
+        self.address = address
+        self.held = []
+        page.route(address, self._hold)
+
+    def _hold(self, route):
+        self.held.append(route)
+
+    @contextmanager
+    def starting(self):
+        with self.page.expect_request(self.address):
+            yield
+        expect(self.page.locator(".htmx-request")).to_have_count(1)
+
+    def leave_by(self, control):
+        """With 204 for an answer, the page stays in sight, as it does for a download."""
+        self.page.route("**", lambda route: route.fulfill(status=204), times=1)
+        control.click()
+
+    def cut(self):
+        self.held.pop().abort()
+        expect(self.page.locator(".htmx-request")).to_have_count(0)
+
+
 @pytest.mark.ci
 def test_a_request_that_is_cut_by_leaving_the_page_is_no_lost_connection(visitor):
     petra = visitor().sign_in("Petra Lund")
     page = petra.goto("/ledger/costs/new")
-    held = []
-
-    def hold(route):
-        held.append(route)
-
-    def start_a_request(supplier):
-        with page.expect_request(KNOWN_COSTS):
-            page.get_by_label("Supplier").fill(supplier)
-        expect(page.locator(".htmx-request")).to_have_count(1)
-
-    def cut_the_request():
-        held.pop().abort()
-        expect(page.locator(".htmx-request")).to_have_count(0)
-
-    page.route(KNOWN_COSTS, hold)
-    # Firefox and Safari cut it as soon as the next page is asked for. With 204 for an answer, this page stays in sight.
-    cancel = page.get_by_role("link", name="Cancel")
-    page.route(petra.address + cancel.get_attribute("href"), lambda route: route.fulfill(status=204), times=1)
-    start_a_request("Light")
-    cancel.click()
-    cut_the_request()
+    line, supplier = CutLine(page, KNOWN_COSTS), page.get_by_label("Supplier")
+    with line.starting():
+        supplier.fill("Light")
+    line.leave_by(page.get_by_role("link", name="Cancel"))
+    line.cut()
     expect(page.locator("#lost")).to_be_hidden()
 
-    # Whoever has stayed, as after a download, is still told of a line that is cut.
-    start_a_request("Lighthouse")
-    cut_the_request()
+    # Whoever has stayed is still told of a line that is cut.
+    with line.starting():
+        supplier.fill("Lighthouse")
+    line.cut()
     expect(page.locator("#lost")).to_be_in_viewport()
     petra.noise.clear()
 
     # Chromium cuts it once the page has gone, which must not fail a journey.
-    start_a_request("Lighthouse Print")
+    with line.starting():
+        supplier.fill("Lighthouse Print")
     petra.press("Cancel", role="link")
-    expect(page.get_by_label("Supplier")).to_have_count(0)
+    expect(supplier).to_have_count(0)
+
+
+@pytest.mark.ci
+def test_what_was_sent_and_cut_is_reported_unless_its_own_form_is_on_the_way(visitor):
+    petra = visitor().sign_in("Petra Lund")
+    petra.press("Budget", role="link", exact=True)
+    petra.press("Draft", role="link")
+    page = petra.page
+    line, cell = CutLine(page, "**/draft/sums"), page.locator("#lines input:visible").first
+    with line.starting():
+        cell.fill("8")
+        cell.blur()
+    line.leave_by(page.get_by_role("button", name="Save", exact=True))
+    line.cut()
+    expect(page.locator("#lost")).to_be_hidden()
+
+    with line.starting():
+        cell.fill("9")
+        cell.blur()
+    line.leave_by(page.get_by_role("link", name="Budget", exact=True))
+    line.cut()
+    expect(page.locator("#lost")).to_be_in_viewport()
 
 
 def test_a_link_that_swaps_can_be_opened_in_a_new_tab(visitor):

@@ -227,11 +227,16 @@
 
   // Firefox and Safari cut their requests as soon as the next page is asked for. That is no lost connection.
   let isLeaving = false;
+  let submitted = null;
+  addEventListener("submit", (event) => { if (!event.defaultPrevented) submitted = event.target; });
   addEventListener("beforeunload", () => { isLeaving = true; });
   // Safari on a phone has no "beforeunload".
-  window.navigation?.addEventListener("navigate", ({ destination }) => { isLeaving ||= !destination.sameDocument; });
+  window.navigation?.addEventListener("navigate", ({ destination }) => { if (!destination.sameDocument) isLeaving = true; });
   // After a download or a step back the page is still in use.
-  ["click", "input", "pageshow", "htmx:after:request"].forEach((name) => addEventListener(name, () => { isLeaving = false; }, true));
+  const stay = () => { isLeaving = false; submitted = null; };
+  ["click", "input", "pageshow", "htmx:after:request"].forEach((name) => addEventListener(name, stay, true));
+  // What was sent may really be lost, unless the page is left by the form that holds it.
+  const isHarmless = (ctx) => isLeaving && (!isSent(ctx) || submitted?.contains(ctx.sourceElement));
 
   let formLost = false; // a poll must not hide that a ballot got no answer
   const hideLost = () => { if (!formLost) find("#lost")?.setAttribute("hidden", ""); };
@@ -280,7 +285,7 @@
   document.addEventListener("htmx:error", ({ detail: { ctx } }) => {
     if (!ctx) return;
     keepDraft(ctx);
-    if (!isLeaving) showLost(ctx);
+    if (!isHarmless(ctx)) showLost(ctx);
   });
 
   // htmx would rewrite the entry in the history at any first swap, even while the browser is sending a form.
