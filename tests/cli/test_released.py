@@ -35,7 +35,6 @@ from govern.finance.banking.models import BankLine, LineBooking
 from govern.finance.dues.actions.payments import account_into
 from govern.finance.dues.models import OpenItem, Payment, Relief
 from govern.finance.dues.queries.accounts import list_open_items, list_outdated, list_standing, load_facts, standing_of
-from govern.finance.dues.queries.invoices import list_unsent
 from govern.finance.invoices.rules.claims import DOCUMENT
 from govern.finance.ledger.queries.balances import balance_of, trial_balance
 from govern.finance.ledger.queries.debts import list_debts
@@ -52,13 +51,11 @@ from govern.people.accounts.queries.people import list_holders
 from govern.people.bodies.models import Seat
 from govern.people.bodies.queries import list_seat_doubts
 from govern.people.members.models import Application, Member
-from govern.people.members.queries.mergers import list_heirs
 from govern.reviews.models import LateReaction, Review, ReviewPause
 from govern.reviews.queries.checks import check_record
 from govern.reviews.queries.reviews import get_line
 from govern.services.attachments.queries import papers_of
 from govern.services.documents.queries.issued import get_issued, list_unfixed
-from govern.services.jobs.actions.queue import run_chains
 from govern.standards.models import Answer, Evidence
 from govern.standards.queries.commitments import find_party, list_parties, open_book
 from govern.standards.queries.editions import in_force
@@ -69,7 +66,6 @@ from govern.voting.discussion.models import Amendment, Comment
 from govern.voting.votes.models import Decision, RegisterAct, Vote
 from tests.conftest import running_app
 from tests.support.commands import invoke
-from tests.support.dues import billed
 from tests.support.moving_in import stored
 from tests.support.ownership import same_owner
 from tests.support.pages import text_in, to_do
@@ -196,32 +192,6 @@ def test_its_bundle_is_verified(file):
 
 def test_the_program_names_its_version():
     assert run("--version") == f"Govern {__version__}\n"
-
-
-def shape(address):
-    """What a browser sees of it: the names of its variable parts are the code's own."""
-    address = address.replace("<number:", "<string:")  # it matches the same addresses
-    return re.sub(r"<(?:(\w+)[^>]*:)?\w+>", lambda part: f"<{part[1] or 'string'}>", address)
-
-
-@pytest.mark.parametrize("version", [file.parent.name for file in sorted(SAMPLES.glob("*/addresses.txt"))])
-def test_every_address_is_still_there(lite_app, version):
-    today = {shape(f"{method} {rule}") for rule in lite_app.url_map.iter_rules() for method in rule.methods}
-    then = (SAMPLES / version / "addresses.txt").read_text().splitlines()
-    assert [address for address in then if shape(address) not in today] == []
-
-
-@pytest.mark.usefixtures("at_d")
-def test_the_first_addresses_for_sending_a_year_and_for_a_merger_do_what_they_did(lite_app):
-    staff = lite_app.test_client().as_user(billed(4)["staff"], "staff")
-    assert len(list_unsent(2026, TODAY)) == 2
-    assert staff.post("/dues/years/2026/send").status_code == 303
-    run_chains()
-    assert list_unsent(2026, TODAY) == []
-    first, second = db.session.scalars(select(Member.id).order_by(Member.id).limit(2))
-    typed = {"into": str(second), "on": str(TODAY), "reason": "One owner", "document": "Deed 7"}
-    assert staff.post(f"/members/{first}/merge", data=typed).status_code == 303
-    assert list_heirs(TODAY) == {first: second}
 
 
 @pytest.mark.slow

@@ -14,7 +14,7 @@ class Run(IntEnum):
 
 TESTS = Path(__file__).resolve().parents[1]
 MAIN_PATHS = {
-    "arch": "button_words engine_names locks manual_labels migrations repository run selection tests",
+    "arch": "button_words locks manual_labels migrations repository run selection tests",
     "budgets": "budgets spending use_statements",
     "cli": "checking founding settings setup",
     "conduct": "changes_of_mind",
