@@ -69,7 +69,7 @@ class EditForm(FlaskForm):
     _unseen_texts: Sequence[tuple[str, str]] = ()
 
     def guard(self, stored: Iterable[Field] = (), texts: Mapping[str, str] | None = None) -> Self:
-        """Compare with ``stored``, this form filled with what is stored now. What comes without a mark is let through.
+        """Compare with ``stored``, this form filled with what is stored now. A post without a mark has seen nothing.
 
         ``texts``: by label, what the form replaces as well and has no field for.
         """
@@ -80,9 +80,9 @@ class EditForm(FlaskForm):
         text_marks = [_fingerprint("", text) for text in texts.values()]
         self.mark = "".join(field_marks + text_marks)
 
-        seen = request.form.get(self.mark_name)
-        if seen is None:
+        if not self.is_submitted():
             return self
+        seen = request.form.get(self.mark_name, "")
         typed = {field.name: _value(field) for _label, field in _inputs(self)}
         unseen = []
         for (label, field), mark in zip(stored_fields, field_marks, strict=True):

@@ -20,6 +20,12 @@ def opened(client, address):
     return guarded(client.get(address))
 
 
+def seen(client, address):
+    """The mark of a page's guarded form, for a test that writes the other fields itself."""
+    form = opened(client, address)
+    return {mark_of(form): form.fields[mark_of(form)]}
+
+
 def guarded(answer):
     (form,) = [form for form in forms_of(answer) if mark_of(form)]
     return form
