@@ -146,7 +146,6 @@ OPEN_TO_ANYBODY = {
     "accounts.second_step_edit": "as above",
     "accounts.second_step_new": "as above",
     "overview.todo": "lists only what waits for the person who asks",
-    "overview.counted_items": "lists only what waits for the person who asks",
     "overview.home": "says that there is nothing to act as",
     "overview.reminders": "the own mails stay the person's own",
 }

@@ -246,7 +246,7 @@ SEVERAL_ROLES = [
 """What somebody holds besides being the delegate of a member that has conflicts of interest."""
 
 
-NAVIGATION = re.compile(r"|/|/dues/totals|/tasks/goals|/to-do/menu/\w+|secretariat@example.org")
+NAVIGATION = re.compile(r"|/|/dues/totals|/tasks/goals|secretariat@example.org")
 """Links that tell nothing. Whoever may read the ledger is led there instead of to its totals."""
 WHOLE_LISTS = {
     "/tasks/": "/tasks/?owner=mine",

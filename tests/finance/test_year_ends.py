@@ -140,7 +140,7 @@ def test_the_year_on_paper_holds_what_assembly_and_auditors_ask_for(app, books):
 def test_only_the_annex_of_a_long_year_is_printed_in_the_background(app, books, monkeypatch):
     monkeypatch.setattr("govern.overview.routes.accounts.AT_ONCE", 1)
     client = app.test_client().as_user(factories.officer(Role.AUDITOR), "office")
-    assert client.post("/ledger/years/2026/pdf", follow_redirects=True).data.startswith(b"%PDF")
+    assert client.get("/ledger/years/2026/pdf").data.startswith(b"%PDF")
     assert "a few minutes" in client.get("/ledger/years/2026/annex/pdf").text
     progress = client.post("/ledger/years/2026/annex/pdf").location
     run_chains()

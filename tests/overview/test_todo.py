@@ -102,11 +102,11 @@ def test_the_menu_counts_what_the_lines_of_home_say(demo_app, at_d):
     assert len(queue.xpath("//*[@id='lines']//tbody/tr")) == int(to_match)
 
 
-def test_a_task_that_was_declined_is_counted_and_the_released_address_of_the_count_leads_to_it(app, house):
+def test_a_task_that_was_declined_is_counted_and_listed(app, house):
     task = give_task(house)
     owen(app, house).post(f"/tasks/{task}/decline", data={"decline-note": "Not ours"})
     petra = app.test_client().as_user(house.people["petra"], "staff")
-    home = petra.get("/to-do/menu/tasks", follow_redirects=True)
+    home = petra.get("/")
     assert menu(home)["/tasks/"] == 1
     assert f"/tasks/{task}" in to_do(home)
 

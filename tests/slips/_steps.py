@@ -50,8 +50,8 @@ STEPS = {
         propose_application refusal_posted remove_minimum remove_person remove_site retire_criterion undo
         withdraw_application""",
     "moving_in": "cancel check_minutes columns earlier_holders show undo undo_minutes",
-    "overview": """answer_past decision_title end_entry feed_update item_title make_accounts make_annex make_pack
-        meeting_title merge mistaken_member numbering recount reminders skip_step undelivered
+    "overview": """answer_past decision_title end_entry feed_update item_title make_annex make_pack
+        meeting_title mistaken_member numbering recount reminders skip_step undelivered
         vote_title""",
     "paper_votes": "ask_to_undo ask_to_undo_row confirm keep refuse undo",
     "patients": "edit_round show_round undo_strike withdraw_note withdraw_round",

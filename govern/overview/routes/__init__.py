@@ -17,7 +17,6 @@ from govern.overview.routes import (
     recounts,
     register,
     register_entries,
-    released,
     reminders,
     search,
     setup,

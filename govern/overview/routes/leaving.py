@@ -95,7 +95,17 @@ def leaving(member: Card) -> Response:
     """Show what the member holds, and record how it leaves. A link can preselect that, as in ``?how=merged``."""
     how = request.args.get("how", MemberStatus.RESIGNED.value)
     form = prefilled(LeavingForm, how=how, on=today_here())
-    return record_or_show(member, form)
+    member_id = member.member.id
+    _offer_successors(form, member_id)
+
+    def record() -> None:
+        actions.record_leaving(actor(), member.member, **form.values(get_member))
+
+    if form.validate_on_submit() and accepted(form, record):
+        flash_message(_("Saved. The changes take effect on that date."))
+        return redirect(url_for("members.history", member_id=member_id), code=303)
+    # A refusal rolls the transaction back, so the card is read again.
+    return _leaving_page(get_card(member_id), form)
 
 
 def _leaving_page(card: Card, form: LeavingForm) -> Response:
@@ -144,17 +154,3 @@ def _offer_successors(form: LeavingForm, member_id: int) -> None:
         if other.id != member_id:
             choices[str(other.id)] = f"{other.name} ({other.code})"
     form.into.choices = choices
-
-
-def record_or_show(card: Card, form: LeavingForm) -> Response:
-    member_id = card.member.id
-    _offer_successors(form, member_id)
-
-    def record() -> None:
-        actions.record_leaving(actor(), card.member, **form.values(get_member))
-
-    if form.validate_on_submit() and accepted(form, record):
-        flash_message(_("Saved. The changes take effect on that date."))
-        return redirect(url_for("members.history", member_id=member_id), code=303)
-    # A refusal rolls the transaction back, so the card is read again.
-    return _leaving_page(get_card(member_id), form)

@@ -195,7 +195,7 @@ def test_a_merger_that_costs_the_successor_its_vote(hotels):
     said = text_in(staff.get(f"/members/{borealis.id}/leaving"), "effect")
     assert "takes over the debt of EUR 1,000.00 and is told by email. The debt is 102 days overdue." in said
     assert "suspended" in said
-    confirm(staff, f"/members/{borealis.id}/merge", into=aurora.id, document="Deed")
+    confirm(staff, f"/members/{borealis.id}/leaving", how="merged", into=aurora.id, document="Deed")
     mailbox = Mailbox()
     (left,) = mailbox.take(to=borealis.email)
     left.says("It is merging into Hotel Aurora, which takes over its debt or credit.")
