@@ -140,7 +140,6 @@ UNDER = {
     "witnesses": "audit",
     "providers": "cluster",
     "moving_in": "cluster",
-    "opening_address": "cluster",
 }
 """Areas and pages without an entry of their own in the navigation: the one whose entry stands for them."""
 BALLOT_PAGES = {

@@ -41,7 +41,7 @@ def start_run(key: str, *, file_name: str, content: bytes) -> TableImport:
 def map_columns(upload: Upload, given: Mapping[str, str]) -> None:
     """Store which column holds what, and how the file writes days, amounts and letters."""
     check_map(given, upload.kind.labels)
-    sheet = upload.sheet or read_table(upload.kind, waiting_content(upload.run), given)
+    sheet = read_table(upload.kind, waiting_content(upload.run), given)
     said_columns(sheet.headers, upload.kind.labels, given)  # only to refuse a map that does not fit the file
     lock_waiting(upload.run)
     upload.run.mapping = canonical_text(dict(given))

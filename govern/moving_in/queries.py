@@ -32,8 +32,6 @@ class Upload:
 
     run: TableImport
     kind: TableKind[Any]
-    sheet: Sheet | None = None
-    """The table, where it was read before the run was stored."""
 
     @property
     def may_import(self) -> Callable[[Actor], bool]:
@@ -103,7 +101,7 @@ def read_table(kind: TableKind[Any], content: bytes, given: Mapping[str, str]) -
 
 
 def read_upload(upload: Upload) -> Sheet:
-    return upload.sheet or read_table(upload.kind, waiting_content(upload.run), upload.run.given)
+    return read_table(upload.kind, waiting_content(upload.run), upload.run.given)
 
 
 def find_columns(upload: Upload, sheet: Sheet) -> dict[int, str]:

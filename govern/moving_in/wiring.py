@@ -11,7 +11,6 @@ from govern.moving_in.kinds.mandates import MANDATES
 from govern.moving_in.kinds.offices import OFFICES, is_any_elected_on_paper
 from govern.moving_in.kinds.open_items import OPEN_ITEMS
 from govern.moving_in.kinds.tasks import TASKS
-from govern.moving_in.routes import released
 from govern.moving_in.routes.blueprint import bp
 from govern.moving_in.routes.checklist import list_steps
 from govern.moving_in.signals import TableKind, table_kinds
@@ -31,7 +30,6 @@ KINDS: tuple[TableKind[Any], ...] = (
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
-    app.register_blueprint(released.bp)
     any_elected.connect(app, is_any_elected_on_paper)
     daily_jobs.fill(app, {"moving_in.drop_uploads": drop_forgotten_uploads})
     draft_kinds.fill(app, {"election": ELECTION})

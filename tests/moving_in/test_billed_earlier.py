@@ -8,6 +8,7 @@ from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.tariffs import adopt_document
 from govern.kernel.actor import SYSTEM
+from tests.support.bookings import save
 from tests.support.moving_in import bring_in, faults_of_check, give_last_number
 from tests.support.pages import has, leads_to, text_in
 
@@ -33,11 +34,11 @@ def test_a_cluster_with_old_invoices_is_asked_before_it_bills_the_year(secretary
 @pytest.mark.slow
 def test_only_members_who_were_not_invoiced_before_get_an_invoice(secretary):
     assert secretary.get(f"{YEAR}/before-govern").text.count(" checked") == 3
-    secretary.post(f"{YEAR}/before-govern", data={"members": [1, 2, 3]})
+    save(secretary, secretary.get(f"{YEAR}/before-govern"), members=[1, 2, 3])
     assert not leads_to(secretary.get("/"), YEAR)
     assert not has(secretary.get("/dues/years/2027"), "skipped")
 
-    secretary.post(f"{YEAR}/before-govern", data={"members": [1, 2]})
+    save(secretary, secretary.get(f"{YEAR}/before-govern"), members=[1, 2])
     assert leads_to(secretary.get("/"), YEAR)
     assert "1 bill, EUR 1,200.00" in text_in(secretary.get(YEAR), "send")
     assert has(secretary.get(YEAR), "check-numbering")

@@ -13,6 +13,7 @@ from govern.people.bodies.models import Seat
 from govern.people.members.models import Member
 from govern.services.files.models import StoredFile
 from tests.support import factories, pages
+from tests.support.edits import seen
 from tests.support.moving_in import faults_of_check, mails_after_work, stored
 
 
@@ -89,6 +90,7 @@ def test_only_the_chosen_readers_list_find_and_open_them(app, secretary):
         (2, "keepers", "auditor"),
     ):
         said = {"body_id": body_id, "held_on": "2019-05-14", "readers": readers}
+        said |= seen(secretary, "/meetings/old-minutes/1")
         assert secretary.post("/meetings/old-minutes/1", data=said).status_code == 303
         for name, client in clients.items():
             reads = name in expected

@@ -4,12 +4,15 @@ from datetime import date, timedelta
 
 import lxml.html
 import pytest
+from sqlalchemy import func, select
 
+from govern.extensions import db
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs
 from govern.finance.dues.queries.accounts import list_open_items, list_standing
 from govern.finance.dues.queries.totals import open_figures
 from govern.finance.invoices.handlers.papers import get_copy
 from govern.finance.invoices.models import Invoice
+from govern.finance.ledger.models import Leg
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.people.members.models import Member
@@ -130,8 +133,28 @@ def test_an_amount_is_never_guessed(secretary, table, place, words):
     assert words in pages.text_in(secretary.get(upload(secretary, "opening", table)), place)
 
 
-def test_the_earlier_address_leads_to_the_import(secretary):
-    assert secretary.get("/dues/opening").location == "/move-in/tables/opening"
+def test_debts_are_shown_and_then_booked_against_the_opening_balance(secretary):
+    address = upload(secretary, "opening", "member,due,amount\nV01,2026-03-31,1250.00\nV02,2026-12-31,80\n")
+    assert "EUR\u00a01,330.00" in secretary.get(address).text
+    assert stored(Invoice) == []
+    assert secretary.post(address, data={"on": ON}).status_code == 303
+    sums = db.session.execute(select(Leg.account_code, func.sum(Leg.minor)).group_by(Leg.account_code))
+    assert dict(sums.all()) == {"1100": 1330_00, "3000": -1330_00}
+
+
+def test_columns_days_and_decimals_are_chosen_where_the_file_leaves_them_open(secretary):
+    address = upload(secretary, "opening", "who,when,what,note\nV01,03/04/2026,1.250,Old fee\n")
+    said = {
+        "heading": ["who", "when", "what", "note"],
+        "field": ["member", "due_on", "amount", "reference"],
+        "date_order": "dmy",
+        "decimal": ",",
+    }
+    twice = secretary.post(f"{address}/columns", data=said | {"field": ["member", "member", "amount", ""]})
+    assert "Two columns are marked as containing the member" in pages.refusal(twice)
+    assert "3 Apr 2026" in secretary.post(f"{address}/columns", data=said, follow_redirects=True).text
+    assert secretary.post(address, data={"on": ON}).status_code == 303
+    assert [invoice.amount_minor for invoice in stored(Invoice)] == [1250_00]
 
 
 def test_of_two_columns_that_could_be_the_debt_neither_is_preselected(secretary):

@@ -18,6 +18,7 @@ from govern.services.attachments.queries import find_place
 from govern.services.jobs.actions.queue import run_chains
 from govern.tables.sheet import read_sheet
 from tests.support import votes as story
+from tests.support.edits import seen
 from tests.support.proxies import opened
 
 TABLE, PAPER = "govern.tables.sheet._table_in", "govern.services.attachments.actions.check_paper"
@@ -102,8 +103,9 @@ def test_ballots_are_counted_while_budgets_balances_and_papers_are_read(room):
     for reader in (TABLE, PAPER):
         room.slow_down(reader)
     budget = b"Code;Title;Own share\nL1;Fair;100\n;Total;100\n"
-    assert room.post("/budgets/2027/draft", budget, text="Adopted.", profile="").status_code == 200
-    assert room.post("/dues/opening", b"member;amount;due\nM01;5.00;2026-01-31\n", on="2026-11-01").status_code == 200
+    mark = seen(room.staff, "/budgets/2027/draft")
+    assert room.post("/budgets/2027/draft", budget, text="Adopted.", profile="", **mark).status_code == 200
+    assert room.post("/move-in/tables/opening", b"member;amount;due\nM01;5.00;2026-01-31\n").status_code == 303
     assert room.post(f"/papers/on/motion-{room.motion}", b"one", "files").status_code == 303
     assert room.post("/papers/1/edit", b"two").status_code == 303
     assert room.post("/meetings/record", b"minutes", "files", body=room.body, **HELD).status_code == 303

@@ -435,7 +435,7 @@ OFFERED = {
         "/votes/{discussed_vote}/amendments/{amendment}/withdraw",
     ),
     "discussion.new_comment": ("/votes/{discussed_vote}/discussion", "/votes/{discussed_vote}/comments/{comment}/edit"),
-    "dues.bill dues.issue dues.joiner dues.reissue opening_address.take": (
+    "dues.bill dues.issue dues.joiner dues.reissue": (
         "/dues/invoices/19",
         "/dues/invoices/19/correct",
     ),

@@ -12,6 +12,7 @@ from govern.extensions import db
 from govern.people.bodies.rules import BodyKind
 from govern.services.notifications.models import Mail
 from tests.support import factories
+from tests.support.edits import seen
 
 
 def found_cluster(app):
@@ -29,7 +30,8 @@ def found_cluster(app):
 
 
 def give_last_number(client, number=0):
-    answer = client.post("/settings/numbering", data={"invoice": number, "decision": 0})
+    mark = seen(client, "/settings/numbering")
+    answer = client.post("/settings/numbering", data={"invoice": number, "decision": 0} | mark)
     assert answer.status_code == 303, answer.text.partition("<main")[2]
 
 

@@ -44,8 +44,6 @@ COLUMNS = (
     Column("due_on", _("Due"), Holds.DAY, hint=_("Required for every debt.")),
     Column("amount", _("Open amount"), Holds.AMOUNT, required=True, hint=_("Use a minus sign for a credit.")),
 )
-ASKS_LAST_NUMBER = "asks_last_number"
-"""An option that is False where nobody can be asked for the last number of the invoices on paper."""
 
 
 class OpenItemsForm(ImportForm):
@@ -180,7 +178,7 @@ def store_open_items(actor: Actor, _run: TableImport, items: Sequence[OpenItem],
             )
             raise InputError(why)
     for year in {on.year, today_here().year}:
-        if options.get(ASKS_LAST_NUMBER, True) and _may_have_paper_invoices(year, items):
+        if _may_have_paper_invoices(year, items):
             note_paper_invoices(year)
     invoices, movements = book_open_items(actor, _join_instalments(items), on=on)
     return {"invoices": [invoice.id for invoice in invoices], "credits": [movement.id for movement in movements]}

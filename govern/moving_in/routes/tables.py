@@ -91,10 +91,10 @@ def show(upload: Upload) -> Response:
         return to_next_step(Past.MOVING_IN, url_for("moving_in.index"))
     if run.content is None:
         return page("moving_in/imported.html", form=form, run=run, kind=kind, crumbs=_crumbs(kind))
-    return preview_page(upload, form)
+    return _preview_page(upload, form)
 
 
-def preview_page(upload: Upload, form: ImportForm) -> Response:
+def _preview_page(upload: Upload, form: ImportForm) -> Response:
     sheet = queries.read_upload(upload)
     if sheet.doubt:
         return _columns_page(upload, sheet, PlainForm(formdata=None), [])

@@ -11,7 +11,6 @@ TABLE = {
     "moving_in.undo_minutes": ("may_manage_meetings", STAFF, MINUTES),
     "moving_in.earlier_holders": ("may_invite_holders", STAFF),
     "people.uninvited": ("may_invite_holders", STAFF),
-    "opening_address.take": ("may_manage_dues", STAFF),
     "moving_in.index": ("may_move_in", STAFF),
     "moving_in.type_offices": ("may_invite_holders", STAFF),
     "moving_in.table": ("may_import_table", STAFF, KIND),
