@@ -174,7 +174,8 @@ def _row(engine: str, phones: int, *, small: bool = False, with_units: bool = Fa
         keys, browsers = _meet(world), Browsers(inst.app, world.staff)
         secretary, token = browsers.form(world.staff)
         words = {"csrf_token": token.partition("=")[2], "title": "Accounts", "text": "The accounts are approved."}
-        opening = {f"b{keys[1]}-{key}": value for key, value in (words | {"rule": str(world.profile)}).items()}
+        words |= {"rule": str(world.profile), "competition": "y"}
+        opening = {f"b{keys[1]}-{key}": value for key, value in words.items()}
         opening |= {"csrf_token": words["csrf_token"], "vote": "new", "room": "phones"}
         cookies = [browsers.cookie(person) for person in people]
         db.session.remove()

@@ -78,7 +78,7 @@ def _prepare(world: World, body: str, title: str, offset: int, agenda: Agenda) -
 
 def _call_committee(record: Record) -> None:
     meeting = _prepare(record.world, "STD", "Standards committee meeting", COMMITTEE_MET, COMMITTEE_AGENDA)
-    call_meeting(record.world.staff(RECORDS), meeting, competition_confirmed=True)
+    call_meeting(record.world.staff(RECORDS), meeting)
     record.meetings["STD"] = meeting
 
 
@@ -103,7 +103,7 @@ def _answer_tasks(record: Record) -> None:
 
 def _call_board(world: World) -> None:
     meeting = _prepare(world, "BOARD", "Board meeting", -1, BOARD_AGENDA)
-    call_meeting(world.staff(RECORDS), meeting, competition_confirmed=True)
+    call_meeting(world.staff(RECORDS), meeting)
     write_sample_minutes(meeting, task_due=world.timeline.on(21))
 
 
@@ -122,4 +122,4 @@ def _call_assembly(record: Record) -> None:
         vote_id=record.votes["election"].id,
     )
     update_missed_goals_item(clerk)
-    call_meeting(clerk, meeting, competition_confirmed=True)
+    call_meeting(clerk, meeting)

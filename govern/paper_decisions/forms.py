@@ -44,7 +44,7 @@ class DecisionForm(AdoptionForm):
         super().__init__()
         if self.rejected.data:
             # The register must be able to show that the members turned down a price floor.
-            self.competition_asked.data = False
+            self.competition.validators = []
 
     def decision(self) -> NewDecision:
         return replace(

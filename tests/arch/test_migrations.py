@@ -27,12 +27,12 @@ from govern.meetings.actions.calling import call_meeting
 from govern.services.audit.queries.self_checks import check_triggers
 from govern.voting.proxies.actions.casting import cast_by_proxy
 from govern.voting.proxies.queries.proxies import get_proxy
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.reminders import remind_due
 from govern.voting.votes.models import Ballot
 from govern.voting.votes.queries.checks import check_commitments
 from tests.conftest import running_app
 from tests.support import factories, meetings, proxies, votes
+from tests.support.votes import cast_ballot
 
 ROOT = Path(__file__).resolve().parents[2]
 MERGED = "tests/arch/merged_migrations.txt"

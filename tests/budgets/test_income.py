@@ -26,6 +26,7 @@ from govern.voting.votes.queries.wording import tell_changes
 from tests.support import budgets, factories
 from tests.support import votes as story
 from tests.support.budgets import adopt, form_of, line, lowering, sent_back
+from tests.support.competition import ticked_for
 from tests.support.pages import figures, figures_in, has, leads_to, refusal, text_in
 from tests.support.reviews import on_day, send_letters
 from tests.support.sheets import columns, read_sheet
@@ -95,7 +96,7 @@ def test_the_gap_is_shown_before_the_opening_and_corrected_after_it(house, clien
     assert sent_back(client, page, profile=house.code, propose="1").status_code == 303
     check = client.post("/votes/1/check", data={"closes_on": "2026-12-04"})
     assert "31,450.00 of the costs is not covered" in text_in(check.text, "figures")
-    assert client.post("/votes/1/open", data={"closes_on": "2026-12-04", "competition": "y"}).status_code == 303
+    assert client.post("/votes/1/open", data=ticked_for(1) | {"closes_on": "2026-12-04"}).status_code == 303
     editor = client.post("/votes/1/withdraw", data={"reason": "A figure is wrong.", "again": "y"}).location
     assert editor.startswith("/budgets/")
     assert "32,450.00" in client.get(editor).text

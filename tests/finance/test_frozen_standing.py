@@ -9,12 +9,12 @@ from govern.finance.dues.actions.payments import record_payment
 from govern.kernel import clock
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.voting.bylaws.rules.roll import explain_no_vote
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import votes as story
 from tests.support.dues import standing_after
 from tests.support.pages import is_empty, leads_to
 from tests.support.proxies import given, opened
+from tests.support.votes import cast_ballot
 
 THEN = "On Fri 20 Nov 2026, when this vote opened, {} dues were 284 days overdue"
 

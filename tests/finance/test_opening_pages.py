@@ -11,12 +11,14 @@ from govern.voting.votes.actions.preparing import announce_vote
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.competition import ticked_for
+from tests.support.edits import seen
 from tests.support.motions import liaison, sign_in
 from tests.support.pages import figures, flashed, has, leads_to, refusal, text_in
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 QUORUM = [{"count": "heads", "share": "1/2"}]
-CLOSES = {"competition": "y", "closes_on": "2026-12-15", "closes_at": ""}
+CLOSES = {"closes_on": "2026-12-15", "closes_at": ""}
 
 
 @pytest.fixture
@@ -33,15 +35,15 @@ def test_no_vote_opens_over_a_departments_comment_without_an_answer(lite_app, ho
     staff = sign_in(lite_app, house, "staff")
     assert f'href="{answer}"' in staff.get(f"/votes/{key}/opening").text
     for step in ("check", "open"):
-        refused = staff.post(f"/votes/{key}/{step}", data=CLOSES)
+        refused = staff.post(f"/votes/{key}/{step}", data=CLOSES | ticked_for(key))
         assert refused.status_code == 422
         assert f'href="{answer}"' in refused.text
         assert department in refusal(refused)
         assert has(refused, "unanswered")
-    staff.post(answer, data={"disposition": "noted", "reason": "The cluster."})
+    staff.post(answer, data=seen(staff, answer) | {"disposition": "noted", "reason": "The cluster."})
     assert not has(staff.get(f"/votes/{key}/opening"), "unanswered")
     assert leads_to(staff.post(f"/votes/{key}/check", data=CLOSES), f"/votes/{key}/open")
-    assert staff.post(f"/votes/{key}/open", data=CLOSES).status_code == 303
+    assert staff.post(f"/votes/{key}/open", data=CLOSES | ticked_for(key)).status_code == 303
 
 
 def test_a_members_comment_without_an_answer_only_warns(lite_app, house):
@@ -53,7 +55,7 @@ def test_a_members_comment_without_an_answer_only_warns(lite_app, house):
     for page in (staff.get(f"/votes/{key}/opening"), staff.post(f"/votes/{key}/check", data=CLOSES)):
         assert page.status_code == 200
         assert leads_to(page, answer, within="unanswered")
-    assert staff.post(f"/votes/{key}/open", data=CLOSES).status_code == 303
+    assert staff.post(f"/votes/{key}/open", data=CLOSES | ticked_for(key)).status_code == 303
     assert get_forum(key).vote.opens_at is not None
 
 
@@ -94,7 +96,7 @@ def test_the_check_tells_its_facts_and_who_has_nobody_to_vote(lite_app, house):
     ]
     assert facts[5].startswith("No department will review this")
     assert "Lone Lodge" in page.find_class("note warn")[0].text_content(), "it has no delegate"
-    answer = staff.post(f"/votes/{key}/open", data=CLOSES)
+    answer = staff.post(f"/votes/{key}/open", data=CLOSES | ticked_for(key))
     assert figures(flashed(staff.get(answer.location))) == ["2"], "members who are told"
 
 
@@ -104,5 +106,5 @@ def test_before_the_invitations_are_accepted_nobody_is_said_to_be_told(lite_app,
         delegate.active = False
     db.session.commit()
     staff = sign_in(lite_app, house, "staff")
-    answer = staff.post(f"/votes/{key}/open", data=CLOSES)
+    answer = staff.post(f"/votes/{key}/open", data=CLOSES | ticked_for(key))
     assert "People can vote once they have accepted their invitation." in staff.get(answer.location).text

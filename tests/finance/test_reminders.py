@@ -16,7 +16,6 @@ from govern.services.notifications.actions.calendar_feed import feed_address, re
 from govern.services.notifications.actions.preferences import choose_mails, list_unwanted, unsubscribe_address
 from govern.services.notifications.models import Mail
 from govern.services.notifications.rules.mail import MailKind
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.closing import extend_vote, withdraw_vote
 from govern.voting.votes.actions.reminders import remind_due
 from govern.voting.votes.models import Ballot
@@ -27,7 +26,7 @@ from tests.support import votes as story
 from tests.support.factories import ZONE
 from tests.support.mailbox import send_all, without_tokens
 from tests.support.pages import leads_to
-from tests.support.votes import YES, simple
+from tests.support.votes import YES, cast_ballot, simple
 
 
 @pytest.fixture

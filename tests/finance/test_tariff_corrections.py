@@ -18,6 +18,7 @@ from govern.voting.bylaws.rules.roll import BY_WEIGHT
 from govern.voting.votes.models import Elector
 from govern.voting.votes.queries.votes import get_vote_detail
 from tests.support.bills import APRIL, DUE, MAY, bill_year, open_parts, scale, submit
+from tests.support.competition import ticked_for
 from tests.support.dues import on_day, set_small_amount
 from tests.support.mailbox import Mailbox
 from tests.support.online import adopt_rule, draft_vote, key_in, press
@@ -132,7 +133,8 @@ def test_an_open_vote_keeps_its_weights_and_the_next_has_the_new_ones(cluster):
     db.session.commit()
 
     def open_vote():
-        press(cluster.secretary, f"/votes/{draft_vote(cluster, rule)}/open", competition="y", closes_on="2027-04-20")
+        vote_id = draft_vote(cluster, rule)
+        press(cluster.secretary, f"/votes/{vote_id}/open", **ticked_for(vote_id), closes_on="2027-04-20")
 
     open_vote()
     press(cluster.secretary, f"{draft(cluster, high=45000)}/correction", **ASKED)

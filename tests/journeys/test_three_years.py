@@ -41,6 +41,7 @@ from tests.journeys.years_steps import (
     send_sheet,
 )
 from tests.support.bills import submit
+from tests.support.competition import ticked_for
 from tests.support.documents import as_upload, pdf
 from tests.support.facts_page import Facts, upload, written_up
 from tests.support.moving_in import faults_of_check, stored
@@ -368,7 +369,7 @@ def an_applicant_is_admitted_and_pays(years):
     years.send(application, action=f"{application}/complete")
     years.send(application, action=f"{application}/propose")
     vote = db.session.get_one(Application, 1).vote_id
-    press(cluster.secretary, f"/votes/{vote}/open", competition="y", closes_on="2029-05-19")
+    press(cluster.secretary, f"/votes/{vote}/open", **ticked_for(vote), closes_on="2029-05-19")
     for director in (cluster.vice_chair, cluster.substitute):
         press(director, f"/votes/{vote}/ballots", choice="yes")
     years.go_to("2029-05-21")

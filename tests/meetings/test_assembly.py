@@ -42,11 +42,17 @@ from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories as make
 from tests.support.assembly import NAMES, Assembly
+from tests.support.competition import post_call
 from tests.support.mailbox import send_all
 from tests.support.meetings import START, mails
 from tests.support.room import SWAP
 
 HOURS = "The office opens at nine.\n\nIt closes at five."
+
+
+def send_call(hall, **fields):
+    with hall.at():
+        return post_call(hall.staff, hall.page, **fields)
 
 
 @pytest.fixture
@@ -106,10 +112,8 @@ def test_the_notice_reaches_every_member_with_what_will_be_voted(hall):
     asked = hall.get("~/call").text
     assert part(asked, "unreached") == "Clinic without mail"
     assert ("30 needed" in asked, part(asked, "too-early").startswith("Item 4, Article 4")) == (True, True)
-    assert hall.post("~/call", competition="y").status_code == 422
-    assert (
-        hall.post("~/call", competition="y", short_notice="Article 4 waits for the next assembly.").status_code == 303
-    )
+    assert send_call(hall).status_code == 422
+    assert send_call(hall, short_notice="Article 4 waits for the next assembly.").status_code == 303
     sent = {mail.to: mail.text for mail in mails("meeting-called")}
     assert (len(sent), {"new@ten.example", "desk@ten.example"} <= set(sent)) == (12, True)
     for text in sent.values():
@@ -280,9 +284,12 @@ def test_a_prepared_text_holds_the_call_until_it_is_released(hall):
     hall.prepare(3, "Nurses", "No poaching of nurses between members.")
     release = f"/meetings/items/{hall.items[2]}/release"
     hall.now = START - timedelta(days=10)
-    assert (release in hall.get("~/call").text, hall.post("~/call", competition="y").status_code) == (True, 422)
+    assert (release in hall.get("~/call").text, send_call(hall).status_code) == (
+        True,
+        422,
+    )
     assert hall.post(release, reason="It forbids such agreements.").status_code == 303
-    assert hall.post("~/call", competition="y").status_code == 303
+    assert send_call(hall).status_code == 303
 
 
 @pytest.mark.slow

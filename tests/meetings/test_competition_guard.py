@@ -33,8 +33,9 @@ from govern.voting.votes.rules.lifecycle import Room
 from tests.support import contests, room
 from tests.support import factories as make
 from tests.support import votes as story
+from tests.support.competition import post_call, ticked_for
 from tests.support.meetings import START, found, hold, minute, plan, vote_on
-from tests.support.pages import has, refusal, text_in, to_do
+from tests.support.pages import has, refusal, text_in, to_do, wrong_fields
 
 RUNNING = START + timedelta(minutes=5)
 FIXING = {
@@ -90,43 +91,43 @@ def test_what_the_search_for_words_misses_goes_out_only_if_a_named_person_answer
     assert f"Confirmed by {house['staff'].signature}" in invited.get(f"/meetings/{meeting_id}").text
 
 
-def test_a_form_without_the_box_is_still_stopped_by_the_guard_and_confirms_nothing(house, sign_in):
+@pytest.mark.parametrize("left_out", ["competition", "words_seen"])
+def test_no_meeting_is_called_without_the_tick_for_its_words(house, sign_in, left_out):
     meeting_id = plan(house).id
-    staff = sign_in("petra")
-    add(staff, meeting_id)
-    call = f"/meetings/{meeting_id}/call"
-    refused = staff.post(call)
-    assert refused.status_code == 422
-    assert "Item 3 mentions “discount”" in refused.text
+    refused = post_call(sign_in("petra"), f"/meetings/{meeting_id}", **{left_out: None})
+    assert wrong_fields(refused) == ["competition"]
     assert get_meeting(meeting_id).called_at is None
 
-    release_item(house["staff"], list_items(meeting_id)[2], reason="Law 12 asks for published prices.")
-    assert staff.post(call).status_code == 303
-    assert get_meeting(meeting_id).called_at is not None
-    assert get_meeting(meeting_id).competition_confirmed_by is None
+
+@pytest.mark.parametrize("left_out", ["competition", "words_seen"])
+def test_no_vote_opens_without_the_tick_for_its_words(house, sign_in, left_out):
+    vote_id = vote_on(house, opened=False).id
+    sent = ticked_for(vote_id) | {"closes_on": "2026-12-04", left_out: None}
+    assert wrong_fields(sign_in("petra").post(f"/votes/{vote_id}/open", data=sent)) == ["competition"]
+    assert get_vote(vote_id).opens_at is None
 
 
-def test_a_vote_on_the_agenda_is_not_opened_past_the_guard_by_a_form_without_the_box(house, sign_in):
+def test_a_vote_on_the_agenda_is_not_opened_past_the_guard_by_the_tick(house, sign_in):
     vote = vote_on(house, opened=False)
     vote_id = vote.id
     get_motion(vote.motion_id).text = "All clinics give one discount."
     attach_vote(house["staff"], list_items(plan(house).id)[0], vote_id)
-    refused = sign_in("petra").post(f"/votes/{vote_id}/open", data={"closes_on": "2026-12-04"})
+    refused = sign_in("petra").post(f"/votes/{vote_id}/open", data=ticked_for(vote_id) | {"closes_on": "2026-12-04"})
     assert "discount" in refusal(refused)
     assert get_vote(vote_id).opens_at is None
 
 
-@pytest.mark.parametrize("page_says_so", [True, False])
-def test_opening_a_vote_in_the_room_is_a_confirmation_only_from_a_page_that_says_so(app, house, page_says_so):
-    vote_on(house, opened=False)
+@pytest.mark.parametrize("left_out", ["competition", "words_seen"])
+def test_a_vote_opens_in_the_room_only_with_the_confirmation_of_its_words(app, house, left_out):
+    vote_id = vote_on(house, opened=False).id
     board = room.Room(app, house)
-    sent = room.fields(board.get().text, room="hands")
-    if not page_says_so:
-        sent = {name: value for name, value in sent.items() if not name.endswith("competition")}
     with board.at():
-        board.staff.post(f"/meetings/items/{board.item}/ballot", data=sent)
-    assert board.vote().opens_at is not None
-    assert board.vote().competition_confirmed_by == (house["staff"].signature if page_says_so else None)
+        attach_vote(house["staff"], get_item(board.item), vote_id)
+    shown = board.get(f"?vote={vote_id}").text
+    assert board.post("", shown, room="hands", **{f"b{board.item}-{left_out}": None}).status_code == 422
+    assert get_vote(vote_id).opens_at is None
+    board.post("", shown, room="hands")
+    assert get_vote(vote_id).competition_confirmed_by == house["staff"].signature
 
 
 def test_nobody_is_invited_to_fix_prices(house, sign_in):
@@ -135,7 +136,7 @@ def test_nobody_is_invited_to_fix_prices(house, sign_in):
     page = staff.get(f"/meetings/{meeting_id}").text
     assert FIXING["title"] in page, "the item stays as it was typed"
     assert "Needs to be" in page
-    refused = staff.post(f"/meetings/{meeting_id}/call", data={"competition": "y"})
+    refused = post_call(staff, f"/meetings/{meeting_id}")
     assert refused.status_code == 422
     assert "Item 3 mentions “discount”" in refused.text
     item = list_items(meeting_id)[2]
@@ -151,7 +152,7 @@ def test_nobody_is_invited_to_fix_prices(house, sign_in):
     assert sign_in("hana", f"seat:{house.seats['hana_seat']}").post(release).status_code == 403
     assert auditor.post(release, data={"reason": "Law 12 asks for published prices."}).status_code == 303
     assert f'href="{release}' not in auditor.get("/").text
-    assert staff.post(f"/meetings/{meeting_id}/call", data={"competition": "y"}).status_code == 303
+    assert post_call(staff, f"/meetings/{meeting_id}").status_code == 303
     read = sign_in("hana", f"seat:{house.seats['hana_seat']}").get(f"/meetings/{meeting_id}").text
     assert "Law 12 asks for published prices." in read, "who is invited reads why"
 

@@ -7,12 +7,12 @@ from govern.meetings.queries.seal import check_minutes
 from govern.overview.queries.register_check import check_register
 from govern.overview.rules.verification.bundle import verify
 from govern.services.audit.signals import checks
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.models import Elector
 from govern.voting.votes.queries.votes import get_vote, get_vote_detail
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support.assembly import NAMES, Assembly
 from tests.support.meetings import mails
+from tests.support.votes import cast_ballot
 
 pytestmark = pytest.mark.slow
 

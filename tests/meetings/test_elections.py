@@ -34,7 +34,7 @@ from govern.voting.votes.queries.votes import get_vote, get_vote_detail
 from tests.support import factories as make
 from tests.support import secrecy
 from tests.support.assembly import NAMES, Assembly
-from tests.support.room import SWAP
+from tests.support.room import SWAP, fields
 
 HERE = NAMES[:7]
 STATUTES = {"purpose": "election", "majority": "valid", "repeat_tie": True}
@@ -167,7 +167,8 @@ def test_a_miscount_takes_its_run_off_along(hall):
 def test_a_secret_election_on_paper_takes_no_phone_and_needs_two_tellers(hall, tmp_path):
     vote = prepare(hall, ["Ada"], Terms(secrecy="secret"))
     meet(hall, vote)
-    by_hands = hall.post(f"/meetings/items/{hall.items[2]}/ballot", vote=vote, room="hands")
+    address = f"/meetings/items/{hall.items[2]}/ballot"
+    by_hands = hall.post(address, **fields(hall.get(f"{address}?vote={vote}", headers=SWAP).text, room="hands"))
     assert by_hands.status_code == 422
     counting = hall.press(hall.block(3), "Put to the vote", "On paper")
     assert hall.post(f"/votes/{vote}/marks", hall.client("hana"), choice="yes").status_code == 409

@@ -25,7 +25,7 @@ from govern.voting.votes.queries.votes import get_vote, get_vote_detail, list_re
 from tests.support import secrecy
 from tests.support.assembly import NAMES, Assembly
 from tests.support.pages import has
-from tests.support.room import SWAP
+from tests.support.room import SWAP, fields
 
 
 @pytest.fixture
@@ -133,7 +133,9 @@ def test_a_secret_motion_is_held_under_its_item_and_counts_those_present(hall, t
     secrecy.locked_up(SimpleNamespace(staff=hall.house["staff"]), get_vote(first))
     hall.call()
     hall.mark(*NAMES[:6])
-    assert hall.post(f"/meetings/items/{hall.items[2]}/ballot", vote=first, room="hands").status_code == 422
+    address = f"/meetings/items/{hall.items[2]}/ballot"
+    by_hands = fields(hall.get(f"{address}?vote={first}", headers=SWAP).text, room="hands")
+    assert hall.post(address, **by_hands).status_code == 422
     block = hall.press(hall.block(3), "Put to the vote", "On phones", "Withdraw the vote", "Vote again", "On phones")
     vote = hall.votes(3)[-1].id
     with hall.at():

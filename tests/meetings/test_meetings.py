@@ -29,13 +29,13 @@ from govern.services.notifications.models import Mail
 from govern.tasks.actions.reassigning import reassign_task
 from govern.tasks.queries.tasks import tasks_of
 from govern.tasks.rules import Owner, Share
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.models import Decision
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, circulated, found, hold, mails, minute, plan, vote_on
 from tests.support.pages import has
+from tests.support.votes import cast_ballot
 
 AFTER = START + timedelta(hours=3)
 

@@ -18,12 +18,13 @@ from govern.meetings.queries.meetings import list_items
 from govern.meetings.rules.lifecycle import ItemKind, MinutesState, Presence
 from govern.meetings.rules.minutes import text_mark
 from govern.tasks.models import Task
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import Choice
+from tests.support.competition import post_call
 from tests.support.meetings import START, circulated, found, hold, plan, vote_on
 from tests.support.pages import figures_in, has, is_empty, leads_to, refusal, text_in, wrong_fields
+from tests.support.votes import cast_ballot
 
 AFTER = START + timedelta(hours=3)
 SWAP = {"HX-Request": "true"}
@@ -61,7 +62,7 @@ def test_planning_and_calling(house, sign_in):
     page = staff.post("/meetings/new", data=form | {"ends": "18:00", "place": "Rua do Cais 4"}).location
     assert is_empty(staff.get(page))
     assert "Nobody can" not in staff.get(f"{page}/call").text
-    empty = staff.post(f"{page}/call", data={"competition": "y"})
+    empty = post_call(staff, page)
     assert empty.status_code == 422
     assert "Add at least one item" in empty.text
     item = {"kind": "discussion", "minutes_planned": 20}
@@ -80,7 +81,7 @@ def test_planning_and_calling(house, sign_in):
     assert staff.post(f"{page}/edit", data=form | {"ends": "18:30", "title": "Board"}).status_code == 303
     asked = staff.get(f"{page}/call").text
     assert "3 people" in text_in(asked, "confirm")
-    assert staff.post(f"{page}/call", data={"competition": "y"}).status_code == 303
+    assert post_call(staff, page).status_code == 303
     assert "until the meeting is called" in staff.post(f"{page}/items/new", data=item | {"title": "Late"}).text
     moving = staff.get(f"{page}/edit").text
     assert "Move the meeting" in moving
@@ -101,13 +102,10 @@ def test_a_short_notice_asks_for_its_reason(house, sign_in, at_d):
     meeting = plan(house, start=at_d + timedelta(days=2)).id
     staff = sign_in("petra")
     assert 'name="short_notice"' in staff.get(f"/meetings/{meeting}/call").text
-    refused = staff.post(f"/meetings/{meeting}/call", data={"competition": "y"})
+    refused = post_call(staff, f"/meetings/{meeting}")
     assert refused.status_code == 422
     assert "The by-laws require 7 days&#39; notice. This date gives 2" in refused.text
-    assert (
-        staff.post(f"/meetings/{meeting}/call", data={"competition": "y", "short_notice": "All agreed."}).status_code
-        == 303
-    )
+    assert post_call(staff, f"/meetings/{meeting}", short_notice="All agreed.").status_code == 303
     assert "All agreed." in staff.get(f"/meetings/{meeting}").text
 
 

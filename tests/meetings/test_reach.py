@@ -27,6 +27,7 @@ from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.minuted import Shortfall
 from tests.support import factories
 from tests.support.bookings import save
+from tests.support.competition import post_call
 from tests.support.mailbox import Mailbox, send_all
 from tests.support.meetings import plan, pressed
 from tests.support.online import adopt_rule, closing_of, draft_vote, instant, on, press, read_english
@@ -53,7 +54,8 @@ def page(cluster):
 
 
 def call(cluster, page, **fields):
-    press(cluster.secretary, f"{page}/call", competition="y", **fields)
+    answer = post_call(cluster.secretary.client(), page, **fields)
+    assert answer.status_code == 303, refusal(answer)
 
 
 def move(cluster, page, day, hour):
@@ -170,7 +172,7 @@ def test_an_earlier_letter_counts_is_printed_as_a_statement_and_can_be_corrected
             {"posted_on": "2025-11-19"},
             {"posted_how": ""},
         ):
-            assert refusal(client.post(f"{page}/call", data=LETTER | slip | {"competition": "y"}))
+            assert refusal(post_call(client, page, **LETTER | slip))
         call(cluster, page, **LETTER)
         send_all()
     assert minuted(cluster, page).startswith(

@@ -41,7 +41,6 @@ from govern.voting.elections.rules.contests import ContestDraft, Method, OptionD
 from govern.voting.elections.rules.room_counts import RoomCount
 from govern.voting.proxies.actions.casting import cast_by_proxy, mark_by_proxy
 from govern.voting.proxies.actions.granting import revoke_proxy
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.motions import draft_motion, revise_motion
 from govern.voting.votes.models import Proxy
 from govern.voting.votes.queries.ballots import ballots_of
@@ -51,6 +50,7 @@ from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.rules.lifecycle import Choice, Room, VoteKind
 from tests.support import factories as make
 from tests.support.assembly import NAMES, ORDINARY, Assembly
+from tests.support.votes import cast_ballot
 
 
 class Play:

@@ -18,7 +18,6 @@ from govern.services.search.rules import excerpt, words_of
 from govern.voting.elections.actions.nominations import answer_nomination
 from govern.voting.elections.queries.contests import list_options
 from govern.voting.elections.rules.contests import Standing
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.motions import revise_motion
 from govern.voting.votes.actions.register import end_act, enter_act
@@ -29,7 +28,7 @@ from govern.voting.votes.rules.decisions import ActKind
 from tests.support import contests, factories
 from tests.support import votes as story
 from tests.support.factories import ZONE
-from tests.support.votes import NO, YES, simple
+from tests.support.votes import NO, YES, cast_ballot, simple
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 

@@ -14,6 +14,7 @@ from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.voting.votes.models import Vote
 from tests.support import factories, votes
+from tests.support.competition import ticked_for
 from tests.support.pages import leads_to, text_in
 
 UNUSED = re.compile(
@@ -135,7 +136,7 @@ def test_a_vote_takes_four_fields_and_home_tells_how_many_have_voted(lite_app):
     assert f'name="closes_on" value="{last}"' in checked.text
     assert leads_to(staff.get("/"), "/votes/?view=prepared")
     assert 'id="open-votes"' not in delegate.get("/").text
-    staff.post(f"/votes/{key}/open", data={"competition": "y", "closes_on": last})
+    staff.post(f"/votes/{key}/open", data=ticked_for(key) | {"closes_on": last})
     assert delegate.get("/").text.count(f'class="btn primary" href="/votes/{key}"') == 1
     delegate.post(f"/votes/{key}/ballots", data={"choice": "yes"})
     assert "A second hall" in text_in(staff.get("/"), "open-votes")

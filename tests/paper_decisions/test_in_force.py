@@ -4,7 +4,6 @@ import json
 import random
 from datetime import date, timedelta
 
-import lxml.html
 import pytest
 
 from govern.budgets.actions.drafts import save_draft
@@ -27,6 +26,7 @@ from govern.voting.bylaws.queries.profiles import find_profile_in_force, rule_da
 from govern.voting.votes.models import Decision
 from tests.support import factories
 from tests.support.budgets import line
+from tests.support.competition import ticked
 from tests.support.mailbox import Mailbox
 from tests.support.motions import fields_of
 from tests.support.moving_in import faults_of_check, mails_after_work, stored
@@ -167,17 +167,14 @@ def test_rows_and_budgets_of_the_same_decisions_come_and_go_in_any_order(clerk, 
 
 
 def test_a_text_adopted_on_paper_needs_the_confirmation_about_competition(clerk, second, standard):
-    def marks(page):
-        fields = lxml.html.fromstring(page.text).xpath("//input[@name='competition_asked' or @name='words_seen']")
-        return {field.name: field.value for field in fields}
-
-    first = marks(clerk.get("/votes/on-paper/new", query_string=standard))
-    assert "competition" in wrong_fields(enter(clerk, **standard, **first))
+    first = ticked(clerk.get("/votes/on-paper/new", query_string=standard))
+    assert "competition" in wrong_fields(enter(clerk, **standard, competition=None))
+    assert "competition" in wrong_fields(enter(clerk, **standard, words_seen=None))
     floor = TEXT.replace("Keep the lift clean", "Charge a minimum price")
     revise_edition(SYSTEM, stored(Edition)[0], label="1", text=floor, from_on=None, months=None)
-    changed = enter(clerk, **standard, **first, competition="y")
+    changed = enter(clerk, **standard, **first)
     assert "competition" in wrong_fields(changed)
-    page = enter(clerk, **standard, **marks(changed), competition="y").location
+    page = enter(clerk, **standard, **ticked(changed)).location
     for warned in (changed, second.get(page)):
         assert "price" in text_in(warned, "sensitive")
     [logged] = [entry for entry in stored(AuditEntry) if entry.action == "paper_vote.entered"]
@@ -185,8 +182,8 @@ def test_a_text_adopted_on_paper_needs_the_confirmation_about_competition(clerk,
 
 
 def test_only_a_rejected_proposal_is_recorded_without_that_confirmation(clerk):
-    assert "competition" in wrong_fields(enter(clerk, competition_asked="y"))
-    assert enter(clerk, competition_asked="y", rejected="y").status_code == 303
+    assert "competition" in wrong_fields(enter(clerk, competition=None))
+    assert enter(clerk, competition=None, rejected="y").status_code == 303
 
 
 def test_the_treasurer_is_told_of_a_budget_adopted_on_paper(clerk, second):

@@ -20,7 +20,6 @@ from govern.people.members.rules.by_laws import ByLaws
 from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.models import Cluster
 from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.queries.votes import get_vote, get_vote_detail
@@ -28,6 +27,7 @@ from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import factories
 from tests.support import membership as board
 from tests.support.mailbox import send_all
+from tests.support.votes import cast_ballot
 
 house = board.house
 

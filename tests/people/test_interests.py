@@ -15,13 +15,12 @@ from govern.people.interests.rules import Counterparty, InterestDraft, InterestK
 from govern.people.interests.ties import list_ties
 from govern.public.actions import set_public
 from govern.public.rules import Published
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.models import Ballot
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.factories import ZONE
 from tests.support.todo import waiting_for
-from tests.support.votes import YES
+from tests.support.votes import YES, cast_ballot
 
 pytestmark = pytest.mark.usefixtures("at_d")
 LINE = InterestDraft(InterestKind.SUPPLIER, Counterparty.SUBJECT, "Fairs", date(2026, 1, 1), code="L3")

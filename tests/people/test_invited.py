@@ -41,6 +41,7 @@ from tests.support import factories, meetings
 from tests.support import votes as story
 from tests.support.accounts import replace_holder
 from tests.support.audit import seal_all
+from tests.support.competition import ticked_for
 from tests.support.factories import ZONE
 from tests.support.mailbox import Mailbox
 from tests.support.motions import tie
@@ -202,9 +203,7 @@ def test_opening_counts_the_invited_and_its_mail_keeps_the_lines(lite_app, house
     delegate = house.delegates["M01"].email
     db.session.commit()
     staff = lite_app.test_client().as_user(house.staff.user_id, "staff")
-    answer = staff.post(
-        f"/votes/{key}/open", data={"competition": "y", "closes_on": "2026-12-04"}, follow_redirects=True
-    )
+    answer = staff.post(f"/votes/{key}/open", data=ticked_for(key) | {"closes_on": "2026-12-04"}, follow_redirects=True)
     assert "3 voters are being notified" in answer.text
     remind_due()
     text = db.session.scalars(db.select(Mail.text).filter_by(to=delegate)).one()

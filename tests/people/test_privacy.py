@@ -14,10 +14,10 @@ from govern.people.members.models import Member
 from govern.services.audit.models import AuditEntry
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.models import Mail
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.closing import withdraw_vote
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.votes import cast_ballot
 
 
 @pytest.fixture

@@ -19,7 +19,6 @@ from govern.voting.elections.actions.seats import seat_elected
 from govern.voting.elections.queries.contests import get_contest
 from govern.voting.elections.queries.seats import plan_seats
 from govern.voting.elections.rules.contests import ContestDraft, Method, OptionDraft, OptionKind
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.models import Elector
 from govern.voting.votes.queries.access import barred_for
@@ -28,6 +27,7 @@ from tests.support import contests as material
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.pages import wrong_fields
+from tests.support.votes import cast_ballot
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 HOTEL, OPERATOR = "M13", "M17"  # categories REC and TOU

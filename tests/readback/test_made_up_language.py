@@ -20,6 +20,7 @@ from govern.services.jobs.actions.queue import run_chains
 from tests.support import made_up_language
 from tests.support.bills import fill, scale
 from tests.support.budgets import sent_back
+from tests.support.competition import ticked, ticked_for
 from tests.support.factories import actor_of
 from tests.support.facts_page import written_up
 from tests.support.full_export import pdfs_as_html
@@ -104,7 +105,7 @@ class Walk:
         self.look(cluster.delegates[1], vote)
         discussion = html.fromstring(cluster.delegates[1].client().get(f"{vote}/discussion").text)
         self.look(cluster.delegates[1], *discussion.xpath("//a[contains(@href, 'amendments/new')]/@href"), depth=0)
-        self.press(f"{vote}/open", competition="y", closes_on=today_here() + timedelta(days=14))
+        self.press(f"{vote}/open", **ticked_for(vote), closes_on=today_here() + timedelta(days=14))
         self.read_mail()
         self.look(cluster.delegates[1], "/", vote, depth=0)
         vote_yes(cluster.delegates[:7], vote_id)
@@ -189,7 +190,8 @@ def write_minutes(walk):
     day = today_here() + timedelta(days=20)
     plan = {"body": walk.cluster.board_id, "title": "Junta", "day": day, "starts": "10:00", "ends": "12:00"}
     meeting = walk.press("/meetings/new", mode="in_person", place="Sala", agenda="1. Seguro\n2. Feria", **plan)
-    walk.press(f"{meeting.location}/call", competition="y")
+    call = f"{meeting.location}/call"
+    walk.press(call, **ticked(walk.office.get(call)))
     walk.wait(days=21)
     minutes = "1. Seguro\n\nAcuerdo, por unanimidad: renovar el seguro.\n\n2. Feria\n\nTarea: Tomás Gil reserva."
     facts = written_up(walk.office, key_in(meeting), minutes, "acta.txt")

@@ -36,7 +36,6 @@ from govern.tasks.actions.reminders import remind_of_tasks
 from govern.tasks.actions.shared import remind_the_rest
 from govern.tasks.rules import Owner, Terms, share_of
 from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult
 from tests.conftest import D
@@ -44,7 +43,7 @@ from tests.support import factories
 from tests.support.decided import rule_draft
 from tests.support.mailbox import Mailbox, send_all
 from tests.support.meetings import START, found, hold, minute, plan, vote_on
-from tests.support.votes import YES, simple
+from tests.support.votes import YES, cast_ballot, simple
 
 WHEN = "Mon 30 Nov 2026, 14:00 (Chicago)"
 MEETING = {"Meeting": "Board meeting", "When": WHEN, "Place": "Rua do Cais 4"}

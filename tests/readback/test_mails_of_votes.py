@@ -33,7 +33,6 @@ from govern.voting.elections.queries.contests import list_options
 from govern.voting.elections.rules.contests import ContestDraft, Method, OptionDraft, OptionKind
 from govern.voting.proxies.actions.granting import answer_proxy, grant_proxy, revoke_proxy
 from govern.voting.votes.actions.annulling import annul_decision
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.closing import extend_vote, withdraw_vote
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.motions import draft_motion
@@ -48,6 +47,7 @@ from tests.support.audit import seal_all
 from tests.support.factories import ZONE
 from tests.support.mailbox import Mailbox
 from tests.support.motions import tie
+from tests.support.votes import cast_ballot
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 TITLE = "A bridge to the <island> & back"

@@ -21,7 +21,6 @@ from govern.voting.elections.actions.preparing import prepare_contest
 from govern.voting.elections.rules.contests import ContestDraft, Method, OptionDraft, OptionKind
 from govern.voting.votes.actions import declaring
 from govern.voting.votes.actions.calls import open_call
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.actions.preparing import announce_vote
@@ -34,6 +33,7 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.pages import has
+from tests.support.votes import cast_ballot
 
 pytestmark = pytest.mark.usefixtures("at_d")
 L3 = SubjectDraft("budget_line", "L3", "Fairs", 12_000_00, {})

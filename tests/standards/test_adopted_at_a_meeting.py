@@ -62,7 +62,6 @@ def record_adoption(story):
         draft=story.course.edition.id,
         body=story.cluster.assembly_id,
         minutes=MINUTES.encode(),
-        competition="y",
         decided_on=today_here(),
     )
 
@@ -138,7 +137,7 @@ def test_a_decision_in_the_minutes_is_not_entered_again_on_paper(story):
     confirm(story.cluster.chair.client(), meeting)
     minuted = stored(Decision)[0].number
     fields = {"kind": "standard", "draft": story.course.edition.id, "body": story.cluster.assembly_id}
-    fields |= {"decided_on": today_here() - timedelta(days=2), "competition": "y"}
+    fields |= {"decided_on": today_here() - timedelta(days=2)}
     for number in (minuted, ""):
         assert minuted in refusal(enter(story.office, number=number, **fields))
     assert undo(story.office, story.cluster.chair.client(), "/votes/on-paper/1") == ""

@@ -8,6 +8,7 @@ import pytest
 from govern.standards.rules.revision_notes import NOTES
 from govern.voting.discussion.models import Amendment, Comment
 from tests.support.bills import fill, submit
+from tests.support.competition import ticked_for
 from tests.support.mailbox import Mailbox
 from tests.support.online import vote_yes, work
 from tests.support.pages import has, leads_to
@@ -110,7 +111,7 @@ def test_an_unreadable_a_discarded_or_the_same_text_changes_nothing(story):
     assert not has(story.page(), "waiting")
 
     story.upload("# Menu\n\nSoup is served at noon.")
-    opening = story.office.post(f"{story.vote}/open", data={"competition": "y", "closes_on": "2026-12-10"})
+    opening = story.office.post(f"{story.vote}/open", data=ticked_for(story.vote) | {"closes_on": "2026-12-10"})
     assert (opening.status_code >= 400, story.course.vote.opens_at) == (True, None)
     story.press(f"{story.draft}/discard")
     story.save()

@@ -13,11 +13,11 @@ from govern.people.members.actions.criteria import add_criterion
 from govern.people.members.models import Application, Member
 from govern.people.members.queries.register import list_roll
 from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.queries.votes import get_vote
 from tests.support import factories
+from tests.support.votes import cast_ballot
 
 TODAY = date(2026, 11, 20)
 

@@ -16,6 +16,7 @@ from govern.people.bodies.models import Body
 from govern.voting.bylaws.actions.versions import store_version
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.votes.queries.votes import get_vote
+from tests.support.competition import ticked_for
 from tests.support.decided import rule_draft
 from tests.support.small_cluster import ZONE
 from tests.support.votes import simple
@@ -71,7 +72,7 @@ def draft_vote(cluster, rule, **fields):
 
 
 def open_until(cluster, vote_id, last_day):
-    press(cluster.secretary, f"/votes/{vote_id}/open", competition="y", closes_on=f"2026-12-{last_day:02}")
+    press(cluster.secretary, f"/votes/{vote_id}/open", **ticked_for(vote_id), closes_on=f"2026-12-{last_day:02}")
     return vote_id
 
 

@@ -2,6 +2,7 @@
 
 from io import BytesIO
 
+from tests.support.competition import ticked
 from tests.support.pages import flashed
 
 
@@ -10,8 +11,11 @@ def enter(client, *, kind="", draft=0, minutes=None, **fields):
     data = {"body": 1, "decided_on": "2019-05-14", "number": "7/2019", "title": "The seat moves to Porto"} | fields
     if minutes:
         data["document"] = (BytesIO(minutes), "minutes.txt")
-    query = f"?kind={kind}&draft={draft}" if kind else ""
-    return client.post(f"/votes/on-paper/new{query}", data=data)
+    address = f"/votes/on-paper/new?kind={kind}&draft={draft}" if kind else "/votes/on-paper/new"
+    tick = {"competition": "y"}
+    if kind and (page := client.get(address)).status_code == 200:
+        tick = ticked(page)
+    return client.post(address, data=tick | data)
 
 
 def press(client, page, button):

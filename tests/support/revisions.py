@@ -15,6 +15,7 @@ from govern.voting.discussion.models import Amendment, Comment
 from govern.voting.votes.queries.votes import get_motion
 from tests.support.bills import fill, submit
 from tests.support.commitments import file
+from tests.support.competition import ticked_for
 from tests.support.documents import as_upload
 from tests.support.online import read_english, vote_yes, work
 from tests.support.pages import refusal
@@ -163,7 +164,7 @@ class Story:
     def open(self):
         if self.course.vote is None:
             self.move()
-        self.press(f"{self.vote}/open", competition="y", closes_on=today_here() + timedelta(days=14))
+        self.press(f"{self.vote}/open", **ticked_for(self.vote), closes_on=today_here() + timedelta(days=14))
 
     def carry(self):
         vote_yes(self.cluster.delegates[:7], self.course.vote.id)

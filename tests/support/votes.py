@@ -11,7 +11,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Application, Category
 from govern.people.members.rules.status import MemberStatus
 from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
-from govern.voting.votes.actions.casting import cast_ballot
+from govern.voting.votes.actions.casting import cast_by_key
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.actions.preparing import prepare_vote
@@ -203,3 +203,8 @@ def thaw():
         for kind in ("insert", "update", "delete", "replace" if lite else "truncate"):
             where = "" if lite else f" ON {table}"
             db.session.execute(db.text(f"DROP TRIGGER IF EXISTS {table}_frozen_{kind}{where}"))
+
+
+def cast_ballot(actor, vote, choice, *, mandate=""):
+    """Cast or replace the ballot of the member or seat that ``actor`` acts for. Returns the receipt code."""
+    return cast_by_key(actor, vote.id, choice, mandate=mandate)

@@ -19,14 +19,13 @@ from govern.voting.bylaws.queries.profiles import find_newest_profile, find_prof
 from govern.voting.bylaws.rules.choices import ProfileStatus
 from govern.voting.bylaws.rules.patterns import PATTERNS
 from govern.voting.bylaws.rules.terms import parse_terms, rule_of_call
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.queries.votes import get_vote
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.motions import attached, fields_of
 from tests.support.pages import refusal, text_in
-from tests.support.votes import YES
+from tests.support.votes import YES, cast_ballot
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 

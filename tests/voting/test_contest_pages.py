@@ -19,6 +19,7 @@ from govern.voting.votes.models import OptionBallot, Vote
 from govern.voting.votes.queries.decisions import list_decisions
 from tests.support import contests as material
 from tests.support import votes as story
+from tests.support.competition import ticked_for
 from tests.support.contests import mark, rank
 from tests.support.pages import figures, flashed, has, leads_to, notices, refusal, tags
 
@@ -217,7 +218,7 @@ def test_who_has_an_open_breach_is_told_how_to_cure_it_and_does_not_stand(lite_a
     assert {key: "Open breach" in text for key, text in said.items()} == {vale: True, marsh: False}
     closing = {"closes_on": str(day + timedelta(days=9)), "closes_at": "", "recusals": ""}
     assert has(clerk.post(f"/votes/{vote_id}/check", data=closing), "barred")
-    assert clerk.post(f"/votes/{vote_id}/open", data={"competition": "y"} | closing).status_code == 303
+    assert clerk.post(f"/votes/{vote_id}/open", data=ticked_for(vote_id) | closing).status_code == 303
     assert [option.label for option in list_options(vote_id) if option.number is None] == ["Ruta Vale"]
     told = db.session.scalars(db.select(Mail).where(Mail.subject.startswith("You are not a candidate"))).one()
     assert "Open breach" in told.text

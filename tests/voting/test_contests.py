@@ -20,7 +20,6 @@ from govern.voting.elections.queries.counting import contest_result_of, count_li
 from govern.voting.elections.queries.seats import plan_seats
 from govern.voting.elections.rules.contests import ContestDraft, Method, OptionDraft, OptionKind, Order, Standing
 from govern.voting.elections.rules.lots import draw, seed_of
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import change_profile
@@ -30,6 +29,7 @@ from govern.voting.votes.rules.lifecycle import Choice, VoteKind
 from tests.support import contests as material
 from tests.support import votes as story
 from tests.support.contests import mark, rank
+from tests.support.votes import cast_ballot
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 

@@ -11,7 +11,7 @@ from govern.kernel import clock
 from govern.voting.discussion.actions import amendments
 from govern.voting.discussion.actions import comments as discussion
 from govern.voting.discussion.rules.comments import Disposition
-from govern.voting.votes.actions.casting import cast_ballot, cast_by_key
+from govern.voting.votes.actions.casting import cast_by_key
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.motions import revise_motion
 from govern.voting.votes.actions.preparing import announce_vote
@@ -21,7 +21,7 @@ from tests.support import contests, edits
 from tests.support import votes as story
 from tests.support.motions import YEAR, announced, opened, propose, sign_in
 from tests.support.pages import has, text_in, wrong_fields
-from tests.support.votes import NO, YES
+from tests.support.votes import NO, YES, cast_ballot
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 SIGNED_OFF = "It binds small houses beyond their means."

@@ -28,6 +28,7 @@ from govern.voting.votes.rules.main_document import (
     with_document,
 )
 from tests.support.bills import fill, submit
+from tests.support.competition import ticked_for
 from tests.support.documents import (
     BLACK_BAR,
     as_upload,
@@ -260,7 +261,7 @@ def test_a_wrong_file_that_went_out_can_be_removed_once_the_vote_is_withdrawn(vo
     assert votes.office.get(votes.page).status_code == 200
 
     again = key_in(votes.post(None, follows=votes.id))
-    answer = votes.office.post(f"/votes/{again}/open", data={"competition": "y", "closes_on": "2026-12-20"})
+    answer = votes.office.post(f"/votes/{again}/open", data=ticked_for(again) | {"closes_on": "2026-12-20"})
     assert "Care code.docx has been removed" in refusal(answer)
 
 
@@ -402,7 +403,7 @@ def test_an_amendment_says_when_it_was_made_to_another_file(votes):
         votes.replace(care_code(hours=36))
         assert "data-to-earlier-file" in votes.office.get(undecided).text
         step = f"/votes/{key_in(press(votes.cluster.secretary, f'{undecided}/vote'))}"
-        answer = votes.office.post(f"{step}/open", data={"competition": "y", "closes_on": "2026-12-20"})
+        answer = votes.office.post(f"{step}/open", data=ticked_for(step) | {"closes_on": "2026-12-20"})
         assert "notice of its vote again" in refusal(answer)
         assert leads_to(answer, f"{votes.page}/notice")
         assert in_cluster_language(TO_EARLIER_FILE) in text_in(votes.office.get(step), "proposal")

@@ -13,7 +13,6 @@ from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from govern.voting.votes.actions.calls import open_call
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.room import open_in_room
 from govern.voting.votes.queries.calls import find_call
@@ -25,7 +24,7 @@ from tests.support.mailbox import Mailbox
 from tests.support.motions import fields_of
 from tests.support.moving_in import faults_of_check, stored
 from tests.support.pages import text_in
-from tests.support.votes import ABSTAIN, NO, YES
+from tests.support.votes import ABSTAIN, NO, YES, cast_ballot
 
 MEMBERS = ("M01", "M02", "M03", "M04", "M05", "M06")
 HALF = story.simple(quorum=[{"share": "1/2"}])

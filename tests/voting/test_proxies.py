@@ -28,7 +28,6 @@ from govern.voting.proxies.actions.casting import cast_by_proxy, mark_by_proxy
 from govern.voting.proxies.actions.granting import answer_proxy, grant_proxy, revoke_proxy
 from govern.voting.secret_ballots.queries.counting import list_opened
 from govern.voting.secret_ballots.queries.receipts import find_own_receipt
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.models import Ballot, Elector, Proxy
 from govern.voting.votes.queries.counting import count_file, turnout_of
@@ -43,7 +42,7 @@ from tests.support import secrecy as secret
 from tests.support import votes as story
 from tests.support.proxies import accepted, given, opened
 from tests.support.todo import waiting_for
-from tests.support.votes import ABSTAIN, NO, YES
+from tests.support.votes import ABSTAIN, NO, YES, cast_ballot
 
 pytestmark = pytest.mark.usefixtures("at_d")
 

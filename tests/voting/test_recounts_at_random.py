@@ -17,12 +17,12 @@ from govern.voting.bylaws.rules.choices import ONE_SEAT
 from govern.voting.elections.actions.casting import cast_content
 from govern.voting.elections.queries.contests import get_contest
 from govern.voting.elections.rules.contests import EQUAL_RANK_METHODS, ContestDraft, Method, OptionDraft, OptionKind
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.rules.ballots import ContentKind, blank
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import contests as contests_material
 from tests.support import votes as story
+from tests.support.votes import cast_ballot
 
 CODES = ("M02", "M06", "M12", "M13", "M17", "M20", "M23")
 """One member of each category, with 1 to 4 votes; none holds more than a third."""

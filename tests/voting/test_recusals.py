@@ -11,7 +11,6 @@ from govern.services.notifications.models import Mail
 from govern.voting.bylaws.queries.profiles import find_newest_profile
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from govern.voting.votes.actions import declaring
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.closing import withdraw_vote
 from govern.voting.votes.actions.motions import revise_motion
 from govern.voting.votes.actions.preparing import change_profile
@@ -24,9 +23,10 @@ from govern.voting.votes.queries.recusals import get_recusals
 from govern.voting.votes.queries.votes import get_motion, get_vote, get_vote_detail
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import votes as story
+from tests.support.competition import ticked_for
 from tests.support.motions import tie
 from tests.support.pages import tags
-from tests.support.votes import NO, YES
+from tests.support.votes import NO, YES, cast_ballot
 
 pytestmark = pytest.mark.usefixtures("at_d")
 L3 = SubjectDraft("budget_line", "L3", "Fairs", 12_000_00, {})
@@ -199,7 +199,7 @@ def test_a_conflict_that_was_typed_and_told_stays_with_the_vote(app, in_board, l
     assert barred_for(member).hides(key) is not lifted
     db.session.commit()
     assert ("landlord</textarea>" in client.get(f"/votes/{key}/opening").text) is not lifted
-    client.post(f"/votes/{key}/open", data={"competition": "y"} | filled | {"recusals": ""})
+    client.post(f"/votes/{key}/open", data=ticked_for(key) | filled | {"recusals": ""})
     assert get_vote(key).opens_at is not None
     assert recused(get_vote(key)) == ({} if lifted else {code: "landlord"})
 

@@ -20,7 +20,6 @@ from govern.voting.bylaws.queries.profiles import find_newest_profile
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.proxies.actions.casting import cast_by_proxy
 from govern.voting.proxies.actions.granting import answer_proxy, grant_proxy, revoke_proxy
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.models import Ballot, Elector, Proxy
 from govern.voting.votes.queries.counting import count_file, result_of, turnout_of
 from govern.voting.votes.rules.casting import PROXY
@@ -28,6 +27,7 @@ from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.selection import examples
+from tests.support.votes import cast_ballot
 
 CODES = ("M01", "M02", "M03")
 SHARED = ("M02", "M03")

@@ -24,7 +24,6 @@ from govern.voting.secret_ballots.models import KeyHolder, OpenedBallot, SealedB
 from govern.voting.secret_ballots.queries.boxes import find_box, list_holders
 from govern.voting.secret_ballots.queries.checks import check_boxes
 from govern.voting.secret_ballots.queries.receipts import list_commitments
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.closing import withdraw_vote
 from govern.voting.votes.actions.declaring import declare, declare_due
 from govern.voting.votes.queries.counting import count_bytes, count_file, groups_of, result_of, turnout_of
@@ -34,6 +33,7 @@ from tests.support import secrecy as secret
 from tests.support import votes as story
 from tests.support.client import refused_by_database
 from tests.support.secrecy import PASSPHRASE, SECRET, cast, give
+from tests.support.votes import cast_ballot
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 ANSWERS = {"M01": "yes", "M02": "yes", "M03": "yes", "M05": "no", "M06": "abstain", "M13": "yes"}

@@ -20,6 +20,7 @@ from tests.support import contests as contests_material
 from tests.support import factories
 from tests.support import secrecy as secret
 from tests.support import votes as story
+from tests.support.competition import ticked_for
 from tests.support.pages import has, leads_to, notices
 from tests.support.secrecy import PASSPHRASE, SECRET
 
@@ -69,7 +70,7 @@ def test_secret_motion_from_the_key_to_the_result_through_the_pages(lite_app, ho
     assert "at least 14 characters" in answer.text
     assert 'value="short"' not in answer.text
     at(303, staff.post(f"{here}/passphrase", data={"passphrase": PASSPHRASE, "again": PASSPHRASE}))
-    at(303, staff.post(f"{here}/open", data={"competition": "y", "closes_on": "2026-12-04"}))
+    at(303, staff.post(f"{here}/open", data=ticked_for(here) | {"closes_on": "2026-12-04"}))
     voter = member(lite_app, doors, "M01")
     assert "Secret: nobody can see how you vote" in voter.get(here).text
     at(422, voter.post(f"{here}/sealed-ballots", data={}))

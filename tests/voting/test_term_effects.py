@@ -15,7 +15,6 @@ from govern.voting.bylaws.queries.profiles import find_profile_for
 from govern.voting.bylaws.rules.terms import SecondCall, Terms, check_terms
 from govern.voting.elections.rules.contests import OptionDraft
 from govern.voting.votes.actions.annulling import annul_decision
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.closing import end_complete_votes
 from govern.voting.votes.actions.declaring import declare, declare_due
 from govern.voting.votes.queries.calls import list_waiting_calls
@@ -23,7 +22,7 @@ from govern.voting.votes.queries.votes import get_vote_detail
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
 from tests.support import contests, proxies
 from tests.support import votes as story
-from tests.support.votes import NO, YES
+from tests.support.votes import NO, YES, cast_ballot
 
 REFUSED = "refused"
 OPEN, DECLARED = VoteState.OPEN, VoteState.DECLARED

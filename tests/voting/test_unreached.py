@@ -13,13 +13,13 @@ from govern.people.accounts.models import Appointment, User
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.queries.profiles import find_newest_profile
 from govern.voting.secret_ballots.actions.casting import seal_ballot
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.reminders import remind_due
 from govern.voting.votes.queries.unreached import list_unreached
 from govern.voting.votes.rules.ballots import MOTION, read_fields
 from tests.support import meetings, secrecy
 from tests.support import votes as story
 from tests.support.pages import has, is_empty, leads_to, text_in
+from tests.support.votes import cast_ballot
 
 EVERYBODY = {"M01", "M02", "M03"}
 

@@ -23,7 +23,6 @@ from govern.voting.discussion.queries.forum import get_forum
 from govern.voting.discussion.rules.comments import Disposition
 from govern.voting.proxies.actions.granting import answer_proxy, grant_proxy, revoke_proxy
 from govern.voting.votes.actions.annulling import annul_decision
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.closing import extend_vote, withdraw_vote
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.preparing import announce_vote
@@ -34,9 +33,10 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.accounts import replace_holder
+from tests.support.competition import ticked_for
 from tests.support.motions import tie
 from tests.support.pages import has
-from tests.support.votes import YES
+from tests.support.votes import YES, cast_ballot
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 ORIGIN = "http://127.0.0.1:8000"
@@ -178,7 +178,7 @@ def test_who_is_recused_by_hand_can_be_told_before_the_vote_opens(app, house):
     assert "object before the vote opens" in mail.text
     assert f"/votes/{vote}/recusals" in mail.text
     assert get_vote(vote).opens_at is None
-    client.post(f"/votes/{vote}/open", data={"competition": "y"} | filled)
+    client.post(f"/votes/{vote}/open", data=ticked_for(vote) | filled)
     assert db.session.scalars(db.select(Mail.subject).where(Mail.to == user)).all() == [
         f"You cannot vote (conflict of interest): {TITLE}"
     ]

@@ -16,6 +16,7 @@ from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import contests
 from tests.support import secrecy as sealing
 from tests.support import votes as story
+from tests.support.competition import ticked_for
 from tests.support.pages import notices, text_in
 from tests.support.proxies import accepted
 
@@ -63,7 +64,7 @@ def test_a_secret_vote_of_very_few_warns_before_it_opens_and_on_the_ballot(lite_
     staff, member = browsers(lite_app, house)
     address = f"/votes/{vote.id}"
     assert "Only 3 voters" in staff.post(f"{address}/check", data={"closes_on": "2026-12-04"}).text
-    assert staff.post(f"{address}/open", data={"competition": "y", "closes_on": "2026-12-04"}).status_code == 303
+    assert staff.post(f"{address}/open", data=ticked_for(address) | {"closes_on": "2026-12-04"}).status_code == 303
     assert "Only 3 voters" in member.get(address).text
 
 

@@ -16,7 +16,7 @@ from govern.people.accounts.models import Appointment
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.rules.status import MemberStatus
 from govern.services.audit.models import AuditEntry
-from govern.voting.votes.actions.casting import cast_ballot, cast_by_key
+from govern.voting.votes.actions.casting import cast_by_key
 from govern.voting.votes.models import Ballot, Elector
 from govern.voting.votes.queries.ballots import find_voter, list_named_ballots
 from govern.voting.votes.queries.counting import count_file, groups_of, result_of, turnout_of
@@ -28,7 +28,7 @@ from tests.support import votes as story
 from tests.support.client import counted_statements
 from tests.support.pages import wrong_fields
 from tests.support.todo import waiting_for
-from tests.support.votes import ABSTAIN, NO, YES
+from tests.support.votes import ABSTAIN, NO, YES, cast_ballot
 
 TICK = timedelta(microseconds=1)
 pytestmark = pytest.mark.usefixtures("at_d")

@@ -6,12 +6,11 @@ import pytest
 
 from govern.extensions import db
 from govern.kernel.canonical import sha256_hex
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.models import Ballot, Decision, Elector, Vote
 from govern.voting.votes.queries import checks
 from tests.support import votes as story
-from tests.support.votes import NO, YES
+from tests.support.votes import NO, YES, cast_ballot
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 

@@ -15,7 +15,6 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.members.models import Category, Member
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.queries.profiles import get_profile
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.closing import withdraw_vote
 from govern.voting.votes.actions.declaring import declare, declare_due
 from govern.voting.votes.actions.motions import revise_motion
@@ -30,7 +29,7 @@ from govern.voting.votes.signals import declared
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.factories import ZONE
-from tests.support.votes import ABSTAIN, ADMISSION, BUDGET, NO, STANDARD, STATUTES, YES
+from tests.support.votes import ABSTAIN, ADMISSION, BUDGET, NO, STANDARD, STATUTES, YES, cast_ballot
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 

@@ -19,7 +19,6 @@ from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from govern.voting.votes.actions.annulling import annul_decision
 from govern.voting.votes.actions.calls import open_due_calls
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.closing import extend_vote
 from govern.voting.votes.actions.declaring import declare, declare_due
 from govern.voting.votes.actions.motions import draft_motion, revise_motion
@@ -35,7 +34,7 @@ from govern.voting.votes.rules.lifecycle import Stage, stage_of
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.factories import ZONE
-from tests.support.votes import ABSTAIN, NO, STATUTES, YES
+from tests.support.votes import ABSTAIN, NO, STATUTES, YES, cast_ballot
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 

@@ -14,7 +14,6 @@ from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from govern.voting.elections.actions.preparing import revise_contest
 from govern.voting.elections.queries.contests import get_contest
 from govern.voting.votes.actions.calls import open_due_calls
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.queries.calls import find_call_after, list_mandates
 from govern.voting.votes.queries.counting import turnout_of
@@ -24,7 +23,7 @@ from tests.support import secrecy as material
 from tests.support import votes as story
 from tests.support.motions import attached, opened, sign_in
 from tests.support.pages import text_in, to_do, wrong_fields
-from tests.support.votes import ABSTAIN, NO, YES
+from tests.support.votes import ABSTAIN, NO, YES, cast_ballot
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 

@@ -16,7 +16,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.rules.roll import ElectorKind
-from govern.voting.votes.actions.casting import cast_ballot, cast_by_key
+from govern.voting.votes.actions.casting import cast_by_key
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.models import Ballot, Decision, Elector, Motion, RollBlock, Vote
@@ -26,8 +26,9 @@ from govern.voting.votes.rules.lifecycle import Choice
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.competition import ticked_for
 from tests.support.pages import has, leads_to, notices, refusal, text_in, wrong_fields
-from tests.support.votes import ABSTAIN, BUDGET, NO, YES
+from tests.support.votes import ABSTAIN, BUDGET, NO, YES, cast_ballot
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 TOKEN = re.compile(r'name="csrf_token" value="[^"]*"')
@@ -286,13 +287,13 @@ def test_from_draft_to_decision(lite_app, house):
     assert "supplier for line L3" in check
     assert "The member is suspended" in check
     assert db.session.scalars(db.select(Elector)).all() == []
-    too_early = opening | {"competition": "y", "closes_on": "2026-11-01"}
+    too_early = opening | ticked_for(address) | {"closes_on": "2026-11-01"}
     assert client.post(f"{address}/open", data=too_early).status_code == 422
     [last_look] = lxml.html.fromstring(check).xpath("//form[@action=$action]", action=f"{address}/open")
     unconfirmed = client.post(last_look.action, data=dict(last_look.form_values()))
     assert unconfirmed.status_code == 422
     assert wrong_fields(unconfirmed) == ["competition"]
-    assert client.post(f"{address}/open", data={"competition": "y"} | opening).status_code == 303
+    assert client.post(f"{address}/open", data=ticked_for(address) | opening).status_code == 303
     assert "Confirmed by" in client.get(address).text
     vote = db.session.scalars(db.select(Vote)).one()
     assert vote.closes_at.isoformat() == "2026-12-05T06:00:00+00:00"

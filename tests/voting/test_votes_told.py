@@ -13,7 +13,6 @@ from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.planning import plan_meeting
 from govern.meetings.rules.lifecycle import ItemKind
 from govern.people.members.models import Category
-from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.models import Ballot, BallotReason, Elector
@@ -22,7 +21,7 @@ from govern.voting.votes.queries.participation import participation
 from tests.support import contests, factories
 from tests.support import votes as story
 from tests.support.factories import ZONE
-from tests.support.votes import NO, YES
+from tests.support.votes import NO, YES, cast_ballot
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 

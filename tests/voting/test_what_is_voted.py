@@ -50,6 +50,7 @@ from tests.support import contests as elections
 from tests.support import factories, motions
 from tests.support import secrecy as secrets
 from tests.support import votes as story
+from tests.support.competition import ticked_for
 from tests.support.motions import announced, fields_of
 from tests.support.votes import YES
 
@@ -463,7 +464,7 @@ def test_the_copy_of_a_withdrawn_vote_keeps_who_was_recused_by_hand(house, clerk
     form = next(
         one for one in lxml.html.fromstring(clerk.get(f"/votes/{key}/opening").text).forms if "recusals" in one.fields
     )
-    clerk.post(f"/votes/{key}/open", data={"competition": "y"} | dict(form.form_values()))
+    clerk.post(f"/votes/{key}/open", data=ticked_for(key) | dict(form.form_values()))
     assert list_recused(key) == {"M01": "supplier"}
 
 

@@ -44,20 +44,13 @@ from govern.services.notifications.queries import list_unsent_addresses
 from govern.voting.votes.actions.preparing import announce_vote
 
 
-def call_meeting(
-    actor: Actor,
-    meeting: Meeting,
-    *,
-    short_notice: str = "",
-    competition_confirmed: bool = False,
-    posted: PostedNotice | None = None,
-) -> None:
+def call_meeting(actor: Actor, meeting: Meeting, *, short_notice: str = "", posted: PostedNotice | None = None) -> None:
     """Call the meeting: fix its agenda, announce its votes, fill the attendance list and queue the notice.
 
     Refuse an empty agenda, a meeting with nobody to invite, and fewer days of notice than the by-laws ask for unless
-    ``short_notice`` gives the reason, which stays on the record. With ``competition_confirmed`` the actor is recorded
-    as confirming that the agenda has nothing that competitors must decide alone. ``posted``: an earlier notice outside
-    Govern, from which the days are counted.
+    ``short_notice`` gives the reason, which stays on the record. The actor is recorded as confirming that the agenda
+    has nothing that competitors must decide alone. ``posted``: an earlier notice outside Govern, from which the days
+    are counted.
     """
     lock_prepared(meeting)
     items = list_items(meeting.id)
@@ -83,7 +76,7 @@ def call_meeting(
             announce_vote(actor, vote, expires_at=vote.expires_at, with_agenda=True)
     meeting.called_at = clock.now()
     meeting.called_by = actor.signature
-    meeting.competition_confirmed_by = actor.signature if competition_confirmed else None
+    meeting.competition_confirmed_by = actor.signature
     # What the notice says is stored now, so that the minutes stay true when the by-laws change.
     meeting.notice_days = notice.asked
     meeting.short_notice = short_notice.strip() if notice.given < notice.asked else ""

@@ -67,7 +67,6 @@ def put_to_vote(  # noqa: PLR0913 - what is said when a vote opens
     release: str = "",
     miscount: str = "",
     waives_notice: bool = False,
-    competition_confirmed: bool = False,
 ) -> Vote:
     """Open a vote in the room and return it: on a new motion, a prepared vote, or the repeat of one that has ended.
 
@@ -100,7 +99,7 @@ def put_to_vote(  # noqa: PLR0913 - what is said when a vote opens
     else:
         called_at = words_given_at(meeting, vote.announced_at)
     held = InMeeting(room, since_start, waives_notice)
-    open_in_room(actor, vote, held, called_at=called_at, recusals=recusals, competition_confirmed=competition_confirmed)
+    open_in_room(actor, vote, held, called_at=called_at, recusals=recusals)
     take_up(item)
     return vote
 

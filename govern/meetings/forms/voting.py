@@ -5,7 +5,7 @@ from typing import Any
 
 from flask_babel import lazy_gettext as _l
 from wtforms import BooleanField, HiddenField, RadioField, SelectField, StringField, TextAreaField
-from wtforms.validators import Length
+from wtforms.validators import DataRequired, Length
 
 from govern.kernel.messages import gettext as _
 from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TEXT, LONGEST_TITLE
@@ -32,8 +32,12 @@ class OpeningForm(RecusingForm):
     # The fingerprint of the prepared wording that the page has shown.
     words_seen = HiddenField()
     waives_notice = BooleanField(_l("Every voter is present and agrees to decide this without notice"))
-    # Hidden, and sent by a page which says that opening the vote is a confirmation under competition law.
-    competition = BooleanField()
+    # Hidden: the page says beside the buttons that opening the vote is a confirmation under competition law.
+    competition = BooleanField(
+        validators=[
+            DataRequired(_l("Confirm that nothing here is a matter that competitors must decide independently."))
+        ]
+    )
 
 
 class MotionForm(OpeningForm):

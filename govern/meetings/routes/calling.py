@@ -48,9 +48,7 @@ def call(meeting: Meeting) -> Response:
 
     def act() -> None:
         short_notice = form.short_notice.data or ""
-        call_meeting(
-            actor(), meeting, short_notice=short_notice, competition_confirmed=form.competition.data, posted=form.posted
-        )
+        call_meeting(actor(), meeting, short_notice=short_notice, posted=form.posted)
 
     if submitted(form, act, _("The meeting has been called. The notice is on its way.")):
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)

@@ -147,8 +147,7 @@ def _mark_words(chosen: VoteLine, *, has_floor: bool) -> str:
 
 def _ask_about_wording(item: AgendaItem, chosen: VoteLine | None, form: OpeningForm) -> bool:
     """Put a warning on the form, and return True, if the page showed other words than would be voted on."""
-    # The forms of earlier releases send no fingerprint.
-    if chosen is None or not form.words_seen.data:
+    if chosen is None:
         return False
     has_floor = describe_floor(item, chosen).nominees is not None
     if form.words_seen.data == _mark_words(chosen, has_floor=has_floor):
@@ -211,12 +210,5 @@ def open_from_form(item: AgendaItem, chosen: VoteLine | None, form: OpeningForm)
     # Why competitors may vote on these words, and why a result is counted again; usually both are empty.
     reasons = {"release": text_value(form.release), "miscount": text_value(form.miscount)}
     return voting.put_to_vote(
-        actor(),
-        item,
-        room,
-        question,
-        form.recused(),
-        waives_notice=form.waives_notice.data,
-        competition_confirmed=form.competition.data,
-        **reasons,
+        actor(), item, room, question, form.recused(), waives_notice=form.waives_notice.data, **reasons
     )

@@ -352,7 +352,7 @@ def _call(story: Story) -> None:
     if story.name == "winter":
         _hand_out(story.clerk, *list_items(meeting.id)[1::2])
     update_missed_goals_item(story.clerk)
-    call_meeting(story.clerk, meeting, competition_confirmed=True)
+    call_meeting(story.clerk, meeting)
     story.meeting = meeting
 
 
@@ -465,9 +465,7 @@ def plan_running(world: World) -> None:
         )
         for title, kind, purpose, _told in AGENDA:
             add_item(clerk, meeting, title=title, kind=kind, purpose=purpose, minutes_planned=30)
-        call_meeting(
-            clerk, meeting, short_notice="The two clinics can only begin this month.", competition_confirmed=True
-        )
+        call_meeting(clerk, meeting, short_notice="The two clinics can only begin this month.")
         called.append(meeting)
 
     def begin() -> None:

@@ -24,7 +24,7 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster
 from govern.services.jobs.actions.queue import enqueue
 from govern.voting.bylaws.rules.roll import check_resolution, explain_no_vote
-from govern.voting.votes.models import Ballot, BallotMandate, BallotReason, BallotReceipt, OptionBallot, Vote
+from govern.voting.votes.models import Ballot, BallotMandate, BallotReason, BallotReceipt, OptionBallot
 from govern.voting.votes.queries.ballots import find_voter
 from govern.voting.votes.rules import receipts
 from govern.voting.votes.rules.access import may_cast_ballot
@@ -160,15 +160,6 @@ _STORE_RESOLUTION = Compiled(
 """The resolution of the elector's own organ, beside its ballot."""
 
 
-def cast_ballot(actor: Actor, vote: Vote, choice: Choice, *, mandate: str = "") -> str:
-    """Cast or replace the ballot of the member or seat ``actor`` acts for; returns the receipt code.
-
-    RuleBrokenError when the vote is not open at this instant, or the person has voted for another elector;
-    NotAllowedError, saying why and what to do, when the roll gives no vote.
-    """
-    return cast_by_key(actor, vote.id, choice, mandate=mandate)
-
-
 def cast_by_key(  # noqa: PLR0913 - what a ballot may carry
     actor: Actor,
     vote_id: int,
@@ -183,6 +174,9 @@ def cast_by_key(  # noqa: PLR0913 - what a ballot may carry
     The vote is not loaded, because this path must be fast; NotFoundError if there is none. ``work`` is a writing
     transaction to use instead of the session's. ``mandate`` is the number of the resolution of the member's own organ,
     where the rule asks for one. ``reason`` is the voter's explanation, published with the result.
+
+    RuleBrokenError when the vote is not open at this instant, or the person has voted for another elector;
+    NotAllowedError, saying why and what to do, when the roll gives no vote.
     """
 
     def cast() -> str | None:

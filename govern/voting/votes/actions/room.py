@@ -40,20 +40,19 @@ from govern.voting.votes.rules.room import (
 )
 
 
-def open_in_room(  # noqa: PLR0913 - what is said when a vote opens
+def open_in_room(
     actor: Actor,
     vote: Vote,
     held: InMeeting,
     *,
     called_at: datetime | None,
     recusals: Mapping[str, str] | None = None,
-    competition_confirmed: bool = False,
 ) -> None:
     """Open a prepared vote for those who meet now; RuleBrokenError, saying how to proceed, where its rule forbids it.
 
     ``called_at``: when the meeting was called with these words, which gives notice where only notice is asked for.
     ``recusals``: who leaves the room for it, by code or name, with the ground; beside those that follow from interests.
-    ``competition_confirmed``: the actor confirms that it concerns nothing that competitors must decide alone.
+    By opening it, the actor confirms that it concerns nothing that competitors must decide alone.
     """
     vote = lock_vote(vote.id)
     terms = terms_for_opening(vote, profile_for_opening(vote, today_here()))
@@ -69,7 +68,7 @@ def open_in_room(  # noqa: PLR0913 - what is said when a vote opens
         closes_at=clock.now() + LATEST,
         recusals=recusals,
         held=held,
-        competition_confirmed_by=actor.signature if competition_confirmed else None,
+        competition_confirmed_by=actor.signature,
     )
     if vote.notice_waived:
         _check_all_present(vote)

@@ -196,9 +196,8 @@ def _plan_from_form(form: OpeningForm, vote: VoteDetail) -> Opening:
 
 def _open_from_form(form: ConfirmedOpeningForm, vote: VoteDetail) -> Opening:
     closes_at = form.closing(current_user.cluster.zone)
-    confirmed_by = actor().signature if form.competition.data else None
     return open_vote(
-        actor(), vote.vote, closes_at=closes_at, recusals=form.recused(), competition_confirmed_by=confirmed_by
+        actor(), vote.vote, closes_at=closes_at, recusals=form.recused(), competition_confirmed_by=actor().signature
     )
 
 
