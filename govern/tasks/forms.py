@@ -67,24 +67,6 @@ class CancelForm(NoteForm):
     mistake = BooleanField(_l("The task was a mistake"))
 
 
-class OwnerForm(FlaskForm):
-    """Who owns a task ("0" the secretariat, "7" a member, "body:2", "department:1"), and by when it is due."""
-
-    owner = SelectField(_l("Owner"))
-    due_on = DayToCome(_l("Due"), validators=[Required()], may_pass=True)
-
-    def offer(self, owners: Sequence[tuple[int | str, str]]) -> None:
-        """Fill the list of owners: the secretariat first."""
-        self.owner.choices = [
-            SelectChoice("0", _l("Secretariat")),
-            *(SelectChoice(str(key), name) for key, name in owners),
-        ]
-
-    @property
-    def chosen(self) -> Owner:
-        return share_named(self.owner.data).owner
-
-
 def share_named(text: str) -> Share:
     """Return who a value of the form names: an owner as in ``owner_named``, or one of its people as in "body:2/9"."""
     owner, _slash, person = text.partition("/")
@@ -123,11 +105,17 @@ class LongerForm(FlaskForm):
     note = TextAreaField(_l("Reason"), validators=[Length(max=LONGEST)])
 
 
-class TaskForm(OwnerForm, EditForm):
-    """A task, on a page of its own or under an item of the minutes; there it also corrects title, owner and day."""
+class TaskForm(FlaskForm):
+    """A task, on a page of its own or under an item of the minutes. ``share_named`` reads the value of ``owner``."""
 
+    owner = SelectField(_l("Owner"))
+    due_on = DayToCome(_l("Due"), validators=[Required()], may_pass=True)
     title = StringField(_l("What has to be done"), validators=[Required(), Length(max=LONGEST_TITLE)])
     detail = TextAreaField(_l("Details"), validators=[Length(max=LONGEST)])
+
+    @property
+    def chosen(self) -> Owner:
+        return share_named(self.owner.data).owner
 
     @property
     def draft(self) -> TaskDraft:
@@ -216,7 +204,6 @@ def _list_to_tick(people: Sequence[Person], body: Body) -> list[Person]:
 class GivingForm(TaskForm):
     """A new task, which may be for a whole circle, name people, and repeat."""
 
-    person = SelectField(_l("Person"), default="")  # sent by the form of earlier releases
     people = SelectMultipleField(_l("Who does it"), coerce=int)
     outsider = StringField(_l("Somebody who is not in Govern"), validators=[Length(max=LONGEST_TITLE)])
     months = SelectField(
@@ -235,23 +222,15 @@ class GivingForm(TaskForm):
             self.owner.data = str(offer.owners[0][0])
         self.offered = offer.people
         self.owners = [owner_named(str(key)) for key, _name in offer.owners]
-        choices = [SelectChoice(str(person.id), self.label_of(person)) for person in offer.people]
-        self.person.choices = [SelectChoice("", _("Nobody in particular")), *choices]
         self.people.choices = [SelectChoice(person.id, person.name) for person in offer.people]
         if offer.body is not None:
             self.to_tick = _list_to_tick(offer.people, offer.body)
             allow_no_date(self.due_on)
 
-    @staticmethod
-    def label_of(person: Person) -> str:
-        owners = ", ".join(name or _("Secretariat") for name in person.owners.values())
-        return f"{person.name} ({owners})"
-
     @property
     def named(self) -> list[Person]:
-        """Whoever is chosen in ``people`` or ``person``."""
-        keys = {str(key) for key in (*(self.people.data or ()), self.person.data)}
-        return [person for person in self.offered if str(person.id) in keys]
+        """Whoever is ticked in ``people``."""
+        return [person for person in self.offered if person.id in (self.people.data or ())]
 
     @property
     def chosen(self) -> Owner:
@@ -286,7 +265,6 @@ class EditTaskForm(EditForm):
     detail = TextAreaField(_l("Details"), validators=[Length(max=LONGEST)])
     due_on = DayToCome(_l("Due"), validators=[Required()], may_pass=True)
     owner = SelectField(_l("Owner"))
-    person = SelectField(_l("Person"))  # sent by the form of earlier releases
     minutes = BooleanField(_l("Correct the minutes too"))
     months = SelectField(_l("Repeat"), choices=[SelectChoice(str(key), name) for key, name in REPEATS.items()])
     reach = RadioField(

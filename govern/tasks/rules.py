@@ -22,7 +22,6 @@ class TaskState(StrEnum):
 
 
 class TaskAction(StrEnum):
-    ACCEPT = "accept"
     DECLINE = "decline"
     COMPLETE = "complete"
     REOPEN = "reopen"
@@ -33,7 +32,6 @@ TO_DO = frozenset({TaskState.OPEN, TaskState.ACCEPTED})
 UNFINISHED = TO_DO | {TaskState.DECLINED}
 ENDED = frozenset({TaskState.DONE, TaskState.DECLINED, TaskState.CANCELLED})
 TRANSITIONS: Mapping[TaskAction, tuple[frozenset[TaskState], TaskState]] = {
-    TaskAction.ACCEPT: (frozenset({TaskState.OPEN}), TaskState.ACCEPTED),
     TaskAction.DECLINE: (TO_DO, TaskState.DECLINED),
     TaskAction.COMPLETE: (UNFINISHED, TaskState.DONE),
     TaskAction.REOPEN: (ENDED, TaskState.OPEN),
@@ -57,7 +55,7 @@ PROGRESS = "progress"
 RESULT_EVENTS = frozenset({"met", "missed", "closed", GOAL_EDITED})
 """Events whose note whoever may open the task reads."""
 NEEDS_REASON = frozenset({TaskAction.DECLINE, TaskAction.CANCEL, TaskAction.REOPEN})
-OWNER_ACTIONS = frozenset({TaskAction.ACCEPT, TaskAction.DECLINE, TaskAction.COMPLETE, TaskAction.REOPEN})
+OWNER_ACTIONS = frozenset({TaskAction.DECLINE, TaskAction.COMPLETE, TaskAction.REOPEN})
 MANAGING_ACTIONS = frozenset({TaskAction.COMPLETE, TaskAction.REOPEN, TaskAction.CANCEL})
 ANSWERING_ROLES = (Role.DELEGATE, Role.ALTERNATE, Role.MEMBER_ADMIN)
 SOON = timedelta(days=3)

@@ -115,8 +115,7 @@ def test_a_task_repeats_as_edited(secretary, before, after, given_until, later_d
         catch_up(series, given_until)
     db.session.commit()
     edit(secretary, "/tasks/1/edit", months=after)
-    # A released form has no such field.
-    assert secretary.post("/tasks/1/edit", data={"title": "Reports", "due_on": "2026-12-31"}).status_code == 303
+    edit(secretary, "/tasks/1/edit", title="Reports")
     catch_up(stored(TaskSeries)[0], date(2027, 5, 15))
     assert [str(task.due_on) for task in stored(Task)[1:]] == later_days
 

@@ -26,6 +26,11 @@ def seen(client, address):
     return {mark_of(form): form.fields[mark_of(form)]}
 
 
+def post_seen(client, address, fields, **options):
+    """Post these fields alone, with the mark that the page has now."""
+    return client.post(address, data=seen(client, address) | fields, **options)
+
+
 def guarded(answer):
     (form,) = [form for form in forms_of(answer) if mark_of(form)]
     return form

@@ -14,6 +14,7 @@ from govern.services.attachments.models import Attachment
 from govern.tasks.actions.tasks import assign_task
 from tests.support import meetings as story
 from tests.support.documents import pdf
+from tests.support.edits import post_seen
 from tests.support.tasks import TODAY, _world, assign
 
 
@@ -47,8 +48,13 @@ def test_a_task_with_a_members_files_goes_to_no_other_owner(world, app):
     key = assign(world).id
     petra, hana, sofia = (app.test_client().as_user(world[name]) for name in ("petra", "hana", "sofia"))
     file = hand_in(hana, key)
-    typed = {"title": "Send the hygiene report", "owner": str(world["chamber"]), "due_on": TODAY + timedelta(days=7)}
-    answer = petra.post(f"/tasks/{key}/edit", data=typed)
+    typed = {
+        "title": "Send the hygiene report",
+        "months": 0,
+        "owner": str(world["chamber"]),
+        "due_on": TODAY + timedelta(days=7),
+    }
+    answer = post_seen(petra, f"/tasks/{key}/edit", typed)
     assert "documents that another owner must not read" in answer.text
     assert sofia.get(file).status_code == 403
 

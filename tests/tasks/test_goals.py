@@ -31,6 +31,7 @@ from govern.tasks.queries.tasks import tasks_done
 from govern.tasks.rules import GoalState, Owner, Share, aim_of, goal_state
 from tests.support import factories as make
 from tests.support.commitments import mails
+from tests.support.edits import post_seen
 from tests.support.factories import ZONE
 from tests.support.meetings import START, found, plan
 from tests.support.pages import text_in
@@ -146,17 +147,18 @@ def test_a_liaison_reads_aim_and_result_and_the_judge_also_the_progress(app, wor
 
 def test_an_edit_shows_what_the_goal_was_and_tells_both_judges(app, world):
     task = set_goal(world, target="500", budget_line="2020-L2")
-    key, released = task.id, {"title": task.title, "due_on": task.due_on.isoformat()}
-    typed = released | {"measure": "Requests", "target": "400", "judge": world["chamber"], "budget_line": "2020-L2"}
+    key = task.id
+    typed = {"title": task.title, "due_on": task.due_on.isoformat(), "owner": world["lumen"]}
+    typed |= {"measure": "Requests", "target": "400", "judge": world["chamber"], "budget_line": "2020-L2"}
     staff = app.test_client().as_user(world["petra"], "staff")
-    for wrong in ({"judge": world["lumen"]}, {"budget_line": "2026-L9"}, {"measure": ""}):
-        assert staff.post(f"/tasks/{key}/edit", data=typed | wrong).status_code == 422
-    for sent in (typed, released):
-        assert staff.post(f"/tasks/{key}/edit", data=sent).status_code == 303
-        assert aim_of(get_goal(key)) == ("Requests", "400", Owner(member_id=world["chamber"]), "2020-L2")
+    address = f"/tasks/{key}/edit"
+    for wrong in ({"judge": world["lumen"]}, {"budget_line": "2026-L9"}, {"measure": ""}, {"measure": None}):
+        assert post_seen(staff, address, typed | wrong).status_code == 422
+    assert post_seen(staff, address, typed).status_code == 303
+    assert aim_of(get_goal(key)) == ("Requests", "400", Owner(member_id=world["chamber"]), "2020-L2")
     told = [mails(user)[-1].partition(":")[0] for user in (world["hana"], world["judge"].user_id, world["sofia"])]
     assert told == ["Goal changed", "Goal changed", "You will judge this goal"]
-    staff.post(f"/tasks/{key}/reassign", data={"reassign-owner": "0", "reassign-due_on": "2026-12-24"})
+    assert post_seen(staff, address, typed | {"owner": "0", "due_on": "2026-12-24"}).status_code == 303
     liaison = app.test_client().as_user(make.liaison(make.department()), "liaison:1")
     shown = text_in(liaison.get(f"/tasks/{key}"), "goal")
     assert ("Target: changed from “500” to “400”." in shown, "30 Nov 2026" in shown) == (True, True)

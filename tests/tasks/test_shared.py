@@ -21,7 +21,8 @@ from govern.tasks.queries.shared import list_parts
 from govern.tasks.queries.tasks import list_owed, tasks_late
 from govern.tasks.rules import SECRETARIAT, Owner, TaskState
 from tests.support import factories as make
-from tests.support.pages import figures_in, flashed, has, leads_to, refusal, text_in
+from tests.support.edits import opened, post_seen, save
+from tests.support.pages import figures_in, flashed, has, leads_to, refusal, text_in, wrong_fields
 from tests.support.tasks import TODAY, _world, assign, share
 from tests.support.todo import waiting_for
 
@@ -124,8 +125,9 @@ def test_an_owner_reaches_its_own_part_and_no_other(world, app):
 
 def test_a_part_never_changes_hands(world, app):
     part = part_ids(share(world).id)[0]
-    data = {"reassign-owner": str(world["chamber"]), "reassign-due_on": "2026-12-10"}
-    assert app.test_client().as_user(world["petra"]).post(f"/tasks/{part}/reassign", data=data).status_code == 422
+    petra = app.test_client().as_user(world["petra"])
+    elsewhere = {"owner": str(world["chamber"]), "due_on": "2026-12-10"}
+    assert wrong_fields(post_seen(petra, f"/tasks/{part}/edit", elsewhere)) == ["owner"]
     assert db.session.get(Task, part).member_id == world["lumen"]
 
 
@@ -159,7 +161,7 @@ def test_a_chair_gives_and_manages_tasks_within_the_body_only(world, board, app)
     assert mailed("More time requested") == [board["Irene"]]
     assert leads_to(irene.get("/tasks/"), part, "group-needs_you")
     assert irene.post(f"{part}/longer/answer", data={"grant": "y"}).status_code == 303
-    assert irene.post(f"{page}/edit", data=NEW | {"title": "Sign the code"}).status_code == 303
+    assert post_seen(irene, f"{page}/edit", NEW | {"title": "Sign the code", "months": 0}).status_code == 303
     assert irene.post(f"{page}/cancel", data={"cancel-note": "Not needed"}).status_code == 303
 
 
@@ -169,12 +171,12 @@ def test_a_named_person_stands_beside_the_owner_and_alone_gets_the_mails(world, 
     dora, given = deputy.id, NEW | {"owner": str(world["lumen"])}
     petra = app.test_client().as_user(world["petra"])
     assert "does not act for the owner" in str(
-        refusal(petra.post("/tasks/new", data=given | {"person": world["sofia"]}))
+        refusal(petra.post("/tasks/new", data=given | {"people": world["sofia"]}))
     )
     assert "cannot be assigned to a named person" in str(
-        refusal(petra.post("/tasks/new", data=NEW | {"owner": "all", "person": dora}))
+        refusal(petra.post("/tasks/new", data=NEW | {"owner": "all", "people": dora}))
     )
-    page = petra.post("/tasks/new", data=given | {"person": dora}).location
+    page = petra.post("/tasks/new", data=given | {"people": dora}).location
     assert "Dora Vale" in text_in(petra.get(page), "task-state")
     assert mailed("Task due") == [dora]
     assert app.test_client().as_user(world["hana"]).post(f"{page}/complete").status_code == 303
@@ -182,9 +184,9 @@ def test_a_named_person_stands_beside_the_owner_and_alone_gets_the_mails(world, 
 
 def test_naming_another_person_tells_both(world, board, app):
     petra = app.test_client().as_user(world["petra"])
-    page = petra.post("/tasks/new", data=NEW | {"owner": "0", "person": board["Joao"]}).location
-    assert app.test_client().as_user(board["Joao"]).post(f"{page}/accept").status_code == 303
-    assert petra.post(f"{page}/edit", data=NEW | {"person": board["Karl"]}).status_code == 303
+    page = petra.post("/tasks/new", data=NEW | {"owner": "0", "people": board["Joao"]}).location
+    to_karl = f"body:{board['body']}/{board['Karl']}"
+    assert save(petra, opened(petra, f"{page}/edit"), owner=to_karl).status_code == 303
     assert db.session.scalar(select(Task.state)) is TaskState.OPEN
     assert mailed("Task reassigned") == [board["Joao"]]
     assert mailed("Task due") == [board["Joao"], board["Karl"]]
@@ -197,7 +199,7 @@ def test_naming_another_person_tells_both(world, board, app):
 
 def test_a_person_with_one_owner_brings_it_along(world, app):
     petra = app.test_client().as_user(world["petra"])
-    assert petra.post("/tasks/new", data=NEW | {"owner": "0", "person": world["hana"]}).status_code == 303
+    assert petra.post("/tasks/new", data=NEW | {"owner": "0", "people": world["hana"]}).status_code == 303
     assert db.session.execute(select(Task.member_id, Task.person_id)).one() == (world["lumen"], world["hana"])
 
 

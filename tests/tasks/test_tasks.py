@@ -13,7 +13,7 @@ from govern.people.accounts.models import User
 from govern.services.audit.models import AuditEntry
 from govern.services.notifications.models import Mail
 from govern.tasks.actions.reassigning import reassign_task
-from govern.tasks.actions.tasks import accept_task, cancel_task, complete_task, decline_task, reopen_task
+from govern.tasks.actions.tasks import cancel_task, complete_task, decline_task, reopen_task
 from govern.tasks.models import Task
 from govern.tasks.queries.access import is_readable_by
 from govern.tasks.queries.lists import TaskFilter, count_tasks, list_tasks
@@ -23,7 +23,7 @@ from govern.tasks.signals import source_links
 from tests.support import edits
 from tests.support import factories as make
 from tests.support.pages import has, leads_to
-from tests.support.tasks import TODAY, _world, assign
+from tests.support.tasks import TODAY, _world, assign, mark_accepted
 from tests.support.todo import waiting_for
 
 
@@ -34,7 +34,7 @@ def world(app, at_d):
 
 def test_the_life_of_a_task_is_told_by_its_history(world):
     task = assign(world, source_kind="agenda_item", source_id=3, source_label="Board, item 2")
-    accept_task(world["owner"], task)
+    mark_accepted(world["owner"], task)
     complete_task(world["owner"], task, note="Filed as document 14")
     assert task.state is TaskState.DONE
     told = [(event.what, event.by, event.note) for event in read_task(task)[0]]
@@ -58,7 +58,7 @@ def test_a_declined_task_is_given_to_another_owner(world):
     assert task.state is TaskState.DECLINED
     reassign_task(world["staff"], task, Share(Owner(world["chamber"])), due_on=TODAY + timedelta(days=20))
     assert (task.state, task.member_id) == (TaskState.OPEN, world["chamber"])
-    accept_task(world["other"], task)
+    complete_task(world["other"], task)
 
 
 def test_lists_are_cut_by_owner_state_words_and_cursor(world):
@@ -126,7 +126,6 @@ def test_pages(world, app):
     assert "<html" not in client.get("/tasks/?show=all&q=hyg", headers={"HX-Request": "true"}).text
     shown = client.get(f"/tasks/{task}")
     assert leads_to(shown, f"/tasks/{task}/complete")
-    assert not leads_to(shown, f"/tasks/{task}/accept")
     assert not leads_to(shown, f"/tasks/{task}/edit")
     assert not has(client.get(f"/tasks/{of_the_office}"), "task-actions")
     refused = client.post(f"/tasks/{task}/decline", data={"decline-note": " "})
@@ -151,8 +150,8 @@ def test_pages_of_the_secretariat(world, app):
     made = client.post("/tasks/new", data={"title": "Book a hall", "owner": "0", "due_on": "2026-12-01"})
     assert made.status_code == 303
     assert "Secretariat" in client.get(made.location).text
-    data = {"reassign-owner": str(world["chamber"]), "reassign-due_on": "2026-12-10"}
-    assert client.post(f"/tasks/{task}/reassign", data=data).status_code == 303
+    form = edits.opened(client, f"/tasks/{task}/edit")
+    assert edits.save(client, form, owner=str(world["chamber"]), due_on="2026-12-10").status_code == 303
     assert db.session.get(Task, task).member_id == world["chamber"]
     assert client.post(f"/tasks/{task}/cancel", data={"cancel-note": "done elsewhere"}).status_code == 303
     assert client.get("/tasks/99999").status_code == 404

@@ -165,7 +165,7 @@ def test_a_department_reads_and_answers_for_its_tasks_alone(world, app):
     assert f'href="/tasks/{task}"' in listed
     assert f'href="/tasks/{other}"' not in listed
     assert client.get(f"/tasks/{other}").status_code == 403
-    assert client.post(f"/tasks/{task}/accept").status_code == 303
+    assert client.post(f"/tasks/{task}/complete").status_code == 303
 
 
 def test_the_secretariat_is_reminded_of_what_nobody_answers_for(world):

@@ -12,12 +12,12 @@ from govern.extensions import db
 from govern.services.notifications.models import Mail
 from govern.tasks.actions.editing import edit_task, editable_fields_of
 from govern.tasks.actions.messages import answer_request_for_time, ask_for_time
-from govern.tasks.actions.tasks import accept_task, complete_task, decline_task
+from govern.tasks.actions.tasks import complete_task, decline_task
 from govern.tasks.models import Task
 from govern.tasks.queries.shared import list_parts
 from govern.tasks.rules import TaskState
 from tests.support import edits
-from tests.support.tasks import TODAY, _world, assign, share
+from tests.support.tasks import TODAY, _world, assign, mark_accepted, share
 
 SWAP = {"HX-Request": "true"}
 
@@ -73,13 +73,12 @@ def test_a_filter_that_makes_no_sense_breaks_nothing(world, app):
 
 def test_an_edit_keeps_the_state_and_mails_no_new_task(world, app):
     task = assign(world, title="Send the reprot")
-    accept_task(world["owner"], task)
+    mark_accepted(world["owner"], task)
     key, petra = task.id, app.test_client().as_user(world["petra"])
     form = edits.opened(petra, f"/tasks/{key}/edit")
     assert edits.save(petra, form, title="Send the report", detail="As a PDF", due_on="2026-12-24").status_code == 303
     assert edits.save(petra, form, title="Mine").status_code == 422, "a second writer"
-    same_owner = {"reassign-owner": str(world["lumen"]), "reassign-due_on": "2026-12-30"}
-    assert petra.post(f"/tasks/{key}/reassign", data=same_owner).status_code == 303
+    assert edits.save(petra, edits.opened(petra, f"/tasks/{key}/edit"), due_on="2026-12-30").status_code == 303
     task = db.session.get(Task, key)
     assert (task.title, task.detail, str(task.due_on)) == ("Send the report", "As a PDF", "2026-12-30")
     assert task.state is TaskState.ACCEPTED

@@ -37,7 +37,6 @@ from govern.tasks.rules import (
 )
 
 EVENT_NAMES = {
-    TaskAction.ACCEPT: "accepted",
     TaskAction.DECLINE: "declined",
     TaskAction.COMPLETE: "done",
     TaskAction.REOPEN: "reopened",
@@ -116,11 +115,6 @@ def relabel_tasks(source_kind: str, source_id: int, label: str) -> None:
     for task in db.session.scalars(select(Task).filter_by(source_kind=source_kind, source_id=source_id)).all():
         task.source_label = label
     db.session.flush()
-
-
-def accept_task(actor: Actor, task: Task) -> None:
-    """Note that its owner has seen a task. No page asks for this, and it changes nothing else."""
-    _change_state(actor, task, TaskAction.ACCEPT)
 
 
 def decline_task(actor: Actor, task: Task, *, reason: str) -> None:
@@ -332,12 +326,11 @@ def _change_state(
     lock_task(task)
     before = task.state
     task.state = check_action(actor, task, before, action, note)
-    if action is TaskAction.ACCEPT or not actor.is_staff:
+    if not actor.is_staff:
         # The owner has found the task in Govern, and must hear what becomes of it.
         announce_task(task, told=[actor.user_id])
-    if action is not TaskAction.ACCEPT:
-        # Nobody needs more time for what has ended.
-        task.asked_until = None
+    # Nobody needs more time for what has ended.
+    task.asked_until = None
     db.session.flush()
     event = add_history(actor, task, EVENT_NAMES[action], note, meeting_at)
     after = {"state": task.state, "note": event.note}

@@ -30,12 +30,11 @@ from govern.tasks.models import Task
 from govern.tasks.queries.access import check_not_barred
 from govern.tasks.queries.goals import find_goal, needs_date
 from govern.tasks.queries.leavers import names_leaver
-from govern.tasks.queries.owners import list_people_of, name_of
+from govern.tasks.queries.owners import name_of
 from govern.tasks.queries.shared import find_running_series
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.routes.blueprint import bp
 from govern.tasks.routes.rows import answer_in_row, is_from_row
-from govern.tasks.rules import Share
 from govern.tasks.signals import MinutedLine
 from govern.web.access import actor, allow
 from govern.web.choices import SelectChoice
@@ -44,7 +43,7 @@ from govern.web.pages import page
 
 AS_IT_IS = "outsider"
 """The choice that leaves a task with somebody who is not in Govern."""
-UNGUARDED = frozenset({"reach", "minutes", "person"})
+UNGUARDED = frozenset({"reach", "minutes"})
 """Fields that hold nothing of the task, which somebody else could have changed."""
 
 
@@ -88,9 +87,9 @@ def _edit_form(task: Task, minuted: MinutedLine | None) -> EditTaskForm:
         stored["reach"] = "onward"
     goal = find_goal(task.id)
     form: EditTaskForm
-    # The form of earlier releases has no measure, and leaves the aim as it is.
-    shows_aim = "measure" in request.form if request.method == "POST" else not _is_fixed_goal(task)
-    if goal is not None and shows_aim:
+    # A page that was opened before the goal was fixed still sends its words. A change to them is refused, not dropped.
+    only_hands_on = _is_fixed_goal(task) and "title" not in request.form
+    if goal is not None and not only_hands_on:
         aim = rules.aim_of(goal)
         stored |= aim._asdict() | {"judge": key_of(aim.judge)}
         form = prefilled(EditGoalForm, **stored)
@@ -101,12 +100,11 @@ def _edit_form(task: Task, minuted: MinutedLine | None) -> EditTaskForm:
     form.due_on.meant |= task.due_on is not None and form.due_on.data == task.due_on
     if not needs_date(task):
         allow_no_date(form.due_on)
-    if task.parent_id is not None or (_is_fixed_goal(task) and "title" not in request.form):
+    if task.parent_id is not None or only_hands_on:
         del form.title, form.detail
     if series is None:
         del form.reach
-    # The form of earlier releases has no such field, and leaves the repetition as it is.
-    if not may_repeat(task) or (form.is_submitted() and not form.months.raw_data):
+    if not may_repeat(task):
         del form.months
     _offer_owners(form, task)
     saved = type(form)(formdata=None, **stored)
@@ -120,7 +118,7 @@ def _key_of_holder(task: Task) -> str:
 def _offer_owners(form: EditTaskForm, task: Task) -> None:
     """Offer those who could be given the task now, and whoever has it even if they could not."""
     if not rules.may_change_hands(task, rules.share_of(task)):
-        del form.owner, form.person
+        del form.owner
         return
     offer = offer_to(actor())._replace(circles=())
     if task.parent_id is not None:
@@ -131,23 +129,12 @@ def _offer_owners(form: EditTaskForm, task: Task) -> None:
         name = get_user(task.person_id).name if task.person_id else name_of(rules.owner_of(task))
         choices.insert(0, SelectChoice(present, task.outsider or _("%(name)s (has left)", name=name)))
     form.owner.choices = choices
-    if form.is_submitted() and not form.owner.raw_data:
-        del form.owner
-    # The form of earlier releases names a person of the present owner.
-    if form.person.raw_data:
-        people = [person.id for person in list_people_of(rules.owner_of(task), today_here())]
-        form.person.choices = {str(key or ""): "" for key in (None, task.person_id, *people)}
-    else:
-        del form.person
 
 
 def _read_edit(form: EditTaskForm, task: Task) -> TaskEdit:
     edited = replace(editable_fields_of(task), due_on=form.due_on.data)
     if "title" in form:
         edited = replace(edited, title=text_value(form.title), detail=text_value(form.detail))
-    if "person" in form:
-        person_id = int(form.person.data) if form.person.data else None
-        return replace(edited, share=Share(rules.owner_of(task), person_id))
     if "owner" in form and form.owner.data != AS_IT_IS:
         return replace(edited, share=share_named(form.owner.data), keeps_outsider=False)
     return edited

@@ -186,7 +186,6 @@ def _task_page(
     is_judged = goal is not None and goal["found"].met is not None
     if is_judged:
         allowed -= {TaskAction.REOPEN}
-    allowed -= {TaskAction.ACCEPT}
     forms = _build_forms(allowed)
     if tried is not None:
         forms[action] = tried

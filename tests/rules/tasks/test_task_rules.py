@@ -36,14 +36,13 @@ def test_the_owner_answers_and_nobody_else():
 
 
 def test_the_secretariat_does_not_answer_in_a_members_name():
-    assert not {TaskAction.ACCEPT, TaskAction.DECLINE} & rules.actions_for(STAFF, task_of(5))
-    assert {TaskAction.ACCEPT, TaskAction.DECLINE} < rules.actions_for(STAFF, task_of())
+    assert TaskAction.DECLINE not in rules.actions_for(STAFF, task_of(5))
+    assert TaskAction.DECLINE in rules.actions_for(STAFF, task_of())
 
 
 @pytest.mark.parametrize(
     ("action", "before", "after"),
     [
-        (TaskAction.ACCEPT, TaskState.OPEN, TaskState.ACCEPTED),
         (TaskAction.DECLINE, TaskState.ACCEPTED, TaskState.DECLINED),
         (TaskAction.COMPLETE, TaskState.OPEN, TaskState.DONE),
         (TaskAction.REOPEN, TaskState.DONE, TaskState.OPEN),
@@ -53,7 +52,7 @@ def test_the_owners_moves(action, before, after):
     assert rules.check_action(DELEGATE, task_of(5), before, action, "because") is after
 
 
-@pytest.mark.parametrize("action", [TaskAction.ACCEPT, TaskAction.DECLINE, TaskAction.COMPLETE])
+@pytest.mark.parametrize("action", [TaskAction.DECLINE, TaskAction.COMPLETE])
 def test_an_ended_task_takes_no_answer(action):
     for state in (TaskState.DONE, TaskState.CANCELLED):
         with pytest.raises(RuleBrokenError, match="is no longer possible"):

@@ -32,9 +32,10 @@ from govern.meetings.rules.lifecycle import Answer, ItemKind, Mark, Mode, Presen
 from govern.services.attachments.actions import Upload, add_papers, replace_paper
 from govern.services.attachments.queries import find_place, get_paper
 from govern.tasks.actions.reassigning import reassign_task
-from govern.tasks.actions.tasks import accept_task, complete_task, decline_task
+from govern.tasks.actions.tasks import complete_task, decline_task
 from govern.tasks.models import Task
 from govern.tasks.rules import Owner, Share
+from tests.support.tasks import mark_accepted
 
 FILES = Path(__file__).parent / "files"
 
@@ -403,7 +404,7 @@ def _answer(story: Story, job: Job) -> None:
     owner = story.world.delegate(job.owner) if job.owner else story.clerk
     task = story.tasks[job]
     if job.answer == "accept":
-        accept_task(owner, task)
+        mark_accepted(owner, task)
     elif job.answer == "done":
         complete_task(owner, task, note=job.note)
     else:
