@@ -27,8 +27,7 @@ from govern.voting.votes.rules.lifecycle import Choice
 REVIEW_DAYS = 15
 OBJECTION_TO_FAIRS = LetterDraft(
     LetterKind.OBJECTS,
-    text="Award the visits and stands by an open call.",
-    remark="Two members supply what this line buys.",
+    text="Award the visits and stands by an open call.\n\nTwo members supply what this line buys.",
     ground=Ground.EQUAL_ACCESS,
 )
 QUESTION_ON_FAIRS = LetterDraft(LetterKind.ASKS, text="May suppliers that are not members answer the open call?")

@@ -29,7 +29,6 @@ GROUND_CHOICES = [
     SelectChoice("", _l("Choose a legal ground")),
     *(SelectChoice(ground.value, LazyString(str, label)) for ground, label in GROUNDS.items()),
 ]
-ASK = "ask"
 
 
 class LetterForm(EnteredLetterForm):

@@ -69,6 +69,7 @@ from tests.support.commands import invoke
 from tests.support.moving_in import stored
 from tests.support.ownership import same_owner
 from tests.support.pages import text_in, to_do
+from tests.support.reviews import letters_seen
 from tests.support.samples import RELEASES, SAMPLES, copy_upgraded
 from tests.support.seats import can_chair, correct_seat, holders_shown, leave
 
@@ -503,7 +504,9 @@ def test_its_objection_can_be_lifted_and_its_certificates_stay(rimu):
     liaison = rimu.test_client().as_user("helena.voss@example.org")
     issued = liaison.get("/reviews/1/certificate").text
     assert "Certificate of no objection" in issued
-    assert liaison.post("/reviews/1/letters/new", data={"kind": "agrees", "lines": 3}).status_code == 303
+    assert (
+        liaison.post("/reviews/1/letters/new", data={"kind": "agrees", "lines": 3} | letters_seen(1)).status_code == 303
+    )
     assert get_line(3).state == "no_objection"
     assert liaison.get("/reviews/1/certificate").text == issued
     assert "How the department was told was not recorded" in liaison.get("/reviews/3/certificate").text

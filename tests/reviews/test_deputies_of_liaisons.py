@@ -65,7 +65,7 @@ def test_a_deputy_is_confirmed_accepts_answers_and_stays_when_the_liaison_leaves
     mailbox.take()
     dismiss(SYSTEM, db.session.get(Appointment, own))
     line = review(world, "tourism", "L2").id
-    assert marc.post(f"/reviews/{line}/answer", data={"answer": "no_objection"}).status_code == 303
+    assert marc.post(f"/reviews/{line}/letters/new", data={"kind": "agrees", "letters_seen": 0}).status_code == 303
     assert review(world, "tourism", "L2").answered_by.startswith("Marc Olin")
 
 

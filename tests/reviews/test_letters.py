@@ -36,7 +36,7 @@ from tests.support import factories as make
 from tests.support import votes as story
 from tests.support.mailbox import Mailbox
 from tests.support.pages import flashed, has, leads_to, refusal, text_in
-from tests.support.reviews import DAY_0, on_day
+from tests.support.reviews import DAY_0, letters_seen, on_day
 from tests.support.second_person import find_form
 
 L2, L6, HEALTH_L6 = 1, 2, 3
@@ -55,7 +55,7 @@ class Office:
     def write(self, who, kind, *lines, dated=None, to=L2, **data):
         if dated is not None:
             data["dated_on"] = (DAY_0 + timedelta(dated)).isoformat()
-        data |= {"kind": kind, "lines": list(lines)}
+        data = letters_seen(to) | data | {"kind": kind, "lines": list(lines)}
         return self.client(who).post(f"/reviews/{to}/letters/new", data=data, follow_redirects=True)
 
     def undo(self, letter_id):
@@ -89,6 +89,7 @@ def test_an_objection_agrees_to_the_other_lines_and_can_be_lifted(office):
     stale = office.write("tourism", "agrees", L2, L6, letters_seen=0)
     assert "has been added since" in refusal(stale)
     assert "Send the list" in text_in(stale, "letters")
+    assert "has been added since" in refusal(office.write("tourism", "agrees", L2, letters_seen=None))
     with on_day(60):
         office.write("staff", "replies", text="Here it is")
         assert "Tick the lines" in refusal(office.write("tourism", "agrees"))
@@ -442,7 +443,7 @@ def test_only_readers_of_the_review_get_its_words_and_scan(app, standard):
     reader, recused = (house.delegates[code].id for code in ("M01", "M02"))
     observer = make.officer(Role.OBSERVER).id
     letter = {"kind": "objects", "text": "Zanzibar", "dated_on": decided_on, "file": (BytesIO(b"Zanzibar"), "a.txt")}
-    app.test_client().as_user(house.staff_user.id).post("/reviews/1/letters/new", data=letter)
+    app.test_client().as_user(house.staff_user.id).post("/reviews/1/letters/new", data=letter | letters_seen(1))
     assert ["Zanzibar" in mails_about(1)[user_id] for user_id in (reader, recused)] == [True, False]
     for user_id in (reader, recused, observer):
         client = app.test_client().as_user(user_id)

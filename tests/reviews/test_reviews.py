@@ -22,7 +22,7 @@ from govern.services.notifications.models import Mail
 from govern.tasks.models import TaskEvent
 from govern.tasks.queries.tasks import tasks_of
 from govern.voting.votes.rules.subjects import SubjectDraft
-from tests.support.pages import leads_to, text_in
+from tests.support.pages import leads_to
 from tests.support.reviews import (
     DAY_0,
     _world,
@@ -161,18 +161,6 @@ def test_people_see_one_review_for_each_decision_and_department(world, app):
     with on_day(16):
         client.as_user(world["petra"])
         assert (listed("show=running"), listed("show=ended")) == ([tourism], [health])
-
-
-def test_a_released_post_answers_only_its_line_and_a_refusal_keeps_its_words(world, app):
-    l2, l3 = review(world, "tourism", "L2").id, review(world, "tourism", "L3").id
-    client = app.test_client().as_user(world["helena"])
-    assert client.post(f"/reviews/{l3}/answer", data={}).status_code == 422
-    refused = client.post(f"/reviews/{l3}/answer", data={"answer": "objected", "remark": "Two members supply it"})
-    assert (refused.status_code, text_in(refused, "text")) == (422, "Two members supply it")
-    client.post(f"/reviews/{l3}/answer", data={"answer": "objected", "remedy": "Open call"})
-    client.post(f"/reviews/{l2}/answer", data={"answer": "no_objection", "remark": "No flights"})
-    assert [state(world, "tourism", code) for code in ("L2", "L3", "L4")] == ["no_objection", "objected", "running"]
-    assert "With conditions" in text_in(client.get(f"/reviews/{l3}"), f"line-{l2}")
 
 
 def test_the_register_costs_the_same_at_any_size(lite_app):

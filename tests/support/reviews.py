@@ -13,8 +13,17 @@ from govern.kernel.clock import at_local
 from govern.reviews.actions.clocks import start_reviews
 from govern.reviews.actions.letters import add_letter
 from govern.reviews.actions.telling import lock_up_to_date, note_letter_sent
+from govern.reviews.queries.letters import list_letters
 from govern.reviews.queries.register import reviews_statement
-from govern.reviews.queries.reviews import get_line, group_lines, list_open_lines, pauses_of, read_lines, reviews_of
+from govern.reviews.queries.reviews import (
+    get_correspondence,
+    get_line,
+    group_lines,
+    list_open_lines,
+    pauses_of,
+    read_lines,
+    reviews_of,
+)
 from govern.reviews.rules.clock import Answer
 from govern.reviews.rules.letters import LetterDraft, LetterKind
 from govern.services.notifications.models import Mail
@@ -148,7 +157,7 @@ def write_on_line(actor, row, kind, text="", **more):
 
 def answer_review(actor, row, *, answer, remark="", remedy="", **more):
     if answer is Answer.OBJECTED:
-        return write_on_line(actor, row, LetterKind.OBJECTS, remedy, remark=remark, **more)
+        return write_on_line(actor, row, LetterKind.OBJECTS, f"{remedy}\n\n{remark}", **more)
     return write_on_line(actor, row, LetterKind.CONDITIONS if remark else LetterKind.AGREES, remark)
 
 
@@ -160,3 +169,8 @@ def ask_question(actor, row, question):
 def reply_to_question(actor, pause, reply):
     write_on_line(actor, get_line(pause.review_id), LetterKind.REPLIES, reply)
     deliver()
+
+
+def letters_seen(line_id):
+    """The field by which a page says that it showed every letter that the review has now."""
+    return {"letters_seen": len(list_letters(get_correspondence(line_id).id))}

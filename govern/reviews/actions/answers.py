@@ -85,10 +85,10 @@ def _list_answered_later(letter: Letter, letters: Sequence[Letter]) -> set[int]:
     return line_ids
 
 
-def apply_part(actor: Actor, line: ReviewLine, letter: Letter, part: LetterPart, remark: str = "") -> None:
-    """Write a weighed part onto its line. ``remark`` is the end of an objection's text, which exports keep apart."""
+def apply_part(actor: Actor, line: ReviewLine, letter: Letter, part: LetterPart) -> None:
+    """Write a weighed part onto its line."""
     if part.effect in DECIDING:
-        _store_answer(actor, line, letter, part, remark)
+        _store_answer(actor, line, letter, part)
     elif part.effect is LetterEffect.NOTED and part.named:
         answer = Answer.OBJECTED if objects(letter, part) else Answer.NO_OBJECTION
         after = {"answer": answer, "ground": letter.ground, "remark": letter.text, "at": clock.now(), "by": _by(letter)}
@@ -107,10 +107,10 @@ def restore_answer(actor: Actor, line: ReviewLine, earlier: Letter | None) -> No
             setattr(row, name, value)
     else:
         [part] = [part for part in earlier.parts if part.review_id == line.id]
-        _store_answer(actor, line, earlier, part, "")
+        _store_answer(actor, line, earlier, part)
 
 
-def _store_answer(actor: Actor, line: ReviewLine, letter: Letter, part: LetterPart, remark: str) -> None:
+def _store_answer(actor: Actor, line: ReviewLine, letter: Letter, part: LetterPart) -> None:
     row = line.review
     before = {"state": line.state}
     row.answered_by = _by(letter)
@@ -118,8 +118,8 @@ def _store_answer(actor: Actor, line: ReviewLine, letter: Letter, part: LetterPa
     if objects(letter, part):
         row.answer = Answer.OBJECTED
         row.ground = letter.ground
-        row.remedy = letter.text.removesuffix(remark).strip()
-        row.remark = remark
+        row.remedy = letter.text
+        row.remark = ""
     else:
         row.answer = Answer.NO_OBJECTION
         row.ground = None

@@ -124,7 +124,7 @@ def _store_letter(actor: Actor, review: Correspondence, draft: LetterDraft, file
     letter = Letter(
         review_id=review.id,
         kind=draft.kind,
-        text=draft.words,
+        text=draft.text.strip(),
         ground=draft.ground if draft.kind is LetterKind.OBJECTS else None,
         reference=draft.reference.strip(),
         dated_on=draft.dated_on if _is_entered(actor, draft) else None,
@@ -176,7 +176,7 @@ def _answer(
         if letter.is_entered and (frees or line.id in to_be_undone):
             part.effect = LetterEffect.WAITS
         letter.parts.append(part)
-        apply_part(actor, line, letter, part, draft.remark.strip())
+        apply_part(actor, line, letter, part)
 
 
 def _list_to_be_undone(review: Correspondence) -> set[int]:

@@ -50,7 +50,8 @@ def new_letter(review: Correspondence) -> Response:
     if form.validate_on_submit():
         files = uploads([form.file.data])  # checking it takes time, so it comes before the write lock
         start_writing()
-        letter = attempt(form, lambda: add_letter(actor(), review_id, form.draft(), files, seen=form.letters_seen.data))
+        seen = form.letters_seen.data or 0
+        letter = attempt(form, lambda: add_letter(actor(), review_id, form.draft(), files, seen=seen))
         if letter:
             return say_saved(letter)
         review = get_correspondence(review_id)

@@ -62,12 +62,6 @@ class LetterDraft:
     dated_on: date | None = None
     leaves_others: bool = False
     """It says nothing about the lines that are not ticked."""
-    remark: str = ""
-    """What the forms before 0.6.0 took beside the remedy of an objection."""
-
-    @property
-    def words(self) -> str:
-        return f"{self.text.strip()}\n\n{self.remark.strip()}".strip()
 
 
 WORDS_NEEDED = {

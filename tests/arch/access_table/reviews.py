@@ -20,8 +20,6 @@ TABLE = {
     "reviews.deputies": ("may_name_liaison", {"liaison"}),
     "reviews.end_deputy": ("may_end_liaison", {"liaison"}, {"appointment_id": "@liaison_deputy"}),
     "reviews.show": ("may_read_reviews", READERS),
-    "reviews.answer": ("may_answer_review", {"liaison"}),
-    "reviews.reply": ("may_manage_reviews", {"secretariat"}, {"review_id": "@asked_review"}),
     "reviews.new_letter": ("may_add_letter", {"liaison", "secretariat"}),
     "reviews.confirm": ("may_manage_reviews", {"secretariat"}),
     "reviews.refuse": ("may_manage_reviews", {"secretariat"}),
