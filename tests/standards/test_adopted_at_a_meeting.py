@@ -10,7 +10,7 @@ from govern import database
 from govern.budgets.actions.drafts import save_draft
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
-from govern.meetings.models import ItemDecision, ItemVote
+from govern.meetings.models import ItemVote
 from govern.services.cluster.queries import today_here
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.rules.minuted import Shortfall
@@ -39,7 +39,7 @@ def write_up(story, body_id=None):
     body_id = body_id or story.cluster.assembly_id
     day = today_here() - timedelta(days=2)
     form = {"body": body_id, "title": "Meeting", "day": day, "starts": "9:00", "ends": "10:00"}
-    answer = story.office.post("/meetings/record", data=form | {"text": MINUTES, "guided": "y", "as_document": "y"})
+    answer = story.office.post("/meetings/record", data=form | {"text": MINUTES})
     return Facts(story.office, int(answer.location.split("/")[2]))
 
 
@@ -161,14 +161,6 @@ def test_the_minutes_of_an_earlier_meeting_cannot_replace_a_later_edition(story)
     story.bring(care_code(hours=9))
     meeting = minute(story, story.draft)
     assert "older decision cannot replace" in story.office.get(f"/meetings/{meeting}/decisions").text
-
-
-def test_the_released_form_still_works_while_a_draft_waits(story):
-    facts = write_up(story)
-    facts.press("present")
-    key = facts.mark("Decision", "The code", heading="The code")
-    facts.send(**{f"{key}-vote": []})
-    assert [decided.vote_id for decided in stored(ItemDecision)] == [None]
 
 
 def test_the_minutes_lead_to_the_draft_of_a_budget(story):

@@ -9,6 +9,7 @@ from govern.standards.models import Edition
 from govern.standards.rules.clauses import read_clauses, write_clause
 from govern.standards.rules.faults import faults_in
 from tests.support.commitments import staff_of
+from tests.support.edits import post_seen
 
 WORDS = "Clinics must hand patients over."
 STORED = f"A-01 MUST (CLI) [fills a gap: no law]\n> {WORDS}\nNeeds an agreement with: HOS, CLI"
@@ -27,7 +28,7 @@ def test_the_form_keeps_the_need_for_an_agreement_without_a_proof(world, ticked,
     newest = db.select(Edition.text).order_by(Edition.id.desc())
     draft = staff.post("/standards/new", data={"text": f"# Aftercare\n\n{STORED}"}).location
     typed = {"code": "A-01", "level": "MUST", "text": WORDS}
-    assert staff.post(f"{draft}/clause?code=A-01", data=typed | ticked).status_code == 303
+    assert post_seen(staff, f"{draft}/clause?code=A-01", typed | ticked).status_code == 303
     [clause] = read_clauses(db.session.scalar(newest))
     assert (clause.partner, clause.partner_categories) == stored
     assert shown in staff.get(draft).text

@@ -8,6 +8,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from tests.support import factories as make
 from tests.support.commitments import TODAY, add, client_of, file, line_of, mails, say, staff_of, state
+from tests.support.edits import post_seen
 from tests.support.ownership import same_owner
 from tests.support.pages import figures, to_do
 
@@ -71,7 +72,7 @@ def test_whom_the_committee_names_checks_everybody_but_competitors(world, piece,
     db.session.commit()
     checker = world["app"].test_client().as_user(person, role)
     assert checker.get(piece).status_code == 403
-    assert staff_of(world).post("/standards/checks/CARE/checker", data={"checker_id": person}).status_code == 303
+    assert post_seen(staff_of(world), "/standards/checks/CARE/checker", {"checker_id": person}).status_code == 303
     assert (f'href="{piece}"' in checker.get("/standards/checks").text) is checks
     assert checker.get("/papers/on/evidence-1").status_code == (200 if checks else 403)
     checker.post(f"{piece}/verdict", data={"verdict": "accepted"})
@@ -83,7 +84,7 @@ def test_a_sister_company_checks_neither_evidence_nor_requests(world, piece):
     person, role = make.seat_holder(seat).id, f"seat:{seat.id}"
     db.session.commit()
     checker = world["app"].test_client().as_user(person, role)
-    staff_of(world).post("/standards/checks/CARE/checker", data={"checker_id": person})
+    post_seen(staff_of(world), "/standards/checks/CARE/checker", {"checker_id": person})
     say(client_of(world, "lumen"), world, "lumen", "A-01", "exempt", reason="We do no surgery.")
     waiting = (f'href="{piece}"', "/standards/requests/")
     assert [each in checker.get("/standards/checks").text for each in waiting] == [True, True]

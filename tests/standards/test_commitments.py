@@ -30,13 +30,12 @@ def test_a_member_is_asked_for_what_binds_its_category_and_never_for_a_permissio
 
 def test_one_press_answers_and_the_next_clause_follows(world):
     client, own = client_of(world, "lumen"), f"/standards/commitments/{world['lumen']}"
-    asked = client.get(own).text
-    form = re.search(r'action="([^"]+/C-05)".*?name="words" value="(\w+)"', asked, re.DOTALL)
-    sent = {"words": form[2], "choice": "kept"}
-    swapped = client.post(form[1], data=sent, headers={"HX-Request": "true"})
+    [form] = [form for form in edits.forms_of(client.get(own)) if form.action.endswith("/C-05")]
+    sent = dict(form.form_values())
+    swapped = client.post(form.action, data=sent, headers={"HX-Request": "true"})
     assert waiting(swapped.text) == ["C-01", "C-09", "A-01"]
     assert re.findall(r"autofocus>\s*<b>([\w-]+)", swapped.text) == ["C-09"]
-    without_scripts = client.post(form[1], data=sent).headers["Location"]
+    without_scripts = client.post(form.action, data=sent).headers["Location"]
     assert without_scripts == f"{own}#clause-{world['care']}-C-09"
     assert f'id="{without_scripts.partition("#")[2]}"' in client.get(own).text
     assert waiting(client.get(own).text) == ["C-01", "C-09", "A-01"]
@@ -106,6 +105,14 @@ def test_other_members_read_nothing_and_the_auditor_answers_nothing(world):
     assert "Dissent" in auditor.get(address).text
     assert "listed building" in auditor.get(f"{address}/{world['care']}/C-01").text
     assert auditor.post(f"{address}/{world['care']}/C-01", data={"choice": "kept"}).status_code == 403
+
+
+def test_one_press_does_not_replace_an_answer_that_was_given_meanwhile(world):
+    client = client_of(world, "lumen")
+    listed = client.get(f"/standards/commitments/{world['lumen']}")
+    [form] = [form for form in edits.forms_of(listed) if form.action.endswith("/C-05")]
+    assert say(client, world, "lumen", "C-05", "dissent", reason="Too costly").status_code == 303
+    assert edits.meanwhile(edits.save(client, form))[1:] == ["Too costly"]
 
 
 def test_an_answer_is_not_replaced_by_somebody_who_never_saw_it(world):

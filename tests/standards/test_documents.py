@@ -34,10 +34,12 @@ from tests.support.documents import (
     pdf,
     shown_document,
 )
+from tests.support.edits import post_seen, seen
 from tests.support.mailbox import Mailbox
 from tests.support.online import press, vote_yes, work
 from tests.support.pages import figures_in, flashed, has, leads_to, refusal, tags, text_in, to_do
 from tests.support.readback import pdf_text
+from tests.support.reviews import letters_seen
 from tests.support.revisions import FIRST, LOWER_COVER, Story, rows_of
 from tests.support.word_files import drawing, line, saved, word_with_pictures
 
@@ -65,7 +67,7 @@ def call_of(story):
 def comply(story):
     [question] = [each.question for each in story.lines().values()]
     address = f"/standards/commitments/{story.delegate.member_id}/{story.course.standard.id}/1"
-    assert story.member.post(address, data={"words": question.key, "choice": "kept"}).status_code == 303
+    assert post_seen(story.member, address, {"words": question.key, "choice": "kept"}).status_code == 303
 
 
 def test_members_adopt_the_file_and_answer_once(begin):
@@ -95,7 +97,13 @@ def test_everybody_sees_the_ministrys_condition_where_they_read_the_standard(beg
     story = begin()
     put_under_review(story)
     mailbox = Mailbox()
-    press(story.cluster.liaison, "/reviews/1/letters/new", kind="conditions", text="Only accredited trainers")
+    press(
+        story.cluster.liaison,
+        "/reviews/1/letters/new",
+        kind="conditions",
+        text="Only accredited trainers",
+        **letters_seen(1),
+    )
     work()
     mailbox.one("standard-in-force", to=story.delegate.email).says("Secretaría de Salud", "Only accredited trainers")
     assert mailbox.take("review-letter", to=story.delegate.email) == []
@@ -117,12 +125,18 @@ def test_everybody_sees_the_ministrys_condition_where_they_read_the_standard(beg
 def test_who_heard_that_it_is_in_force_hears_of_a_late_condition_and_of_its_suspension(begin):
     story = begin()
     put_under_review(story)
-    press(story.cluster.liaison, "/reviews/1/letters/new", kind="agrees")
+    press(story.cluster.liaison, "/reviews/1/letters/new", kind="agrees", **letters_seen(1))
     work()
     story.wait(days=40)
     mailbox = Mailbox()
     mailbox.take()
-    press(story.cluster.liaison, "/reviews/1/letters/new", kind="conditions", text="Only accredited trainers")
+    press(
+        story.cluster.liaison,
+        "/reviews/1/letters/new",
+        kind="conditions",
+        text="Only accredited trainers",
+        **letters_seen(1),
+    )
     mailbox.one("review-letter", to=story.delegate.email).says("Only accredited trainers")
 
     own = f"/standards/commitments/{story.delegate.member_id}"
@@ -290,7 +304,7 @@ def test_what_was_just_chosen_stays_and_a_table_on_the_checklist_has_no_signs(be
     story.office.post(f"{story.draft}/answering", data=data)
     standard = story.course.standard
     assert (standard.title, list_reviewer_ids(standard)) == ("Care of guests", [story.cluster.ministry_id])
-    story.press("/standards/CARE/edit", title="Care of guests")
+    story.press("/standards/CARE/edit", title="Care of guests", **seen(story.office, "/standards/CARE/edit"))
     story.adopt()
     assert {clause.binds for clause in read_clauses(story.motion.text)} == {("SOC",)}
     listed = text_in(story.member.get("/standards/"), "main")
@@ -369,13 +383,6 @@ def test_pasted_words_cannot_replace_a_document_that_is_a_motion(begin):
     story.move()
     action, data = fill(story.page(), "edition-form", text=FIRST)
     assert "Upload a file" in refusal(story.office.post(action, data=data))
-
-
-def test_the_form_of_an_earlier_release_still_makes_a_typed_text(story):
-    story.press(story.draft, label="1.0", file=as_upload(CODE))
-    story.move()
-    assert not story.motion.text.startswith("Document")
-    assert story.words["1.1"] == "Members must send the letter within 48 hours."
 
 
 @pytest.mark.parametrize("is_revised", [False, True])

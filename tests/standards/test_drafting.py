@@ -17,9 +17,10 @@ from govern.standards.rules.clauses import read_clauses
 from govern.voting.discussion.models import Amendment
 from govern.voting.votes.models import Motion
 from tests.support.bills import submit
+from tests.support.edits import post_seen
 from tests.support.factories import actor_of
-from tests.support.pages import refusal, text_in
-from tests.support.standards import edition_without_decision, preview
+from tests.support.pages import hidden, refusal, text_in
+from tests.support.standards import edition_without_decision, post_preview, preview
 
 NOTATION = re.compile(
     r"\d MUST|\d BINDS|\d SHOULD|\[restates|\[fills a gap|\[exceeds|Codes of members|reviewed by health|&gt;&gt;"
@@ -40,18 +41,16 @@ def _newest(column):
     return db.session.scalars(db.select(column).order_by(column.class_.id.desc())).first()
 
 
-def _press(client, draft, at, kind):
-    choice = re.search(rf'value="({at} \w+ )edit"', client.get(draft).text)[1] + kind
-    assert client.post(f"{draft}/kind", data={"choice": choice}).status_code == 303
-    return [(each.code, each.level) for each in read_clauses(_newest(Edition.text))]
+def _edit_button(client, draft, at):
+    return re.search(rf'name="choice" value="({at} \w+)"', client.get(draft).text)[1]
 
 
 def _amend(client, vote, key, **fields):
     address = f"{vote}/amendments/new?clause={key}"
     page = client.get(address).text
     assert not NOTATION.search(page)
-    hidden = {name: unescape(re.search(rf'name="{name}"[^>]*value="([^"]*)"', page)[1]) for name in ("clause", "seen")}
-    return client.post(address, data=hidden | {"reason": "Better"} | fields)
+    marks = {name: unescape(re.search(rf'name="{name}"[^>]*value="([^"]*)"', page)[1]) for name in ("clause", "seen")}
+    return client.post(address, data=marks | {"reason": "Better"} | fields)
 
 
 @pytest.mark.slow
@@ -62,41 +61,31 @@ def test_stored_points_are_edited_and_amended_in_their_own_words(demo_app):
     text = f"# Advertising Code\n\n## 3. Adverts\n\n{points}\n\nNote: it is so.\n\nPage 1 of 1"
     draft = client.post("/standards/new", data={"text": text}).location
     assert "Page 1 of 1" in client.get(draft).text
-    assert (
-        client.post(
-            f"{draft}/sources",
-            data=preview(
-                client,
-                draft,
-            ),
-        ).status_code
-        == 303
-    )
-    bans = [("3.a", "MUST NOT"), ("3.b", "MUST NOT")]
-    assert _press(client, draft, 3, "explanation") == bans[1:]
-    assert _press(client, draft, 3, "clause") == [("3.a", "BINDS"), bans[1]]
-    assert read_clauses(_newest(Edition.text))[0].words == "Members must not: guarantee a result;"
-    assert client.post(f"{draft}/kind", data={"choice": "3 000000 heading"}).status_code == 409  # changed meanwhile
+    assert post_preview(client, draft, "sources").status_code == 303
+    clauses = read_clauses(_newest(Edition.text))
+    assert [(each.code, each.level) for each in clauses] == [("3.a", "MUST NOT"), ("3.b", "MUST NOT")]
+    assert clauses[0].words == "Members must not: guarantee a result;"
+    assert post_preview(client, draft, "kind", {"choice": "3 000000"}).status_code == 409  # changed meanwhile
     turned = {"code": "3.b", "level": "MUST", "lead": "Members must not:", "text": "b) pay a doctor."}
-    assert 'name="insisted"' in client.post(f"{draft}/clause?code=3.b", data=turned).text
-    assert client.post(f"{draft}/clause?code=3.b", data=turned | {"insisted": "y"}).status_code == 303
+    assert 'name="insisted"' in post_seen(client, f"{draft}/clause?code=3.b", turned).text
+    assert post_seen(client, f"{draft}/clause?code=3.b", turned | {"insisted": "y"}).status_code == 303
     assert read_clauses(_newest(Edition.text))[1].is_insisted_on
-    assert client.post(f"{draft}/clause?code=3.b", data=turned | {"level": "MUST NOT"}).status_code == 303
+    assert post_seen(client, f"{draft}/clause?code=3.b", turned | {"level": "MUST NOT"}).status_code == 303
 
-    vote = client.post(f"{draft}/vote", data=GAP).location.removesuffix("/notice")
+    vote = post_preview(client, draft, "vote", GAP).location.removesuffix("/notice")
     assert "Page 1" not in _newest(Motion.text)
     assert client.post(f"{vote}/notice", data={}).status_code == 303
     assert client.get(f"{vote}/discussion").text.partition('id="text"')[2].count(GAP["reason"]) == 1
     stray = _amend(client, vote, "3-adverts/p1", words="Each clinic must name a nurse.")
     assert "Each clinic must name a nurse." in refusal(stray)
-    changed = turned | {"level": "", "categories_asked": "", "text": "b) pay any doctor."}
+    changed = turned | {"level": "", "text": "b) pay any doctor."}
     unsourced = _amend(client, vote, "3.b", **changed)
     assert (unsourced.status_code, "3.b has no source" in unsourced.text) == (422, True)
     source = {f"sources-0-{name}": value for name, value in GAP.items()}
     softened = changed | source | {"level": "MUST NOT", "lead": "Members should not:"}
     asked = _amend(client, vote, "3.b", **softened)
     assert (asked.status_code, '<option selected value="SHOULD NOT"' in asked.text) == (422, True)
-    assert _amend(client, vote, "3.b", **softened, level_asked="yes").status_code == 303
+    assert _amend(client, vote, "3.b", **softened, **hidden(asked, "asked_about")).status_code == 303
     proposed = _amend(client, vote, "3.b", **changed, **source, added="c) lie.", added_code="3.c").location
     assert [(each.code, each.level) for each in read_clauses(_newest(Amendment.new_text))] == [
         ("3.b", "BINDS"),
@@ -109,7 +98,7 @@ def test_stored_points_are_edited_and_amended_in_their_own_words(demo_app):
     assert 'href="#subjects"' not in client.get(vote).text
     edit = client.get(f"{vote}/edit").text
     assert (f'href="{draft}"' in edit, 'name="text"' in edit) == (True, False)
-    assert client.post(f"{draft}/clause?code=3.c", data={"text": ""}).status_code == 303
+    assert post_seen(client, f"{draft}/clause?code=3.c", {"text": ""}).status_code == 303
     submit(client, draft, "source-form", **{f"amendment-{_newest(Amendment.id)}": "undo"})
     assert [each.code for each in read_clauses(_newest(Motion.text))] == ["3.a", "3.b"]
 
@@ -150,8 +139,8 @@ def test_a_text_without_clauses_goes_to_the_vote_only_with_a_word_about_that(dem
     draft = client.post("/standards/new", data={"text": "# Values\n\nWe like our guests."}).location
     client.post(f"{draft}/sources", data=preview(client, draft) | {"binds": "nobody"})
     assert 'id="no-clauses"' in client.get(draft).text
-    assert client.post(f"{draft}/vote").status_code == 422
-    vote = client.post(f"{draft}/vote", data={"without_clauses": "y"}).location.removesuffix("/notice")
+    assert post_preview(client, draft, "vote").status_code == 422
+    vote = post_preview(client, draft, "vote", {"without_clauses": "y"}).location.removesuffix("/notice")
     assert client.post(f"{vote}/notice", data={}).status_code == 303
 
 
@@ -159,14 +148,14 @@ def test_a_new_edition_shows_first_what_changes(demo_app):
     _staff, client = _office(demo_app)
     before = {each.code: each for held in in_force(today_here()) for each in held.clauses}
     draft = client.post("/standards/CARE/drafts").location
-    assert client.post(f"{draft}/clause?code=C-09", data={"text": ""}).status_code == 303
+    assert post_seen(client, f"{draft}/clause?code=C-09", {"text": ""}).status_code == 303
     for code, words in (("C-07", "The cover is ten times that of C-09."), ("C-01", before["C-01"].words)):
-        given = {"code": code, "level": "MUST", "level_asked": "yes", "text": words, "sources-0-relation": "restates"}
+        given = {"code": code, "level": "MUST", "text": words, "sources-0-relation": "restates"}
         assert (
-            client.post(f"{draft}/clause?code={code}", data=given | {"sources-0-instrument": "FLR"}).status_code == 303
+            post_seen(client, f"{draft}/clause?code={code}", given | {"sources-0-instrument": "FLR"}).status_code == 303
         )
     assert read_clauses(_newest(Edition.text))[0].hash == before["C-01"].hash  # nobody answers the same words again
-    vote = client.post(f"{draft}/vote").location.removesuffix("/notice")
+    vote = post_preview(client, draft, "vote").location.removesuffix("/notice")
     assert client.post(f"{vote}/notice", data={}).status_code == 303
     for address in (vote, f"{vote}/discussion", f"{vote}/versions"):
         page = client.get(address).text
@@ -196,7 +185,7 @@ def test_a_standard_gets_other_reviewers_and_is_deleted_until_it_was_moved(demo_
     _staff, client = _office(demo_app)
     client.post("/standards/new", data={"text": ADVERTS})
     tourism = next(each.id for each in list_departments() if each.code == "tourism")
-    assert client.post("/standards/AC/edit", data={"title": "Adverts", "reviewers": [tourism]}).status_code == 303
+    assert post_seen(client, "/standards/AC/edit", {"title": "Adverts", "reviewers": [tourism]}).status_code == 303
     assert list_reviewer_ids(get_by_code("AC")) == [tourism]
     for code in ("AC", "CARE"):
         client.post(f"/standards/{code}/delete")
@@ -230,7 +219,7 @@ def test_no_text_goes_to_the_vote_before_it_is_known_whom_it_binds(demo_app):
     untouched = preview(client, draft) | GAP
     assert "Choose who 1 paragraph applies to" in refusal(client.post(f"{draft}/vote", data=untouched))
     answered = untouched | {"binds-3": "several", "binds-3-categories": ["REC", "TOU"], "title": "Stays"}
-    for outdated in ({"shown": "0"}, {"shown": ""}, {"list-2-0": "MUST"}):
+    for outdated in ({"shown": "0"}, {"shown": ""}, {"shown": None}):
         assert client.post(f"{draft}/vote", data=answered | outdated).status_code == 422
     for wrong in ({"title": get_by_code("CARE").title}, {"title": ""}, {"binds": "several"}, {"binds": "only:X"}):
         refused = client.post(f"{draft}/sources", data=answered | wrong)
@@ -253,7 +242,7 @@ def test_going_to_edit_a_paragraph_keeps_the_choices_and_a_proposed_label_can_be
     draft = client.post("/standards/new", data={"text": STAYS}).location
     fields = preview(client, draft)
     [label] = [name for name in fields if name.startswith("point-")]
-    edit = re.search(r'value="(2 \w+ edit)"', client.get(draft).text)[1]
+    edit = _edit_button(client, draft, 2)
     editor = client.post(f"{draft}/kind", data=fields | {"binds": "only:CLI", label: "BINDS", "choice": edit}).location
     assert "send the letter" in client.get(editor).text
     clauses = read_clauses(_newest(Edition.text))
@@ -264,9 +253,9 @@ def test_a_short_rule_that_was_taken_for_a_heading_is_made_a_clause(demo_app):
     _staff, client = _office(demo_app)
     rule = "Keine Provisionen annehmen"
     draft = client.post("/standards/new", data={"text": f"Kodex\n\nEr gilt.\n\n{rule}\n\nDas schadet."}).location
-    edit = re.search(r'value="(2 \w+ edit)"', client.get(draft).text)[1]
+    edit = _edit_button(client, draft, 2)
     editor = client.post(f"{draft}/kind", data=preview(client, draft) | {"binds": "only:CLI", "choice": edit}).location
-    client.post(editor, data={"kind": "clause", "text": rule})
+    post_seen(client, editor, {"kind": "clause", "text": rule})
     assert rule in text_in(client.get(draft), "questions")
     client.post(f"{draft}/sources", data=preview(client, draft) | {"binds-2": "only:CLI"})
     clause = read_clauses(_newest(Edition.text))[1]
@@ -280,7 +269,7 @@ HAND_OVER += "\nNeeds an agreement with: HOS"
 def test_an_amendment_that_names_other_members_is_asked_about_its_categories(demo_app):
     _staff, client = _office(demo_app)
     draft = client.post("/standards/new", data={"text": HAND_OVER}).location
-    vote = client.post(f"{draft}/vote", data=GAP).location.removesuffix("/notice")
+    vote = post_preview(client, draft, "vote", GAP).location.removesuffix("/notice")
     client.post(f"{vote}/notice", data={})
     left = {f"sources-0-{name}": value for name, value in GAP.items()}
     left |= {"code": "1", "binds": "REC", "partner_categories": "HOS"}
@@ -288,7 +277,7 @@ def test_an_amendment_that_names_other_members_is_asked_about_its_categories(dem
         "Recovery places and clinics must have an agreement with a hospital.",
         "Recovery places must have an agreement with a clinic.",
     ):
-        asked = _amend(client, vote, "1", text=words, categories_asked="", **left)
+        asked = _amend(client, vote, "1", text=words, **left)
         assert "names different members" in refusal(asked)
         assert re.search(r'name="categories_asked"[^>]*value="yes"', asked.text)
     assert _amend(client, vote, "1", text=words, categories_asked="yes", **left).status_code == 303
@@ -299,7 +288,7 @@ def test_a_revised_file_that_names_another_partner_is_pointed_out(demo_app):
     draft = client.post("/standards/new", data={"text": HAND_OVER}).location
     assert 'id="without-partner"' not in client.get(draft).text
     revised = "# Hand-over\n\n1. Recovery places must have an agreement with a clinic."
-    client.post(draft, data={"label": "1.0", "text": revised})
+    post_seen(client, draft, {"label": "1.0", "text": revised})
     assert "with a clinic" in text_in(client.get(draft), "without-partner")
 
 

@@ -14,6 +14,7 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.models import Vote
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.edits import post_seen
 from tests.support.pages import has, leads_to, notices, text_in
 
 TEXT = "# Care\n\n## Prices\n\nMembers must publish their prices.\n\n## Records\n\nMembers must keep every record."
@@ -70,7 +71,7 @@ def carry(house):
 
 
 def replace_text(staff, draft, text):
-    assert staff.post(draft, data={"text": text, "label": "2.0"}).status_code == 303
+    assert post_seen(staff, draft, {"text": text, "label": "2.0"}).status_code == 303
 
 
 def test_a_cluster_without_laws_is_not_asked_for_one(staff):
@@ -99,7 +100,7 @@ def test_a_department_that_is_ticked_before_the_opening_reviews(house, staff):
     first_vote(staff)
     assert UNREVIEWED in check(staff)
     department_id = factories.department().id
-    assert staff.post("/standards/CARE/edit", data={"title": "Care", "reviewers": department_id}).status_code == 303
+    assert post_seen(staff, "/standards/CARE/edit", {"title": "Care", "reviewers": department_id}).status_code == 303
     assert UNREVIEWED not in check(staff)
     assert "15-day review" in text_in(staff.get(f"/votes/{newest(Vote).id}").text, "rules")
     carry(house)

@@ -21,6 +21,7 @@ from govern.standards.rules.reading import read_standard
 from govern.texts.files import read_file
 from govern.voting.votes.models import Motion, Vote
 from tests.support.commands import invoke
+from tests.support.edits import seen
 from tests.support.standards import confirmed
 
 FILES = Path(__file__).with_name("files")
@@ -182,11 +183,9 @@ def test_each_version_of_a_motion_is_taken_away_as_it_was_written(demo_app):
 def test_a_draft_takes_a_file_as_people_saved_it(demo_app):
     office = _office(demo_app)
     address = office.post("/standards/CARE/drafts").headers["Location"]
-    given = {"label": "9.0", "text": ""}
+    given = {"label": "9.0", "text": ""} | seen(office, address)
     refused = office.post(address, data=given | {"file": (io.BytesIO(b"%PDF-1.7"), "keys.pdf")})
     assert (refused.status_code, "PDF is damaged" in refused.text) == (422, True)
-    long = io.BytesIO(b"Keys.\n" * 20_000)
-    assert office.post(address, data=given | {"file": (long, "long.txt")}).status_code == 422  # as if it was pasted
     sent = office.post(address, data=given | {"file": (io.BytesIO(KEYS.encode("cp1252")), "keys.txt")})
     assert sent.status_code == 303
     assert "lend them only to" in office.get(address).text

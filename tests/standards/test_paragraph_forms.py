@@ -14,6 +14,7 @@ from govern.standards.rules.clauses import read_clauses
 from govern.voting.discussion.models import Amendment
 from govern.voting.votes.models import Motion
 from tests.support.commitments import staff_of
+from tests.support.standards import post_preview
 
 WORDS = "Hospitals must have an agreement with a clinic for 500,000 euros."
 TEXT = f"# Cover\n\n1 MUST (HOS) [fills a gap: none]\n> {WORDS}\nWhy: Safety\nProof: it\nNeeds an agreement with: CLI"
@@ -44,20 +45,11 @@ def drafting(world):
     return client, client.post("/standards/new", data={"text": TEXT}).location
 
 
-@pytest.mark.parametrize(("words", "level"), [(FLAG, "MAY"), (TEA, "SHOULD"), ("Members must not lie.", "MUST NOT")])
-def test_an_empty_level_means_what_it_did_in_the_release_of_the_form(drafting, words, level):
+def test_words_that_name_other_categories_are_asked_about_once(drafting):
     client, draft = drafting
-    client.post(f"{draft}/clause", data={"code": "2", "text": words, "level": ""})
-    assert last_clause(Edition.text).level == level
-    client.post(f"{draft}/clause", data={"code": "3", "text": words, "level": "", "categories_asked": ""})
-    assert last_clause(Edition.text).level == "BINDS"
-
-
-def test_only_a_form_with_the_field_is_asked_about_categories(drafting):
-    client, draft = drafting
-    fields = {"code": "1", "level": "MUST", "binds": "HOS", "text": "Hospitals and clinics must pay."}
-    assert client.post(f"{draft}/clause?code=1", data=fields | {"categories_asked": ""}).status_code == 422
-    assert client.post(f"{draft}/clause?code=1", data=fields).status_code == 303
+    asked = submit(client, client.get(f"{draft}/clause?code=1"), binds="HOS", text="Hospitals and clinics must pay.")
+    assert asked.status_code == 422
+    assert submit(client, asked).status_code == 303
 
 
 @pytest.mark.parametrize(
@@ -83,7 +75,7 @@ def test_a_proposed_label_does_not_outlast_its_words(drafting):
 def amending(demo_app):
     client = office_of(demo_app)
     draft = client.post("/standards/new", data={"text": TEXT}).location
-    vote = client.post(f"{draft}/vote").location.removesuffix("/notice")
+    vote = post_preview(client, draft, "vote").location.removesuffix("/notice")
     client.post(f"{vote}/notice", data={})
     return client, client.get(f"{vote}/amendments/new?clause=1")
 

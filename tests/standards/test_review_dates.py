@@ -11,6 +11,7 @@ from govern.tasks.models import Task
 from tests.support import factories
 from tests.support.commitments import staff_of
 from tests.support.dues import on_day
+from tests.support.edits import post_seen
 from tests.support.moving_in import mails_after_work, stored
 from tests.support.pages import leads_to, text_in
 
@@ -18,7 +19,7 @@ pytestmark = pytest.mark.slow
 
 
 def set_date(world, day, body=""):
-    answer = staff_of(world).post("/standards/CARE/edit", data={"title": "Care", "body": body, "review_on": day})
+    answer = post_seen(staff_of(world), "/standards/CARE/edit", {"title": "Care", "body": body, "review_on": day})
     assert answer.status_code == 303
 
 

@@ -13,6 +13,7 @@ from tests.support.mailbox import Mailbox
 from tests.support.online import vote_yes, work
 from tests.support.pages import has, leads_to
 from tests.support.revisions import FIRST, LOWER_COVER, WITH_LINEN, newest, rows_of
+from tests.support.standards import post_preview
 
 
 def test_a_file_becomes_the_next_version_and_keeps_the_amendment_if_asked(story):
@@ -75,7 +76,7 @@ def test_a_fresh_edition_asks_about_the_amendments_to_a_withdrawn_one(story):
     question = f"amendment-{story.amend('2.2', LOWER_COVER)}"
     story.press(f"{story.vote}/withdraw", reason="Start afresh")
     story.begin_edition()
-    assert story.office.post(f"{story.draft}/vote").status_code == 422
+    assert post_preview(story.office, story.draft, "vote").status_code == 422
     story.save(**{question: "keep"})
     story.move()
     assert story.words["2.2"] in LOWER_COVER

@@ -39,9 +39,10 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories as make
 from tests.support import votes as story
 from tests.support.budgets import adopt, house  # noqa: F401 - a fixture
+from tests.support.edits import post_seen
 from tests.support.factories import actor_of
 from tests.support.pages import has, leads_to
-from tests.support.standards import edition_without_decision
+from tests.support.standards import edition_without_decision, post_preview
 
 
 def _client(app, member):
@@ -127,20 +128,20 @@ def test_whoever_sits_in_the_committee_drafts_the_next_edition(demo_app):
     assert _client(demo_app, "M05").get(draft).status_code == 403
 
     new = {"code": "C-11", "text": "The water is tested.", "binds": ["HOS", "CLI"], "why": "Fever."}
-    assert committee.post(f"{draft}/clause", data=new).status_code == 303
-    assert committee.post(f"{draft}/vote").status_code == 422  # it would be a motion that gets no notice
+    assert post_seen(committee, f"{draft}/clause", new).status_code == 303
+    assert post_preview(committee, draft, "vote").status_code == 422  # it would be a motion that gets no notice
     assert (
-        committee.post(f"{draft}/clause", data=new | {"text": "Other words."}).status_code == 422
+        post_seen(committee, f"{draft}/clause", new | {"text": "Other words."}).status_code == 422
     )  # the code is taken
     gap = {"instrument": "", "relation": "fills a gap", "reason": "nobody tests it"}
     for half in ({"relation": ""}, {"relation": "restates"}, {"reason": ""}):
-        assert committee.post(f"{draft}/sources", data=gap | half).status_code == 422
-    assert committee.post(f"{draft}/sources", data=gap).status_code == 303
+        assert post_preview(committee, draft, "sources", gap | half).status_code == 422
+    assert post_preview(committee, draft, "sources", gap).status_code == 303
     source = {"sources-0-relation": "makes verifiable", "sources-0-instrument": "FLR", "sources-0-article": "art. 22"}
-    changed = new | source | {"code": "C-05", "text": "Sterilisation is logged.", "level_asked": "yes"}
-    assert committee.post(f"{draft}/clause?code=C-05", data=changed).status_code == 303
+    changed = new | source | {"code": "C-05", "text": "Sterilisation is logged."}
+    assert post_seen(committee, f"{draft}/clause?code=C-05", changed).status_code == 303
 
-    assert committee.post(f"{draft}/vote").status_code == 303
+    assert post_preview(committee, draft, "vote").status_code == 303
     assert committee.get(draft).status_code == 403  # it is a motion now, amended like any other
     text = db.session.scalars(db.select(Motion.text).order_by(Motion.id.desc())).first()
     now = {clause.code: clause for clause in read_clauses(text)}
@@ -205,7 +206,7 @@ def test_a_clause_that_somebody_else_changed_is_not_overwritten_unseen(demo_app)
     _actor, client = _staff(demo_app)
     page = f"{client.post('/standards/CARE/drafts').location}/clause?code=C-05"
     shown = re.search(r'name="seen"[^>]*value="(\w+)"', client.get(page).text)[1]
-    given = {"seen": shown, "code": "C-05", "level": "MAY", "level_asked": "yes", "text": "Log it."}
+    given = {"seen": shown, "code": "C-05", "level": "MAY", "text": "Log it."}
     assert client.post(page, data=given).status_code == 303
     second = client.post(page, data=given | {"text": "Keep a log."})
     assert has(second, "meanwhile")

@@ -1,6 +1,5 @@
 """A standard in force and the members it binds, for tests of what they answer."""
 
-import re
 from datetime import date, timedelta
 from io import BytesIO
 
@@ -14,6 +13,7 @@ from govern.services.notifications.models import Mail
 from govern.standards.models import Edition, Standard
 from govern.standards.queries.commitments import find_party, open_book
 from tests.support import factories as make
+from tests.support.pages import hidden
 
 TODAY = date(2026, 11, 20)
 CARE = """## Care
@@ -92,8 +92,8 @@ def delegate_of(world, name):
 def say(client, world, name, code, choice="kept", **given):
     """Answer a clause with the words that its page shows."""
     address = f"/standards/commitments/{world[name]}/{world['care']}/{code}"
-    words = re.search(r'name="words" value="(\w+)"', client.get(address).text)[1]
-    return client.post(address, data={"words": words, "choice": choice, **given})
+    page = client.get(address)
+    return client.post(address, data=hidden(page, "words") | hidden(page, "seen") | {"choice": choice, **given})
 
 
 def add(client, world, name, code, **given):

@@ -87,3 +87,8 @@ def is_empty(page, within="main"):
 def to_do(home):
     """Address -> headline of what waits on Home."""
     return {link.get("href"): _text(link) for link in _tree(home).xpath("//*[@id='needs']//a[@class='t']")}
+
+
+def hidden(page, name):
+    """A hidden field as the page sends it."""
+    return {name: _tree(page).xpath("//input[@type='hidden'][@name=$name]/@value", name=name)[0]}

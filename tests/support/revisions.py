@@ -17,6 +17,7 @@ from tests.support.bills import fill, submit
 from tests.support.commitments import file
 from tests.support.competition import ticked_for
 from tests.support.documents import as_upload
+from tests.support.edits import post_seen, seen
 from tests.support.online import read_english, vote_yes, work
 from tests.support.pages import refusal
 from tests.support.small_cluster import found_small_cluster
@@ -141,7 +142,12 @@ class Story:
     def comment(self, code):
         self._as_member(f"{self.vote}/comments/new?clause={code}", text="Too strict for us")
         comment_id = newest(Comment).id
-        self.press(f"{self.vote}/comments/{comment_id}/disposition", disposition="accepted", reason="Thank you")
+        self.press(
+            f"{self.vote}/comments/{comment_id}/disposition",
+            disposition="accepted",
+            reason="Thank you",
+            **seen(self.office, f"{self.vote}/comments/{comment_id}/disposition"),
+        )
         return comment_id
 
     def propose(self, key, words):
@@ -193,7 +199,7 @@ class Story:
         standard_id = self.course.standard.id
         waiting = [(code, line.question.key, line.clause.partner) for code, line in self.lines().items() if line.waits]
         for code, key, needs_partner in waiting:
-            self.member.post(f"{own}/{standard_id}/{code}", data={"words": key, "choice": "kept"})
+            post_seen(self.member, f"{own}/{standard_id}/{code}", {"words": key, "choice": "kept"})
             fields = {"title": "Proof", "covers_from": today_here(), "clauses": f"{standard_id}-{code}"}
             if needs_partner:
                 fields |= {"source": f"member-{self.partner.member_id}"}

@@ -21,7 +21,12 @@ def confirmed(text, answers=None, *, categories=None, taken=()):
 def preview(client, draft):
     """The choices that the page of a draft sends if none is touched."""
     form = lxml.html.fromstring(client.get(draft).text).get_element_by_id("source-form")
-    return {name: value for name, value in form.form_values() if name.startswith(("shown", "binds", "point-"))}
+    return {name: value for name, value in form.form_values() if name.startswith(("shown", "title", "binds", "point-"))}
+
+
+def post_preview(client, draft, button, fields=()):
+    """Send the page of a draft to the address of one of its buttons, with these fields changed."""
+    return client.post(f"{draft}/{button}", data=preview(client, draft) | dict(fields))
 
 
 def edition_without_decision(actor, standard, *, adopted_on, adopted_by, **given):

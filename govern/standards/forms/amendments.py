@@ -76,7 +76,7 @@ def build_amendment_form(block: Block, categories: Mapping[str, str], laws: Mapp
     """Return the form for the words alone, unless all details were asked for with ``?details=``, or were sent."""
     sent = request.method == "POST"
     if sent:
-        has_details = "words_only" not in request.form or "code" in request.form
+        has_details = "words_only" not in request.form
     else:
         has_details = "details" in request.args
     form_class = RewordingForm if block.clause and not has_details else ParagraphForm

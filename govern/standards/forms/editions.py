@@ -3,7 +3,7 @@
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf.file import FileField
-from wtforms import BooleanField, IntegerField, SelectField, StringField, TextAreaField
+from wtforms import IntegerField, SelectField, StringField, TextAreaField
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from govern.kernel.errors import InputError
@@ -16,7 +16,6 @@ from govern.standards.rules.reading import LONGEST, Reading, read_standard
 from govern.texts.asides import Brought
 from govern.texts.files import decode, read_file
 from govern.voting.votes.actions.main_document import read_main_document
-from govern.voting.votes.rules.main_document import document_of
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, EditForm, Required, text_value
 
@@ -35,8 +34,6 @@ class TextFields:
 
     file = FileField(_l("File"))
     text = TextAreaField(_l("Or paste the text"))
-    # The forms of releases before 0.6.0 lack this, and their files are still taken as typed texts.
-    as_document = BooleanField()
 
     def read(self, replaced: str = "") -> NewDocument | Reading | None:
         """Return the file or the pasted text, or None without either. Refuse what cannot be read.
@@ -50,8 +47,7 @@ class TextFields:
         if not self.file.data:
             return _read_typed(self.text.data or "")
         content = self.file.data.read()
-        is_document = self.as_document.data or document_of(replaced) is not None
-        if not is_document or _is_in_notation(content):
+        if _is_in_notation(content):
             return _read_typed(read_file(content, LONGEST, country_here()))
 
         read = read_main_document(self.file.data.filename, content)

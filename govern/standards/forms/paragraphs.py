@@ -28,8 +28,7 @@ from govern.standards.rules.clauses import Basis, Clause, Relation
 from govern.standards.rules.codes import is_code
 from govern.standards.rules.faults import REASONED, insist, says_opposite, turned_round
 from govern.standards.rules.levels import Level
-from govern.standards.rules.rewording import needs_level, propose_label, sounds_optional
-from govern.standards.rules.suggestions import signs_of_level, suggest_label, suggest_level
+from govern.standards.rules.rewording import needs_level, propose_label
 from govern.texts.markers import read_marker
 from govern.voting.votes.forms.motions import PassageForm
 from govern.web.base_form import FlaskForm
@@ -118,8 +117,8 @@ class SourceForm(FlaskForm, SourceFields):
 class ParagraphForm(EditForm, PassageForm):
     """One paragraph of a draft, or the new words that an amendment proposes for it.
 
-    A question is put only to a form that carries its hidden field, so the forms of earlier releases save what they
-    always did. ``asked_about``: the mark of the words for which a level was proposed.
+    ``asked_about``: the mark of the words for which a level was proposed. ``categories_asked``: the question whom the
+    words bind has been put.
     """
 
     template = "standards/drafts/paragraph_fields.html"
@@ -133,7 +132,6 @@ class ParagraphForm(EditForm, PassageForm):
     code = StringField(_l("Code"))
     level = SelectField(_l("Level"), choices=as_choices(_LEVELS_OR_WORDS), default="")
     asked_about = HiddenField()
-    level_asked = HiddenField()
     categories_asked = HiddenField()
     insisted = BooleanField(_l("This is the level we intend"))
     binds = CheckboxList(_l("Applies to"), description=_l("If you select none, it applies to every member."))
@@ -181,7 +179,7 @@ class ParagraphForm(EditForm, PassageForm):
             typed[self.level] = self._block(words)
         if added := "\n".join(text_value(self.added).splitlines()):
             lead = self._lead() if read_marker(added) else ""
-            level = self._read_level(self.added_level, added, lead)
+            level = Level(self.added_level.data or Level.AS_WORDED)
             typed[self.added_level] = clause_block(self._clause(self.added_code, level).worded(added, lead))
         clauses = {field: block.clause for field, block in typed.items() if block.clause}
         if self.block and self.block.clause:
@@ -189,15 +187,6 @@ class ParagraphForm(EditForm, PassageForm):
             if questions := self._ask_levels(stored, clauses) + self._ask_categories(stored, clauses.values()):
                 raise QuestionError(questions)
         return self._with_levels_checked(list(typed.values()))
-
-    def _read_level(self, field: SelectField, words: str, lead: str) -> Level:
-        if field.data or self.categories_asked.raw_data:
-            return Level(field.data or Level.AS_WORDED)
-        # In release 1de8ad2 every clause had a level, and an empty field stood for the one that its words name.
-        level = suggest_level(words, lead)
-        if level is None and sounds_optional(f"{lead} {words}"):
-            raise QuestionError(str(CHECK_LEVEL))
-        return level or Level.AS_WORDED
 
     def _ask_levels(self, stored: Clause, clauses: Mapping[SelectField, Clause]) -> list[str]:
         """Select the label that the words propose in each field that may not fit them, and return the question."""
@@ -210,12 +199,9 @@ class ParagraphForm(EditForm, PassageForm):
         for field in doubtful:
             field.data = value_of_level(propose_label(clauses[field]))
         self.asked_about.data = mark
-        self.level_asked.data = "yes"
         return [str(CHECK_LEVEL)]
 
     def _doubts_level(self, field: SelectField, stored: Clause, clause: Clause) -> bool:
-        if not self.asked_about.raw_data:
-            return field is self.level and self._doubted_level_in_earlier_release(stored, clause)
         # The words were changed after the question, so a label that was only proposed may no longer fit them.
         if self.asked_about.data and not clause.level.is_binding:
             return clause.level is not propose_label(clause)
@@ -223,16 +209,9 @@ class ParagraphForm(EditForm, PassageForm):
             stored = Clause("", Level.AS_WORDED, "")
         return needs_level(stored, clause)
 
-    def _doubted_level_in_earlier_release(self, stored: Clause, clause: Clause) -> bool:
-        if self.level.data != stored.level or self.level_asked.data:
-            return False
-        suggest = suggest_label if self.categories_asked.raw_data else suggest_level
-        before = signs_of_level(stored.written or stored.words, stored.lead, suggest)
-        return before != signs_of_level(clause.written or clause.words, clause.lead, suggest)
-
     def _ask_categories(self, stored: Clause, clauses: Iterable[Clause]) -> list[str]:
         """Ask once where the new words name other members than the boxes that were left as they were."""
-        if self.categories_asked.data or not self.categories_asked.raw_data:
+        if self.categories_asked.data:
             return []
         if not any(self.category_names.names_others(stored, clause) for clause in clauses):
             return []
@@ -265,10 +244,10 @@ class ParagraphForm(EditForm, PassageForm):
             return heading(words)
         if self.kind.data == Kind.EXPLANATION:
             return explanation("\n".join(part for part in (lead, words) if part), confirmed=True)
-        if self.block and not self.block.clause and not self.code.raw_data:
+        if self.block and not self.block.clause:
             # The form of a heading or explanation has no details, so the draft asks whom this new clause binds.
             return ask_about(Clause("", Level.AS_WORDED, "").worded(words, lead))
-        level = self._read_level(self.level, words, lead)
+        level = Level(self.level.data or Level.AS_WORDED)
         stored = self.block.clause if self.block else None
         clause = replace(
             self._clause(self.code, level),

@@ -9,16 +9,12 @@ from wtforms import BooleanField, HiddenField, IntegerField, StringField
 from wtforms.validators import Length, NumberRange, Optional, Regexp
 
 from govern import texts
-from govern.standards.forms.paragraphs import PARAGRAPH_KINDS, SourceForm
+from govern.standards.forms.paragraphs import SourceForm
 from govern.standards.rules.audiences import EVERY_MEMBER, NOBODY, Audience
 from govern.standards.rules.blocks import Block
 from govern.standards.rules.choices import TEXT, Choice
 from govern.standards.rules.corrections import Action
 from govern.standards.rules.levels import Level
-
-EDIT = "edit"
-_PRESSES = "|".join([*PARAGRAPH_KINDS, EDIT, "again"])
-"""The page itself only has "edit". The others were on the pages of earlier releases."""
 
 SAME = ""
 UNCHOSEN = "?"
@@ -45,14 +41,14 @@ def name_of(place: int) -> str:
 class PreviewForm(SourceForm):
     """The whole page of a draft is one form, so that no press loses an answer. The text decides what choices it has.
 
-    ``shown``: the hash of the text on the page. ``choice``: place and mark of a paragraph, and what was pressed there.
+    ``shown``: the hash of the text on the page. ``choice``: place and mark of a paragraph to edit.
     ``insisted``: the marks of the clauses whose level is confirmed against their words.
     """
 
     title = StringField(_l("Name of the standard"), [Length(max=200)])
     shown = HiddenField()
     insisted = StringField()
-    choice = HiddenField(validators=[Optional(), Regexp(rf"\d{{1,5}} \w+ ({_PRESSES})\Z")])
+    choice = HiddenField(validators=[Optional(), Regexp(r"\d{1,5} \w+\Z")])
     without_clauses = BooleanField(_l("This text has no clauses. Members will not have to respond to it."))
 
     def is_for(self, text: str) -> bool:

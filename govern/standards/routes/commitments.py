@@ -33,7 +33,7 @@ from govern.standards.routes.notation import wording
 from govern.standards.rules.access import may_answer_clauses, may_read_answers
 from govern.standards.rules.commitments import WARNING_PERIOD, Choice, State
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, editing, flash_message, run_and_flash, text_value
+from govern.web.forms import accepted, flash_message, prefilled, run_and_flash, text_value
 from govern.web.pages import page
 from govern.web.shell import wants_fragment
 from govern.web.transaction import reads_first
@@ -188,10 +188,12 @@ def _find_line(lines: Sequence[CommitmentLine], standard_id: int, code: str) -> 
 def _build_form(member: Party, line: CommitmentLine) -> AnswerForm:
     answers = list_answers(member.id, line.question)
     last = next((earlier for earlier in answers if earlier.words_hash == line.question.key), None)
-    if not may_enter_letters(actor(), member.id):
-        return editing(AnswerForm, obj=last)
-    form = editing(EnteredAnswerForm, obj=last)
-    offer_letters(form, member.id)
+    form_class = EnteredAnswerForm if may_enter_letters(actor(), member.id) else AnswerForm
+    # While a clause waits, no answer to it counts, so there is none to save over.
+    stored = form_class(formdata=None, obj=None if line.waits else last)
+    form = prefilled(form_class, obj=last).guard(stored)
+    if isinstance(form, EnteredAnswerForm):
+        offer_letters(form, member.id)
     return form
 
 
@@ -230,6 +232,7 @@ def _list_page(
         entry = EnteredComplianceForm(formdata=None, clauses=[_tick_of(line) for line in waiting])
         offer_letters(entry, member.id)
     answers = may_answer_clauses(actor(), member)
+    unanswered = AnswerForm(formdata=None)
     return page(
         "standards/commitments/index.html",
         fragment="answers",
@@ -240,6 +243,7 @@ def _list_page(
         waiting=waiting,
         reservations=_reservations_on(waiting),
         shown=_fingerprint(waiting),
+        unanswered_mark=unanswered.guard(unanswered).mark,
         answered=[line for line in lines if not line.waits],
         just_answered=just_answered,
         states=STATES,

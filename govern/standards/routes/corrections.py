@@ -100,7 +100,7 @@ def _as_answered(draft: Draft, form: CorrectionForm) -> Sequence[Block]:
     offered = choices_of(draft)
     is_relabelled = any(level != blocks[at].suggested for at, level in form.read_levels(blocks).items())
     if is_relabelled or form.insisted.data or form.apply_to(offered, wording().categories) != offered:
-        return read_answers(draft, form, confirm=False)
+        return read_answers(draft, form)
     return blocks
 
 

@@ -22,7 +22,7 @@ from govern.standards.actions.revising import bring_text, discard_revision, set_
 from govern.standards.actions.standards import change_standard, delete_edition, deletion_of_edition, name_standard
 from govern.standards.forms.editions import EditionForm
 from govern.standards.forms.paragraphs import ParagraphForm
-from govern.standards.forms.preview import EDIT, PreviewForm
+from govern.standards.forms.preview import PreviewForm
 from govern.standards.forms.revision import read_decisions
 from govern.standards.models import Standard
 from govern.standards.queries.documents import find_edition_paper
@@ -49,23 +49,12 @@ from govern.standards.routes.draft_page import (
 )
 from govern.standards.routes.notation import wording
 from govern.standards.rules.access import may_draft_standard, may_manage_standards
-from govern.standards.rules.audiences import EVERY_MEMBER
-from govern.standards.rules.blocks import (
-    Block,
-    Kind,
-    as_explanation,
-    clause_block,
-    heading,
-    put_block,
-    read_blocks,
-    with_source,
-)
+from govern.standards.rules.blocks import Block, clause_block, put_block, read_blocks, with_source
 from govern.standards.rules.choices import list_questions, resolve, settle
 from govern.standards.rules.clauses import Clause, common_bases, read_clauses
 from govern.standards.rules.codes import free_code, next_label
 from govern.standards.rules.faults import insist
 from govern.standards.rules.levels import Level
-from govern.standards.rules.list_answers import has_list_answers, settle_lists
 from govern.voting.bylaws.rules.access import may_write_bylaws
 from govern.voting.votes.actions.proposals import copy_to_correct
 from govern.voting.votes.models import Vote
@@ -203,7 +192,7 @@ def _save_preview(
     """Store the paragraphs, with the name and source that the preview sent."""
     blocks = take_name_and_source(draft, form, blocks, confirm=confirm, for_vote=for_vote)
     _take_reviewers(draft)
-    decisions = read_decisions(blocks, confirmed=confirm) if form.is_for(draft.text) else None
+    decisions = read_decisions(blocks, confirmed=confirm)
     write_draft(actor(), draft, blocks, decisions)
 
 
@@ -211,7 +200,7 @@ def save_choices(draft: Draft) -> None:
     """Store what was chosen on the page of a draft, if that was sent, without confirming anything."""
     form = _source_form()
     if form.shown.data and form.validate():
-        _save_preview(draft, form, read_answers(draft, form, confirm=False), confirm=False)
+        _save_preview(draft, form, read_answers(draft, form), confirm=False)
 
 
 def _take_reviewers(draft: Draft) -> None:
@@ -232,7 +221,7 @@ def take_name_and_source(
 ) -> Sequence[Block]:
     """Name the standard as the preview says, and return the paragraphs with its source. ``confirm`` checks any name."""
     is_renamed = text_value(form.title) != draft.standard.title
-    if form.title.raw_data and asks_name(draft) and (confirm or is_renamed):
+    if asks_name(draft) and (confirm or is_renamed):
         name_standard(actor(), draft.standard, text_value(form.title))
     # The form comes filled with the common source, which a press on one paragraph must not hand to others.
     common = common_bases([block.point for block in blocks if block.point])
@@ -245,41 +234,23 @@ def take_name_and_source(
     return blocks
 
 
-def read_answers(draft: Draft, form: PreviewForm, *, confirm: bool = True) -> list[Block]:
+def read_answers(draft: Draft, form: PreviewForm) -> list[Block]:
     """Return the paragraphs of a draft as its page sent them. Only what was shown can be confirmed."""
-    blocks = list(read_blocks(draft.text))
-    was_shown = bool(form.shown.data)
-    if was_shown and not form.is_for(draft.text):
+    if not form.is_for(draft.text):
         raise RuleBrokenError(_("Someone else has changed this draft. Check your answers and submit them again."))
-    if has_list_answers(request.form):
-        blocks = settle_lists(blocks, request.form, confirm=confirm and was_shown, taken=taken_codes(draft))
-    elif was_shown:
-        categories = wording().categories
-        offered = choices_of(draft)
-        choices = form.apply_to(offered, categories)
-        if any(choices[place] != offered[place] for place in list_questions(choices)):
-            raise InputError(_("Where you choose several categories, tick at least one."))
-        blocks = settle(blocks, resolve(choices), levels=form.read_levels(blocks), taken=taken_codes(draft))
+    offered = choices_of(draft)
+    choices = form.apply_to(offered, wording().categories)
+    if any(choices[place] != offered[place] for place in list_questions(choices)):
+        raise InputError(_("Where you choose several categories, tick at least one."))
+    shown = read_blocks(draft.text)
+    blocks = settle(shown, resolve(choices), levels=form.read_levels(shown), taken=taken_codes(draft))
     return insist(blocks, text_value(form.insisted).split())
-
-
-def _with_kind(draft: Draft, blocks: Sequence[Block], at: int, kind: str) -> list[Block]:
-    """Return the paragraphs with the one at index ``at`` as a heading, an explanation or a clause for every member."""
-    result = list(blocks)
-    if kind == Kind.HEADING:
-        result[at] = heading(as_explanation(blocks[at]).text)
-    elif kind == Kind.EXPLANATION:
-        result[at] = as_explanation(blocks[at])
-    elif kind == Kind.CLAUSE and not blocks[at].point:
-        result[at] = as_explanation(blocks[at])
-        result = settle(result, {at: EVERY_MEMBER}, levels={}, taken=taken_codes(draft))
-    return result
 
 
 @bp.post("/editions/<int:draft_id>/kind")
 @allow(may_draft_standard, draft=get_draft)
 def set_kind(draft: Draft) -> Response:
-    """Save the choices on the page, and go on to add a law, edit one paragraph or change its kind."""
+    """Save the choices on the page, and go on to add a law or to edit one paragraph."""
     form = _source_form()
     adds_law = "new_law" in request.form
     if adds_law:
@@ -288,26 +259,16 @@ def set_kind(draft: Draft) -> Response:
             field.data = ""
     if not form.validate_on_submit():
         return draft_page(draft, source=form)
-    text_before = draft.text
-    at = request.args.get("at", 0, type=int)
-    kind = ""
-    if form.choice.data:
-        place, mark, kind = form.choice.data.split()
-        at = _find_paragraph(read_blocks(draft.text), int(place), mark)
-
-    def act() -> None:
-        blocks = _with_kind(draft, read_answers(draft, form, confirm=False), at, kind)
-        _save_preview(draft, form, blocks, confirm=False)
-
-    if not accepted(form, act):
+    shown = read_blocks(draft.text)
+    at = None
+    if not adds_law:
+        place, _space, mark = text_value(form.choice).partition(" ")
+        at = _find_paragraph(shown, int(place or 0), mark)
+    if not accepted(form, lambda: _save_preview(draft, form, read_answers(draft, form), confirm=False)):
         return draft_page(draft, source=form)
-    if adds_law:
+    if at is None:
         return redirect(url_for(".new_law"), code=303)
-    if kind == EDIT:
-        return _redirect_to_editor(draft, read_blocks(text_before)[at].text, at)
-    if draft.text == text_before:
-        return redirect(_url_of(draft, at), code=303)
-    return redirect_to_draft(draft, at)
+    return _redirect_to_editor(draft, shown[at].text, at)
 
 
 def _redirect_to_editor(draft: Draft, words: str, at: int) -> Response:
@@ -364,8 +325,6 @@ def add_source(draft: Draft) -> Response:
     form = _source_form()
 
     def act() -> None:
-        if form.basis is None and not form.shown.data:
-            raise InputError(_("Choose how it relates to the law."))
         _save_preview(draft, form, read_answers(draft, form), confirm=True)
 
     if form.validate_on_submit() and accepted(form, act):

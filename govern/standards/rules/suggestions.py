@@ -5,7 +5,6 @@ for advice and permissions, and to notice a label that contradicts them.
 """
 
 import re
-from collections.abc import Callable
 
 from govern import texts
 from govern.kernel.texts import plain_words
@@ -145,15 +144,13 @@ def is_sentence(point: str) -> bool:
     return words[:1].isupper() and bool(levels_in(first_sentence))
 
 
-def signs_of_level(
-    words: str, lead: str, suggest: Callable[[str, str], Level | None] = suggest_label
-) -> tuple[object, ...]:
+def signs_of_level(words: str, lead: str) -> tuple[object, ...]:
     """Return what must stay the same for a label to outlast a rewording: the lead-in, and the words that show it."""
     suggested = suggest_level(words, lead)
     if suggested is None:
         # Nothing here can tell whether other words say the opposite.
         return lead.split(), plain_words(words)
-    return lead.split(), suggest(words, lead), levels_in(without_marker(words)), count_negations(words)
+    return lead.split(), suggest_label(words, lead), levels_in(without_marker(words)), count_negations(words)
 
 
 def count_negations(words: str) -> int:
