@@ -737,7 +737,7 @@ class MinutesNotes(Model):
 
 
 class MinutesUpload(Model):
-    """A text that waits for the released preview (``routes.released_preview``). ``content`` is None if pasted."""
+    """A text that an earlier release left waiting in its preview. ``content`` is None if pasted."""
 
     __tablename__ = "minutes_upload"
 

@@ -50,8 +50,8 @@ def order_brochures(house, *, sent=False):
 
 
 def test_a_wrong_day_title_and_owner_are_put_right_in_minutes_and_task(house, petra):
-    meeting, line, task = order_brochures(house, sent=True)
-    form = edits.guarded(petra.get(f"/meetings/agreed/{line}/edit", follow_redirects=True))
+    meeting, _line, task = order_brochures(house, sent=True)
+    form = edits.opened(petra, f"/tasks/{task}/edit?minutes=1")
     right = {"title": "Order 50 brochures", "owner": str(house.members["M02"]), "due_on": "2027-01-31"}
     assert edits.save(petra, form, **right).location.startswith(f"/meetings/{meeting}/minutes/edit")
     shown = petra.get(f"/meetings/{meeting}/minutes").text
@@ -113,9 +113,9 @@ def test_a_task_cancelled_for_another_reason_stays_agreed_and_is_marked_where_on
 
 
 def test_readers_of_circulated_minutes_find_the_change_among_the_corrections(house, petra):
-    meeting, line, _task = order_brochures(house, sent=True)
-    right = {"title": "Order 500 brochures", "owner": house.members["M01"], "due_on": "2027-01-31"}
-    assert petra.post(f"/meetings/agreed/{line}/edit", data=right).status_code == 303
+    meeting, _line, task = order_brochures(house, sent=True)
+    form = edits.opened(petra, f"/tasks/{task}/edit?minutes=1")
+    assert edits.save(petra, form, due_on="2027-01-31").status_code == 303
     [noted] = list_corrections(meeting)
     assert noted.accepted
     assert "due Thu 10 Dec 2026" in noted.text_before
@@ -126,7 +126,7 @@ def test_approved_minutes_keep_what_was_agreed(house, petra):
     meeting, line, task = order_brochures(house, sent=True)
     with clock.frozen_at(AFTER + timedelta(days=11)):
         approve(house["staff"], get_meeting(meeting))
-        assert petra.get(f"/meetings/agreed/{line}/edit").status_code == 409
+        assert "minutes" not in edits.opened(petra, f"/tasks/{task}/edit?minutes=1").fields
         assert petra.post(f"/meetings/agreed/{line}/remove").status_code == 409
         assert petra.post(f"/tasks/{task}/cancel", data={"cancel-mistake": "y"}).status_code == 303
         assert "Order 500 brochures" in petra.get(f"/meetings/{meeting}/minutes").text
@@ -141,10 +141,10 @@ def test_a_shared_task_that_repeats_is_one_line_of_the_minutes_which_no_edit_cha
     typed = {f"task{item}-{name}": value for name, value in given.items()}
     assert petra.post(f"/meetings/items/{item}/tasks", data=typed).status_code == 303
     [line] = get_item_line(house["staff"], list_items(key)[0]).agreed
-    line_id, task = line.id, line.task_id
+    task = line.task_id
     assert line.owner == "All members (every quarter)"
-    right = {"title": "Send the bed figures", "due_on": "2026-12-31"}
-    assert petra.post(f"/meetings/agreed/{line_id}/edit", data=right).status_code == 303
+    form = edits.opened(petra, f"/tasks/{task}/edit?minutes=1")
+    assert edits.save(petra, form, title="Send the bed figures", reach="onward").status_code == 303
     assert set(db.session.scalars(select(Task.title))) == {"Send the bed figures"}
     minute(house, get_meeting(key))
     circulate(house["staff"], get_meeting(key))
@@ -156,7 +156,7 @@ def test_a_shared_task_that_repeats_is_one_line_of_the_minutes_which_no_edit_cha
         approve(house["staff"], get_meeting(key))
     before = petra.get(f"/meetings/{key}/minutes").text.count("Send the bed figures")
     edit = {"title": "Send all figures", "due_on": "2027-01-15", "reach": "onward"}
-    assert petra.post(f"/tasks/{task}/edit", data=edit).status_code == 303
+    assert edits.save(petra, edits.opened(petra, f"/tasks/{task}/edit"), **edit).status_code == 303
     assert petra.get(f"/meetings/{key}/minutes").text.count("Send the bed figures") == before > 0
     assert check_minutes().faults == ()
     assert "Send all figures" in petra.get(f"/tasks/?meeting={key}").text

@@ -52,6 +52,8 @@ from tests.support import factories as make
 from tests.support.audit import seal_all
 from tests.support.budgets import line
 from tests.support.decided import WORDS, confirm, offered, rule_draft, write
+from tests.support.edits import post_seen
+from tests.support.facts_page import Facts
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, found, hold, mails, minute, plan, vote_on
 from tests.support.moving_in import faults_of_check, stored
@@ -141,7 +143,7 @@ def test_only_the_words_that_were_shown_are_confirmed_and_never_by_a_writer(app,
     assert "have changed" in refusal(confirm(people.irene, meeting, seen))
 
     # A later edit by somebody else does not make the chair a stranger to the words.
-    people.petra.post("/meetings/decided/1/edit", data={"text": "We buy it now.", "outcome": "unanimous"})
+    post_seen(people.petra, "/meetings/decided/1/edit", {"text": "We buy it now.", "outcome": "unanimous"})
     stay_away(house, meeting, "Owen")
     assert offered(people.owen, meeting) == ""
     seen = offered(people.hana, meeting)
@@ -176,8 +178,10 @@ def test_confirmed_figures_take_a_dated_correction_but_no_other_outcome(house, p
     meeting, item = held(house)
     write(people.petra, item)
     confirm(people.irene, meeting)
-    assert "Correct the decision" in refusal(people.petra.post("/meetings/decided/1/figures", data={"yes": 1, "no": 2}))
-    people.petra.post("/meetings/decided/1/figures", data={"yes": 2, "no": 1})
+    assert "Correct the decision" in refusal(
+        post_seen(people.petra, "/meetings/decided/1/figures", {"yes": 1, "no": 2})
+    )
+    post_seen(people.petra, "/meetings/decided/1/figures", {"yes": 2, "no": 1})
     said = "Adopted: 2 for, 1 against, 0 abstained. Corrected on Wed 2 Dec 2026 from “Adopted unanimously.”"
     assert said in text_in(people.petra.get(f"/meetings/{meeting}/minutes"), "decided-1")
     assert said in text_in(people.grace.get("/decisions/2026-001"), "result")
@@ -251,7 +255,7 @@ def test_an_item_can_be_closed_after_its_decision_is_confirmed(house, people):
     confirm(people.irene, meeting)
     addresses = ("/decisions", "/decisions/2026-001", "/votes/on-paper/1")
     assert all("Dismissal" in people.grace.get(address).text for address in addresses)
-    people.petra.post(f"/meetings/items/{item}/closed")
+    Facts(people.petra, meeting).keep_from(item, closed="y")
     assert not any("Dismissal" in people.grace.get(address).text for address in addresses)
     assert "Closed to others" in people.petra.get(f"/meetings/{meeting}/minutes").text
 

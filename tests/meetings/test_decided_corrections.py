@@ -30,6 +30,7 @@ from tests.support import factories as make
 from tests.support.audit import seal_all
 from tests.support.budgets import line
 from tests.support.decided import confirm, offered, rule_draft, write
+from tests.support.edits import post_seen
 from tests.support.facts_page import Facts, send_form, upload, written_up
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, circulated, found, hold, minute, plan
@@ -260,7 +261,7 @@ def test_an_outcome_that_is_no_longer_plain_is_chosen_by_the_secretary(client_of
 def test_typed_minutes_are_corrected_in_the_same_way(house, client_of, first):
     circulated(house)
     petra, irene = client_of("petra"), client_of("irene")
-    petra.post("/meetings/items/1/correction", data={"minute": "We take it for 9.000."})
+    post_seen(petra, "/meetings/items/1/correction", {"minute": "We take it for 9.000."})
     write(petra, 1, text="The rent is 9.000 a year.")
     confirm(irene, 1)
     assert leads_to(petra.get("/decisions/2026-001"), "/meetings/decided/1/edit")
@@ -268,7 +269,7 @@ def test_typed_minutes_are_corrected_in_the_same_way(house, client_of, first):
         assert press(petra, petra.get("/meetings/decided/1/edit"), "form-card").status_code == 422
         press(petra, petra.get("/meetings/decided/1/edit"), "form-card", text="The rent is 9.900 a year.")
         assert offered(irene, 1) == ""
-    petra.post("/meetings/items/1/correction", data={"minute": "We take it for 9.900."})
+    post_seen(petra, "/meetings/items/1/correction", {"minute": "We take it for 9.900."})
     confirm(irene, 1)
     assert standing() == {"2026-002": "The rent is 9.900 a year."}
 
@@ -302,10 +303,10 @@ def test_typed_minutes_that_say_something_else_are_not_sealed(house, client_of, 
     circulated(house)
     petra = client_of("petra")
     text = "The talk was long.\nVine made an offer.\nIt was approved."
-    petra.post("/meetings/items/1/correction", data={"minute": text})
+    post_seen(petra, "/meetings/items/1/correction", {"minute": text})
     write(petra, 1, text="Vine keeps our books.")
     confirm(client_of("irene"), 1)
-    petra.post("/meetings/items/1/correction", data={"minute": text.replace(old, new)})
+    post_seen(petra, "/meetings/items/1/correction", {"minute": text.replace(old, new)})
     petra.post("/meetings/1/corrections/sending")
     assert approve_by_silence(client_of).status_code == (422 if stops else 303)
 

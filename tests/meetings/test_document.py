@@ -145,7 +145,7 @@ def test_a_bare_outcome_takes_the_paragraph_above(petra, meeting):
 
 def test_a_row_gives_a_past_meeting_its_task_with_owners_and_date(house, petra):
     form = {"body": house.board.id, "title": "Board", "day": "2026-11-30", "starts": "9:00", "ends": "10:00"}
-    petra.post("/meetings/record", data=form | {"text": TABLE, "guided": "y", "as_document": "y"})
+    petra.post("/meetings/record", data=form | {"text": TABLE})
     facts = Facts(petra, 1)
     facts.press("present")
     facts.mark("Task", "Book the stand")
@@ -286,7 +286,7 @@ def test_the_document_is_sealed_as_a_part_that_no_extract_shows(house, petra, me
 
 def test_a_past_meeting_is_deleted_with_its_document(house, petra):
     form = {"body": house.board.id, "title": "Board", "day": "2026-11-30", "starts": "9:00", "ends": "10:00"}
-    petra.post("/meetings/record", data=form | {"text": MINUTES, "as_document": "y"})
+    petra.post("/meetings/record", data=form | {"text": MINUTES})
     Facts(petra, 1).mark("Decision", "Vine")
     assert petra.post("/meetings/1/delete").status_code == 303
     assert (stored(MinutesDocument), stored(StoredFile), faults_of_check()) == ([], [], [])

@@ -39,7 +39,7 @@ HEAD = "Tarea\tResponsable\tFecha\n"
 def record(cluster, day, text):
     client = cluster.secretary.client()
     form = {"body": cluster.board_id, "title": "Sesión", "day": day, "starts": "9:00", "ends": "10:00"}
-    answer = client.post("/meetings/record", data=form | {"text": text, "guided": "y", "as_document": "y"})
+    answer = client.post("/meetings/record", data=form | {"text": text})
     return Facts(client, int(answer.location.split("/")[2]))
 
 

@@ -13,7 +13,7 @@ from govern.meetings.models import Attendance
 from govern.meetings.queries.attendance import lines_of, list_attendance
 from tests.support.assembly import Assembly
 from tests.support.meetings import START
-from tests.support.pages import flashed, leads_to
+from tests.support.pages import flashed, hidden, leads_to
 from tests.support.room import SWAP
 
 
@@ -33,13 +33,14 @@ def test_each_item_begins_when_those_before_it_end(hall):
 def test_an_answer_to_the_invitation_shows_as_chosen(hall):
     address = f"/meetings/replies/{reply_token(hall.key, hall.house.people['hana'])}"
     hana = hall.client("hana")
+    start = hidden(hana.get(address), "start_seen")
     for answer in ("yes", "no"):
-        block = lxml.html.fromstring(hana.post(address, data={"answer": answer}, headers=SWAP).text)
+        block = lxml.html.fromstring(hana.post(address, data=start | {"answer": answer}, headers=SWAP).text)
         assert block.get("id") == "answers"
         assert block.xpath("//button[@aria-pressed='true']/@id") == [f"reply-{answer}"]
         assert block.xpath("//*[@data-announce]")
     with hall.at():
-        assert hana.post(address, data={"answer": "yes"}, headers=SWAP).headers["HX-Refresh"] == "true"
+        assert hana.post(address, data=start | {"answer": "yes"}, headers=SWAP).headers["HX-Refresh"] == "true"
 
 
 def test_a_tick_in_the_register_is_read_out_with_the_quorum(hall):

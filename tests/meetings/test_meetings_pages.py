@@ -14,7 +14,7 @@ from govern.meetings.actions.calling import call_meeting, cancel_meeting
 from govern.meetings.actions.minutes import circulate, write_minute
 from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting
 from govern.meetings.queries.attendance import list_attendance
-from govern.meetings.queries.meetings import list_items
+from govern.meetings.queries.meetings import get_item, list_items
 from govern.meetings.rules.lifecycle import ItemKind, MinutesState, Presence
 from govern.meetings.rules.minutes import text_mark
 from govern.tasks.models import Task
@@ -22,6 +22,7 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support.competition import post_call
+from tests.support.edits import opened, post_seen, save
 from tests.support.meetings import START, circulated, found, hold, plan, vote_on
 from tests.support.pages import figures_in, has, is_empty, leads_to, refusal, text_in, wrong_fields
 from tests.support.votes import cast_ballot
@@ -70,7 +71,7 @@ def test_planning_and_calling(house, sign_in):
         assert staff.post(f"{page}/items/new", data=item | {"title": title}).status_code == 303
     first, second = db.session.scalars(select(AgendaItem.id).order_by(AgendaItem.position)).all()
     assert staff.get(f"/meetings/items/{first}/edit").status_code == 200
-    changed = staff.post(f"/meetings/items/{first}/edit", data=item | {"title": "Reserve of the year"})
+    changed = post_seen(staff, f"/meetings/items/{first}/edit", item | {"title": "Reserve of the year"})
     assert changed.status_code == 303
     assert staff.post(f"/meetings/items/{second}/move", data={"direction": "up"}).status_code == 303
     shown = staff.get(page).text
@@ -78,7 +79,7 @@ def test_planning_and_calling(house, sign_in):
     assert "40 minutes planned" in shown
     assert staff.post(f"/meetings/items/{second}/remove").status_code == 303
     assert staff.get(f"{page}/edit").status_code == 200
-    assert staff.post(f"{page}/edit", data=form | {"ends": "18:30", "title": "Board"}).status_code == 303
+    assert save(staff, opened(staff, f"{page}/edit"), ends="18:30", title="Board").status_code == 303
     asked = staff.get(f"{page}/call").text
     assert "3 people" in text_in(asked, "confirm")
     assert post_call(staff, page).status_code == 303
@@ -87,10 +88,10 @@ def test_planning_and_calling(house, sign_in):
     assert "Move the meeting" in moving
     assert 'type="hidden" name="title"' in moving, "the title stays as it was announced"
     later = form | {"ends": "19:00", "day": "2026-11-22"}
-    short = staff.post(f"{page}/edit", data=later)
+    short = post_seen(staff, f"{page}/edit", later)
     assert short.status_code == 422
     assert 'name="short_notice"' in short.text
-    assert staff.post(f"{page}/edit", data=later | {"day": "2026-12-01"}).status_code == 303
+    assert post_seen(staff, f"{page}/edit", later | {"day": "2026-12-01"}).status_code == 303
     assert "Tue 1 Dec 2026, 16:00" in staff.get(page).text
     assert staff.get(f"{page}/cancel").status_code == 200
     assert staff.post(f"{page}/cancel").status_code == 422
@@ -161,15 +162,6 @@ def test_the_register_of_presence(house, sign_in):
         assert "Petra Lund" in staff.post(address, data={"minutes": "1"}, headers=SWAP).text
 
 
-def test_the_whole_list_of_the_first_release_does_not_make_an_excused_person_present(house, sign_in):
-    with clock.frozen_at(AFTER):
-        meeting = hold(house).id
-        first, second, third = (f"p{line.id}" for line in list_attendance(meeting))
-        sent = {first: "excused", second: "invited", third: "online", "rest": "present"}
-        assert sign_in("petra").post(f"/meetings/{meeting}/attendance", data=sent).status_code == 303
-    assert [line.presence for line in list_attendance(meeting)] == ["excused", "present", "online"]
-
-
 def test_two_helpers_at_the_door_see_each_others_presses(house, sign_in):
     with clock.frozen_at(START):
         meeting = hold(house).id
@@ -224,6 +216,11 @@ def test_a_second_writer_sees_the_first_ones_text(house, sign_in):
         assert "Restore this text" not in kept
 
 
+def typed_minute(item_id, text):
+    """The fields of an item on a page that shows its present text."""
+    return {f"minute{item_id}-minute": text, f"minute{item_id}-seen": text_mark(get_item(item_id).minute)}
+
+
 @pytest.mark.slow
 def test_minutes_on_one_screen(house, sign_in):
     with clock.frozen_at(AFTER):
@@ -233,10 +230,10 @@ def test_minutes_on_one_screen(house, sign_in):
         screen = staff.get(f"/meetings/{meeting}/minutes/edit").text
         assert (screen.count("<textarea"), screen.count("<select")) == (3, 3), "one task form, whatever the agenda"
         assert f'name="task{second}-owner"' in staff.get(f"/meetings/items/{second}/tasks/new", headers=SWAP).text
-        plain = staff.post(f"/meetings/items/{first}/minute", data={f"minute{first}-minute": "Offer A was chosen."})
+        plain = staff.post(f"/meetings/items/{first}/minute", data=typed_minute(first, "Offer A was chosen."))
         assert plain.location.endswith(f"/meetings/{meeting}/minutes/edit#item-{first}")
         address = f"/meetings/items/{second}/minute"
-        swapped = staff.post(address, data={f"minute{second}-minute": "Dates noted."}, headers=SWAP)
+        swapped = staff.post(address, data=typed_minute(second, "Dates noted."), headers=SWAP)
         assert f'id="item-{second}"' in swapped.text
         assert 'data-saved="yes"' in swapped.text
         assert "data-announce" in swapped.text
@@ -253,12 +250,12 @@ def test_minutes_on_one_screen(house, sign_in):
         shown = staff.get(f"/tasks/{made.id}").text
         assert f"/meetings/items/{second}" in shown
         assert staff.get(f"/meetings/items/{second}").location.endswith(f"/meetings/{meeting}/minutes#item-{second}")
-        typed = {f"minute{second}-minute": "Dates noted, and the hall booked."}
+        typed = typed_minute(second, "Dates noted, and the hall booked.")
         refused = staff.post(f"/meetings/items/{second}/tasks", data=task | typed)
         assert "and the hall booked." in refused.text
         assert "and the hall booked." not in staff.get(f"/meetings/{meeting}/minutes/edit").text
         for button, title in (("tasks", "Thank the host"), ("minute", "Book the hall")):
-            typed[f"minute{second}-minute"] += f" {title}."
+            typed = typed_minute(second, typed[f"minute{second}-minute"] + f" {title}.")
             sent = good | typed | {f"task{second}-title": title}
             assert staff.post(f"/meetings/items/{second}/{button}", data=sent).status_code == 303
         screen = staff.get(f"/meetings/{meeting}/minutes/edit").text
@@ -310,7 +307,7 @@ def test_corrections_and_approval(house, sign_in):
         assert approval.startswith("Approved by Irene")
         assert "on Fri 11 Dec 2026, 17:00" in approval
         assert staff.get(f"/meetings/{meeting}/minutes/edit").status_code == 409
-        late = {f"minute{item}-minute": "Offer C."}
+        late = typed_minute(item, "Offer C.")
         swapped = staff.post(f"/meetings/items/{item}/minute", data=late, headers=SWAP)
         assert swapped.status_code == 422
         assert 'data-saved="no"' in swapped.text
@@ -348,7 +345,7 @@ def test_the_embedded_vote_says_where_it_stands_and_never_more(house, sign_in):
         staff.post(f"{page}/attendance", data={"rest": "present"})
         other = db.session.scalars(select(AgendaItem.id).where(AgendaItem.id != item)).one()
         for key, told in ((item, "The chair spoke of the papers."), (other, "Noted.")):
-            staff.post(f"/meetings/items/{key}/minute", data={f"minute{key}-minute": told})
+            staff.post(f"/meetings/items/{key}/minute", data=typed_minute(key, told))
         assert "Thu 10 Dec 2026" in text_in(staff.get(f"{page}/circulate"), "confirm")
         assert staff.post(f"{page}/circulate").status_code == 303
         minutes = owen.get(f"{page}/minutes").text

@@ -20,6 +20,7 @@ from govern.voting.votes.queries.room import list_voices
 from govern.voting.votes.queries.votes import get_any_vote_detail
 from govern.voting.votes.rules.minuted import Shortfall
 from tests.support.assembly import NAMES
+from tests.support.edits import seen
 from tests.support.facts_page import Facts, upload
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import faults_of_check
@@ -173,7 +174,12 @@ def test_another_answer_replaces_the_last_one(written_up):
 
 def test_a_corrected_name_reaches_the_proxy_that_the_person_holds(written_up):
     hall = written_up
-    hall.post(f"/meetings/attendance/{hall.line('rui paz')}/name", name="Rui Vaz", organisation="Clinic M04")
+    hall.post(
+        f"/meetings/attendance/{hall.line('rui paz')}/name",
+        name="Rui Vaz",
+        organisation="Clinic M04",
+        **seen(hall, f"/meetings/attendance/{hall.line('rui paz')}/name"),
+    )
     assert [holder for *_member, holder in facts(hall)["represented"]] == ["Gil", "Rui Vaz"]
 
 
@@ -233,7 +239,12 @@ def test_a_confirmed_voter_cannot_become_another_members_by_renaming(written_up)
     hall = written_up
     hall.write()
     hall.confirm()
-    renamed = hall.post(f"/meetings/attendance/{hall.line('owen')}/name", name="Owen", organisation="Clinic M01")
+    renamed = hall.post(
+        f"/meetings/attendance/{hall.line('owen')}/name",
+        name="Owen",
+        organisation="Clinic M01",
+        **seen(hall, f"/meetings/attendance/{hall.line('owen')}/name"),
+    )
     assert renamed.status_code == 422
 
 

@@ -31,6 +31,7 @@ from govern.voting.votes.rules.lifecycle import Room
 from govern.voting.votes.rules.room import Numbers
 from tests.support import decided
 from tests.support.assembly import NAMES, ORDINARY, Assembly
+from tests.support.edits import post_seen, seen
 from tests.support.factories import ZONE
 from tests.support.meetings import START, mails
 from tests.support.pages import refusal
@@ -116,7 +117,9 @@ class Books:
 
     def correct_opening(self):
         self.opened_at = START + timedelta(minutes=self.random.choice([5, 17]))
-        self.hall.post("~/times", opened=f"{self.opened_at.astimezone(clock.zone_of(ZONE)):%H:%M}")
+        self.hall.post(
+            "~/times", opened=f"{self.opened_at.astimezone(clock.zone_of(ZONE)):%H:%M}", **seen(self.hall, "~/times")
+        )
 
     def replace_document(self):
         """Put another document under the next motion, or the announced one back."""
@@ -178,7 +181,7 @@ class Books:
         key = self.seen["confirmed"] + 1
         if self.drafts:
             entry.writers.add("irene")
-            answer = self.clients["irene"].post(f"/meetings/decided/{key}/edit", data=typed)
+            answer = post_seen(self.clients["irene"], f"/meetings/decided/{key}/edit", typed)
         else:
             answer = decided.write(self.hall.staff, self.hall.items[2], **typed)
         assert answer.status_code == 303, refusal(answer)

@@ -39,6 +39,7 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.actions.preparing import announce_vote, set_confidential
 from govern.voting.votes.queries.votes import get_vote
+from tests.support.edits import post_seen
 from tests.support.meetings import START, found, hold, minute, plan, pressed, vote_on
 from tests.support.pages import figures, flashed, has, leads_to, refusal, to_do
 
@@ -129,9 +130,9 @@ def test_a_whole_agenda_is_typed_and_changed_on_one_page(house, sign_in):
     place = f"/papers/on/agenda_item-{keys[1]}"
     assert staff.post(place, data=paper, content_type="multipart/form-data").status_code == 303
     worded = "1. Prices\n2. Calendar\n3. Budget for 2027"
-    assert staff.post(f"{page}/edit", data=form | {"agenda": worded}).status_code == 303
+    assert post_seen(staff, f"{page}/edit", form | {"agenda": worded}).status_code == 303
     assert list_items(key)[2].id == keys[1], "other words, the same item with its papers"
-    lost = staff.post(f"{page}/edit", data=form | {"agenda": "1. Prices\n2. Calendar"})
+    lost = post_seen(staff, f"{page}/edit", form | {"agenda": "1. Prices\n2. Calendar"})
     assert "“Budget for 2027” has documents" in lost.text
     late = staff.post(f"{page}/edit", data=form | {"agenda": "1. Only this", "seen": seen})
     assert late.status_code == 422, "two people wrote it: nothing of the first is lost"

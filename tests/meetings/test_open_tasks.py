@@ -28,7 +28,7 @@ def write_up(small, day, *tasks):
     client = small.secretary.client()
     text = "Acta\n\n" + "\n\n".join(f"{title}: {people}" for title, people in tasks)
     form = {"body": small.board_id, "title": "Sesión", "day": day, "starts": "9:00", "ends": "10:00", "text": text}
-    answer = client.post("/meetings/record", data=form | {"guided": "y", "as_document": "y"})
+    answer = client.post("/meetings/record", data=form)
     facts = Facts(client, int(answer.location.split("/")[2]))
     facts.press("present")
     for title, people in tasks:

@@ -28,6 +28,7 @@ from govern.voting.votes.rules.minuted import Shortfall
 from tests.support import factories
 from tests.support.bookings import save
 from tests.support.competition import post_call
+from tests.support.edits import post_seen, seen
 from tests.support.mailbox import Mailbox, send_all
 from tests.support.meetings import plan, pressed
 from tests.support.online import adopt_rule, closing_of, draft_vote, instant, on, press, read_english
@@ -60,7 +61,15 @@ def call(cluster, page, **fields):
 
 def move(cluster, page, day, hour):
     when = {"day": f"2026-12-{day:02}", "starts": f"{hour}:00", "ends": f"{hour + 2}:00"}
-    press(cluster.secretary, f"{page}/edit", body=cluster.assembly_id, title="Board meeting", mode="hybrid", **when)
+    press(
+        cluster.secretary,
+        f"{page}/edit",
+        body=cluster.assembly_id,
+        title="Board meeting",
+        mode="hybrid",
+        **when,
+        **seen(cluster.secretary.client(), f"{page}/edit"),
+    )
 
 
 def minuted(cluster, page):
@@ -179,7 +188,7 @@ def test_an_earlier_letter_counts_is_printed_as_a_statement_and_can_be_corrected
         "The secretariat states that notice was also given on Thu 19 Nov 2026 (registered <letter>). "
         "Days of notice: 20 given, 7 required."
     )
-    press(cluster.secretary, f"{page}/posted-notice")
+    press(cluster.secretary, f"{page}/posted-notice", **seen(cluster.secretary.client(), f"{page}/posted-notice"))
     assert minuted(cluster, page).startswith("Days of notice: 4 given, 7 required.")
 
 
@@ -198,7 +207,7 @@ def test_a_prepared_vote_counts_from_the_letter_only_if_its_words_went_too(clust
         ballot = f"/meetings/items/{item_id}/ballot"
         client.post(ballot, data=fields(client.get(ballot).text, room="hands"))
         assert (closing_of(vote_id) is not None) == bool(with_votes)
-        taken_back = client.post(f"{page}/posted-notice")
+        taken_back = post_seen(client, f"{page}/posted-notice", {})
         assert (taken_back.status_code == 303) != bool(with_votes)
 
 
@@ -226,7 +235,13 @@ def test_a_meeting_that_was_called_by_post_alone_goes_by_that_notice(app, at_d, 
     hall.post("~/held")
     hall.post("~/attendance", rest="present")
 
-    hall.post("~/posted-notice", posted_on=posted_on, posted_how="Registered letter", posted_with_votes="y")
+    hall.post(
+        "~/posted-notice",
+        posted_on=posted_on,
+        posted_how="Registered letter",
+        posted_with_votes="y",
+        **seen(hall, "~/posted-notice"),
+    )
     hall.write()
     hall.confirm()
 

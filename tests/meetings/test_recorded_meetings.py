@@ -27,9 +27,15 @@ from govern.services.documents.handlers.rendering import print_html
 from govern.services.documents.models import IssuedDocument
 from govern.services.notifications.models import Mail
 from govern.services.search.actions import index_pending
+from govern.voting.bylaws.actions.versions import store_version
+from govern.voting.votes.models import Decision
+from tests.support.decided import confirm, rule_draft
+from tests.support.edits import post_seen
+from tests.support.facts_page import Facts
 from tests.support.meetings import found, plan
 from tests.support.moving_in import faults_of_check, stored
-from tests.support.pages import refusal, text_in
+from tests.support.pages import refusal, text_in, wrong_fields
+from tests.support.votes import simple
 
 FORM = {
     "title": "Founding meeting",
@@ -72,12 +78,17 @@ def test_a_meeting_that_was_held_is_recorded_and_found(app, house):
     assert FORM["title"] in hana.get("/search?q=blue heron").text
 
 
+def circulate(staff, key):
+    facts = Facts(staff, key)
+    facts.press("absent")
+    facts.send()
+
+
 def test_minutes_that_were_never_approved_take_the_usual_way(app, house):
     staff = app.test_client().as_user(house.people["petra"])
     page = staff.post("/meetings/record", data=FORM | {"body": house.board.id}).location
     key = int(page.split("/")[2])
-    assert get_meeting(key).minutes_state is MinutesState.DRAFT
-    assert staff.get(f"/meetings/{key}/minutes/edit").status_code == 200
+    assert (get_meeting(key).minutes_state, get_meeting(key).has_document) == (MinutesState.DRAFT, True)
     neither = staff.post("/meetings/record", data=FORM | {"body": 1, "text": ""})
     assert "Paste the minutes or choose a file" in neither.text
     file = (BytesIO(b"Founded by all."), "minutes.txt")
@@ -87,7 +98,7 @@ def test_minutes_that_were_never_approved_take_the_usual_way(app, house):
     shown = staff.get(page.removesuffix("/minutes")).text
     file = re.search(r'href="(/papers/\d+)"', shown)[1]
     assert staff.get(file).data == b"Founded by all."
-    assert staff.post(f"/meetings/{key}/circulate").status_code == 303
+    circulate(staff, key)
     assert not get_meeting(key).was_approved_before
 
 
@@ -109,6 +120,12 @@ def record(staff, house, **changes):
     db.session.add(house.board)
     page = staff.post("/meetings/record", data=FORM | {"body": house.board.id} | changes).location
     return int(page.split("/")[2])
+
+
+def test_a_second_meeting_on_one_day_is_asked_about(house, staff):
+    record(staff, house, approved="y")
+    assert "already has a meeting" in refusal(staff.post("/meetings/record", data=FORM | {"body": house.board.id}))
+    assert record(staff, house, another="y") == 2
 
 
 def test_minutes_that_were_recorded_as_approved_by_mistake_are_deleted(house, staff):
@@ -134,8 +151,8 @@ def test_minutes_that_were_recorded_as_approved_by_mistake_are_deleted(house, st
 def test_what_was_signed_or_circulated_in_govern_is_not_deleted(house, staff):
     signed = record(staff, house, approved="y")
     get_meeting(signed).signed_at = clock.now()
-    circulated = record(staff, house)
-    assert staff.post(f"/meetings/{circulated}/circulate").status_code == 303
+    circulated = record(staff, house, another="y")
+    circulate(staff, circulated)
     for key, use in ((signed, "Signatures"), (circulated, "Minutes")):
         assert text_in(staff.get(f"/meetings/{key}/delete").text, "uses") == use
         assert staff.post(f"/meetings/{key}/delete").status_code == 422
@@ -156,34 +173,39 @@ def test_the_day_is_corrected_with_the_times(house, staff):
     later = plan(house).id
     add_item(house["staff"], get_meeting(later), title=approval_title(get_meeting(key)), kind=ItemKind.DECISION)
     address, times = f"/meetings/{key}/times", {"opened": "10:00", "ended": "12:30"}
-    assert "in the future" in refusal(staff.post(address, data=times | {"day": "2027-03-01"}))
+    assert "in the future" in refusal(post_seen(staff, address, times | {"day": "2027-03-01"}))
     # Summer time begins between the two days.
-    assert staff.post(address, data=times | {"day": "2019-04-01"}).status_code == 303
+    assert post_seen(staff, address, times | {"day": "2019-04-01"}).status_code == 303
     assert "Mon 1 Apr 2019, 10:00" in staff.get(f"/meetings/{key}/minutes").text
     assert "1 Apr 2019" in list_items(later)[-1].shown_title
-    assert staff.post(address, data=times).status_code == 303
+    assert wrong_fields(post_seen(staff, address, times)) == ["day"]
     assert day_of_meeting(get_meeting(key)) == date(2019, 4, 1)
     assert faults_of_check() == []
 
 
+def test_the_day_stays_once_a_decision_is_confirmed(app, house, staff):
+    store_version(house["staff"], rule_draft(house.board, "ordinary", simple()))
+    key = record(staff, house, day="2026-11-19", people="")
+    facts = Facts(staff, key)
+    facts.press("present")
+    facts.mark("Decision", "Everybody signed", heading="Charter", outcome="unanimous")
+    facts.send()
+    confirm(app.test_client().as_user(house.people["irene"]), key)
+    assert stored(Decision)[0].stated.warnings == ["Govern has no record of the notice."]
+    refused = post_seen(staff, f"/meetings/{key}/times", {"day": "2026-11-18", "opened": "10:00"})
+    assert "Undo that decision, correct the day" in refusal(refused)
+
+
 def test_the_day_stays_once_other_minutes_name_it(house, staff):
     earlier, key = record(staff, house, day="2019-02-01"), record(staff, house)
-    staff.post(f"/meetings/{earlier}/circulate")
+    circulate(staff, earlier)
     approve(house["staff"], get_meeting(earlier), decided_in=get_meeting(key))
-    refused = staff.post(f"/meetings/{key}/times", data={"opened": "10:00", "day": "2019-03-02"})
+    refused = post_seen(staff, f"/meetings/{key}/times", {"opened": "10:00", "day": "2019-03-02"})
     assert "approved at this meeting" in refusal(refused)
 
 
-def test_pasted_minutes_keep_their_order_and_claim_nothing(house, staff):
-    text = "# Attendance\n\nHana Novak (Chair)\n\n# Minutes\n\nThe note was read.\n\n## Prizes\n\nNone.\n\n## Adjourned"
-    name = db.session.get(User, house.people["hana"]).name
-    key = record(staff, house, text=text.replace("Hana Novak", name), day="2026-11-19", people="", place="", guided="y")
-    form = html.fromstring(staff.get(f"/meetings/{key}/minutes/preview").text).get_element_by_id("preview")
-    released = {"seen": form.fields["seen"], "came": list_attendance(key)[0].id}
-    assert staff.post(form.action, data=released).status_code == 303
-    assert [item.title for item in list_items(key)] == ["Opening of the meeting", "Prizes", "Adjourned"]
-    assert "The note was read." in list_items(key)[0].minute
-    assert staff.get(f"/meetings/{key}/minutes").text.count("Adjourned") == 1
+def test_a_recorded_meeting_does_not_claim_to_have_been_held_in_person(house, staff):
+    key = record(staff, house, day="2026-11-19", place="")
     assert "In person" in staff.get("/meetings/new").text
     for page in (f"/meetings/{key}", "/meetings/?view=past"):
         assert FORM["title"] in staff.get(page).text
@@ -194,7 +216,7 @@ def test_pasted_minutes_keep_their_order_and_claim_nothing(house, staff):
 def test_a_typed_name_is_recognised_before_a_remark_and_any_other_is_shown_as_a_guest(house, staff, remark):
     name = db.session.get(User, house.people["hana"]).name
     people = f"{name}{remark}\nJosé (Pepe) Sá-Lima"
-    key = record(staff, house, day="2026-11-19", people=people, guided="y")
+    key = record(staff, house, day="2026-11-19", people=people)
     preview = staff.get(f"/meetings/{key}/minutes/preview")
     [line] = [line for line in list_attendance(key) if name in line.name]
     assert (line.user_id, line.organisation, line.presence) == (house.people["hana"], "for Rui", Presence.PRESENT)
@@ -211,7 +233,7 @@ def test_whoever_chaired_is_offered_the_signature_that_the_email_asks_for(app, h
     line.member_id = house.members["M01"]
     line.duty = Duty.CHAIR
     db.session.commit()
-    assert staff.post(f"/meetings/{key}/circulate").status_code == 303
+    circulate(staff, key)
     with clock.frozen_at(clock.now() + timedelta(days=12)):
         approve(SYSTEM, get_meeting(key))
     db.session.commit()

@@ -34,6 +34,6 @@ def test_recording_it_anew_gives_the_document_to_the_scheduled_meeting(app, at_d
     form = {"body": house.board.id, "title": "Board", "day": START.date(), "starts": "9:00", "ends": "10:00"}
     with clock.frozen_at(START + timedelta(days=3)):
         petra = app.test_client().as_user(house.people["petra"])
-        petra.post("/meetings/record", data=form | {"text": "We met.", "guided": "y", "as_document": "y"})
+        petra.post("/meetings/record", data=form | {"text": "We met."})
     [meeting] = stored(Meeting)
     assert (meeting.has_document, meeting.place, len(list_items(1))) == (True, "Rua do Cais 4", len(AGENDA))

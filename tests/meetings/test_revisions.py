@@ -20,6 +20,7 @@ from govern.services.notifications.models import Mail
 from govern.voting.bylaws.actions.versions import store_version
 from tests.support import factories as make
 from tests.support.decided import confirm, rule_draft
+from tests.support.edits import post_seen
 from tests.support.facts_page import Facts, send_form, upload, written_up
 from tests.support.mailbox import Mailbox, plain
 from tests.support.meetings import START, circulated, found, hold, minute, pressed
@@ -163,6 +164,13 @@ CHANGES = {
 }
 
 
+def post_change(client, change):
+    address, fields = CHANGES[change]
+    if change in {"text", "times"}:
+        return post_seen(client, address, fields)
+    return client.post(address, data=fields)
+
+
 @pytest.mark.parametrize("change", CHANGES)
 def test_a_chair_who_changed_typed_minutes_does_not_confirm_them(app, house, client_of, change):
     circulated(house)
@@ -170,8 +178,7 @@ def test_a_chair_who_changed_typed_minutes_does_not_confirm_them(app, house, cli
     with clock.frozen_at(NEXT + timedelta(days=1)):
         minute(house, hold(house, body=get_meeting(1).body, start=NEXT))
         irene = app.test_client().as_user(house.people["irene"], "staff")
-        address, fields = CHANGES[change]
-        assert irene.post(address, data=fields).status_code == 303
+        assert post_change(irene, change).status_code == 303
         irene.post("/meetings/1/corrections/sending")
         assert len(Mailbox().take("minutes-revised")) == 3
         irene.post("/meetings/1/approve", data={"decided_in": 2})
@@ -182,8 +189,7 @@ def test_a_chair_who_changed_typed_minutes_does_not_confirm_them(app, house, cli
 
 def test_corrections_wait_and_go_out_in_one_email_without_the_unchanged_file(house, client_of, sent):
     for change in ("attendance", "times"):
-        address, fields = CHANGES[change]
-        assert sent.client.post(address, data=fields).status_code == 303
+        assert post_change(sent.client, change).status_code == 303
     assert Mailbox().take("minutes-revised") == []
     with clock.frozen_at(NEXT):
         petra = client_of("petra")
@@ -200,7 +206,7 @@ def test_corrections_wait_and_go_out_in_one_email_without_the_unchanged_file(hou
 
 def test_a_correction_that_was_sent_only_after_the_approving_meeting_must_be_confirmed(house, client_of):
     circulated(house)
-    client_of("petra").post("/meetings/items/1/correction", data={"minute": "We pay the quokka."})
+    post_seen(client_of("petra"), "/meetings/items/1/correction", {"minute": "We pay the quokka."})
     with clock.frozen_at(NEXT + timedelta(days=1)):
         minute(house, hold(house, body=get_meeting(1).body, start=NEXT))
         petra = client_of("petra")
@@ -213,7 +219,7 @@ def test_a_correction_that_was_sent_only_after_the_approving_meeting_must_be_con
 
 def test_a_correction_shows_only_the_words_that_changed(house, client_of):
     circulated(house)
-    client_of("petra").post("/meetings/items/1/correction", data={"minute": "Minutes of Hall for the secretariat."})
+    post_seen(client_of("petra"), "/meetings/items/1/correction", {"minute": "Minutes of Hall for the secretariat."})
     page = html.fromstring(client_of("hana").get("/meetings/1/minutes").text)
     assert [words.strip() for words in page.xpath("//del/text() | //ins/text()")] == ["Room", "Hall"]
 
@@ -251,7 +257,7 @@ def test_the_meeting_that_approved_corrected_minutes_cannot_be_deleted(client_of
             "starts": "9:00",
             "ends": "10:00",
         }
-        petra.post("/meetings/record", data=form | {"text": "We met.", "as_document": "y"})
+        petra.post("/meetings/record", data=form | {"text": "We met."})
         Facts(petra, 2).press("present")
         petra.post("/meetings/1/approve", data={"decided_in": 2})
         petra.post("/meetings/2/delete")

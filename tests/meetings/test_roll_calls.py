@@ -21,6 +21,7 @@ from govern.people.members.models import Member
 from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.queries import get_cluster
 from tests.support.assembly import NAMES, Assembly
+from tests.support.edits import seen
 from tests.support.meetings import START, mails
 
 
@@ -116,14 +117,14 @@ def test_the_time_of_opening_can_be_corrected_until_approval_and_counts_the_prox
     hall.at(5)
     decide(hall, 2)
     for impossible in (hour(23), hour(-90), hour(300), "soon"):
-        assert hall.post("~/times", opened=impossible).status_code == 422
-    assert hall.post("~/times", opened=hour(14), ended=hour(16)).status_code == 422
-    hall.post("~/times", opened=hour(14), from_start=line_of(hall, NAMES[2]).id)
+        assert hall.post("~/times", opened=impossible, **seen(hall, "~/times")).status_code == 422
+    assert hall.post("~/times", opened=hour(14), ended=hour(16), **seen(hall, "~/times")).status_code == 422
+    hall.post("~/times", opened=hour(14), from_start=line_of(hall, NAMES[2]).id, **seen(hall, "~/times"))
     assert figures(hall) == [(3, 9)]
     hall.circulate()
-    hall.post("~/times", opened=hour(15))
+    hall.post("~/times", opened=hour(15), **seen(hall, "~/times"))
     hall.approve()
-    assert hall.post("~/times", opened=hour(0)).status_code == 422
+    assert hall.post("~/times", opened=hour(0), **seen(hall, "~/times")).status_code == 422
     assert figures(hall) == [(7, 9)]
     assert 'id="times-corrected"' in hall.get("~/minutes/extract?item=2&form=print").text
     assert check_minutes().faults == ()

@@ -9,6 +9,7 @@ from govern.meetings.queries.seal import facts_of, read_whole
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.votes.rules.minuted import Shortfall
 from tests.support.assembly import ORDINARY
+from tests.support.edits import seen
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START
 from tests.support.pages import figures_in, has, text_in
@@ -76,8 +77,8 @@ def test_a_time_that_is_too_early_is_refused_here_and_as_the_opening(hall):
     assert hall.tick_second_call(opened="16:00").status_code == 422
 
     hall.tick_second_call(opened="14:40")
-    assert hall.post("~/times", opened="14:29").status_code == 422
-    hall.post("~/times", opened="14:30")
+    assert hall.post("~/times", opened="14:29", **seen(hall, "~/times")).status_code == 422
+    hall.post("~/times", opened="14:30", **seen(hall, "~/times"))
     assert hall.meeting.second_call_at == HALF_PAST
 
 
@@ -102,7 +103,7 @@ def test_it_is_fixed_with_the_first_confirmation(hall, ticked):
     assert hall.tick_second_call(second_call="" if ticked else "y").status_code == 422
     assert hall.results()[0].shortfalls == ([] if ticked else [Shortfall.QUORUM])
     if ticked:
-        assert hall.post("~/times", opened="14:45").status_code == 422
+        assert hall.post("~/times", opened="14:45", **seen(hall, "~/times")).status_code == 422
 
 
 def test_a_meeting_that_was_not_called_in_govern_goes_by_the_rule_and_says_its_first_call(hall):
@@ -114,7 +115,7 @@ def test_a_meeting_that_was_not_called_in_govern_goes_by_the_rule_and_says_its_f
     assert hall.tick_second_call(first_call="13:45", opened="14:00").status_code == 422
     # The start that she entered is when it opened.
     hall.tick_second_call()
-    hall.post("~/times", day="2026-11-29", opened="14:00")
+    hall.post("~/times", day="2026-11-29", opened="14:00", **seen(hall, "~/times"))
 
     day_before = START - timedelta(days=1)
     assert (hall.meeting.starts_at, hall.meeting.second_call_at) == (day_before - timedelta(minutes=30), day_before)

@@ -31,6 +31,7 @@ from govern.tasks.queries.tasks import get_task
 from govern.tasks.rules import TaskState
 from tests.support import edits
 from tests.support import factories as make
+from tests.support.edits import post_seen
 from tests.support.meetings import START, found, hold, mails, minute, vote_on
 
 pytestmark = pytest.mark.slow
@@ -52,7 +53,7 @@ def petra(app, house):
 
 
 def give(client, item=1, status=303, **fields):
-    fields = {"title": TITLE, "owner": "0", "due_on": ""} | fields
+    fields = {"title": TITLE, "owner": "0", "due_on": "", "months": "0"} | fields
     typed = {f"task{item}-{name}": value for name, value in fields.items()}
     assert client.post(f"/meetings/items/{item}/tasks", data=typed).status_code == status
 
@@ -106,9 +107,9 @@ def test_only_a_single_task_from_a_meeting_can_do_without_a_date(house, petra):
     assert petra.post("/tasks/new", data={"title": TITLE, "owner": "0"}).status_code == 422
     give(petra, owner="all", due_on="2027-01-15")
     task_id = db.session.scalars(select(ActionItem.task_id)).one()
-    edit = {"title": TITLE, "due_on": ""}
-    assert petra.post(f"/tasks/{task_id}/edit", data=edit | {"months": "1"}).status_code == 422
-    assert petra.post(f"/tasks/{task_id}/edit", data=edit).status_code == 303
+    edit = {"title": TITLE, "due_on": "", "months": "0"}
+    assert post_seen(petra, f"/tasks/{task_id}/edit", edit | {"months": "1"}).status_code == 422
+    assert post_seen(petra, f"/tasks/{task_id}/edit", edit).status_code == 303
     assert set(db.session.scalars(select(Task.due_on))) == {None}
 
 
@@ -121,7 +122,7 @@ def test_the_owner_of_a_task_without_a_date_can_ask_for_one(app, house, petra):
 
 
 def test_named_people_of_any_owner_share_a_task_and_each_hears_once(app, house, petra):
-    give(petra, people=[house.people[name] for name in ("hana", "grace")], person=house.people["petra"])
+    give(petra, people=[house.people[name] for name in ("hana", "grace", "petra")])
     assert db.session.get(ActionItem, 1).owner == "Grace, Hana, Petra Lund"
     repeat_tasks()
     assert [part.state for part in list_parts([1])] == [TaskState.OPEN] * 3
@@ -171,8 +172,8 @@ def test_an_outsider_stays_the_owner_when_the_title_is_corrected(house, petra):
 
 def test_a_slip_in_the_draft_sends_nothing_and_a_later_task_is_emailed_at_once(house, petra):
     give(petra, owner=house.members["M01"])
-    right = {"title": TITLE, "owner": house.members["M03"]}
-    assert petra.post("/meetings/agreed/1/edit", data=right).status_code == 303
+    form = edits.opened(petra, "/tasks/1/edit?minutes=1")
+    assert edits.save(petra, form, owner=str(house.members["M03"])).status_code == 303
     petra.post("/meetings/agreed/1/remove")
     send_minutes(house)
     assert told(house, "") == []
@@ -180,9 +181,9 @@ def test_a_slip_in_the_draft_sends_nothing_and_a_later_task_is_emailed_at_once(h
     assert told(house, "task-") == ["owen"]
 
 
-def test_whoever_has_accepted_a_task_hears_of_its_removal(app, house, petra):
+def test_whoever_has_commented_on_a_task_hears_of_its_removal(app, house, petra):
     give(petra, people=house.people["hana"])
-    seated(app, house, "hana").post("/tasks/1/accept")
+    seated(app, house, "hana").post("/tasks/1/comments", data={"comment-note": "Under way."})
     petra.post("/meetings/agreed/1/remove")
     assert told(house, "task-") == told(house, "task-event") == ["hana"]
 

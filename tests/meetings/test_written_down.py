@@ -15,7 +15,6 @@ from govern.kernel import clock
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions import agreed as agreed_actions
-from govern.meetings.actions.agreed import change_agreed
 from govern.meetings.actions.corrections import answer_correction, ask_correction
 from govern.meetings.actions.proposals import propose_item
 from govern.meetings.queries.attendance import list_attendance
@@ -31,9 +30,11 @@ from govern.services.cluster.models import Cluster
 from govern.services.cluster.queries import in_cluster_language
 from govern.services.notifications.models import Mail
 from govern.tasks.actions.messages import ask_for_time
+from govern.tasks.actions.reassigning import reassign_task
 from govern.tasks.actions.tasks import assign_task
 from govern.tasks.models import TaskEvent
-from govern.tasks.rules import SECRETARIAT
+from govern.tasks.queries.tasks import get_task
+from govern.tasks.rules import SECRETARIAT, Share
 from govern.voting.bylaws.rules.roll import member_line
 from govern.web.sheets import csv_file, xlsx_file
 from tests.support.counting import MEMBER
@@ -87,7 +88,9 @@ def test_what_is_put_right_in_circulated_minutes(house):
         item = list_items(meeting.id)[0]
         agreed_actions.assign_task(staff, item, title="Brochures", due_on=day, member_id=house.members["M01"])
         [agreed] = get_item_line(staff, item).agreed
-        change_agreed(staff, agreed, title="Brochures", due_on=day, owner=SECRETARIAT)
+        task = get_task(agreed.task_id)
+        reassign_task(staff, task, Share(SECRETARIAT), due_on=day)
+        agreed_actions.correct_line(staff, task)
         asked = ask_correction(house["chair"], meeting, text="Not there.")
         absent = ListChange(line_id=list_attendance(meeting.id)[0].id, presence=Presence.ABSENT)
         answer_correction(staff, asked, accepted=True, change=absent)

@@ -31,7 +31,7 @@ from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
 from tests.support import factories as make
 from tests.support.mailbox import send_all
 from tests.support.meetings import START, found, mails, plan, vote_on
-from tests.support.pages import has
+from tests.support.pages import has, hidden
 
 
 @pytest.fixture
@@ -110,20 +110,25 @@ def test_one_press_answers_without_signing_in(app, house, called):
     assert address in letter
     nobody = app.test_client()
     assert "I am coming" in nobody.get(address).text
-    assert nobody.post(address, data={"answer": "yes"}).status_code == 303
+    start = hidden(nobody.get(address), "start_seen")
+    nobody.post(address, data={"answer": "yes"})
+    assert "Your reply" not in nobody.get(address).text, "it did not say for which start"
+    assert nobody.post(address, data=start | {"answer": "yes"}).status_code == 303
     assert "Your reply: I am coming" in nobody.get(address).text
     assert nobody.get(address[:-2] + "xx").status_code == 404
     irene = app.test_client().as_user(house.people["irene"], f"seat:{house.seats['chair']}")
     page = irene.get(f"/meetings/{key}").text
     assert "1 of 3 said yes" in page
     own = page.split('action="/meetings/replies/')[1].split('"')[0]
-    assert irene.post(f"/meetings/replies/{own}", data={"answer": "no"}).location.endswith(f"/meetings/{key}#reply")
+    assert irene.post(f"/meetings/replies/{own}", data=start | {"answer": "no"}).location.endswith(
+        f"/meetings/{key}#reply"
+    )
     lines = {line.name: line for line in list_attendance(key)}
     assert (lines["Irene"].answer, lines["Irene"].presence) == (Answer.NO, Presence.EXCUSED)
     assert lines["Hana"].presence is Presence.INVITED, "whether somebody came is seen in the room"
     with clock.frozen_at(START + timedelta(minutes=1)):
         assert has(nobody.get(address), "begun")
-        assert nobody.post(address, data={"answer": "no"}).status_code == 422
+        assert nobody.post(address, data=start | {"answer": "no"}).status_code == 422
 
 
 def test_an_alternate_is_chosen_by_name_and_is_on_the_list(app, house):
@@ -135,13 +140,15 @@ def test_an_alternate_is_chosen_by_name_and_is_on_the_list(app, house):
     address = f"/meetings/replies/{reply_token(key, house.people['hana'])}"
     client = app.test_client()
     assert f'<option value="{rita_id}">Rita</option>' in client.get(address).text
-    assert client.post(address, data={"instead": house.people["owen"]}).status_code == 422, "of another organisation"
-    assert client.post(address, data={"instead": rita_id}).status_code == 303
+    start = hidden(client.get(address), "start_seen")
+    of_another_organisation = {"instead": house.people["owen"]}
+    assert client.post(address, data=start | of_another_organisation).status_code == 422
+    assert client.post(address, data=start | {"instead": rita_id}).status_code == 303
     lines = {line.name: line for line in list_attendance(key)}
     assert lines["Hana"].answer is Answer.ALTERNATE
     assert (lines["Rita"].answer, lines["Rita"].member_id) == (Answer.YES, house.members["M01"])
     assert db.session.scalar(select(Mail.subject).where(Mail.user_id == rita_id)).startswith("Notice: ")
-    client.post(address, data={"answer": "yes"})
+    client.post(address, data=start | {"answer": "yes"})
     assert "Rita" not in {line.name for line in list_attendance(key)}
 
 
@@ -238,7 +245,8 @@ def test_a_member_is_never_taken_for_the_seat_with_the_same_key(house, called):
 
 def test_no_answer_is_no_yes(app, house, called):
     address = f"/meetings/replies/{reply_token(called.id, house.people['hana'])}"
-    refused = app.test_client().post(address)
+    client = app.test_client()
+    refused = client.post(address, data=hidden(client.get(address), "start_seen"))
     assert (refused.status_code, "Choose an answer." in refused.text) == (422, True)
 
 

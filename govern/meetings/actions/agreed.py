@@ -1,8 +1,6 @@
 """Tasks that were agreed under an item: assigning them, and correcting them until the minutes are approved."""
 
 from collections.abc import Collection
-from dataclasses import replace
-from datetime import date
 from typing import Unpack
 
 from sqlalchemy import delete, select
@@ -21,14 +19,13 @@ from govern.meetings.rules.minutes import check_tasks
 from govern.people.accounts.queries.people import get_user
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
-from govern.tasks.actions.editing import edit_task, editable_fields_of
 from govern.tasks.actions.giving import give_task
 from govern.tasks.actions.tasks import announce_task, drop_task, lock_task
 from govern.tasks.models import Task, TaskDraft
 from govern.tasks.queries.owners import name_of
 from govern.tasks.queries.shared import find_running_series
 from govern.tasks.queries.tasks import get_task, list_unannounced
-from govern.tasks.rules import ONCE, Owner, Share, Terms, owner_of
+from govern.tasks.rules import ONCE, Terms, owner_of
 
 
 def assign_task(
@@ -90,44 +87,13 @@ def correct_line(actor: Actor, task: Task) -> None:
     line = db.session.scalars(select(ActionItem).filter_by(task_id=task.id)).one()
     series = find_running_series(task)
     owner = _minuted_owner(task, series.months if series else 0)
-    _write_line(actor, line, title=task.title, owner=owner, due_on=task.due_on)
-
-
-def _write_line(actor: Actor, line: ActionItem, *, title: str, owner: str, due_on: date | None) -> None:
     _lock_for_tasks(line.item)
     before = describe_line(line)
     line.paragraphs = find_paragraphs_now(line)
-    line.title = title
+    line.title = task.title
     line.owner = owner
-    line.due_on = due_on
+    line.due_on = task.due_on
     _record_change(actor, line, before, describe_line(line))
-
-
-def change_agreed(actor: Actor, line: ActionItem, *, title: str, due_on: date | None, owner: Owner | None) -> None:
-    """Edit a task and its line as the form of earlier releases asks, which showed the line and named no person.
-
-    ``owner`` is None where it stays as minuted, as it always does for a task that is shared or repeats.
-    """
-    _lock_for_tasks(line.item)
-    task = get_task(line.task_id)
-    title = title.strip()
-    # The task may have been changed since the meeting. Only what is corrected here overwrites that.
-    edited = editable_fields_of(task)
-    if title != line.title:
-        edited = replace(edited, title=title)
-    if due_on != line.due_on:
-        edited = replace(edited, due_on=due_on)
-    changes_owner = owner is not None and not names_owner(line, name_of(owner))
-    if owner is not None and changes_owner:
-        edited = replace(edited, share=Share(owner), keeps_outsider=False)
-    edit_task(actor, task, edited, onward=True)
-    minuted_owner = _minuted_owner(task, months=0) if changes_owner else line.owner
-    _write_line(actor, line, title=title, owner=minuted_owner, due_on=due_on)
-
-
-def names_owner(line: ActionItem, name: str) -> bool:
-    """Tell whether the minutes give this owner, alone or after one of its people."""
-    return line.owner == name or line.owner.endswith(f", {name}")
 
 
 def take_out(actor: Actor, line: ActionItem) -> None:

@@ -90,8 +90,8 @@ def list_body_for_ticks(meeting: Meeting) -> None:
     db.session.flush()
 
 
-def file_whole(actor: Actor, meeting: Meeting, *, text: str, files: Sequence[Upload], approved: bool) -> None:
-    """Keep the minutes of a recorded meeting as a single item. If ``approved`` at the time, seal them at once."""
+def file_whole(actor: Actor, meeting: Meeting, *, text: str, files: Sequence[Upload]) -> None:
+    """Keep the minutes of a recorded meeting as a single item, and seal them: they were approved at the time."""
     if not text.strip() and not files:
         raise InputError(_("Paste the minutes or choose a file."))
     minute = text.strip() or in_cluster_language(_("The minutes are in the file."))
@@ -100,11 +100,10 @@ def file_whole(actor: Actor, meeting: Meeting, *, text: str, files: Sequence[Upl
     db.session.flush()
     if files and (refused := add_papers(actor, find_place("agenda_item", item.id), files).refused):
         raise InputError(refused)  # approved minutes take no file afterwards
-    if approved:
-        # Only circulated minutes whose time for corrections is over can be approved, so they are put in that state.
-        meeting.minutes_state = MinutesState.CIRCULATED
-        meeting.circulated_at = clock.now()
-        meeting.corrections_until = today_here() - timedelta(days=1)
-        db.session.flush()
-        # The approval happened long ago, and is no news.
-        approve(actor, meeting, tells_readers=False)
+    # Only circulated minutes whose time for corrections is over can be approved, so they are put in that state.
+    meeting.minutes_state = MinutesState.CIRCULATED
+    meeting.circulated_at = clock.now()
+    meeting.corrections_until = today_here() - timedelta(days=1)
+    db.session.flush()
+    # The approval happened long ago, and is no news.
+    approve(actor, meeting, tells_readers=False)

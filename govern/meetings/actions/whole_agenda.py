@@ -47,7 +47,7 @@ def agenda_mark(items: Sequence[AgendaItem]) -> str:
     return digest({"items": told})
 
 
-def write_agenda(actor: Actor, meeting: Meeting, items: Sequence[ItemText], *, seen: str = "") -> list[str]:
+def write_agenda(actor: Actor, meeting: Meeting, items: Sequence[ItemText], *, seen: str | None = None) -> list[str]:
     """Replace the agenda by these items, until the meeting is called. A reworded item keeps its votes and papers.
 
     Return sentences on what became of votes and papers, where the text left that in doubt. ``seen`` is the
@@ -94,7 +94,7 @@ def write_agenda(actor: Actor, meeting: Meeting, items: Sequence[ItemText], *, s
 
 def _check_unchanged(items: Sequence[AgendaItem], seen: str) -> None:
     """Refuse to write over an agenda that somebody else has changed since the form was opened."""
-    if seen and seen != agenda_mark(items):
+    if seen is not None and seen != agenda_mark(items):
         now = "; ".join(f"{item.position}. {item.title}" for item in items)
         raise InputError(
             _(

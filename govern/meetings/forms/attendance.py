@@ -33,8 +33,7 @@ class TimesForm(EditForm):
 
 
 class RecordedTimesForm(TimesForm):
-    # Forms of earlier releases lack the day.
-    day = DateField(_l("Day"), validators=[Optional()])
+    day = DateField(_l("Day"), validators=[Required()])
 
 
 class GuestForm(FlaskForm):

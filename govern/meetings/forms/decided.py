@@ -76,8 +76,7 @@ class DecidedForm(StatedFiguresForm):
         if is_new and may_correct:
             choices.insert(0, SelectChoice(UNANSWERED, str(_("Choose"))))
             if not self.replaces.raw_data:
-                # A browser shows the first choice. A form of an earlier release, which lacks the field, still passes.
-                self.replaces.data = None
+                self.replaces.data = UNANSWERED
         self.replaces.choices = choices
 
     def to_draft(self, vote_id: int | None) -> DecidedDraft:

@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from functools import cached_property
 from textwrap import shorten
-from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
@@ -60,14 +59,6 @@ class MarkedDecisionForm(DecidedForm, ItemChoiceForm):
     vote = SelectField(_l("Was it a prepared motion?"), [Required()])
     waiting_drafts: Sequence[WaitingDraft] = ()
     """Those that ``vote`` offers, each under its address."""
-    has_motion_on_agenda = False
-
-    def validate(self, extra_validators: Any = None) -> bool:
-        # The form of 0.5.0 asked only about motions on the agenda. Today's page always sends the field.
-        if "vote" in self and not self.vote.raw_data and not self.has_motion_on_agenda:
-            self.vote.raw_data = ["0"]
-            self.vote.data = "0"
-        return bool(super().validate(extra_validators))
 
     @property
     def waiting_draft(self) -> WaitingDraft | None:
@@ -159,7 +150,6 @@ class MarkForms:
         if self._prepared:
             form.vote.choices = [SelectChoice("", _("Choose")), SelectChoice("0", _("No")), *self._prepared]
             form.waiting_drafts = self._offered_drafts
-            form.has_motion_on_agenda = any(motion.is_on_agenda for motion in self._motions)
         else:
             del form.vote
         return form

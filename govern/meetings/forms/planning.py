@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
-from flask import request
 from flask_babel import lazy_gettext as _l
 from flask_wtf.file import MultipleFileField
 from wtforms import (
@@ -126,12 +125,10 @@ class RecordForm(TimeForm):
     files = MultipleFileField(_l("Files"))
     approved = BooleanField(_l("They were approved at the time"))
     another = BooleanField(_l("This was a different meeting on the same day"))
-    # Forms of earlier releases lack this. They get neither the question about the day nor the preview.
-    guided = BooleanField()
 
     def validate_files(self, field: Field) -> None:
         """Ask about files that are attached as they are. Minutes that are still to be approved are shown clean."""
-        if self.approved.data or "as_document" not in request.form:
+        if self.approved.data:
             ask_about_unseen(self, field)
 
     def names(self) -> list[tuple[str, str]]:

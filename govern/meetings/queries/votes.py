@@ -133,8 +133,8 @@ def list_waiting_votes(meeting: Meeting) -> Sequence[Row[int, str, bool]]:
     return db.session.execute(_select_waiting(meeting)).all()
 
 
-def list_motions_to_settle(meeting: Meeting) -> Sequence[Row[int, str, bool]]:
-    """Return (id, title, is_on_agenda) of the prepared motions on a meeting's agenda, and of the body's waiting ones.
+def list_motions_to_settle(meeting: Meeting) -> Sequence[Row[int, str]]:
+    """Return (id, title) of the prepared motions on a meeting's agenda, and of the body's waiting ones.
 
     A meeting that is written up afterwards had no agenda in Govern.
     """
@@ -142,7 +142,7 @@ def list_motions_to_settle(meeting: Meeting) -> Sequence[Row[int, str, bool]]:
     is_on_agenda = Vote.id.in_(on_agenda.correlate(None))
     waiting = _select_waiting(meeting).with_only_columns(Vote.id)
     statement = (
-        select(Vote.id, Motion.shown_title.label("title"), is_on_agenda.label("is_on_agenda"))
+        select(Vote.id, Motion.shown_title.label("title"))
         .join(Motion, Motion.id == Vote.motion_id)
         .where(Vote.kind == VoteKind.MOTION, in_state(VoteState.PREPARED))
         .where(or_(is_on_agenda, Vote.id.in_(waiting.correlate(None))))

@@ -27,7 +27,6 @@ from govern.meetings.routes import (
     proposals,
     proxies,
     recording,
-    released,
     replies,
     sign_in_sheet,
     signatures,

@@ -11,7 +11,7 @@ from govern.meetings.forms.planning import ItemForm, LateItemForm, VoteForm
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.between_meetings import list_missing_notes
 from govern.meetings.queries.meetings import get_item, get_meeting
-from govern.meetings.queries.votes import is_confidential, list_free_votes, list_votes
+from govern.meetings.queries.votes import is_confidential, list_free_votes
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.agenda_text import ItemText
@@ -36,11 +36,7 @@ def new_item(meeting: Meeting) -> Response:
     if late_form is None and not form.is_submitted():
         check_prepared(meeting.state)
 
-    def act() -> None:
-        item = add_item(actor(), meeting, **form.values, agreed_by=agreed_by)
-        _follow_vote_field(item)
-
-    if submitted(form, act, _("Agenda item added")):
+    if submitted(form, lambda: add_item(actor(), meeting, **form.values, agreed_by=agreed_by), _("Agenda item added")):
         return redirect(url_for(".edit_minutes" if late_form else ".show", meeting_id=meeting.id), code=303)
     return page("meetings/edit_item.html", form=form, meeting=meeting, item=None)
 
@@ -55,27 +51,9 @@ def edit_item(agenda_item: AgendaItem) -> Response:
     if not form.is_submitted():
         check_prepared(agenda_item.state)
 
-    def act() -> None:
-        change_item(actor(), item, **form.values)
-        _follow_vote_field(item)
-
-    if submitted(form, act, _("Saved.")):
+    if submitted(form, lambda: change_item(actor(), item, **form.values), _("Saved.")):
         return back_to_agenda(agenda_item)
     return page("meetings/edit_item.html", form=form, meeting=agenda_item.meeting, item=item)
-
-
-def _follow_vote_field(item: AgendaItem) -> None:
-    """Make the vote in the field "vote" the only one of the item. Forms from before 0.2.0 send 0 for none."""
-    vote_id = request.form.get("vote", type=int)
-    if vote_id is None:
-        return
-    attached_ids = [vote.id for vote in list_votes(item)]
-    if vote_id in attached_ids:
-        return
-    for attached_id in attached_ids:
-        detach_vote(actor(), item, attached_id)
-    if vote_id:
-        attach_vote(actor(), item, vote_id)
 
 
 @bp.post("/items/<int:agenda_item_id>/move")

@@ -1,6 +1,5 @@
 """The register of presence: who is in the room or has given a proxy, one press for each change."""
 
-import re
 from enum import StrEnum
 
 from flask import request
@@ -9,13 +8,13 @@ from werkzeug.wrappers import Response
 
 from govern.kernel.errors import InputError, NotFoundError
 from govern.meetings.actions import attendance as attendance_actions
-from govern.meetings.actions.attendance import add_attendee, end_meeting, mark_attendee, mark_rest, take_minutes
+from govern.meetings.actions.attendance import add_attendee, end_meeting, mark_attendee, take_minutes
 from govern.meetings.actions.decided import ask_to_confirm
 from govern.meetings.actions.handovers import add_voter
 from govern.meetings.actions.member_rows import mark_everybody_else, mark_member
 from govern.meetings.forms.attendance import GuestForm, NameForm
 from govern.meetings.models import Attendance, Meeting
-from govern.meetings.queries.attendance import get_attendee, get_with_movements, list_alternates, list_attendance
+from govern.meetings.queries.attendance import get_attendee, get_with_movements, list_alternates
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.roll_calls import list_latecomers
 from govern.meetings.routes import labels
@@ -57,8 +56,6 @@ def record_attendance(meeting: Meeting) -> Response:
     """
     if "minutes" in request.form:
         take_minutes(actor(), meeting)
-    elif any(re.fullmatch(r"p\d+", name) for name in request.form):
-        _record_whole_list(meeting)
     elif rest := request.form.get("rest"):
         mark_everybody_else(actor(), meeting, _choice(Presence, rest))
         ask_to_confirm(meeting)
@@ -82,17 +79,6 @@ def record_attendance(meeting: Meeting) -> Response:
     if wants_fragment():
         return show_register(meeting)
     return back_to_register(meeting)
-
-
-def _record_whole_list(meeting: Meeting) -> None:
-    """Record the form of 0.1.0, which has a field for each line ("p17") beside ``rest``."""
-    marks = {}
-    for line in list_attendance(meeting.id):
-        if chosen := request.form.get(f"p{line.id}"):
-            marks[line.id] = _choice(Presence, chosen)
-    attendance_actions.record_attendance(actor(), meeting, marks)
-    if rest := request.form.get("rest"):
-        mark_rest(actor(), meeting, _choice(Presence, rest))
 
 
 @bp.get("/<int:meeting_id>/attendance/now")

@@ -4,7 +4,7 @@ from datetime import date
 from http import HTTPStatus
 from secrets import token_hex
 
-from flask import redirect, request, url_for
+from flask import abort, redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
@@ -22,7 +22,7 @@ from govern.meetings.actions.facts import (
     send_minutes,
 )
 from govern.meetings.actions.locks import lock_unapproved
-from govern.meetings.actions.member_rows import mark_everybody_else, mark_member
+from govern.meetings.actions.member_rows import mark_everybody_else
 from govern.meetings.actions.substitutes import record_substitutes
 from govern.meetings.forms.facts import FactsForm, keep_typed, place_marks, read_presences
 from govern.meetings.forms.lists import read_names
@@ -40,7 +40,7 @@ from govern.meetings.queries.document import (
 )
 from govern.meetings.queries.document_tasks import list_made_tasks
 from govern.meetings.queries.item_lines import list_item_lines
-from govern.meetings.queries.meetings import day_of_meeting, get_meeting, list_items
+from govern.meetings.queries.meetings import day_of_meeting, get_meeting
 from govern.meetings.queries.participants import list_left_out
 from govern.meetings.queries.presence import list_current_proxies
 from govern.meetings.queries.readers import get_minutes_readers
@@ -48,12 +48,11 @@ from govern.meetings.routes.approval import AWAITS_CONFIRMATION
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.routes.entries import describe_touched, link_entries, list_unmarked_entries
 from govern.meetings.routes.hints import describe_document_doubts
-from govern.meetings.routes.released_preview import answer_released_preview, released_mark
 from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.competition import sensitive_words
 from govern.meetings.rules.corrections import last_day_for_corrections
 from govern.meetings.rules.hints import find_other_day
-from govern.meetings.rules.lifecycle import Mark, MinutesState, Presence
+from govern.meetings.rules.lifecycle import MinutesState, Presence
 from govern.meetings.rules.marks import MOST_MARKS, MarkKind, ParagraphMark
 from govern.meetings.rules.minutes import check_unapproved
 from govern.services.cluster.queries import today_here
@@ -73,15 +72,15 @@ def preview_minutes(meeting: Meeting) -> Response:
     upload = None if meeting.has_document else db.session.get(MinutesUpload, meeting.id)
     if upload is None and not meeting.has_document:
         return redirect(url_for(".upload_minutes", meeting_id=meeting.id), code=303)
-    if request.method == "POST" and "shown" not in request.form:
-        return answer_released_preview(actor(), meeting)
     if upload is not None:
-        seen = released_mark(meeting, list_items(meeting.id), ())
-        return page("meetings/waiting_upload.html", meeting=meeting, upload=upload, seen=seen)
+        return page("meetings/waiting_upload.html", meeting=meeting, upload=upload)
     if request.method != "POST":
         check_unapproved(meeting.state, meeting.minutes_state)
         return FactsPage(meeting).show()
 
+    # What is sent replaces all that was typed before, so it must be the whole page.
+    if "shown" not in request.form:
+        abort(HTTPStatus.BAD_REQUEST)
     _save_typed(meeting)
     if request.headers.get("HX-Source") == "div#autosave":
         return Response(status=204)
@@ -103,9 +102,6 @@ def _save_typed(meeting: Meeting) -> None:
     keep_typed(notes, request.form)
     if meeting.minutes_state is MinutesState.DRAFT:
         record_attendance(actor(), meeting, read_presences(list_attendance(meeting.id), request.form))
-        # Earlier releases had ticks here for the members with nobody on the list.
-        for member_id in request.form.getlist("members", type=int):
-            mark_member(actor(), meeting, member_id, Mark.HERE)
     store_notes(meeting, notes)
 
 
@@ -165,7 +161,6 @@ class FactsPage:
             proxies=[proxy for proxy in list_current_proxies(meeting) if proxy.accepted],
             offers_second_call=has_decision and second_call_after(meeting, self.form.mark_forms.rules) > 0,
             other_day=self._find_other_day(),
-            seen=released_mark(meeting, self.items, self.documents),
         )
 
     def _sends_minutes(self) -> bool:

@@ -29,7 +29,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import translated_for
 from govern.web import formats
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, editing, flash_message, prefilled, submitted
+from govern.web.forms import attempt, editing, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 from govern.words import words_in
 
@@ -83,7 +83,7 @@ def _plan(form: MeetingForm) -> Meeting:
     meeting = plan_meeting(actor(), get_body_by_id(form.body.data), **_values(form))
     last_id = form.after.data or ""
     last = get_meeting(int(last_id)) if last_id.isdecimal() else None
-    _write(meeting, form, first_items(last) if last else [])
+    _write(meeting, form.agenda.data or "", first_items(last) if last else [])
     if last is not None:
         for item in carry_over(actor(), meeting, last):
             flash_message(
@@ -100,7 +100,8 @@ def _plan(form: MeetingForm) -> Meeting:
 
 def _change(meeting: Meeting, form: MeetingForm) -> None:
     change_meeting(actor(), meeting, **_values(form))
-    _write(meeting, form, list_items(meeting.id))
+    # An empty field removes every item, so a post that lacks it is refused.
+    _write(meeting, request.form[form.agenda.name], list_items(meeting.id), seen=text_value(form.seen))
 
 
 def _move(meeting: Meeting, form: MeetingForm) -> None:
@@ -109,16 +110,11 @@ def _move(meeting: Meeting, form: MeetingForm) -> None:
     move_meeting(actor(), meeting, **given, short_notice=form.short_notice.data or "")
 
 
-def _write(meeting: Meeting, form: MeetingForm, offered: Sequence[AgendaItem | ItemText]) -> None:
-    """Store the agenda as it was typed. A form that was sent without the field leaves the agenda alone.
-
-    ``offered`` are the items with which the field was filled in.
-    """
-    if form.agenda.name not in request.form:
-        return
+def _write(meeting: Meeting, agenda: str, offered: Sequence[AgendaItem | ItemText], *, seen: str | None = None) -> None:
+    """Store the agenda as it was typed. ``offered`` are the items with which the field was filled in."""
     known = [item.title for item in offered]
-    items, left_out = read_agenda(form.agenda.data or "", _kinds(), known)
-    for remark in write_agenda(actor(), meeting, items, seen=form.seen.data or ""):
+    items, left_out = read_agenda(agenda, _kinds(), known)
+    for remark in write_agenda(actor(), meeting, items, seen=seen):
         flash_message(str(remark), kind="info")
     if left_out:
         flash_message(

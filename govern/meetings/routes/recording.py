@@ -1,9 +1,8 @@
 """Recording a meeting that was already held, with its minutes."""
 
-from contextlib import suppress
 from typing import Any
 
-from flask import redirect, request, url_for
+from flask import redirect, url_for
 from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response
@@ -43,10 +42,10 @@ def record_held() -> Response:
     form.offer([(body.id, body.name) for body in list_bodies()])
     same_day = None
     if form.validate_on_submit():
-        if form.guided.data and not form.another.data:
+        if not form.another.data:
             same_day = find_meeting_on(form.body.data, date_value(form.day))
         # Minutes that were approved at the time are filed as one item, which leaves no room for a planned agenda.
-        has_document = "as_document" in request.form and not form.approved.data
+        has_document = not form.approved.data
         if same_day is not None and not (same_day.has_passed_uncalled and has_document):
             form.form_errors = [
                 _("This body already has a meeting on that day. Use that one, or confirm that this was another.")
@@ -70,21 +69,17 @@ def _record(form: RecordForm, planned: Meeting | None) -> str:
     files = uploads(form.files.data or [])
     text = text_value(form.text)
     upload = None
-    if "as_document" in request.form and not form.approved.data:
+    if not form.approved.data:
         if len(files) > 1:
             raise InputError(_("Choose one file with the minutes. You can add other documents afterwards."))
         upload = read_document(files[0] if files else None, text)
-    elif form.guided.data and not form.approved.data and len(files) <= 1:
-        # The released form, which lacks that field, attaches what cannot be read, such as a photo.
-        with suppress(InputError):
-            upload = read_document(files[0] if files else None, text)
     # The write lock is taken only now, so that nobody waits while large files are read.
     start_writing()
     meeting = _enter_meeting(form, planned)
     if upload is not None:
         add_document(actor(), meeting, upload)
         return url_for(".preview_minutes", meeting_id=meeting.id)
-    recording.file_whole(actor(), meeting, text=text, files=files, approved=bool(form.approved.data))
+    recording.file_whole(actor(), meeting, text=text, files=files)
     return url_for(".minutes", meeting_id=meeting.id)
 
 

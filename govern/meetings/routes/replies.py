@@ -65,11 +65,8 @@ def reply(token: str) -> Response:
 
 
 def _has_moved_unseen(meeting: Meeting) -> bool:
-    """Return whether the reply comes from a page that showed another start. One without that mark is let through."""
-    seen = request.form.get("start_seen")
-    if seen is None or meeting.state is not MeetingState.CALLED:
-        return False
-    return seen != _start_mark(meeting)
+    """Return whether the reply comes from a page that showed another start."""
+    return meeting.state is MeetingState.CALLED and request.form.get("start_seen") != _start_mark(meeting)
 
 
 def _start_mark(meeting: Meeting) -> str:

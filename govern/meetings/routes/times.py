@@ -21,7 +21,7 @@ from govern.meetings.rules.lifecycle import MinutesState
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.choices import SelectChoice
-from govern.web.forms import accepted, editing, run_and_flash, submitted
+from govern.web.forms import accepted, date_value, editing, run_and_flash, submitted
 from govern.web.pages import page
 from govern.web.shell import wants_fragment
 
@@ -49,8 +49,8 @@ def correct_times(meeting: Meeting) -> Response:
     ]
 
     def act() -> None:
-        if isinstance(form, RecordedTimesForm) and form.day.data:
-            correct_day(actor(), meeting, form.day.data)
+        if isinstance(form, RecordedTimesForm):
+            correct_day(actor(), meeting, date_value(form.day))
         opened_at = nearest_instant(form.opened.data, meeting.opening_time)
         ended_at = None
         if form.ended.data is not None:

@@ -28,7 +28,7 @@ from govern.meetings.rules.register import check_room
 from govern.tasks.forms import GivingForm, Offer, offer_in_meeting
 from govern.web.access import actor, allow
 from govern.web.base_form import FlaskForm
-from govern.web.forms import attempt, flash_message
+from govern.web.forms import attempt, flash_message, text_value
 from govern.web.pages import page
 from govern.web.shell import wants_fragment
 
@@ -165,7 +165,7 @@ def _store(item: AgendaItem, form: MinuteForm) -> None:
     """Save the typed text as the item's minutes. If that is refused, keep it among the earlier texts."""
     text = form.minute.data or ""
     # ``seen`` is the hash of the text that the writer began with; None saves without checking for a conflict.
-    seen = form.seen.data or None
+    seen: str | None = text_value(form.seen)
     # After a conflict the writer has seen the other text, and chose to replace it or to join the two.
     if form.over.data == text_mark(item.minute):
         seen = None

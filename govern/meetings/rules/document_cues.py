@@ -176,10 +176,6 @@ def suggest_task(words: str) -> str:
     return _capitalise(words[label.end() :] if label else words).removesuffix(".")
 
 
-def has_label(words: str) -> bool:
-    return bool(_TASK_LABEL.match(words) or _DECISION_LABEL.match(words))
-
-
 def suggest_due_day(words: str, held_on: date) -> date | None:
     """Read "by 10 February 2027", or "by 1 March" as the next such day."""
     if due := _DUE_IN_TURKISH.search(words):

@@ -4,7 +4,6 @@ from datetime import date
 
 import pytest
 
-from govern.meetings.routes.released_preview import lay_out
 from govern.meetings.rules.agenda_text import read_agenda
 from govern.meetings.rules.competition import names_no_subject
 from govern.meetings.rules.document_cues import suggest_decision, suggest_due_day
@@ -47,9 +46,3 @@ def test_days_are_read():
 )
 def test_what_may_have_failed_is_not_suggested_as_adopted(words):
     assert suggest_decision(words).outcome is None
-
-
-@pytest.mark.parametrize("numbers", [("1.-", "2.-"), ("PRIMERO.-", "SEGUNDO.-"), ("Gündem 1:", "Gündem 2:")])
-def test_items_are_found_by_their_usual_numbers(numbers):
-    sections = lay_out("{} Fitur\n\nSe informa.\n\n{} Seguro\n\nSe contrata.".format(*numbers), [])
-    assert [section.heading.title for section in sections] == ["Fitur", "Seguro"]
