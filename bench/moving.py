@@ -26,6 +26,8 @@ from govern.finance.invoices.models import Invoice
 from govern.meetings.models import OldMinutes
 from govern.people.members.models import Member
 from govern.services.jobs.actions.queue import run_chains
+from govern.voting.bylaws.actions.paper_votes import minutes_mark
+from govern.voting.bylaws.queries.paper_votes import get_paper_vote
 from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.votes.models import Decision
 
@@ -123,7 +125,7 @@ def _bring_members(secretary: Secretary, count: int) -> None:
 def _bring_decisions(first: Secretary, second: Secretary, count: int) -> None:
     decisions = [f"D{n};{FIRST_DAY + timedelta(days=n)};GA;Item {n};adopted" for n in range(count)]
     first.send(first.upload("/move-in/tables/decisions", "No;Date;Body;Subject;Result", decisions))
-    second.send("/votes/on-paper/1/confirm")
+    second.send("/votes/on-paper/1/confirm", seen=minutes_mark(get_paper_vote(1)))
 
 
 def _bring_minutes(secretary: Secretary, body_id: int, batch: int) -> None:

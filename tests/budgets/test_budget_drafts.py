@@ -36,7 +36,7 @@ from govern.voting.votes.queries.subjects import subjects_of
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.budgets import adopt, form_of, line, sent_back
-from tests.support.pages import figures, figures_in, has, refusal, text_in
+from tests.support.pages import figures, figures_in, has, text_in
 from tests.support.reviews import decide
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
@@ -140,16 +140,6 @@ def test_the_lines_of_a_prepared_vote_have_one_editor(house):
     assert sent_back(house.client, house.client.get(address), title="Fair", own="7", code="L1").location == "/votes/1"
     assert [(each.code, each.own_minor) for each in subjects_of(key)] == [("L1", 7_00)]
     assert house.client.get(address.replace("2027", "2028")).status_code == 404
-
-
-def test_a_line_in_the_motion_form_of_an_early_release_is_held_to_the_limits(house):
-    row = {"kind": "budget_line", "code": "L2", "title": "Fair", "cost": "promotion", "own": "100"}
-    row[f"share_{house.tourism}"] = "300"
-    sent = {"title": "A fair in 2027", "text": "We go.", "profile": house.rule.code}
-    sent |= {f"subjects-0-{name}": value for name, value in row.items()}
-    assert "75 % of line L2" in refusal(house.client.post("/votes/new", data=sent))
-    assert house.client.post("/votes/new", data=sent | {"subjects-0-own": "300"}).status_code == 303
-    assert [(each.code, each.own_minor, each.cost) for each in subjects_of(1)] == [("L2", 300_00, "promotion")]
 
 
 def test_a_rule_chosen_on_the_page_does_not_put_a_saved_draft_to_the_vote(house):

@@ -22,6 +22,7 @@ from tests.support import factories
 from tests.support.full_export import export, pdfs_as_html, rows_of
 from tests.support.moving_in import bring_in, faults_of_check, stored, upload
 from tests.support.pages import text_in
+from tests.support.paper import minutes_seen
 
 UNSETTLED = {DecisionState.STAYED, DecisionState.UNDER_REVIEW, DecisionState.OBJECTED}
 
@@ -87,7 +88,8 @@ def test_the_demo_moves_into_a_new_cluster(demo_app, sqlite_template, tmp_path):
         assert "'under review' would be imported as being in force" in text_in(preview, "faults")
         bring_in(secretary, "decisions", files["move-in/decisions.csv"], skip_faulty="y")
         [table] = stored(PaperVote)
-        assert second.post(f"/votes/on-paper/{table.id}/confirm").status_code == 303
+        page = f"/votes/on-paper/{table.id}"
+        assert second.post(f"{page}/confirm", data=minutes_seen(page)).status_code == 303
 
         for name, after in read_record().items():
             assert after == before[name], name

@@ -10,6 +10,7 @@ from govern import config
 from govern.cli.work import run_round
 from govern.extensions import db
 from govern.voting.bylaws.queries.profiles import find_assembly_profile
+from tests.support.edits import seen
 from tests.support.mailbox import Received
 from tests.support.online import (
     TEXT,
@@ -95,7 +96,14 @@ def test_an_outage_a_typo_low_turnout_an_extension_a_late_link_and_an_early_end(
     with on(4):
         vote_id = key_in(press(secretary, f"/votes/{first_id}/withdraw", reason="Two digits were swapped", again="y"))
         assert provider.arrivals() == []
-        press(secretary, f"/votes/{vote_id}/edit", title=TITLE, text=TEXT.replace("15,", "51,"), profile=rule)
+        press(
+            secretary,
+            f"/votes/{vote_id}/edit",
+            title=TITLE,
+            text=TEXT.replace("15,", "51,"),
+            profile=rule,
+            **seen(secretary.client(), f"/votes/{vote_id}/edit"),
+        )
         open_until(cluster, vote_id, 15)
         calls = provider.arrivals()
         assert summary(calls) == {("Please vote again", planned): 12}

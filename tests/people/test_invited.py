@@ -300,7 +300,7 @@ def test_one_button_reminds_once_a_day_and_earlier_ballot_links_go_on_working(li
     ballot = path_of(box.one("vote", to=NIA).button)
     with clock.frozen_at(D + timedelta(days=15)):
         petra = lite_app.test_client().as_user(staff_id, "staff")
-        petra.post(f"{page}/remind-invited", follow_redirects=True)
+        petra.post(f"{page}/remind", follow_redirects=True)
         box.one("vote", to=NIA).says("Accept and open your ballot")
         assert leads_to(petra.get("/people"), "/people/remind")
         petra.post("/people/remind")

@@ -47,6 +47,7 @@ from tests.support.audit import seal_all
 from tests.support.factories import ZONE
 from tests.support.mailbox import Mailbox
 from tests.support.motions import tie
+from tests.support.paper import minutes_seen
 from tests.support.votes import cast_ballot
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
@@ -250,7 +251,8 @@ def test_a_vote_on_paper(lite_app, house):
     second = factories.staff("Samir Okoye").id
     petra = lite_app.test_client().as_user(house.staff_user, "staff")
     petra.post(f"/papers/on/paper_vote-{vote.id}", data={"files": (BytesIO(b"Adopted."), "minutes.txt")})
-    assert lite_app.test_client().as_user(second, "staff").post(f"{page}/confirm").status_code == 303
+    samir = lite_app.test_client().as_user(second, "staff")
+    assert samir.post(f"{page}/confirm", data=minutes_seen(page)).status_code == 303
     mail = Mailbox().one("paper-vote", to=house.to["M01"])
     assert mail.outcomes == ["Decided on paper: By-laws: Statutes"]
     mail.says("Petra Lund", "Samir Okoye", "Minutes 7/26", words)

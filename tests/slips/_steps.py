@@ -33,8 +33,8 @@ STEPS = {
         edit_account edit_fund edit_promise refuse_reopening reopen reverse scan undo_delivery""",
     "meeting_decisions": "confirm",
     "meetings": """add_alternate answer_correction answer_from_floor approve cancel circulate close_ballot delete
-        close_item correct_figures delete_decided edit_decided edit_other_text preview_minutes upload_minutes
-        demand_secrecy edit edit_agreed edit_item edit_old_minutes edit_vote end floor give_duty record_planned
+        correct_figures delete_decided edit_decided edit_other_text preview_minutes upload_minutes
+        demand_secrecy edit edit_item edit_old_minutes edit_vote end floor give_duty record_planned
         mark_from_start move_item note_outcome note_statement object_to_item open_meeting correct_count correct_times
         posted_notice check_seats edit_elected substitutes send_corrections
         correct_attendance order_secrecy contest_conflict correct_minute remove_document rule_conflict set_item_readers
@@ -61,13 +61,13 @@ STEPS = {
     "providers": "disconnect",
     "proxies": "revoke",
     "public": "switch_decision switch_face switch_patients",
-    "reviews": "confirm confirm_undo extend letter_sent new_letter refuse refuse_undo reply undo",
+    "reviews": "confirm confirm_undo extend letter_sent new_letter refuse refuse_undo undo",
     "secret_ballots": "key_holders open_ballots passphrase",
     "standards": """add_source change checker delete_draft delete_law edit_law judge_evidence judge_request move
         correct_lines discard remove revise set_answering set_kind answer confirm_evidence keep_all new_evidence
         undo_letter""",
     "system": "ask_for_key back_up check download prepare_download",
-    "tasks": "add_parts answer_longer cancel close_goal complete edit judge reassign remind reopen stop",
+    "tasks": "add_parts answer_longer cancel close_goal complete edit judge remind reopen stop",
     "votes": """annul check check_extension confirm_address contest_recusal delete edit extension notice
-        earlier_advice remind remind_invited rule_recusal tell_recused withdraw""",
+        earlier_advice remind rule_recusal tell_recused withdraw""",
 }

@@ -426,7 +426,7 @@ OFFERED = {
     "budgets.send": ("/budgets/departments/1", "/budgets/departments/1/next"),
     "dunning.send": ("/reminders/notices/4", "/reminders/members/11"),
     "meetings.add_to_minutes": ("/meetings/1/minutes", "/meetings/1/addenda"),
-    "paper_votes.enter_tariff standards.record_adoption": (
+    "standards.record_adoption": (
         "/votes/on-paper/{paper_vote}",
         "/votes/on-paper/{paper_vote}/refuse",
     ),

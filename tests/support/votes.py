@@ -18,6 +18,7 @@ from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.rules.lifecycle import Choice
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories
+from tests.support.pages import hidden
 from tests.support.worlds import copied
 
 COLLEGES = {"I": "Care", "II": "Hospitality and travel", "III": "Public and knowledge"}
@@ -208,3 +209,8 @@ def thaw():
 def cast_ballot(actor, vote, choice, *, mandate=""):
     """Cast or replace the ballot of the member or seat that ``actor`` acts for. Returns the receipt code."""
     return cast_by_key(actor, vote.id, choice, mandate=mandate)
+
+
+def certify(client, vote_page):
+    """Read the result of a closed vote, and certify it."""
+    return client.post(f"{vote_page}/declare", data=hidden(client.get(f"{vote_page}/certification"), "seen"))

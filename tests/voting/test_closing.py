@@ -12,6 +12,7 @@ from govern.kernel import clock
 from govern.services.notifications.actions.preferences import choose_mails
 from govern.voting.bylaws.queries.profiles import list_profiles, terms_of
 from govern.voting.votes.models import Vote
+from tests.support.edits import seen
 from tests.support.mailbox import Mailbox, send_all
 from tests.support.online import (
     TITLE,
@@ -115,7 +116,7 @@ def test_the_secretariat_reminds_once_a_day_and_hears_who_gets_nothing(cluster):
             answer = client.post(f"/votes/{vote_id}/remind", follow_redirects=True)
             assert "10 voters" in flashed(answer)
             assert flashed(answer, "warn").startswith("1 voter gets no reminder")
-            again = cluster.secretary.client().post(f"/votes/{vote_id}/remind-invited", follow_redirects=True)
+            again = cluster.secretary.client().post(f"/votes/{vote_id}/remind", follow_redirects=True)
             assert "today" in flashed(again, "warn")
             assert [mail.to for mail in send_all()] == [person.email for person in silent]
 
@@ -142,7 +143,15 @@ def test_the_changes_to_a_closed_motion_go_to_no_unconfirmed_address(cluster):
     )
     vote_id = open_until(cluster, draft_vote(cluster, rule, confidential="y"), 15)
     copy_id = key_in(press(cluster.secretary, f"/votes/{vote_id}/withdraw", reason="A typo", again="y"))
-    press(cluster.secretary, f"/votes/{copy_id}/edit", title=TITLE, text="For 51,000.", profile=rule, confidential="y")
+    press(
+        cluster.secretary,
+        f"/votes/{copy_id}/edit",
+        title=TITLE,
+        text="For 51,000.",
+        profile=rule,
+        confidential="y",
+        **seen(cluster.secretary.client(), f"/votes/{copy_id}/edit"),
+    )
     open_until(cluster, copy_id, 15)
     work()
     box = Mailbox()

@@ -21,7 +21,9 @@ from tests.support import contests as material
 from tests.support import votes as story
 from tests.support.competition import ticked_for
 from tests.support.contests import mark, rank
+from tests.support.edits import post_seen
 from tests.support.pages import figures, flashed, has, leads_to, notices, refusal, tags
+from tests.support.votes import certify
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 
@@ -81,10 +83,10 @@ def test_the_form_prepares_an_election_and_the_candidates_answer(lite_app, house
     assert "Delegate M13" in shown.text
     assert "Not answered" in shown.text
     assert client.get(f"/votes/{vote_id}/options").status_code == 200
-    saved = client.post(f"/votes/{vote_id}/options", data=sent | {"seats": "3"}, follow_redirects=True)
+    saved = post_seen(client, f"/votes/{vote_id}/options", sent | {"seats": "3"}, follow_redirects=True)
     assert (saved.status_code, figures(flashed(saved, "warn"))) == (200, ["1"]), "one seat stays vacant"
     alike = {"options-0-label": "Zo\u00eb Lund", "options-0-person": "", "options-1-label": "Zoe\u0308 Lund "}
-    refused = client.post(f"/votes/{vote_id}/options", data=sent | alike)
+    refused = post_seen(client, f"/votes/{vote_id}/options", sent | alike)
     assert (refused.status_code, "has been entered twice" in refused.text) == (422, True)
     first, second = (option.id for option in list_options(vote_id))
     assert leads_to(candidate.get(f"/votes/nominations/{first}"), f"/votes/nominations/{first}", "answer")
@@ -154,7 +156,7 @@ def test_the_result_of_every_method_is_shown(lite_app, house, method):
         assert has(page, "ballots")
         file = client.get(f"/votes/{vote_id}/count-file")
         assert file.json["format"] == "govern-ballots/1"
-        assert client.post(f"/votes/{vote_id}/declare").status_code == 303
+        assert certify(client, f"/votes/{vote_id}").status_code == 303
         assert "Decision 2" in client.get(f"/votes/{vote_id}").text
         assert client.get("/decisions").status_code == 200
 
@@ -178,7 +180,7 @@ def test_a_winner_who_waits_for_a_seat_is_seated_by_one_action(lite_app, house):
     vote_id, board_id, client = vote.id, house.board.id, staff(lite_app, house)
     db.session.commit()
     with story.after_closing(vote):
-        client.post(f"/votes/{vote_id}/declare")
+        certify(client, f"/votes/{vote_id}")
         assert leads_to(client.get(f"/votes/{vote_id}"), f"/votes/{vote_id}/seats")
         # No button before it can do what it says.
         waiting = client.get(f"/votes/{vote_id}/seats").text
@@ -237,7 +239,7 @@ def test_without_quorum_no_by_election_is_told(lite_app, house):
     vote_id = (vote := material.opened(house, material.board_election(house), rule=story.STATUTES)).id
     clerk = staff(lite_app, house)
     with story.after_closing(vote):
-        clerk.post(f"/votes/{vote_id}/declare")
+        certify(clerk, f"/votes/{vote_id}")
         number = list_decisions()[0].Decision.number
         votes, decisions = (f"/votes/{vote_id}", f"/votes/{vote_id}/certificate"), f"/decisions/{number}"
         pages = [clerk.get(page) for page in (*votes, *(decisions + part for part in ("", "/dossier", "/certificate")))]
@@ -275,5 +277,5 @@ def test_an_election_with_a_quorum_is_shown_in_portuguese(lite_app, house):
     clerk = staff(lite_app, house)
     assert "Quórum: têm de participar" in clerk.get(address).text
     with after_closing:
-        clerk.post(f"{address}/declare")
+        certify(clerk, address)
         assert clerk.get(address).status_code == 200

@@ -19,6 +19,7 @@ from govern.voting.votes.queries import motions
 from govern.voting.votes.queries.votes import get_motion
 from tests.support import contests, edits
 from tests.support import votes as story
+from tests.support.edits import post_seen
 from tests.support.motions import YEAR, announced, opened, propose, sign_in
 from tests.support.pages import has, text_in, wrong_fields
 from tests.support.votes import NO, YES, cast_ballot
@@ -86,10 +87,10 @@ def test_a_member_comments_and_the_secretariat_answers(lite_app, house):
     assert "No answer yet" in seen
     assert "Member M01" in seen
     assert member.get(f"/votes/{key}/comments/{number}/disposition").status_code == 403
-    unsaid = staff.post(f"/votes/{key}/comments/{number}/disposition", data={"disposition": "rejected"})
+    unsaid = post_seen(staff, f"/votes/{key}/comments/{number}/disposition", {"disposition": "rejected"})
     assert unsaid.status_code == 422
     answer = {"disposition": "rejected", "reason": "The staff is too small."}
-    assert staff.post(f"/votes/{key}/comments/{number}/disposition", data=answer).status_code == 303
+    assert post_seen(staff, f"/votes/{key}/comments/{number}/disposition", answer).status_code == 303
     told = member.get(f"/votes/{key}/discussion").text
     assert "Rejected" in told
     assert "The staff is too small." in told
@@ -111,7 +112,7 @@ def test_a_comment_is_changed_by_its_author_on_the_page(lite_app, house):
     member, other = sign_in(lite_app, house, "M01"), sign_in(lite_app, house, "M02")
     number = member.post(f"/votes/{key}/comments/new", data={"text": "Frist."}).location.rsplit("-", 1)[1]
     assert other.get(f"/votes/{key}/comments/{number}/edit").status_code == 409
-    assert member.post(f"/votes/{key}/comments/{number}/edit", data={"text": "First."}).status_code == 303
+    assert post_seen(member, f"/votes/{key}/comments/{number}/edit", {"text": "First."}).status_code == 303
     assert "Frist." in member.get(f"/votes/{key}/comments/{number}/edit").text
     reply = {"text": "Indeed.", "parent": number}
     assert other.post(f"/votes/{key}/comments/new", data=reply).status_code == 303
@@ -156,8 +157,8 @@ def test_an_amendment_from_the_form_to_the_next_version(lite_app, house):
     assert "removed:" in page
     assert "added:" in page
     assert member.post(f"{where}/accept").status_code == 403
-    assert staff.post(f"{where}/order", data={"distance": "many"}).status_code == 422
-    assert staff.post(f"{where}/order", data={"distance": "9"}).status_code == 303
+    assert post_seen(staff, f"{where}/order", {"distance": "many"}).status_code == 422
+    assert post_seen(staff, f"{where}/order", {"distance": "9"}).status_code == 303
     assert staff.post(f"{where}/accept").status_code == 303
     versions = member.get(f"/votes/{key}/versions").text
     assert "Version 1 and version 2" in versions
@@ -177,7 +178,7 @@ def test_what_was_written_on_a_clause_that_changed_meanwhile_is_not_lost(lite_ap
     }
     said = {"comments": {"text": "Too seldom."}, "amendments": {"words": "1. Too seldom.", "reason": "Risks change."}}
     changed = {"title": "A motion", "text": "1. We dance.", "profile": "rule"}
-    assert staff.post(f"/votes/{key}/edit", data=changed).status_code == 303
+    assert post_seen(staff, f"/votes/{key}/edit", changed).status_code == 303
     assert staff.post(f"/votes/{key}/notice", data={}).status_code == 303
     for kind, form in forms.items():
         refused = member.post(f"/votes/{key}/{kind}/new", data=dict(form.form_values()) | said[kind])

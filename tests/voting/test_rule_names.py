@@ -17,6 +17,7 @@ from govern.voting.votes.queries.decisions import get_decision_by_number
 from govern.voting.votes.queries.votes import get_vote_detail
 from tests.support import votes as story
 from tests.support.audit import seal_all
+from tests.support.edits import post_seen
 from tests.support.moving_in import faults_of_check
 from tests.support.pages import leads_to, refusal
 
@@ -24,7 +25,7 @@ NEW = "Zebra rule"
 
 
 def correct(clerk, rule, name=NEW):
-    return clerk.post(f"/votes/rules/{rule.id}/name", data={"name": name})
+    return post_seen(clerk, f"/votes/rules/{rule.id}/name", {"name": name})
 
 
 @pytest.mark.slow

@@ -21,8 +21,10 @@ from tests.support import factories
 from tests.support import secrecy as secret
 from tests.support import votes as story
 from tests.support.competition import ticked_for
+from tests.support.edits import post_seen
 from tests.support.pages import has, leads_to, notices
 from tests.support.secrecy import PASSPHRASE, SECRET
+from tests.support.votes import certify
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 TOKEN = re.compile(r'name="csrf_token" value="[^"]*"')
@@ -62,8 +64,8 @@ def test_secret_motion_from_the_key_to_the_result_through_the_pages(lite_app, ho
     refused = at(422, staff.post(f"{here}/check", data={"closes_on": "2026-12-04"}))
     assert "Choose the key holders first" in refused.text
     named = dict.fromkeys(("second", "third", "fourth", "fifth"), "") | {"first": str(staff_id), "needed": "1"}
-    assert at(422, staff.post(f"{here}/key-holders", data=named | {"needed": "3"})).text.count("a number from 1 to 1")
-    at(303, staff.post(f"{here}/key-holders", data=named))
+    assert at(422, post_seen(staff, f"{here}/key-holders", named | {"needed": "3"})).text.count("a number from 1 to 1")
+    at(303, post_seen(staff, f"{here}/key-holders", named))
     assert "Set your passphrase" in staff.get("/").text
     weak = {"passphrase": "short", "again": "short"}
     answer = at(422, staff.post(f"{here}/passphrase", data=weak))
@@ -98,7 +100,7 @@ def test_secret_motion_from_the_key_to_the_result_through_the_pages(lite_app, ho
         assert roll.count("Voted") >= 2
         assert "For</" not in roll
         assert voter.get(f"{here}/commitments").text.count("<li><code") == 2
-        at(303, staff.post(f"{here}/declare", data={}))
+        at(303, certify(staff, here))
 
 
 def test_a_lost_passphrase_and_a_number_that_is_too_long_say_what_to_do(lite_app, house, doors, staff):

@@ -27,8 +27,9 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.competition import ticked_for
+from tests.support.edits import post_seen
 from tests.support.pages import has, leads_to, notices, refusal, text_in, wrong_fields
-from tests.support.votes import ABSTAIN, BUDGET, NO, YES, cast_ballot
+from tests.support.votes import ABSTAIN, BUDGET, NO, YES, cast_ballot, certify
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 TOKEN = re.compile(r'name="csrf_token" value="[^"]*"')
@@ -177,7 +178,8 @@ def test_after_closing_any_get_shows_the_result_whatever_a_job_did(lite_app, hou
         assert reader(lite_app, people["M01"]).get(f"/votes/{vote_id}/roll").status_code == 200
         assert reader(lite_app, people["M01"]).post(f"/votes/{vote_id}/declare").status_code == 403
         client = reader(lite_app, people["staff"])
-        assert client.post(f"/votes/{vote_id}/declare").status_code == 303
+        assert client.post(f"/votes/{vote_id}/declare").status_code == 409, "it has not been read"
+        assert certify(client, f"/votes/{vote_id}").status_code == 303
         assert "Decision 2026-001" in client.get(f"/votes/{vote_id}").text
     assert db.session.scalars(db.select(Decision.outcome)).all() == ["adopted"]
 
@@ -273,7 +275,7 @@ def test_from_draft_to_decision(lite_app, house):
     (subject,) = subjects_of(db.session.scalars(db.select(Motion.id)).one())
     assert (subject.own_minor, list(subject.shares.values())) == (100_00, [50_00])
     assert "Shall we?" in client.get(f"{address}/edit").text
-    assert client.post(f"{address}/edit", data=form | {"title": "Shall we now?"}).status_code == 303
+    assert post_seen(client, f"{address}/edit", form | {"title": "Shall we now?"}).status_code == 303
     assert "Open the vote" in client.get(address).text
     assert client.get(f"{address}/opening").status_code == 200
     opening = {"closes_on": "2026-12-04", "closes_at": "", "recusals": "M17 supplier for line L3\nM77"}
@@ -334,7 +336,7 @@ def test_a_standard_is_reviewed_by_the_departments_that_are_ticked(lite_app, hou
     page = lxml.html.fromstring(client.get(f"{address}/edit").text)
     assert page.xpath(ticked) == [str(health)]
     assert page.xpath("//textarea[@name='text']")[0].text.strip() == "We shall."
-    client.post(f"{address}/edit", data=form | {"subjects-0-reviewers": []})
+    post_seen(client, f"{address}/edit", form | {"subjects-0-reviewers": []})
     assert [subject.shares for subject in subjects_of(key)] == [{}, {}]
 
 

@@ -14,6 +14,7 @@ from govern.counting.rule import Quorum
 from govern.extensions import db
 from govern.finance.dues.actions.tariffs import save_draft
 from govern.finance.dues.models import Tariff, TariffDraft
+from govern.finance.dues.queries.declarations import get_draft
 from govern.finance.dues.queries.tariffs import document_of
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
@@ -51,7 +52,9 @@ from tests.support import factories, motions
 from tests.support import secrecy as secrets
 from tests.support import votes as story
 from tests.support.competition import ticked_for
+from tests.support.edits import post_seen
 from tests.support.motions import announced, fields_of
+from tests.support.paper import enter_tariff_unnumbered, minutes_seen
 from tests.support.votes import YES
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
@@ -112,8 +115,8 @@ def test_the_words_on_a_rule_cannot_be_edited_nor_its_majority_lowered(house, cl
     form = lxml.html.fromstring(clerk.get(f"/votes/{key}/edit").text).get_element_by_id("vote-form")
     assert set(form.fields) - {"csrf_token", "as", "seen"} == {"follows", "mover", "profile"}
     other = {"title": "By-laws", "text": "The assembly decides by three quarters.", "mover": "Board"}
-    assert clerk.post(f"/votes/{key}/edit", data=other | {"profile": "ordinary"}).status_code == 422
-    assert clerk.post(f"/votes/{key}/edit", data=other | {"profile": "statutes"}).status_code == 303
+    assert post_seen(clerk, f"/votes/{key}/edit", other | {"profile": "ordinary"}).status_code == 422
+    assert post_seen(clerk, f"/votes/{key}/edit", other | {"profile": "statutes"}).status_code == 303
     reread(house)
     sheet = get_vote_detail(key)
     assert (sheet.motion.text, sheet.motion.mover, sheet.profile.code) == (words, "Board", "statutes")
@@ -207,15 +210,15 @@ def test_a_vote_on_paper_takes_its_minutes_and_two_people_and_the_members_are_to
     reread(house)
     member = app.test_client().as_user(house.delegates["M01"].id, f"member:{house.members['M01'].id}")
     page = send_rule(clerk, "3/4", "paper").location
-    second.post(f"{page}/confirm")
+    second.post(f"{page}/confirm", data=minutes_seen(page))
     assert majority() == "2/3", "without minutes"
     add_minutes(clerk, newest(PaperVote).id)
-    clerk.post(f"{page}/confirm")
+    clerk.post(f"{page}/confirm", data=minutes_seen(page))
     assert (majority(), told()) == ("2/3", []), "by the same person"
     minutes = f"/papers/{newest(Attachment).id}"
     assert member.get(minutes).status_code == 403
     assert [f'href="{page}' in who.get("/").text for who in (clerk, second)] == [False, True]
-    second.post(f"{page}/confirm")
+    second.post(f"{page}/confirm", data=minutes_seen(page))
     assert majority() == "3/4"
     assert len(told()) == len(MEMBERS)
     assert all("three quarters" in mail.text and "Rui Second" in mail.text for mail in told())
@@ -229,7 +232,7 @@ def test_a_vote_on_paper_that_is_taken_back_changes_nothing(clerk, second):
     page = send_rule(clerk, "1/10", "paper").location
     add_minutes(clerk, newest(PaperVote).id)
     clerk.post(f"{page}/refuse")
-    second.post(f"{page}/confirm")
+    second.post(f"{page}/confirm", data=minutes_seen(page))
     assert (majority(), told()) == ("2/3", [])
 
 
@@ -265,6 +268,8 @@ def test_a_vote_on_paper_is_not_entered_behind_the_version_that_it_replaces(cler
 def test_the_second_person_confirms_the_minutes_that_it_has_seen(clerk, second):
     page = send_rule(clerk, "3/4", "paper").location
     add_minutes(clerk, newest(PaperVote).id)
+    second.post(f"{page}/confirm")
+    assert majority() == "2/3", "without a mark, no minutes were seen"
     for changed, expected in ((True, "2/3"), (False, "3/4")):
         seen = lxml.html.fromstring(second.get(page).text).xpath("//input[@name='seen']/@value")[0]
         if changed:
@@ -314,10 +319,10 @@ def test_only_a_vote_replaces_a_voted_tariff_also_from_a_later_year(house, clerk
     key = save_draft(house.staff, tariff(9000), from_year=year).id
     assert clerk.post(f"/dues/tariffs/drafts/{key}/adopt", data={"adopted_by": "3 May"}).status_code == 422
     assert f'href="/votes/on-paper/new?kind=tariff&amp;draft={key}' in clerk.get(f"/dues/tariffs/drafts/{key}").text
-    page = clerk.post(f"/votes/on-paper/tariffs/{key}", data={"adopted_by": "3 May"}).location
+    page = f"/votes/on-paper/{enter_tariff_unnumbered(house.staff, get_draft(key), source='3 May').id}"
     add_minutes(clerk, newest(PaperVote).id)
     assert dues_in_force() == [1200]
-    second.post(f"{page}/confirm")
+    second.post(f"{page}/confirm", data=minutes_seen(page))
     assert (sorted(dues_in_force()), len(told())) == ([9000] if year == 2027 else [1200, 9000], len(MEMBERS))
 
 
@@ -496,7 +501,7 @@ def test_a_decision_on_a_rule_is_replaced_from_the_day_of_the_next_version(house
         assert state_in_register(newest(Decision).number, LATER) == "effective"
     else:
         add_minutes(clerk, newest(PaperVote).id)
-        second.post(f"{page}/confirm")
+        second.post(f"{page}/confirm", data=minutes_seen(page))
     assert [state_in_register(first, day) for day in days] == ["effective", "superseded"]
     find_profile_in_force("ordinary", LATER).status = ProfileStatus.DROPPED  # as an annulment leaves it
     assert state_in_register(first, LATER) == "effective"

@@ -29,7 +29,7 @@ from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_vote
 
 
-def confirm(actor: Actor, paper_vote: PaperVote, *, seen: str = "") -> None:
+def confirm(actor: Actor, paper_vote: PaperVote, *, seen: str | None = None) -> None:
     """Confirm all decisions of a paper vote, or none. ``seen``: the mark of the minutes that the actor compared."""
     lock_numbers()
     check_reads_all(actor, paper_vote)

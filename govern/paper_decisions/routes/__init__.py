@@ -1,3 +1,3 @@
 """The pages of decisions on paper."""
 
-from govern.paper_decisions.routes import confirming, entering, meetings, released
+from govern.paper_decisions.routes import confirming, entering, meetings

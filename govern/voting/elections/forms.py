@@ -78,7 +78,6 @@ class ContestForm(EditForm):
     seats = IntegerField(_l("Seats"), validators=[Required()], default=1)
     most = IntegerField(_l("Maximum marks or preferences per ballot"), validators=[Optional()])
     marks_as_seats = BooleanField(_l("With approval, allow only as many marks as there are seats"), default=True)
-    """Forms of earlier releases do not send it, so an empty ``most`` still means no limit there."""
     top = IntegerField(_l("Highest score"), validators=[Optional()], default=5)
     electorate = SelectField(_l("Who votes"))
     body = SelectField(_l("Office or seats to fill"))

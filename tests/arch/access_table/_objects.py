@@ -54,7 +54,6 @@ from govern.standards.rules.commitments import Choice
 from govern.tasks.actions.goals import set_goal
 from govern.tasks.actions.tasks import assign_task, complete_task
 from govern.tasks.rules import Owner
-from govern.voting.bylaws.actions.paper_votes import enter_tariff
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.discussion.actions.amendments import propose_amendment
 from govern.voting.discussion.actions.comments import write_comment
@@ -71,6 +70,7 @@ from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult
 from tests.arch.access_table._secret_votes import secret_votes
 from tests.arch.access_table._spending import spending
+from tests.support.paper import enter_tariff_unnumbered
 from tests.support.reviews import ask_question
 
 PAID = b"member,date,amount\nM01,2026-11-02,%d.00\n"
@@ -176,7 +176,7 @@ def make_objects():
         "open_task": tasks[0],
         "done_task": tasks[1],
         "goal": goal,
-        "paper_vote": enter_tariff(staff, db.session.get_one(TariffDraft, 1), source="Assembly of 3 May"),
+        "paper_vote": enter_tariff_unnumbered(staff, db.session.get_one(TariffDraft, 1), source="Assembly of 3 May"),
         "budget_limit": _limit(staff),
         "stay": _stay(staff, day),
         "circular": send_circular(staff, db.session.get_one(Body, 1), subject="Doors", text="They open."),

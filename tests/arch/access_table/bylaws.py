@@ -12,7 +12,6 @@ TABLE = {
     "bylaws.set_up": ("may_write_bylaws", STAFF),
     "bylaws.check": ("may_write_bylaws", STAFF),
     "bylaws.new": ("may_write_bylaws", STAFF),
-    "paper_votes.enter_tariff": ("may_write_bylaws", STAFF),
     "paper_votes.new": ("may_write_bylaws", STAFF),
     "paper_votes.ask_to_undo": ("may_confirm_paper_vote", STAFF | {"chair"}),
     "paper_votes.ask_to_undo_row": ("may_confirm_paper_vote", STAFF | {"chair"}),

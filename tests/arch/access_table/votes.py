@@ -43,7 +43,6 @@ TABLE = {
     "votes.delete": ("may_withdraw_vote", STAFF, PREPARED),
     "votes.notice": ("may_manage_prepared_vote", STAFF, PREPARED),
     "votes.remind": ("may_remind_voters", STAFF, {"vote_id": "@open_contest"}),
-    "votes.remind_invited": ("may_remind_voters", STAFF, {"vote_id": "@open_contest"}),
     "votes.unreached": ("may_manage_unreached", STAFF),
     "votes.confirm_address": ("may_manage_unreached", STAFF),
     "votes.extension": ("may_extend_vote", STAFF, {"vote_id": "@open_contest"}),

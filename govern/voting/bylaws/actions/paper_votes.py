@@ -5,9 +5,8 @@ from datetime import date
 from typing import NamedTuple
 
 from govern.extensions import db
-from govern.finance.dues.actions.tariffs import fix_draft, put_in_force
+from govern.finance.dues.actions.tariffs import put_in_force
 from govern.finance.dues.models import TariffDraft
-from govern.finance.dues.queries.tariff_wording import text_of_draft
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.canonical import digest
@@ -60,15 +59,6 @@ def check_latest(profile: RuleProfile, day: date = date.max) -> None:
         )
 
 
-def enter_tariff(actor: Actor, draft: TariffDraft, *, source: str) -> PaperVote:
-    """Let a drafted tariff, which stays as it is from now on, wait for the second person; or return what waits."""
-    fix_draft(actor, draft)
-    waiting = db.select(PaperVote).where(PaperVote.tariff_draft_id == draft.id, PaperVote.settled_at.is_(None))
-    title = in_cluster_language(_("Adoption of %(name)s", name=draft.name))
-    entered = PaperVote(tariff_draft_id=draft.id, title=title, text=text_of_draft(draft))
-    return db.session.scalar(waiting) or enter(actor, entered, source)
-
-
 def enter(actor: Actor, vote: PaperVote, source: str, *, competition_confirmed: bool = False) -> PaperVote:
     """Let a vote wait for the second person. ``source`` says where it was held."""
     if not source.strip():
@@ -92,7 +82,12 @@ def minutes_mark(vote: PaperVote) -> str:
 
 
 def confirm(
-    actor: Actor, vote: PaperVote, *, seen: str = "", kept_by: Body | None = None, also_told: Sequence[User] = ()
+    actor: Actor,
+    vote: PaperVote,
+    *,
+    seen: str | None = None,
+    kept_by: Body | None = None,
+    also_told: Sequence[User] = (),
 ) -> None:
     """Bring what was entered into force, as the second person, and tell the members.
 
@@ -104,7 +99,7 @@ def confirm(
     # The minutes of years gone by may be lost. Those of a vote held beside Govern are its only proof.
     if not minutes and not vote.earlier:
         raise RuleBrokenError(_("Add the minutes of the vote first."))
-    if seen and seen != minutes_mark(vote):
+    if seen is not None and seen != minutes_mark(vote):
         raise RuleBrokenError(_("The minutes have changed since you opened this page. Compare them again."))
     vote.confirmed = True
     if vote.profile_id is not None:

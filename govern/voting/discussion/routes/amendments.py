@@ -111,11 +111,14 @@ def accept_amendment(vote: Forum, number: int) -> Response:
 @allow(may_amend_motion, vote=get_forum)
 def withdraw_amendment(vote: Forum, number: int) -> Response:
     amendment = get_amendment(vote.motion.id, number)
-    form = WithdrawalForm()
-    # The author's button sends no reason, and neither does the secretariat's page of an earlier release.
-    if "reason" in request.form and not form.validate_on_submit():
-        return _amendment_page(vote, amendment, form)
-    actions.withdraw_amendment(actor(), vote, amendment, reason=form.reason.data or "")
+    reason = ""
+    # Only the secretariat is asked why. The author has a button.
+    if actor().is_staff:
+        form = WithdrawalForm()
+        if not form.validate_on_submit():
+            return _amendment_page(vote, amendment, form)
+        reason = form.reason.data or ""
+    actions.withdraw_amendment(actor(), vote, amendment, reason=reason)
     flash_message(_("Amendment withdrawn"))
     return _redirect_to_amendment(vote, amendment)
 

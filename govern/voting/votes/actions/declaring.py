@@ -65,7 +65,7 @@ def record_tally(actor: Actor, vote: Vote) -> None:
 ADOPTED = "adopted"
 
 
-def declare(actor: Actor, vote: Vote, *, seen: str = "") -> Decision:
+def declare(actor: Actor, vote: Vote, *, seen: str | None = None) -> Decision:
     """Turn the result of a closed vote into a numbered decision and certify it; RuleBrokenError before closing.
 
     ``seen``: the hash of the verdict that the officer read; refused if the verdict is another one by now.
@@ -79,7 +79,7 @@ def declare(actor: Actor, vote: Vote, *, seen: str = "") -> Decision:
     if vote.room and vote.tallied_at is None:
         # Its time has run out, but the quorum needs to know who was in the room, which only closing it there records.
         raise RuleBrokenError(_("This vote is being held in a meeting. Close it from its agenda item."))
-    if seen and seen != hash_verdict(verdict_of(vote)):
+    if seen is not None and seen != hash_verdict(verdict_of(vote)):
         raise RuleBrokenError(_("The result has changed since you saw it. Read it again, then certify it."))
 
     decision = _create_decision(actor, vote)

@@ -23,7 +23,6 @@ from wtforms.widgets import CheckboxInput, ListWidget
 from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.services.cluster.forms import DayToCome
-from govern.voting.votes.rules.figures import BUDGET_LINE
 from govern.voting.votes.rules.main_document import MainDocument
 from govern.voting.votes.rules.subjects import SubjectDraft
 from govern.web.amounts import minor_typed
@@ -59,8 +58,6 @@ class SubjectRow(Form):
     code = StringField(_l("Code"), validators=[Length(max=LONGEST_CODE)])
     title = StringField(_l("Title"), validators=[Length(max=LONGEST_TITLE)])
     own = StringField(_l("Own share"))
-    # Sent only with a budget line, by the form of an earlier release.
-    cost = HiddenField()
 
     @property
     def is_blank(self) -> bool:
@@ -114,7 +111,7 @@ class MotionForm(EditForm):
         return bool(self.mover.data or names_member or self.confidential.data or self.has_subjects)
 
     def offer_members(self, members: Iterable[tuple[int, str]], stored_id: int | None) -> None:
-        """Fill the choice of the member concerned. A form that was sent without the field keeps the stored one."""
+        """Fill the choice of the member concerned, with the stored one chosen until another is sent."""
         choices = [SelectChoice(str(key), name) for key, name in members]
         self.concerned.choices = [SelectChoice("", _("None")), *choices]
         if not self.concerned.raw_data:
@@ -156,7 +153,7 @@ def _draft(row: SubjectRow, at: int, currency: str, faults: list[str]) -> Subjec
     shares = dict.fromkeys(row["reviewers"].data or (), 0) | shares
     code = (row.code.data or "").strip()
     title = (row.title.data or "").strip()
-    return SubjectDraft(row.kind.data, code, title, minor(row.own.data), shares, text_value(row.cost))
+    return SubjectDraft(row.kind.data, code, title, minor(row.own.data), shares)
 
 
 def motion_form(
@@ -188,11 +185,6 @@ def motion_form(
     form: MotionForm = type("MotionFormHere", (MotionForm,), {"subjects": subjects})(**sent_or(data))
     # Of several, none is chosen beforehand: the wrong rule is noticed too late to be changed.
     form.profile.choices = choices_to_pick(_l("Choose a rule"), profiles)
-    for entry in form.subjects:
-        kind = entry.form.kind
-        # The page no longer offers budget lines, but before 0.2.0 it did, and sent that kind for empty rows too.
-        if kind.raw_data == [BUDGET_LINE]:
-            kind.choices = [*kind.choices, SelectChoice(BUDGET_LINE, _("Budget line"))]
     return form
 
 

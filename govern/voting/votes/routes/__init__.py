@@ -10,7 +10,6 @@ from govern.voting.votes.routes import (
     lists,
     opening,
     recusals,
-    released,
     reminders,
     results,
     unreached,

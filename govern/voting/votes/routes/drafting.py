@@ -376,9 +376,6 @@ def _subjects(form: MotionForm, source: VoteDetail | None) -> list[SubjectDraft]
     typed = form.drafts(current_user.cluster.currency)
     if any(signals.fixes_words.send(typed)):
         raise InputError(_("To vote on an exclusion, start from its complaint."))
-    if any(subject.kind == figures.BUDGET_LINE for subject in typed):
-        # A form from before 0.2.0 sends every line that it keeps, so none is carried over.
-        return typed
     return [*_carried_budget_lines(form, source), *typed]
 
 
@@ -423,8 +420,8 @@ def _has_notation(source: VoteDetail) -> bool:
     """Return whether the words hold lines that Govern reads, and that retyping them would spoil."""
     if any(subject.kind == figures.BUDGET_LINE for subject in subjects_of(source.motion.id)):
         was_advice = source.decision is not None and source.decision.advisory
-        # One line that is taken up alone has words of its own, and so has the form of an earlier release.
-        has_own_words = bool(request.values.get("part")) or "text" in request.form
+        # One line that is taken up alone has words of its own.
+        has_own_words = bool(request.values.get("part"))
         if was_advice or (source.state is not VoteState.PREPARED and not has_own_words):
             return True
     words = figures.split(source.text).words

@@ -16,10 +16,6 @@ from govern.web.forms import flash_message
 @bp.post("/<int:vote_id>/remind")
 @allow(may_remind_voters, vote=get_vote_detail)
 def remind(vote: VoteDetail) -> Response:
-    return send_reminders(vote)
-
-
-def send_reminders(vote: VoteDetail) -> Response:
     back = redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
     try:
         reminded, left_out = remind_silent(actor(), vote.vote)

@@ -7,7 +7,7 @@ Standards and budgets store some passages in a notation of their own, which nobo
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
-from flask import Flask, request
+from flask import Flask
 from markupsafe import Markup
 
 from govern import texts
@@ -147,8 +147,7 @@ def find_form(passage: str) -> PassageForm | None:
         return DocumentAmendmentForm()
     forms = (notation.form(passage) for notation in signals.notations.all().values())
     found = next((form for form in forms if form is not None), None)
-    # Earlier releases had the line typed in its notation, as "words".
-    if found is not None or not is_line(passage) or "words" in request.form:
+    if found is not None or not is_line(passage):
         return found
     payers = list_payers(ended=True)
     subject = read_subject(passage, payers)
