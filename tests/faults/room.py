@@ -124,6 +124,16 @@ def cast(address, vote_id, pair, choice):
     return answer.status == 303 and "receipt=" in answer.headers["Location"]
 
 
+def read(address, path, pair):
+    """GET a page as a browser signed in by ``pair``; its text."""
+    connection = http.client.HTTPConnection(address.hostname, address.port, timeout=60)
+    try:
+        connection.request("GET", path, headers={"Cookie": pair[0]})
+        return connection.getresponse().read().decode()
+    finally:
+        connection.close()
+
+
 def send(address, path, pair, **fields):
     """POST a form as a browser signed in by ``pair``; the answer, read to its end."""
     headers = {"Content-Type": "application/x-www-form-urlencoded", "Cookie": pair[0]}

@@ -2,6 +2,7 @@
 
 import json
 import random
+import re
 import threading
 import time
 from collections import Counter
@@ -19,7 +20,7 @@ from govern.kernel.errors import GovernError
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.models import Ballot, Decision, Elector, Vote
 from govern.voting.votes.queries.counting import count_bytes
-from tests.faults.room import cast, members, open_one, run, send, serve, sign_in
+from tests.faults.room import cast, members, open_one, read, run, send, serve, sign_in
 from tests.support import factories
 from tests.support.ports import free_port
 
@@ -56,8 +57,11 @@ class Race:
             time.sleep(0.05)
 
     def declare(self, pair):
+        # Before the deadline the page has no result, and so no mark of one.
+        page = read(self.address, f"/votes/{self.vote_id}/certification", pair)
+        seen = re.findall(r'name="seen" value="(\w+)"', page)
         sent = clock.now()
-        answer = send(self.address, f"/votes/{self.vote_id}/declare", pair)
+        answer = send(self.address, f"/votes/{self.vote_id}/declare", pair, seen="".join(seen))
         self.declared.append((sent, clock.now(), answer.status))
 
     def run(self, people, officers):

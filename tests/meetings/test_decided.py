@@ -139,7 +139,7 @@ def test_only_the_words_that_were_shown_are_confirmed_and_never_by_a_writer(app,
     write(people.petra, item)
     seen = offered(people.irene, meeting)
     assert "Somebody else" in refusal(confirm(people.petra, meeting, seen))
-    people.irene.post("/meetings/decided/1/edit", data={"text": "We buy it.", "outcome": "unanimous"})
+    post_seen(people.irene, "/meetings/decided/1/edit", {"text": "We buy it.", "outcome": "unanimous"})
     assert "have changed" in refusal(confirm(people.irene, meeting, seen))
 
     # A later edit by somebody else does not make the chair a stranger to the words.

@@ -353,7 +353,7 @@ def test_words_that_a_department_reviews_never_change(house, client_of):
     adopted = standing()
     send_version(petra, WRONG)
     assert "cannot change" in refusal(
-        petra.post("/meetings/decided/1/edit", data={"text": "No.", "outcome": "adopted"})
+        post_seen(petra, "/meetings/decided/1/edit", {"text": "No.", "outcome": "adopted"})
     )
 
     send_version(petra, RIGHT)

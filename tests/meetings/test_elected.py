@@ -32,6 +32,7 @@ from govern.voting.votes.models import Decision
 from tests.support import factories as make
 from tests.support.assembly import NAMES, Assembly
 from tests.support.decided import confirm, offered, write
+from tests.support.edits import seen
 from tests.support.facts_page import written_up
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START
@@ -151,6 +152,7 @@ def test_a_board_of_five_is_one_entry_and_each_gets_one_email_about_the_seat(hal
     assert list_left_over(hall.meeting) == []
     assert [link for link in to_do(hall.client("grace").get("/")) if "nomination" in link] == []
     assert [link for link in to_do(hall.staff.get("/")) if link.endswith("/seats")] == []
+    mark = seen(hall, hall.form)
     hall.circulate()
     hall.approve()
     for address in ("~/minutes", "~/minutes/extract?item=3&form=print", f"/decisions/{number}"):
@@ -159,7 +161,7 @@ def test_a_board_of_five_is_one_entry_and_each_gets_one_email_about_the_seat(hal
         assert NOT_HELD not in text
     assert find_chair(list_attendance(hall.key)).name == "Irene"
     again = {f"seat{hall.seat_ids[0]}": hall.house.people["grace"], "first_day": str(today_here())}
-    assert "approved" in refusal(hall.post(hall.form, **again))
+    assert "approved" in refusal(hall.post(hall.form, **again, **mark))
     # Irene has no role left, so her successor signs.
     new_chair = hall.app.test_client().as_user(hall.house.people["owen"], f"seat:{hall.seat_ids[0]}")
     hall.post("~/signature", new_chair)

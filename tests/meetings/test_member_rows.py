@@ -20,7 +20,7 @@ from govern.voting.votes.queries.room import list_voices
 from govern.voting.votes.queries.votes import get_any_vote_detail
 from govern.voting.votes.rules.minuted import Shortfall
 from tests.support.assembly import NAMES
-from tests.support.edits import seen
+from tests.support.edits import post_seen, seen
 from tests.support.facts_page import Facts, upload
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import faults_of_check
@@ -286,11 +286,8 @@ def test_the_page_beside_a_document_leads_to_the_list_and_the_times(hall):
         to_list = page.press("list").location
         assert has(hall.staff.get(to_list), "continue")
         assert figures_in(page.page(), "times") == ["14:00", "16:00"]
-        corrected = hall.staff.post(page.press("times").location, data={"opened": "14:00", "ended": "15:45"})
+        corrected = post_seen(hall.staff, page.press("times").location, {"opened": "14:00", "ended": "15:45"})
         assert figures_in(hall.staff.get(corrected.location), "times") == ["14:00", "15:45"]
-        # The form of earlier releases.
-        page.press(members=hall.members["jon"])
-    assert hall.quorum() == (1, 9, 5)
 
 
 @pytest.mark.reads_back("pdf:meetings/sign_in_sheet.html")

@@ -29,9 +29,9 @@ from govern.voting.discussion.models import Amendment
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import Room
 from govern.voting.votes.rules.room import Numbers
-from tests.support import decided
+from tests.support import decided, edits
 from tests.support.assembly import NAMES, ORDINARY, Assembly
-from tests.support.edits import post_seen, seen
+from tests.support.edits import post_seen
 from tests.support.factories import ZONE
 from tests.support.meetings import START, mails
 from tests.support.pages import refusal
@@ -118,7 +118,9 @@ class Books:
     def correct_opening(self):
         self.opened_at = START + timedelta(minutes=self.random.choice([5, 17]))
         self.hall.post(
-            "~/times", opened=f"{self.opened_at.astimezone(clock.zone_of(ZONE)):%H:%M}", **seen(self.hall, "~/times")
+            "~/times",
+            opened=f"{self.opened_at.astimezone(clock.zone_of(ZONE)):%H:%M}",
+            **edits.seen(self.hall, "~/times"),
         )
 
     def replace_document(self):

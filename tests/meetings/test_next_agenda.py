@@ -1,6 +1,5 @@
 """The next agenda writes itself; items come from text, from members, and from the room."""
 
-import re
 from datetime import date, timedelta
 from io import BytesIO
 
@@ -39,9 +38,9 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.actions.preparing import announce_vote, set_confidential
 from govern.voting.votes.queries.votes import get_vote
-from tests.support.edits import post_seen
+from tests.support.edits import opened, post_seen, save
 from tests.support.meetings import START, found, hold, minute, plan, pressed, vote_on
-from tests.support.pages import figures, flashed, has, leads_to, refusal, to_do
+from tests.support.pages import figures, flashed, has, leads_to, refusal, text_in, to_do
 
 AFTER = START + timedelta(hours=3)
 AGENDA = './/textarea[@name="agenda"]'
@@ -119,10 +118,10 @@ def test_a_whole_agenda_is_typed_and_changed_on_one_page(house, sign_in):
     assert prices.held
     release_item(house["staff"], prices, reason="What the printer asks.")
     keys = (prices.id, budget.id)
-    shown = staff.get(f"{page}/edit").text
-    seen = re.search(r'name="seen"[^>]*value="([^"]+)"', shown)[1]
+    opened_before = opened(staff, f"{page}/edit")
+    assert post_seen(staff, f"{page}/edit", form).status_code == 400, "no field is not an empty agenda"
     turned = "1. Prices - of our brochure\n2. Calendar - note the dates\n3. Budget 2027 - adopt it"
-    assert staff.post(f"{page}/edit", data=form | {"agenda": turned, "seen": seen}).status_code == 303
+    assert save(staff, opened_before, agenda=turned).status_code == 303
     items = list_items(key)
     assert [item.title for item in items] == ["Prices", "Calendar", "Budget 2027"]
     assert ((items[0].id, items[2].id), items[0].held) == (keys, False)
@@ -130,14 +129,16 @@ def test_a_whole_agenda_is_typed_and_changed_on_one_page(house, sign_in):
     place = f"/papers/on/agenda_item-{keys[1]}"
     assert staff.post(place, data=paper, content_type="multipart/form-data").status_code == 303
     worded = "1. Prices\n2. Calendar\n3. Budget for 2027"
-    assert post_seen(staff, f"{page}/edit", form | {"agenda": worded}).status_code == 303
+    assert save(staff, opened(staff, f"{page}/edit"), agenda=worded).status_code == 303
     assert list_items(key)[2].id == keys[1], "other words, the same item with its papers"
-    lost = post_seen(staff, f"{page}/edit", form | {"agenda": "1. Prices\n2. Calendar"})
+    lost = save(staff, opened(staff, f"{page}/edit"), agenda="1. Prices\n2. Calendar")
     assert "“Budget for 2027” has documents" in lost.text
-    late = staff.post(f"{page}/edit", data=form | {"agenda": "1. Only this", "seen": seen})
+    late = save(staff, opened_before, agenda="1. Only this")
     assert late.status_code == 422, "two people wrote it: nothing of the first is lost"
-    assert "It now reads: 1. Prices; 2. Calendar" in late.text
+    assert "2. Calendar" in text_in(late, "meanwhile")
     assert "1. Only this" in late.text
+    unmarked = post_seen(staff, f"{page}/edit", form | {"agenda": "1. Only this"})
+    assert "It now reads: 1. Prices; 2. Calendar" in refusal(unmarked)
 
 
 def test_a_late_item_says_who_agreed(house, sign_in):

@@ -273,5 +273,5 @@ def test_a_changed_outcome_is_noticed_although_another_motion_has_the_old_one(ho
     assert not has(facts.page(), "touched")
     upload(petra, 1, text.replace("carries", "fails", 1))
     assert has(facts.page(), "touched")
-    petra.post("/meetings/decided/1/edit", data={"text": "We rent the hall.", "outcome": "rejected"})
+    post_seen(petra, "/meetings/decided/1/edit", {"text": "We rent the hall.", "outcome": "rejected"})
     assert not has(facts.page(), "touched")

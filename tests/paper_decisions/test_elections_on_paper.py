@@ -4,6 +4,7 @@ import pytest
 
 from govern.people.accounts.models import Appointment
 from govern.voting.votes.models import Decision
+from tests.support.edits import post_seen
 from tests.support.moving_in import faults_of_check, mails_after_work, stored, upload
 from tests.support.pages import has, refusal, text_in, to_do
 from tests.support.paper import enter, press, undo
@@ -48,7 +49,7 @@ def test_a_term_from_an_election_on_paper_is_corrected_by_two_people(clerk, seco
     upload(clerk, "offices", TABLE)
     press(second, enter(clerk, decided_on="2025-05-20", kind="election", draft=1).location, "confirm")
     [office] = [post.id for post in stored(Appointment) if post.seat_id]
-    clerk.post(f"/people/terms/{office}/dates", data={"first_day": "2025-06-01", "reason": "A typo"})
+    post_seen(clerk, f"/people/terms/{office}/dates", {"first_day": "2025-06-01", "reason": "A typo"})
     assert terms()[0][0] == "2025-05-20"
     second.post(f"/people/terms/{office}/agree", data={"dates": "2025-06-01/"})
     assert terms()[0][0] == "2025-06-01"

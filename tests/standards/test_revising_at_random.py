@@ -152,7 +152,7 @@ class Machine:
 
     def settle_undecided(self):
         for key in self.undecided.values():
-            self.story.press(f"{self.story.vote}/amendments/{key}/withdraw")
+            self.story.press(f"{self.story.vote}/amendments/{key}/withdraw", reason="Overtaken")
         self.undecided = {}
 
     def withdraw(self):

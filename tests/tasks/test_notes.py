@@ -8,6 +8,7 @@ from lxml import html
 from govern.kernel.actor import Capacity, Role
 from govern.services.cluster.queries import today_here
 from tests.support import factories as make
+from tests.support.edits import post_seen
 from tests.support.mailbox import Mailbox
 from tests.support.small_cluster import Person
 
@@ -82,8 +83,8 @@ def test_another_person_reads_nothing_that_was_written_before(small_cluster, peo
     people["treasurer"].client().post(f"{address}/comments", data={"comment-note": "Zarzacomment"})
     people["treasurer"].client().post(f"{address}/decline", data={"decline-note": "Zarzareason"})
     for owner in (f"{board}/{people['vice_chair'].id}", board):
-        typed = {"title": "Llamar al banco", "owner": owner, "due_on": "2027-06-01"}
-        assert people["chair"].client().post(f"{address}/edit", data=typed).status_code == 303
+        typed = {"title": "Llamar al banco", "owner": owner, "due_on": "2027-06-01", "months": 0}
+        assert post_seen(people["chair"].client(), f"{address}/edit", typed).status_code == 303
         for readers in list_readers(people, address, ["Zarzacomment", "Zarzareason"]).values():
             assert readers == {"secretary", "auditor"} | ({"treasurer"} if owner == board else set())
 

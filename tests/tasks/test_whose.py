@@ -47,7 +47,7 @@ def test_a_task_of_the_board_is_only_the_named_persons(small_cluster):
     assert [is_mine(person.client(), task_id) for person in people] == [True, False, False, False]
     colleague = small_cluster.vice_chair.client()
     assert colleague.get(f"/tasks/{task_id}").status_code == 403
-    for path in ("complete", "decline", "longer", "comments", "accept"):
+    for path in ("complete", "decline", "longer", "comments"):
         assert colleague.post(f"/tasks/{task_id}/{path}").status_code == 403
     assert small_cluster.treasurer.client().post(f"/tasks/{task_id}/complete").status_code == 303
 

@@ -136,11 +136,12 @@ def test_the_secretariat_says_why_it_withdraws_an_amendment(lite_app, house):
 
 
 @pytest.mark.parametrize("act", ["accept", "withdraw"])
-def test_a_bare_post_settles_an_amendment_and_its_page_names_who_sent_it(lite_app, house, act):
+def test_the_page_of_a_settled_amendment_names_who_settled_it(lite_app, house, act):
     forum = announced(house)
     address = f"/votes/{forum.vote.id}/amendments/{propose(house, forum, '').id}"
     staff = sign_in(lite_app, house, "staff")
-    assert staff.post(f"{address}/{act}").status_code == 303
+    assert staff.post(f"{address}/withdraw").status_code == 422, "the secretariat says why"
+    assert staff.post(f"{address}/{act}", data={"reason": "Out of order"}).status_code == 303
     assert "Petra Lund" in text_in(staff.get(address), "fate")
 
 

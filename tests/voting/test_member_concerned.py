@@ -15,6 +15,7 @@ from govern.voting.votes.queries.recusals import get_recusals
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion, get_vote_detail
 from tests.support import votes as story
+from tests.support.edits import post_seen
 from tests.support.ownership import same_owner
 from tests.support.pages import refusal
 
@@ -95,8 +96,8 @@ def test_editing_keeps_the_member_until_it_is_taken_off(app, house, clerk):
     edit = f"/votes/{vote.id}/edit"
     send(clerk, edit, concerned=house.members["M06"].id)
     send(clerk, edit, mover="Board")
-    assert clerk.post(edit, data=MOTION).status_code == 303
-    assert refusal(clerk.post(edit, data=MOTION | {"concerned": "nobody"}))
+    assert post_seen(clerk, edit, MOTION).status_code == 303
+    assert refusal(post_seen(clerk, edit, MOTION | {"concerned": "nobody"}))
     assert grounds(vote) == GROUNDS
     send(clerk, edit, concerned="")
     assert grounds(vote) == {}

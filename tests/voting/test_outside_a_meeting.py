@@ -20,6 +20,7 @@ from govern.voting.votes.queries.votes import get_vote, get_vote_detail
 from govern.voting.votes.rules.room import InMeeting, Room
 from tests.support import votes as story
 from tests.support.audit import seal_all
+from tests.support.edits import post_seen
 from tests.support.mailbox import Mailbox
 from tests.support.motions import fields_of
 from tests.support.moving_in import faults_of_check, stored
@@ -113,10 +114,10 @@ def test_setting_up_asks_once_and_new_rules_follow_the_answer(app, house):
     address = "/votes/rules/set-up"
     assert read_setup(today_here()).is_open("rules")
     assert "Quorum: at least half" in text_in(clerk.get(address), "body-1")
-    assert clerk.post(address, data={"outside_1": "never"}).status_code == 422
-    assert clerk.post(address, data={"outside_1": "all_agree", "notice_1": "15"}).status_code == 303
+    assert post_seen(clerk, address, {"outside_1": "never"}).status_code == 422
+    assert post_seen(clerk, address, {"outside_1": "all_agree", "notice_1": "15"}).status_code == 303
     for _press in range(2):
-        assert clerk.post(address, data={"outside_1": "all_agree"}).status_code == 303
+        assert post_seen(clerk, address, {"outside_1": "all_agree"}).status_code == 303
     assert [terms_of(rule).outside_meeting for rule in stored(RuleProfile)] == ["same", "all_agree"]
     assert "outside" not in stored(RuleProfile)[0].terms
     assert stored(RuleProfile)[0].body.notice_days == 15

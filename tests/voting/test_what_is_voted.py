@@ -154,8 +154,8 @@ def test_the_vote_on_an_amendment_keeps_its_words_and_its_body(house, amendment_
     story.adopt(house, story.simple(), code="board", body=board)
     address = f"/votes/{newest(Vote).id}/edit"
     other = {"title": "Amendment 1", "text": "Members answer within 15 working days."}
-    assert clerk.post(address, data=other | {"profile": "board"}).status_code == 422
-    assert clerk.post(address, data=other | {"profile": "ordinary"}).status_code == 303
+    assert post_seen(clerk, address, other | {"profile": "board"}).status_code == 422
+    assert post_seen(clerk, address, other | {"profile": "ordinary"}).status_code == 303
     vote = newest(Vote)
     adopted(house, vote)
     assert "within 20 working days" in vote.text
