@@ -227,6 +227,11 @@ class GivingForm(TaskForm):
             self.to_tick = _list_to_tick(offer.people, offer.body)
             allow_no_date(self.due_on)
 
+    @staticmethod
+    def label_of(person: Person) -> str:
+        owners = ", ".join(name or _("Secretariat") for name in person.owners.values())
+        return f"{person.name} ({owners})"
+
     @property
     def named(self) -> list[Person]:
         """Whoever is ticked in ``people``."""
