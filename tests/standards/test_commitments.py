@@ -82,7 +82,7 @@ def test_all_clauses_that_the_page_showed_are_kept_by_one_press(world):
 
 def test_words_that_changed_while_somebody_read_them_are_not_answered(world):
     client, address = client_of(world, "lumen"), f"/standards/commitments/{world['lumen']}/{world['care']}/C-05"
-    answer = client.post(address, data={"words": "of yesterday", "choice": "kept"})
+    answer = edits.post_seen(client, address, {"words": "of yesterday", "choice": "kept"})
     assert answer.status_code == 422
     assert "The text of C-05 has changed." in answer.text
     assert db.session.query(Answer).count() == 0

@@ -16,6 +16,7 @@ from govern.standards.models import Answer, Evidence, Gap, MemberLetter, Standar
 from tests.support import factories as make
 from tests.support.bills import fill, submit
 from tests.support.commitments import CARE, TODAY, add, adopt, client_of, file, mails, say, staff_of, state
+from tests.support.edits import seen
 from tests.support.mailbox import Mailbox
 from tests.support.pages import flashed, has, leads_to, refusal, text_in
 
@@ -110,8 +111,9 @@ def test_evidence_alone_is_no_answer_and_can_be_the_scan_of_an_earlier_letter(wo
 def test_a_letter_never_replaces_what_the_member_answered_in_govern(world):
     staff, lumen = staff_of(world), client_of(world, "lumen")
     _action, opened_before = fill(staff.get(clause_of(world, "C-05")), "answer-form", choice="kept", **letter())
-    del opened_before["seen"]
     say(lumen, world, "lumen", "C-05", "exempt", reason="We do no surgery.")
+    # Not even by somebody who has seen that answer.
+    opened_before["seen"] = "".join(opened_before["seen"]) + seen(lumen, clause_of(world, "C-05"))["seen"]
     assert "C-05" in str(refusal(staff.post(clause_of(world, "C-05"), data=opened_before)))
     assert has(staff.get(clause_of(world, "C-05")), "own-answer")
 

@@ -206,7 +206,7 @@ def test_a_clause_that_somebody_else_changed_is_not_overwritten_unseen(demo_app)
     _actor, client = _staff(demo_app)
     page = f"{client.post('/standards/CARE/drafts').location}/clause?code=C-05"
     shown = re.search(r'name="seen"[^>]*value="(\w+)"', client.get(page).text)[1]
-    given = {"seen": shown, "code": "C-05", "level": "MAY", "text": "Log it."}
+    given = {"seen": shown, "code": "C-05", "level": "", "text": "Log it."}
     assert client.post(page, data=given).status_code == 303
     second = client.post(page, data=given | {"text": "Keep a log."})
     assert has(second, "meanwhile")
