@@ -17,7 +17,7 @@ from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.minutes import get_correction
 from govern.meetings.rules.lifecycle import Presence
 from govern.services.notifications.models import Mail
-from tests.support.edits import post_seen
+from tests.support.edits import seen
 from tests.support.meetings import START, circulated, found, hold
 from tests.support.pages import refusal
 
@@ -86,10 +86,11 @@ def test_a_name_on_the_list_can_be_edited_while_the_minutes_are_written(house, p
     owen = db.session.scalars(select(Attendance.id).where(Attendance.name == "Owen")).one()
     assert 'value="Clinic M02"' in petra.get(f"/meetings/attendance/{owen}").text
     address, right = f"/meetings/attendance/{owen}/name", {"name": "Owain", "organisation": "Clinic M03"}
-    taken = post_seen(petra, address, {"name": "Hana", "organisation": "Clinic M01"})
+    mark = seen(petra, f"/meetings/attendance/{owen}")
+    taken = petra.post(address, data=mark | {"name": "Hana", "organisation": "Clinic M01"})
     assert taken.status_code == 422
     assert "Hana" in refusal(taken)
-    assert post_seen(petra, address, right).status_code == 303
+    assert petra.post(address, data=mark | right).status_code == 303
     line = db.session.get(Attendance, owen)
     assert (line.name, line.member_id, line.meeting_id) == ("Owain", house.members["M03"], meeting)
 

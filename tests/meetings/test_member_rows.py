@@ -174,12 +174,8 @@ def test_another_answer_replaces_the_last_one(written_up):
 
 def test_a_corrected_name_reaches_the_proxy_that_the_person_holds(written_up):
     hall = written_up
-    hall.post(
-        f"/meetings/attendance/{hall.line('rui paz')}/name",
-        name="Rui Vaz",
-        organisation="Clinic M04",
-        **seen(hall, f"/meetings/attendance/{hall.line('rui paz')}/name"),
-    )
+    page = f"/meetings/attendance/{hall.line('rui paz')}"
+    hall.post(f"{page}/name", name="Rui Vaz", organisation="Clinic M04", **seen(hall, page))
     assert [holder for *_member, holder in facts(hall)["represented"]] == ["Gil", "Rui Vaz"]
 
 
@@ -239,12 +235,8 @@ def test_a_confirmed_voter_cannot_become_another_members_by_renaming(written_up)
     hall = written_up
     hall.write()
     hall.confirm()
-    renamed = hall.post(
-        f"/meetings/attendance/{hall.line('owen')}/name",
-        name="Owen",
-        organisation="Clinic M01",
-        **seen(hall, f"/meetings/attendance/{hall.line('owen')}/name"),
-    )
+    page = f"/meetings/attendance/{hall.line('owen')}"
+    renamed = hall.post(f"{page}/name", name="Owen", organisation="Clinic M01", **seen(hall, page))
     assert renamed.status_code == 422
 
 

@@ -81,7 +81,8 @@ def test_a_meeting_that_was_held_is_recorded_and_found(app, house):
 def circulate(staff, key):
     facts = Facts(staff, key)
     facts.press("absent")
-    facts.send()
+    [chair, *_others] = [line.id for line in list_attendance(key) if line.presence is Presence.PRESENT]
+    facts.send(chaired=chair)
 
 
 def test_minutes_that_were_never_approved_take_the_usual_way(app, house):
@@ -123,8 +124,9 @@ def record(staff, house, **changes):
 
 
 def test_a_second_meeting_on_one_day_is_asked_about(house, staff):
+    again = FORM | {"body": house.board.id}
     record(staff, house, approved="y")
-    assert "already has a meeting" in refusal(staff.post("/meetings/record", data=FORM | {"body": house.board.id}))
+    assert "already has a meeting" in refusal(staff.post("/meetings/record", data=again))
     assert record(staff, house, another="y") == 2
 
 

@@ -184,8 +184,9 @@ def test_a_slip_in_the_draft_sends_nothing_and_a_later_task_is_emailed_at_once(h
 def test_whoever_has_commented_on_a_task_hears_of_its_removal(app, house, petra):
     give(petra, people=house.people["hana"])
     seated(app, house, "hana").post("/tasks/1/comments", data={"comment-note": "Under way."})
+    assert told(house, "task-") == ["petra"]
     petra.post("/meetings/agreed/1/remove")
-    assert told(house, "task-") == told(house, "task-event") == ["hana"]
+    assert told(house, "task-") == told(house, "task-event") == ["hana", "petra"]
 
 
 @pytest.mark.parametrize(("due_on", "days"), [("2026-11-30", 0), ("2026-12-05", 2), ("2027-03-01", 7), ("", 7)])

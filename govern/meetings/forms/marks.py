@@ -123,7 +123,7 @@ class MarkForms:
         return [draft for draft in self._waiting_drafts if not draft.prepare]
 
     @cached_property
-    def _motions(self) -> Sequence[Row[int, str, bool]]:
+    def _motions(self) -> Sequence[Row[int, str]]:
         return list_motions_to_settle(self.meeting)
 
     @property
