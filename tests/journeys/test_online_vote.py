@@ -96,13 +96,14 @@ def test_an_outage_a_typo_low_turnout_an_extension_a_late_link_and_an_early_end(
     with on(4):
         vote_id = key_in(press(secretary, f"/votes/{first_id}/withdraw", reason="Two digits were swapped", again="y"))
         assert provider.arrivals() == []
+        address = f"/votes/{vote_id}/edit"
         press(
             secretary,
-            f"/votes/{vote_id}/edit",
+            address,
             title=TITLE,
             text=TEXT.replace("15,", "51,"),
             profile=rule,
-            **seen(secretary.client(), f"/votes/{vote_id}/edit"),
+            **seen(secretary.client(), address),
         )
         open_until(cluster, vote_id, 15)
         calls = provider.arrivals()

@@ -61,14 +61,15 @@ def call(cluster, page, **fields):
 
 def move(cluster, page, day, hour):
     when = {"day": f"2026-12-{day:02}", "starts": f"{hour}:00", "ends": f"{hour + 2}:00"}
+    address = f"{page}/edit"
     press(
         cluster.secretary,
-        f"{page}/edit",
+        address,
         body=cluster.assembly_id,
         title="Board meeting",
         mode="hybrid",
         **when,
-        **seen(cluster.secretary.client(), f"{page}/edit"),
+        **seen(cluster.secretary.client(), address),
     )
 
 

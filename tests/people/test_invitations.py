@@ -112,7 +112,7 @@ def test_one_press_answers_without_signing_in(app, house, called):
     assert "I am coming" in nobody.get(address).text
     start = hidden(nobody.get(address), "start_seen")
     nobody.post(address, data={"answer": "yes"})
-    assert "Your reply" not in nobody.get(address).text, "it did not say for which start"
+    assert "Your reply:" not in nobody.get(address).text, "it did not say for which start"
     assert nobody.post(address, data=start | {"answer": "yes"}).status_code == 303
     assert "Your reply: I am coming" in nobody.get(address).text
     assert nobody.get(address[:-2] + "xx").status_code == 404

@@ -142,12 +142,8 @@ class Story:
     def comment(self, code):
         self._as_member(f"{self.vote}/comments/new?clause={code}", text="Too strict for us")
         comment_id = newest(Comment).id
-        self.press(
-            f"{self.vote}/comments/{comment_id}/disposition",
-            disposition="accepted",
-            reason="Thank you",
-            **seen(self.office, f"{self.vote}/comments/{comment_id}/disposition"),
-        )
+        address = f"{self.vote}/comments/{comment_id}/disposition"
+        self.press(address, disposition="accepted", reason="Thank you", **seen(self.office, address))
         return comment_id
 
     def propose(self, key, words):

@@ -143,14 +143,15 @@ def test_the_changes_to_a_closed_motion_go_to_no_unconfirmed_address(cluster):
     )
     vote_id = open_until(cluster, draft_vote(cluster, rule, confidential="y"), 15)
     copy_id = key_in(press(cluster.secretary, f"/votes/{vote_id}/withdraw", reason="A typo", again="y"))
+    address = f"/votes/{copy_id}/edit"
     press(
         cluster.secretary,
-        f"/votes/{copy_id}/edit",
+        address,
         title=TITLE,
         text="For 51,000.",
         profile=rule,
         confidential="y",
-        **seen(cluster.secretary.client(), f"/votes/{copy_id}/edit"),
+        **seen(cluster.secretary.client(), address),
     )
     open_until(cluster, copy_id, 15)
     work()

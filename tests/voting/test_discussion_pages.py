@@ -19,7 +19,7 @@ from govern.voting.votes.queries import motions
 from govern.voting.votes.queries.votes import get_motion
 from tests.support import contests, edits
 from tests.support import votes as story
-from tests.support.edits import post_seen
+from tests.support.edits import post_seen, seen
 from tests.support.motions import YEAR, announced, opened, propose, sign_in
 from tests.support.pages import has, text_in, wrong_fields
 from tests.support.votes import NO, YES, cast_ballot
@@ -158,8 +158,8 @@ def test_an_amendment_from_the_form_to_the_next_version(lite_app, house):
     assert "removed:" in page
     assert "added:" in page
     assert member.post(f"{where}/accept").status_code == 403
-    assert post_seen(staff, f"{where}/order", {"distance": "many"}).status_code == 422
-    assert post_seen(staff, f"{where}/order", {"distance": "9"}).status_code == 303
+    assert staff.post(f"{where}/order", data=seen(staff, where) | {"distance": "many"}).status_code == 422
+    assert staff.post(f"{where}/order", data=seen(staff, where) | {"distance": "9"}).status_code == 303
     assert staff.post(f"{where}/accept").status_code == 303
     versions = member.get(f"/votes/{key}/versions").text
     assert "Version 1 and version 2" in versions

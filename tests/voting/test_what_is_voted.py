@@ -317,9 +317,10 @@ def test_the_tariff_that_was_voted_on_comes_into_force_whatever_is_done_to_its_d
 def test_only_a_vote_replaces_a_voted_tariff_also_from_a_later_year(house, clerk, second, tariff_vote, year):
     adopted(house, get_vote(tariff_vote))
     key = save_draft(house.staff, tariff(9000), from_year=year).id
+    staff = house.staff
     assert clerk.post(f"/dues/tariffs/drafts/{key}/adopt", data={"adopted_by": "3 May"}).status_code == 422
     assert f'href="/votes/on-paper/new?kind=tariff&amp;draft={key}' in clerk.get(f"/dues/tariffs/drafts/{key}").text
-    page = f"/votes/on-paper/{enter_tariff_unnumbered(house.staff, get_draft(key), source='3 May').id}"
+    page = f"/votes/on-paper/{enter_tariff_unnumbered(staff, get_draft(key), source='3 May').id}"
     add_minutes(clerk, newest(PaperVote).id)
     assert dues_in_force() == [1200]
     second.post(f"{page}/confirm", data=minutes_seen(page))
