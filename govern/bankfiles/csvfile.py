@@ -23,7 +23,6 @@ from govern.bankfiles.table import Table, read_table
 from govern.bankfiles.text import find_iban, refuse
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.tables.doubts import describe_doubt
 from govern.tables.headings import UndecidedError, key_of
 from govern.words import any_of, words_of
 
@@ -51,8 +50,6 @@ def read_csv(content: bytes, given: Mapping[str, Any]) -> BankFile:
 def _statements(table: Table, given: Mapping[str, Any]) -> BankFile:
     # The pages ask the questions and import nothing before. The command can only warn, or refuse.
     can_ask = ANSWERS in given
-    if table.doubt and can_ask:
-        raise UndecidedError(describe_doubt(table.doubt))
     if not enough(table.columns):
         raise UndecidedError(HINT)
     sheet = Sheet(table, given)
@@ -76,8 +73,6 @@ def _statements(table: Table, given: Mapping[str, Any]) -> BankFile:
     guesses = []
     if not can_ask:
         guesses = [_warning_of(question) for question in directions.questions if not question.answer]
-    if table.doubt and table.doubt.is_garbled:
-        guesses.append(describe_doubt(table.doubt))
     for key, draft in drafts.items():
         draft.warnings[:0] = [*guesses, *sheet.warnings]
         if draft.currency is None:

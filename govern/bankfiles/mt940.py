@@ -12,7 +12,7 @@ from datetime import date
 from govern.bankfiles.model import BankFile, Detail, Draft, Entry
 from govern.bankfiles.mt940_details import Information, information_of, split_charges
 from govern.bankfiles.placeholders import real_reference
-from govern.bankfiles.text import amount_of, bank_day, decode, find_iban, is_iban, refuse, squeeze
+from govern.bankfiles.text import amount_of, bank_day, find_iban, is_iban, read_text, refuse, squeeze
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.tables.days import full_year
@@ -23,6 +23,8 @@ TAGS = {
 }
 OPENING = {"60F", "60M"}
 CLOSING = {"62F", "62M"}
+_FRAME = re.compile(rb"\x01(?=\{1:|:20:|\r\n)|(?<=[}\n-])\x03")
+"""The control bytes that SWIFT puts around a message. They are no text."""
 _TAG = re.compile(r"\s{0,3}:(\d{2}[A-Z]?|NS):")
 _END = re.compile(r"-\}?(\{.*)?|-[A-Z]{3}|\}")
 _BALANCE = re.compile(r"\s*([CD])(\d{2})(\d{2})(\d{2})([A-Z]{3})?\s*([\d.,]+)\s*")
@@ -49,10 +51,11 @@ class Field:
         return self.lines[0]
 
 
-def read_mt940(content: bytes, currency: str | None = None) -> BankFile:
+def read_mt940(content: bytes, currency: str | None = None, country: str = "") -> BankFile:
     """Return the statements of an MT940 file, in ``currency`` where they name none. Refuse it at a faulty line."""
+    text = read_text(_FRAME.sub(b"", content), country)
     drafts = []
-    for message in _messages(_fields(decode(content))):
+    for message in _messages(_fields(text)):
         draft = _read(message, currency)
         if draft is not None:
             drafts.append(draft)

@@ -12,7 +12,7 @@ from html import escape, unescape
 from govern.bankfiles.headings import CELLS
 from govern.bankfiles.model import BankFile, Detail, Draft, Entry
 from govern.bankfiles.placeholders import NO_REFERENCE, real_reference
-from govern.bankfiles.text import amount_of, declared_encoding, decode, refuse, squeeze
+from govern.bankfiles.text import amount_of, declared_encoding, read_text, refuse, squeeze
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.tables.days import day_of
@@ -59,12 +59,13 @@ class _Progress:
     messages: list[str] = field(default_factory=list)
 
 
-def read_ofx(content: bytes, currency: str | None = None) -> BankFile:
+def read_ofx(content: bytes, currency: str | None = None, country: str = "") -> BankFile:
     """Return the bank and card statements of an OFX file, in ``currency`` where they name none.
 
     InputError when there is none or it cannot be trusted.
     """
-    text = _CDATA.sub(lambda section: escape(section[1]), _decode(content))
+    text = read_text(content, country, _named_encoding(content))
+    text = _CDATA.sub(lambda section: escape(section[1]), text)
     start = re.search(r"<OFX\b", text, re.IGNORECASE)
     if start is None:
         raise InputError(_("There is no <OFX> in the file."))
@@ -87,28 +88,13 @@ def read_ofx(content: bytes, currency: str | None = None) -> BankFile:
     return _result(progress)
 
 
-def _decode(content: bytes) -> str:
-    """Return the text of a file by the encoding that its XML declaration or its SGML header names."""
-    declared = declared_encoding(content.lstrip(b"\xef\xbb\xbf \r\n"))
-    head = content[:600].decode("latin-1").upper()
-    encoding = re.search(r"ENCODING:\s*([A-Z0-9-]+)", head)
-    if (declared or "").lower() in {"utf-8", "utf8"} or (encoding and encoding[1] in {"UTF-8", "UTF8"}):
-        return decode(content)
-    # Files that claim to be ASCII have accents all the same, so that claim is ignored.
-    if declared and declared.lower() not in {"us-ascii", "usascii", "ascii"}:
-        try:
-            return content.decode(declared)
-        except LookupError, UnicodeDecodeError:
-            raise InputError(
-                _(
-                    "line 1: the file says its encoding is %(declared)s, but its contents do not match.",
-                    declared=declared,
-                )
-            ) from None
-    charset = re.search(r"CHARSET:\s*([A-Z0-9-]+)", head)
-    if charset and charset[1] in {"8859-1", "ISO-8859-1"}:
-        return decode(content, "latin-1")
-    return decode(content, "cp1252")
+def _named_encoding(content: bytes) -> str:
+    """Return the encoding that the XML declaration of a file names, or "".
+
+    Banks write UTF-8, ASCII and the header of OFX 1 over whatever they save, so these say nothing.
+    """
+    declared = declared_encoding(content.lstrip(b"\xef\xbb\xbf \r\n")) or ""
+    return "" if declared.lower().replace("-", "") in {"utf8", "usascii", "ascii"} else declared
 
 
 def _open(progress: _Progress, name: str, value: str, line: int) -> None:

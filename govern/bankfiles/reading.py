@@ -86,9 +86,8 @@ def _read(content: bytes, given: Mapping[str, Any]) -> BankFile:
         return read_csv(content, given)
     if format_name == "camt":
         return read_camt(content)
-    if format_name == "ofx":
-        return read_ofx(content, given.get("account_currency"))
-    return read_mt940(content, given.get("account_currency"))
+    reader = read_ofx if format_name == "ofx" else read_mt940
+    return reader(content, given.get("account_currency"), given.get("country", ""))
 
 
 def is_table(content: bytes) -> bool:

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from govern.bankfiles.cells import figure_of
@@ -10,10 +10,8 @@ from govern.bankfiles.currencies import CURRENCIES
 from govern.bankfiles.headings import FIELDS, enough, meanings
 from govern.bankfiles.text import find_iban, is_iban
 from govern.tables.days import day_in, day_parts
-from govern.tables.doubts import Doubt
 from govern.tables.headings import SETTINGS, key_of, said_columns
-from govern.tables.sheet import find_table as find_sheet
-from govern.tables.sheet import written_in
+from govern.tables.sheet import find_table, written_in
 
 OWN_ACCOUNTS = "own_accounts"
 """The setting of a map that lists the accounts which the file can be of. Whoever knows them passes it."""
@@ -38,7 +36,6 @@ class Table:
     rows: Sequence[Row]
     before: Sequence[Row]
     constants: Mapping[str, str]
-    doubt: Doubt | None = None
 
 
 def read_table(content: bytes, given: Mapping[str, Any]) -> Table:
@@ -58,7 +55,9 @@ def read_table(content: bytes, given: Mapping[str, Any]) -> Table:
             score += len(fields)
         return score
 
-    sheet = find_sheet(content, understood, written_in(given), ragged=True)
+    # A file in an unusual encoding must still reach the page on which that is chosen.
+    written = replace(written_in(given), errors="replace")
+    sheet = find_table(content, understood, written, ragged=True)
     headings = sheet.headers
     rows = _texts_of(sheet.rows)
     before = _texts_of(sheet.above)
@@ -82,15 +81,7 @@ def read_table(content: bytes, given: Mapping[str, Any]) -> Table:
         dated = (index for index, (_number, cells) in enumerate(rows) if day_in(cells[date_place]))
         rows = rows[next(dated, len(rows)) :]
     rows = _between_rules(rows, date_place)
-    return Table(headings=headings, columns=columns, rows=rows, before=before, constants=constants, doubt=sheet.doubt)
-
-
-def find_table(text: str, given: Mapping[str, Any]) -> Table | None:
-    """The released way to call ``read_table``: with text, and with None for a table that is no statement."""
-    if not text.strip():
-        return None
-    table = read_table(text.encode(), {**given, "encoding": "utf-8"})
-    return table if enough(table.columns) else None
+    return Table(headings=headings, columns=columns, rows=rows, before=before, constants=constants)
 
 
 def _is_constant(name: str, value: object, headings: Sequence[str]) -> bool:

@@ -4,16 +4,19 @@ import calendar
 import re
 from datetime import date
 
+lazy from stdnum.iso7064 import mod_97_10
+
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.money import parse_major
-from govern.tables.days import day_of, full_year  # noqa: F401 - programs import full_year from here
-from govern.tables.decoding import one_byte, two_bytes
+from govern.tables.days import day_of
+from govern.tables.decoding import decode
 
 LARGEST = 32 * 1024 * 1024
 TOO_MANY = _("The file contains too many transactions. Ask the bank for shorter periods.")
 _DECLARED = re.compile(rb"^\s*<\?xml[^>]*encoding=[\"']([A-Za-z0-9._-]+)[\"']")
 _CONTROL = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1b]")
+_IBAN = re.compile(r"[A-Z]{2}[0-9]{2}[A-Z0-9]{11,30}")
 MONTHS = 12
 LAST_OF_FEBRUARY = 28
 LONGEST_MONTH = 31
@@ -24,34 +27,12 @@ def refuse(where: str, why: str) -> InputError:
     return InputError(f"{where}: {why}" if where else why)
 
 
-def decode(content: bytes, fallback: str = "cp1252") -> str:
-    """Return the text of a file without a declared encoding: as UTF-8 or UTF-16, or else as ``fallback``.
-
-    InputError when the bytes are no text.
-    """
-    if wide := two_bytes(content):
-        return _strictly(content, wide)
-    try:
-        return _no_control(content.decode("utf-8-sig"))
-    except UnicodeDecodeError:
-        pass
-    try:
-        return _no_control(one_byte(content, fallback))
-    except UnicodeDecodeError:
-        return _no_control(content.decode("latin-1"))
-
-
-def _strictly(content: bytes, encoding: str) -> str:
-    try:
-        return _no_control(content.decode(encoding).lstrip("\ufeff"))
-    except UnicodeDecodeError:
-        raise InputError(_("The file is damaged and cannot be read as text. Export it again.")) from None
-
-
-def _no_control(text: str) -> str:
-    found = _CONTROL.search(text)
-    if found and found[0] == "\x00":
-        line = text.count("\n", 0, found.start()) + 1
+def read_text(content: bytes, country: str, encoding: str = "") -> str:
+    """Return the text of a bank's file. Nobody can save that anew, so a letter that cannot be read is only marked."""
+    text = decode(content, encoding=encoding, country=country, errors="replace")
+    before, zero, _after = text.partition("\x00")
+    if zero:
+        line = before.count("\n") + 1
         raise InputError(_("line %(line)s: a byte cannot be read as text. Export the file again.", line=line))
     return text
 
@@ -99,10 +80,8 @@ def squeeze(text: str) -> str:
 
 def is_iban(text: str) -> bool:
     """Return whether a text without blanks has the form and the check digits of an IBAN (ISO 13616)."""
-    if not re.fullmatch(r"[A-Z]{2}\d{2}[A-Z0-9]{11,30}", text):
-        return False
-    digits = "".join(str(int(character, 36)) for character in text[4:] + text[:4])
-    return int(digits) % 97 == 1
+    # stdnum.iban refuses the countries outside SWIFT's register, such as Angola and Cape Verde.
+    return _IBAN.fullmatch(text) is not None and mod_97_10.is_valid(text[4:] + text[:4])
 
 
 def find_iban(text: str) -> str:

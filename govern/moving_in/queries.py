@@ -17,7 +17,6 @@ from govern.moving_in.rules.plans import Plan
 from govern.moving_in.rules.rows import Row, read_rows
 from govern.moving_in.signals import TableKind, table_kinds
 from govern.services.cluster.queries import get_cluster, written_here
-from govern.tables.doubts import check_not_garbled
 from govern.tables.headings import columns_by, key_of, understood_by
 from govern.tables.sheet import Sheet, read_sheet
 from govern.words import words_of
@@ -112,7 +111,7 @@ def find_columns(upload: Upload, sheet: Sheet) -> dict[int, str]:
 
 
 def _has_chosen_columns(upload: Upload) -> bool:
-    """Tell whether a person has seen the page of the columns. The encoding is asked about before that."""
+    """Tell whether a person has seen the page of the columns. A stored map may hold the encoding alone."""
     return bool(upload.run.given.keys() - {"encoding"})
 
 
@@ -161,7 +160,6 @@ def _check_columns_are_clear(upload: Upload, sheet: Sheet) -> None:
 
 def plan_upload(actor: Actor, upload: Upload, sheet: Sheet) -> Plan[Any]:
     """Return what importing the file would do now; InputError where a person has to say more about its columns."""
-    check_not_garbled(sheet.doubt)
     taken = find_columns(upload, sheet)
     _check_columns_are_clear(upload, sheet)
     rows, faults = read_rows(sheet, upload.kind.columns, taken, upload.run.given, get_cluster().currency)

@@ -6,11 +6,11 @@ import re
 import unicodedata
 import warnings
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
-from contextlib import closing, suppress
+from contextlib import closing
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 from functools import lru_cache
-from itertools import islice, product
+from itertools import islice
 from typing import Any, NamedTuple
 lazy import zlib
 lazy from zipfile import BadZipFile
@@ -23,8 +23,7 @@ from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import fold, printable, without_direction_signs
 from govern.tables.days import day_parts
-from govern.tables.decoding import list_legacy_lines, readings, two_bytes
-from govern.tables.doubts import Doubt, find_doubt
+from govern.tables.decoding import decode
 from govern.tables.headings import Understood
 from govern.tables.other_books import read_values, restore_day
 from govern.tables.packing import trim_workbook
@@ -71,6 +70,8 @@ class Written:
     decimal: str = ""
     skip: int = 0
     country: str = ""
+    errors: str = "strict"
+    """What becomes of bytes that are no letters, as in ``bytes.decode``."""
     percents: bool = False
     """Whether a cell that a spreadsheet shows as 50% is read so, and not as 0.5."""
     first_rows: int = 0
@@ -106,14 +107,13 @@ class LeftOut(NamedTuple):
 class Sheet:
     """A table; ``above``: what stands over its headings, ``left_out``: sums, and headings between the rows.
 
-    A column without a heading has its number for one: "column 3". ``doubt``: what to ask about its encoding.
+    A column without a heading has its number for one: "column 3".
     """
 
     headers: tuple[str, ...]
     rows: tuple[Row, ...]
     above: tuple[Row, ...] = ()
     left_out: tuple[LeftOut, ...] = ()
-    doubt: Doubt | None = None
 
 
 @lru_cache(maxsize=1)
@@ -132,20 +132,11 @@ def read_sheet(content: bytes, understood: Understood, written: Written = AS_FOU
 def find_table(content: bytes, understood: Understood, written: Written = AS_FOUND, *, ragged: bool = False) -> Sheet:
     """Return the table with every row under its headings.
 
-    Of several sheets, of several ways to read a text, and of several rows that could be headings, the one is taken of
+    Of several sheets, of several delimiters, and of several rows that could be headings, the one is taken of
     which most headings are ``understood``. With ``ragged``, rows may be longer than the headings, and quotes careless.
     """
     rows = read_rows(content, understood, written, careless=ragged)
-    table = _under_headings(rows, _headings_in(rows, understood).place, ragged=ragged)
-    return replace(table, doubt=doubt_about(content, understood, written))
-
-
-def doubt_about(content: bytes, understood: Understood, written: Written = AS_FOUND) -> Doubt | None:
-    """Return what to ask about the encoding of a file; None where it is known, or leaves no doubt."""
-    if written.encoding or content.startswith(WORKBOOKS) or not list_legacy_lines(content):
-        return None
-    text, _delimiter = _way_of(content, understood, written)
-    return find_doubt(content, text, written.country)
+    return _under_headings(rows, _headings_in(rows, understood).place, ragged=ragged)
 
 
 def read_rows(content: bytes, understood: Understood, written: Written = AS_FOUND, *, careless: bool) -> list[Row]:
@@ -157,27 +148,11 @@ def read_rows(content: bytes, understood: Understood, written: Written = AS_FOUN
     return rows
 
 
-def text_of(content: bytes, understood: Understood, written: Written = AS_FOUND) -> str:
-    """Return a file as CSV text; of a spreadsheet, the sheet that ``read_sheet`` takes."""
-    if not content.startswith(WORKBOOKS):
-        text, _delimiter = _way_of(content, understood, written)
-        return text
-    out = io.StringIO()
-    writer = csv.writer(out, lineterminator="\n")
-    last = 0
-    for number, cells in _table_in(content, understood, written, careless=False):
-        # Empty rows are written too, so that each row keeps its number.
-        out.write("\n" * (number - last - 1))
-        writer.writerow(cells)
-        last = number
-    return out.getvalue()
-
-
 def _table_in(content: bytes, understood: Understood, written: Written, *, careless: bool) -> list[Row]:
     """Return the rows of a CSV file, or of the best understood sheet of a workbook."""
     if not content.startswith(WORKBOOKS):
-        _measure_text(content, understood, written)
-        text, delimiter = _way_of(content, understood, written)
+        text = _read_text(content, written)
+        delimiter = written.delimiter or _find_delimiter(text, understood)
         return _csv_rows(text, delimiter, written.first_rows, careless=careless)
     best, sheets = read_workbook(content, understood, written)
     return sheets.get(best, [])
@@ -299,21 +274,27 @@ def _fit(cells: Sequence[Cell], width: int) -> tuple[Cell, ...]:
     return (*cells[:width], *[""] * (width - len(cells)))
 
 
-def _way_of(content: bytes, understood: Understood, written: Written) -> tuple[str, str]:
-    """Return the text of a CSV file and its delimiter: of all ways to read its beginning, the one understood best."""
+def _read_text(content: bytes, written: Written) -> str:
+    text = decode(content, encoding=written.encoding, country=written.country, errors=written.errors)
+    if "\x00" in text:
+        raise InputError(
+            _("The file is neither CSV nor a spreadsheet, or is damaged. Save it as CSV in UTF-8 and try again.")
+        )
+    return printable(text)
 
-    def quality(way: tuple[str, str]) -> tuple[int, int]:
-        text, delimiter = way
-        lines = text[:FIRST_CHARACTERS].splitlines(keepends=True)
+
+def _find_delimiter(text: str, understood: Understood) -> str:
+    """Return the delimiter with which the beginning of a CSV text is understood best."""
+    lines = text[:FIRST_CHARACTERS].splitlines(keepends=True)
+    # Where nothing is understood, the delimiter wins that cuts the first line with any delimiter into most parts.
+    first_line = next((line for line in lines if any(mark in line for mark in DELIMITERS)), "")
+
+    def quality(delimiter: str) -> tuple[int, int]:
         rows = [(0, tuple(row)) for row in islice(_reader(lines, delimiter), TITLES)]
-        # Where nothing is understood, the delimiter wins that cuts the first line with any delimiter into most parts.
-        first_line = next((line for line in lines if any(mark in line for mark in DELIMITERS)), "")
         parts: list[str] = next(_reader([first_line], delimiter), [])
         return _headings_in(rows, understood).understood, len(parts)
 
-    texts = readings(content, written.encoding, written.country)
-    delimiters = [written.delimiter] if written.delimiter else DELIMITERS
-    return max(product(texts, delimiters), key=quality)
+    return max(DELIMITERS, key=quality)
 
 
 def _reader(lines: Iterable[str], delimiter: str, *, strict: bool = False) -> Any:
@@ -342,21 +323,6 @@ def _csv_rows(text: str, delimiter: str, first_rows: int, *, careless: bool, str
                 error=error,
             )
         ) from None
-
-
-def _measure_text(content: bytes, understood: Understood, written: Written) -> None:
-    """Refuse a text with too many rows before all of it is decoded in several ways, which takes ten times as long."""
-    if content.count(b"\n") <= MOST_ROWS or two_bytes(content):
-        return
-    beginning, _break, _rest = content[:FIRST_CHARACTERS].rpartition(b"\n")
-    _text, delimiter = _way_of(beginning, understood, written)
-    rows = 0
-    # A fault in the quotes is named by the reading that follows.
-    with suppress(csv.Error):
-        for cells in _reader(_lines(content.decode("latin-1")), delimiter):
-            if "".join(cells).strip():
-                rows += 1
-                _check_size(rows)
 
 
 def _lines(text: str) -> Iterator[str]:

@@ -1,11 +1,10 @@
-"""Texts as people save them: Word, OpenDocument, PDF, or text from any editor in any encoding."""
+"""Texts as people save them: Word, OpenDocument, PDF, or text from any editor."""
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import printable
 from govern.kernel.writing import MEGABYTE
-from govern.tables.decoding import WESTERN, encoding_of_country, one_byte, readings, two_bytes
-from govern.tables.doubts import find_doubt
+from govern.tables.decoding import decode
 from govern.texts.asides import Brought
 from govern.texts.layout import Layout
 from govern.texts.limits import NO_LIMIT, too_long
@@ -38,7 +37,7 @@ def read_file(content: bytes, longest: int = NO_LIMIT, country: str = "") -> Bro
     ``country`` is where the file was probably saved, which helps with a text file that is not UTF-8.
     """
     if not _check_document(content):
-        return Brought(decode(content, country))
+        return Brought(read_text_file(content, country))
     if content.startswith(_PDF):
         text, asides = read_pdf(content, longest)
     elif is_odt(content):
@@ -62,7 +61,7 @@ def read_layout(content: bytes, longest: int = NO_LIMIT, country: str = "") -> L
 
 def _read_whole(content: bytes, longest: int, country: str, *, with_pictures: bool) -> Reading:
     if not _check_document(content):
-        return Reading(layout_of_text(decode(content, country), longest))
+        return Reading(layout_of_text(read_text_file(content, country), longest))
     album = Album(content) if with_pictures else None
     if content.startswith(_PDF):
         reading = Reading(read_pdf_layout(content, longest))
@@ -97,35 +96,15 @@ def _check_document(content: bytes) -> bool:
     return True
 
 
-def decode(content: bytes, country: str = "") -> str:
-    """Return the text of a file in whichever encoding it has. Refuse one that is not text, or is empty."""
+def read_text_file(content: bytes, country: str = "") -> str:
+    """Return the text of a plain file. Refuse one that is too large, is not text, or is empty."""
     if len(content) > LARGEST:
         raise InputError(
             _("A text must be no larger than %(most)s MB. Split it into chapters.", most=LARGEST // MEGABYTE)
         )
-    wide = two_bytes(content)
-    try:
-        text = content.decode(wide) if wide else _narrow(content, country)
-    except UnicodeDecodeError:
-        # It is refused below, like any binary file.
-        text = "\0"
+    text = decode(content, country=country)
     if "\0" in text or content.startswith((_ZIP, _PDF, _RTF)):
         raise InputError(_("This is not a text file. Save it as Markdown or plain text (UTF-8) and try again."))
     if not text.strip():
         raise InputError(_("The file is empty."))
-    return printable(text.removeprefix("\ufeff"))
-
-
-def _narrow(content: bytes, country: str) -> str:
-    """Decode UTF-8 or, if it is not that, an encoding with one byte for each character."""
-    try:
-        return content.decode("utf-8-sig")
-    except UnicodeDecodeError:
-        text = one_byte(content)
-    doubt = find_doubt(content, text, country)
-    if doubt is None or not doubt.is_garbled or doubt.likely[0].encoding == WESTERN:
-        return text
-    likeliest = doubt.likely[0].encoding
-    if likeliest != encoding_of_country(country):
-        raise InputError(_("The file does not say how its letters are stored. Save it as UTF-8, or paste its text."))
-    return readings(content, likeliest)[0]
+    return printable(text)

@@ -11,7 +11,6 @@ from govern.kernel.errors import InputError
 from govern.tables.days import WHICH_ORDER, order_in
 from govern.tables.sheet import Sheet
 from govern.web.base_form import FlaskForm
-from govern.web.encodings import ENCODINGS, answers_encoding, encoding_page, save_chosen_encoding
 from govern.web.forms import accepted
 from govern.web.pages import page
 
@@ -20,6 +19,24 @@ AMOUNTS = frozenset({"amount", "debit", "credit", "balance", "units"})
 """Fields whose cells tell how days and numbers are written."""
 ORDERS = {"": _l("as in the file"), "dmy": _l("day first: 31/12/2026"), "mdy": _l("month first: 12/31/2026")}
 DECIMALS = {"": _l("as in the file"), ",": _l("comma: 1.234,50"), ".": _l("point: 1,234.50")}
+ENCODINGS = {
+    "": _l("as in the file"),
+    "utf-8": "UTF-8",
+    "cp1252": _l("Western European"),
+    "cp1250": _l("Central European"),
+    "cp852": _l("Central European (DOS)"),
+    "cp1257": _l("Baltic"),
+    "cp1254": _l("Turkish"),
+    "cp1253": _l("Greek"),
+    "cp1251": _l("Cyrillic"),
+    "cp1256": _l("Arabic"),
+    "cp1255": _l("Hebrew"),
+    "cp874": _l("Thai"),
+    "cp949": _l("Korean"),
+    "cp932": _l("Japanese"),
+    "gb18030": _l("Simplified Chinese"),
+    "cp950": _l("Traditional Chinese"),
+}
 ROWS_SHOWN = 3
 LONGEST_NAME = 80
 
@@ -29,11 +46,8 @@ def columns_page(
 ) -> Response:
     """The page for a table whose columns are ``taken`` for fields now, with all that is decided preset.
 
-    ``shown``: what layouts/columns.html asks for. ``given``: the map so far. Where the encoding is in doubt, the
-    page asks about that first.
+    ``shown``: what layouts/columns.html asks for. ``given``: the map so far.
     """
-    if sheet.doubt is not None:
-        return encoding_page(sheet.doubt, form, **shown)
     days = [cells[place] for _row, cells in sheet.rows for place, name in taken.items() if name in DAYS]
     figures = [str(cells[place]) for _row, cells in sheet.rows for place, name in taken.items() if name in AMOUNTS]
     choices = [
@@ -91,15 +105,11 @@ def save_chosen_columns(
     form: FlaskForm,
     keep: Callable[[dict[str, str], str], object],
     headers: Callable[[Mapping[str, str]], Sequence[str]],
-    keep_encoding: Callable[[str], object] | None = None,
 ) -> bool:
     """Whether the map that was chosen on the page is kept now; ``keep`` takes it, and the name for the next files.
 
     ``headers``: the headings of the file under a map; in another encoding they are others than the page showed.
-    ``keep_encoding`` takes the answer to the question about the encoding.
     """
-    if keep_encoding is not None and answers_encoding():
-        return save_chosen_encoding(form, keep_encoding)
 
     def act() -> None:
         given, name = read_chosen_columns()

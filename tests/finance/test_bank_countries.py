@@ -28,6 +28,8 @@ HOLDER = (
     ",Date,Descriptions,Withdrawal,Deposit,Outstanding Balance,Details\n"
     ',14-02-27,Transfer Deposit,,"45,000.00","145,000.00",From X0052 ANDAMAN DENTAL\n'
 )
+TABLE_OF_ONE = "Date,Description,Amount\n2027-02-04,{},+50.00\n"
+MT940_OF_ONE = ":20:1\n:25:DE89370400440532013000\n:60F:C270203EUR0,00\n:61:2702040204C50,00NTRFNONREF\n:86:{}\n"
 DINAR = (
     "Date,Description,Debit,Credit,Balance\n"
     '04/02/2027,CliQ Petra Hospital,,750.000,"1,750.000"\n'
@@ -157,15 +159,24 @@ def test_what_was_booked_in_a_buddhist_year_is_known_again_and_named(lite_app, m
     assert (again.new, again.known, len(again.warnings), len(check_misread().notes)) == (0, 2, 2, 2)
 
 
-def test_a_file_that_was_garbled_before_adds_nothing_when_it_is_read_rightly(lite_app):
-    content = "Date,Description,Amount\n2027-02-04,한빛병원,+5000\n".encode("cp949")
-    cluster_in("KRW")
-    as_it_was_read = {"encoding": "cp1252"}
-    confirm_import(SYSTEM, upload_statement(SYSTEM, file_name="bank.csv", content=content, given=as_it_was_read))
-    db.session.execute(update(Cluster).values(zone="Asia/Seoul"))
+@pytest.mark.usefixtures("lite_app")
+@pytest.mark.parametrize("form", [TABLE_OF_ONE, MT940_OF_ONE], ids=["table", "mt940"])
+@pytest.mark.parametrize(
+    ("zone", "name", "saved_as", "was_read_as"),
+    [
+        ("Asia/Seoul", "한빛병원", "cp949", "cp1252"),
+        ("Europe/Lisbon", "Marić", "cp1250", "cp1250"),
+        ("Europe/Lisbon", "Клиника", "cp1251", "cp1251"),
+        ("Europe/Warsaw", "Białystok", "cp852", "cp852"),
+    ],
+)
+def test_a_file_that_was_imported_in_another_encoding_adds_nothing(form, zone, name, saved_as, was_read_as):
+    cluster_in("EUR", "DE89370400440532013000")
+    db.session.execute(update(Cluster).values(zone=zone))
+    content = form.format(name).encode(saved_as)
+    assert imported(content.decode(was_read_as).encode()).new_movements == 1
     assert imported(content).new_movements == 0
-    imported(content.replace(b"02-04", b"02-05"))
-    assert db.session.scalars(select(BankLine.reference).order_by(BankLine.id.desc())).first() == "한빛병원"
+    assert imported(form.format("Another payer").encode()).new_movements == 1
 
 
 def test_the_encoding_of_a_table_can_be_chosen(lite_app):

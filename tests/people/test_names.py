@@ -10,7 +10,6 @@ from govern.database import Folded
 from govern.database.alphabet import sort_key
 from govern.extensions import db
 from govern.finance.invoices.queries.payers import get_payer
-from govern.kernel.errors import InputError
 from govern.kernel.texts import fold
 from govern.people.members.models import Member
 from govern.people.members.queries.member_list import MemberFilter, list_members
@@ -129,10 +128,8 @@ def test_a_turkish_reader_gets_names_in_the_order_of_the_turkish_alphabet(app, a
     assert list_members()[0].Member.name == "Çam"
 
 
-def test_a_text_file_from_windows_is_read_as_in_its_country_or_refused():
+def test_a_text_file_from_windows_is_read_as_in_its_country():
     text = "IĞDIR şubesi ve ışıklandırma görüşüldü."
     assert read_file(text.encode("cp1254"), country="TR").text == text
-    with pytest.raises(InputError):
-        read_file(text.encode("cp1254"), country="DE")
     western = "¿Aprobó Íñigo el “artículo 2.º” por 300 €? Não."
     assert read_file(western.encode("cp1252"), country="ES").text == western

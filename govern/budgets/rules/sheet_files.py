@@ -11,9 +11,8 @@ from govern.budgets.rules.columns import UNDECIDED, Cells, known_headings, role_
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import plain_words
-from govern.tables.doubts import check_not_garbled
 from govern.tables.headings import Understood
-from govern.tables.sheet import WORKBOOKS, Row, Written, doubt_about, read_rows, read_workbook
+from govern.tables.sheet import WORKBOOKS, Row, Written, read_rows, read_workbook
 from govern.words import any_of, words_of
 
 MOST_ROWS = 2000
@@ -57,7 +56,6 @@ def find_rows(content: bytes, setting: Setting) -> Rows:
     )
     understood = _understood(setting)
     rows = read_rows(content, understood, written, careless=True)
-    check_not_garbled(doubt_about(content, understood, written))
     return fit_rows(rows)
 
 

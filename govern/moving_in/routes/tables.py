@@ -96,8 +96,6 @@ def show(upload: Upload) -> Response:
 
 def _preview_page(upload: Upload, form: ImportForm) -> Response:
     sheet = queries.read_upload(upload)
-    if sheet.doubt:
-        return _columns_page(upload, sheet, PlainForm(formdata=None), [])
     try:
         plan = queries.plan_upload(actor(), upload, sheet)
     except InputError as unclear:
@@ -134,10 +132,7 @@ def columns(upload: Upload) -> Response:
     def headers(written: Mapping[str, str]) -> Sequence[str]:
         return queries.read_table(upload.kind, queries.waiting_content(upload.run), written).headers
 
-    def save_encoding(encoding: str) -> None:
-        actions.map_columns(upload, upload.run.given | {"encoding": encoding})
-
-    if upload.run.content is None or save_chosen_columns(form, save, headers, save_encoding):
+    if upload.run.content is None or save_chosen_columns(form, save, headers):
         return redirect(_address_of(upload.run), code=303)
     return _columns_page(upload, queries.read_upload(upload), form, [])
 

@@ -14,7 +14,7 @@ from govern.standards.rules.clauses import read_clauses
 from govern.standards.rules.document import wants_checklist
 from govern.standards.rules.reading import LONGEST, Reading, read_standard
 from govern.texts.asides import Brought
-from govern.texts.files import decode, read_file
+from govern.texts.files import read_file, read_text_file
 from govern.voting.votes.actions.main_document import read_main_document
 from govern.web.dates import DateField
 from govern.web.forms import CheckboxList, EditForm, Required, text_value
@@ -67,7 +67,7 @@ def _is_in_notation(content: bytes) -> bool:
     """Return whether a file holds clauses as Govern exports them. That is no document for people to read."""
     if type_of(content, ".txt") != TEXT:
         return False
-    return bool(read_clauses(decode(content, country_here())))
+    return bool(read_clauses(read_text_file(content, country_here())))
 
 
 class NewStandardForm(StandardForm, TextFields):

@@ -3,6 +3,7 @@
 import pytest
 
 from govern.bankfiles.reading import read_bank_file
+from govern.bankfiles.text import is_iban
 from govern.kernel.errors import InputError
 from tests.support.books import ods, ods_row, xls
 
@@ -178,7 +179,7 @@ def test_a_fee_beside_the_amount_counts_where_the_balances_say_so():
 
 def test_central_european_files_keep_their_letters():
     head = "Datum valute;Datum izvr\u0161enja;Opis pla\u0107anja;Isplata;Uplata;Valuta\n"
-    found = read(head + "02.10.2026;02.10.2026;\u010clanarina;;1.200,00;EUR\n", encoding="cp1250")
+    found = read(head + "02.10.2026;02.10.2026;\u010clanarina;;1.200,00;EUR\n", {"country": "HR"}, "cp1250")
     assert (found.currency, found.entries[0].details[0].reference) == ("EUR", "\u010clanarina")
 
 
@@ -202,3 +203,8 @@ def test_a_statement_may_be_an_ods_or_an_old_excel_file():
     for content in (ods(*map(ods_row, rows)), xls(rows)):
         [statement] = read_bank_file(content).statements
         assert [entry.amount_minor for entry in statement.entries] == [500_50, -35_00]
+
+
+def test_an_iban_may_be_of_a_country_outside_the_register():
+    assert is_iban("AO06004400006729503010102")
+    assert not is_iban("AO07004400006729503010102")

@@ -82,12 +82,6 @@ def map_statement(actor: Actor, run: BankImport, given: Mapping[str, Any], *, na
     record(actor, "bank_file.mapped", "bank_import", run.id, after={"mapping": given, "saved_as": name.strip()})
 
 
-def choose_encoding(actor: Actor, run: BankImport, encoding: str) -> None:
-    """Store the encoding of a table. Its headings may read otherwise now, so a saved map is sought again."""
-    saved = find_saved_map(waiting_file(run), encoding)
-    map_statement(actor, run, json.loads(run.mapping) | saved | {"encoding": encoding})
-
-
 def answer_directions(actor: Actor, run: BankImport, answers: Mapping[str, int]) -> None:
     """Keep what a person says of money in (1) and out (-1), by the keys of the questions about a waiting table."""
     start_writing()

@@ -64,14 +64,6 @@ def map_past(actor: Actor, run: PastImport, given: Mapping[str, str], *, name: s
     record(actor, "past_payments.mapped", "past_import", run.id, after={"mapping": given, "saved_as": name.strip()})
 
 
-def choose_past_encoding(actor: Actor, run: PastImport, encoding: str) -> None:
-    """Store the encoding of a table. Its headings may read otherwise now, so a saved map is sought again."""
-    written = {"encoding": encoding}
-    headers = read_sheet(waiting_file(run), understood, written_here(written)).headers
-    known = fitting_mapping(list_mappings(KIND), lambda saved: said_columns(headers, HEADINGS, saved))
-    map_past(actor, run, known | written)
-
-
 def discard_past(actor: Actor, run: PastImport) -> None:
     waiting_file(run)
     run.content = None

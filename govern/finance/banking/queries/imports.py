@@ -71,14 +71,14 @@ def _currency_of(accounts: Sequence[BankAccount]) -> str:
     return get_cluster().currency
 
 
-def find_saved_map(content: bytes, encoding: str = "") -> dict[str, Any]:
+def find_saved_map(content: bytes) -> dict[str, Any]:
     """Return the saved map whose columns a bank's table has, or {}."""
     if not is_table(content):
         return {}
-    return _find_fitting_map(content, list_mappings(MAPS), encoding)
+    return _find_fitting_map(content, list_mappings(MAPS))
 
 
-def _find_fitting_map(content: bytes, maps: Mapping[str, dict[str, Any]], encoding: str = "") -> dict[str, Any]:
+def _find_fitting_map(content: bytes, maps: Mapping[str, dict[str, Any]]) -> dict[str, Any]:
     if not maps or not is_table(content):
         return {}
     has_headings = read_table(content, _for_reader({})).headings[0] != "column 1"
@@ -87,7 +87,7 @@ def _find_fitting_map(content: bytes, maps: Mapping[str, dict[str, Any]], encodi
         # A map by column numbers would fit any table that is wide enough, also that of another bank.
         if has_headings and any(isinstance(value, int) for value in given.values()):
             raise InputError(_("This table has headings. Use them to specify the columns."))
-        return read_table(content, {"encoding": encoding} | _for_reader(given))
+        return read_table(content, _for_reader(given))
 
     return fitting_mapping(maps, try_map)
 

@@ -20,7 +20,6 @@ from govern.kernel.messages import gettext as _
 from govern.people.members.queries.register import list_names
 from govern.people.members.rules.lookup import index_by_code_and_name
 from govern.services.cluster.queries import get_cluster, written_here
-from govern.tables.doubts import check_not_garbled
 from govern.tables.sheet import Sheet, read_sheet
 
 
@@ -31,7 +30,6 @@ def plan_of(content: bytes, given: Mapping[str, str], *, today: date) -> PastPla
 
 def plan_for(sheet: Sheet, given: Mapping[str, str], *, today: date) -> PastPlan:
     """Return what recording the payments of a table that is read already would do."""
-    check_not_garbled(sheet.doubt)
     members = list_names()
     owners = list_members_by_number()
     recorded = select(PastPayment.identity).where(PastPayment.undone_at.is_(None))

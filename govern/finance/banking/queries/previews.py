@@ -392,7 +392,7 @@ def load_known(entries: Sequence[Entry]) -> dict[int, list[Fingerprint]]:
         texts = []
         for line in lines:
             for text in filter(None, (line.counterparty, line.reference)):
-                # Earlier versions read some files in the wrong encoding, so what the text may have meant counts too.
+                # The same file may have been read in another encoding when it was imported.
                 texts += [text, *reread(text, country)]
         fingerprint = Fingerprint(
             keys=Keys(movement.bank_key, movement.sender_key, movement.content_key),

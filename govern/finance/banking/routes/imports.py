@@ -14,7 +14,6 @@ from govern.bankfiles.reading import is_table
 from govern.bankfiles.table import likely_columns
 from govern.finance.banking.actions.imports import (
     answer_directions,
-    choose_encoding,
     confirm_import,
     discard_import,
     find_relying_import,
@@ -102,7 +101,7 @@ def columns(run: BankImport) -> Response:
             return ()
         return table_of(run.content, written).headings
 
-    if save_chosen_columns(form, keep, read_headings, lambda encoding: choose_encoding(actor(), run, encoding)):
+    if save_chosen_columns(form, keep, read_headings):
         return redirect_to_import(run)
     return _columns_page(run, [], form)
 
@@ -127,7 +126,7 @@ def _columns_page(run: BankImport, unclear: Sequence[str], form: PlainForm | Non
     rows = tuple((number, tuple(cells)) for number, cells in table.rows)
     return columns_page(
         form or PlainForm(formdata=None),
-        Sheet(table.headings, rows, doubt=table.doubt),
+        Sheet(table.headings, rows),
         preselected,
         given,
         choices=choices,

@@ -62,8 +62,6 @@ def _past_page(run: PastImport, form: RecordForm) -> Response:
     plan: PastPlan | None = None
     if run.content is not None:
         given = json.loads(run.mapping)
-        if read_sheet(run.content, understood, written_here(given)).doubt:
-            return _past_columns_page(run, [])
         try:
             plan = plan_of(run.content, given, today=today_here())
         except InputError as unclear:  # the columns cannot be told: somebody has to say which is which
@@ -90,7 +88,7 @@ def past_columns(run: PastImport) -> Response:
     def keep(given: Mapping[str, str], name: str) -> None:
         actions.map_past(actor(), run, given, name=name)
 
-    if save_chosen_columns(form, keep, headers, lambda encoding: actions.choose_past_encoding(actor(), run, encoding)):
+    if save_chosen_columns(form, keep, headers):
         return _redirect_to_past_import(run)
     return _past_columns_page(run, [], form)
 

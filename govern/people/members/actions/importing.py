@@ -151,18 +151,6 @@ def map_columns(actor: Actor, run: ImportRun, given: Mapping[str, str], *, name:
     record(actor, "import.mapped", "import_run", run.id, after={"mapping": given, "saved_as": name.strip()})
 
 
-def choose_encoding(actor: Actor, run: ImportRun, encoding: str) -> None:
-    """Store the encoding of an uploaded file. Its headings may read otherwise now, so a saved map is sought again."""
-    written = {"encoding": encoding}
-    headers = read_sheet(_waiting(run), understood, written_here(written)).headers
-    mapping = fitting_mapping(list_mappings(KIND), lambda saved: said_columns(headers, FIELDS, saved)) | written
-    start_writing()
-    db.session.refresh(run)
-    _waiting(run)
-    run.mapping = canonical_text(mapping)
-    record(actor, "import.mapped", "import_run", run.id, after={"mapping": mapping, "saved_as": ""})
-
-
 def keep_mapping(kind: str, name: str, given: Mapping[str, Any]) -> None:
     """Save a map of columns for later files of this kind, replacing one of the same name. No name saves nothing."""
     name = name.strip()

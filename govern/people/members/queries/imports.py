@@ -22,7 +22,6 @@ from govern.people.members.rules.import_plan import MEMBER_FIELDS, KnownMember, 
 from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.models import Cluster
 from govern.services.cluster.queries import written_here
-from govern.tables.doubts import check_not_garbled
 from govern.tables.sheet import Sheet, read_sheet
 
 RUNS_SHOWN = 20
@@ -38,7 +37,6 @@ def plan_of(content: bytes, given: Mapping[str, str], *, today: date) -> Plan:
 
 def plan_for(sheet: Sheet, given: Mapping[str, str], *, today: date, leave_out: Collection[int] = ()) -> Plan:
     """Load the register as it is now, and work out what importing the table would do to it."""
-    check_not_garbled(sheet.doubt)
     units_by_member: dict[int, dict[int, int]] = {}
     reports = select(UnitReport.member_id, UnitReport.year, UnitReport.units).where(counts_for_category)
     for member_id, year, units in db.session.execute(reports):

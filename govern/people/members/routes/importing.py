@@ -14,7 +14,6 @@ from govern.kernel.messages import unpacked
 from govern.people.members.actions.import_undo import undo_import
 from govern.people.members.actions.importing import (
     apply_import,
-    choose_encoding,
     discard_import,
     hand_to_worker,
     map_columns,
@@ -78,8 +77,6 @@ def _import_page(run: ImportRun, form: ApplyForm) -> Response:
     progress = find_progress(run.id)
     worker_is_at_it = progress is not None and not progress.finished
     if run.content is not None and not worker_is_at_it:
-        if read_import(run).doubt:
-            return _columns_page(run, [])
         try:
             plan = plan_of(run.content, json.loads(run.mapping), today=today_here())
         except InputError as unclear:  # the columns cannot be told apart: somebody has to say which is which
@@ -122,7 +119,7 @@ def columns(run: ImportRun) -> Response:
             return ()
         return read_sheet(run.content, understood, written_here(written)).headers
 
-    if save_chosen_columns(form, save, headers, lambda encoding: choose_encoding(actor(), run, encoding)):
+    if save_chosen_columns(form, save, headers):
         return _at(run)
     return _columns_page(run, [], form)
 
