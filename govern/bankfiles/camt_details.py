@@ -2,7 +2,7 @@
 
 from govern.bankfiles.camt_charges import with_charges
 from govern.bankfiles.model import Detail, Draft
-from govern.bankfiles.placeholders import NO_REFERENCE, real_reference
+from govern.bankfiles.placeholders import real_reference
 from govern.bankfiles.text import amount_of, refuse, squeeze
 from govern.bankfiles.tree import Node
 from govern.kernel.currency import major_text
@@ -11,8 +11,6 @@ from govern.kernel.messages import gettext as _
 AMOUNTS = (("Amt",), ("AmtDtls", "TxAmt", "Amt"))
 AMOUNTS_IN_BATCH = (*AMOUNTS, ("AmtDtls", "CntrValAmt", "Amt"), ("AmtDtls", "InstdAmt", "Amt"))
 SIGNS = {"CRDT": 1, "DBIT": -1}
-PLACEHOLDERS = NO_REFERENCE
-"""The name under which programs written for earlier versions import the list."""
 
 
 def details_of(draft: Draft, entry: Node, minor: int, currency: str | None, *, reversal: bool) -> tuple[Detail, ...]:

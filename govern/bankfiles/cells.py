@@ -11,7 +11,6 @@ from govern.bankfiles.text import amount_of, refuse
 from govern.kernel.currency import exponent
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.tables.days import Day, day_parts, order_of, resolve  # noqa: F401 - programs import them from here
 from govern.tables.headings import UndecidedError
 
 GROUP = 3

@@ -63,11 +63,6 @@ class Entry:
     bank_reference: str = ""
     place: str = ""
 
-    def __post_init__(self) -> None:
-        """Refuse a call written for the early 0.1.0, whose seventh argument was the charges."""
-        if not isinstance(self.place, str):
-            raise TypeError("The seventh argument of Entry is its place. Give charges as a Detail with charge=True.")
-
     @property
     def charges_minor(self) -> int:
         """Return what the bank kept or added as charges. It is in the amount already."""

@@ -11,7 +11,7 @@ from html import escape, unescape
 
 from govern.bankfiles.headings import CELLS
 from govern.bankfiles.model import BankFile, Detail, Draft, Entry
-from govern.bankfiles.placeholders import NO_REFERENCE, real_reference
+from govern.bankfiles.placeholders import real_reference
 from govern.bankfiles.text import amount_of, declared_encoding, read_text, refuse, squeeze
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
@@ -29,8 +29,6 @@ OTHERS = {
 }
 INSIDE = {"PAYEE", "BANKACCTTO", "CCACCTTO", "CURRENCY", "ORIGCURRENCY", "BANKACCTFROM", "CCACCTFROM", "LEDGERBAL"}
 INSIDE |= {"AVAILBAL", "STATUS", "BAL"}
-PLACEHOLDER_IDS = NO_REFERENCE
-"""The name under which programs written for earlier versions import the list."""
 
 
 @dataclass(frozen=True, slots=True)

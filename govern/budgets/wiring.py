@@ -50,9 +50,6 @@ from govern.voting.votes.signals import (
 from govern.web.navigation import NavEntry
 from govern.web.signals import nav_entries
 
-pages = bp
-"""The blueprint, under the name by which a program chooses among ``govern.features.FEATURES``."""
-
 
 def _link_to_draft() -> DraftLink:
     # That page offers the years that can be drafted, and shows any draft or vote that exists already.

@@ -13,7 +13,6 @@ from govern.counting.electors import Elector, Group, Vote, groups_of
 from govern.counting.errors import CountingError, Fault
 from govern.counting.motion_results import CollegeResult, CriterionResult, MotionResult, Outcome, QuorumResult
 from govern.counting.motion_sums import Roll
-from govern.counting.motion_sums import Sums as Sums  # noqa: PLC0414 - programs import it from here
 from govern.counting.numbers import readable, share_words
 from govern.counting.parameters import COLLEGE, EACH_COLLEGE
 from govern.counting.rule import Criterion, Quorum, Rule, compare
@@ -257,15 +256,3 @@ def _tie(rule: Rule, roll: Roll, version: int) -> tuple[Outcome, list[str]]:
     if version == FIRST:
         return "tied", [unused, REJECTED]
     return "rejected", [unused, REJECTED]
-
-
-# Govern no longer calls what follows. It was released, so programs may.
-
-
-def find_over_cap(rule: Rule, groups: Iterable[Group]) -> list[str]:
-    """Return one sentence for each category above the rule's cap."""
-    try:
-        _check_cap(rule, Roll(groups))
-    except CountingError as error:
-        return [fault.wrong for fault in error.faults]
-    return []

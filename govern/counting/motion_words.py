@@ -4,12 +4,11 @@ from collections.abc import Iterable, Sequence
 from fractions import Fraction
 
 from govern.counting import phrases
-from govern.counting.choices import Base, Count
+from govern.counting.choices import Count
 from govern.counting.electors import HERE, VOTES, Group
 from govern.counting.motion_results import CollegeResult, CriterionResult, QuorumResult
 from govern.counting.motion_sums import Roll
 from govern.counting.numbers import readable, share_words
-from govern.counting.parameters import COLLEGE
 from govern.counting.phrases import amount, needed_share, noun_for, taking, unit
 from govern.counting.rule import Criterion, Quorum, Rule
 from govern.kernel.messages import Message
@@ -189,23 +188,3 @@ def colleges(rule: Rule, results: Sequence[CollegeResult]) -> list[str]:
         "verdict": _verdict(holds=agree >= need.needed),
     }
     return [*sentences, _("Colleges: %(needed)s of %(all)s must agree. %(agree)s do. %(verdict)s", **sums)]
-
-
-# Govern no longer calls what follows. It was released, so programs may.
-
-
-def many(number: Fraction | int, plural: str) -> str:
-    """Return a number with any English noun, such as "1 member"."""
-    noun = plural.removesuffix("s") if number == 1 else plural
-    return f"{readable(number)} {noun}"
-
-
-def base_words(count: Count, base: Base, noun: str) -> str:
-    """Return what a base holds, such as "members entitled to vote"."""
-    who = Message(unit(count, noun), "", {})
-    return taking(who, count, base)
-
-
-def place(within: str | None) -> str:
-    """Return " in college I" or the like, and nothing for the whole roll."""
-    return "" if within is None else f" in college {within.removeprefix(COLLEGE)}"

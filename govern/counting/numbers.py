@@ -5,6 +5,7 @@ from fractions import Fraction
 
 from govern.kernel.messages import gettext as _
 
+LONGEST_QUOTE = 40
 MOST_DIGITS = 15
 _NUMBER = re.compile(r"(-?)([0-9]+)(?:/([0-9]+)|\.([0-9]+))?", re.ASCII)
 _HARD_TO_READ = 10
@@ -85,9 +86,9 @@ def kind_of(value: object) -> str:
     return "a list" if isinstance(value, list) else "an object"
 
 
-def shorten(text: str, most: int = 40) -> str:
-    """Quote `text` for a message: at most `most` characters, and nothing a terminal would act on."""
-    cut = text if len(text) <= most else text[: most - 3] + "..."
+def shorten(text: str) -> str:
+    """Quote `text` for a message: briefly, and with nothing that a terminal would act on."""
+    cut = text if len(text) <= LONGEST_QUOTE else text[: LONGEST_QUOTE - 3] + "..."
     if cut.isprintable():
         return f'"{cut}"'
     escaped = ascii(cut)[1:-1]

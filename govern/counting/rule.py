@@ -242,11 +242,6 @@ class Rule(Declared):
     )
     silence: Silence = declare(Choice(SILENCES), _("Whoever does not vote"), _silence, default="none", rare=True)
 
-    def __post_init__(self) -> None:
-        """Refuse a call written for the early 0.1.0, whose seventh argument was `silence`."""
-        if isinstance(self.weight_cap, str):
-            raise TypeError("The seventh argument of Rule is weight_cap, a Fraction. Give silence by name.")
-
     @property
     def can_tie(self) -> bool:
         """Whether an equality of yes and no leaves the motion open: "more than half of yes and no" decides alone."""
@@ -270,23 +265,9 @@ class Rule(Declared):
         return self.quorums(noun) + self.said(VotersRule(self, noun))
 
 
-def parse_rule(data: dict[str, Any], file: str = "rule") -> Rule:
+def parse_rule(data: dict[str, Any]) -> Rule:
     """Read a rule on its own (as frozen at the opening of a vote); raise `CountingError` with every fault."""
-    faults = Faults(file)
+    faults = Faults("rule")
     rule = Rule.read(Node(data, "rule", faults))
     faults.check()
     return rule
-
-
-# Govern no longer calls what follows. It was released, so programs may.
-
-
-def read_rule(node: Node) -> Rule:
-    return Rule.read(node)
-
-
-def read_quorum(node: Node) -> Quorum:
-    return Quorum.read(node)
-
-
-Asked = VotersRule

@@ -73,18 +73,3 @@ def _criterion_today(criterion: Criterion, roll: Roll, noun: str) -> str:
 
 def _whole(criterion: Criterion, entitled: Fraction) -> bool:
     return criterion.count == "heads" or entitled == floor(entitled)
-
-
-# Govern no longer calls what follows. It was released, so programs may.
-
-
-def describe_rule(rule: Rule, noun: str = "electors") -> list[str]:
-    return rule.sentences(_noun_today(noun))
-
-
-def describe_quorum(quorum: Quorum, noun: str) -> str:
-    return quorum.sentence(_noun_today(noun))
-
-
-def _noun_today(noun: str) -> str:
-    return "voters" if noun == "electors" else noun

@@ -145,12 +145,3 @@ def settle(
     except _TooManyRunsError:
         return first
     return outcome
-
-
-# Govern no longer calls what follows. It was released, so programs may.
-
-
-def listing(names: Iterable[str]) -> str:
-    """Return names for an English sentence, such as "A, B and C"."""
-    *others, last = names
-    return f"{', '.join(others)} and {last}" if others else last

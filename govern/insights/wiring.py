@@ -20,9 +20,6 @@ from govern.voting.votes.signals import subject_notes
 from govern.web.navigation import NavEntry
 from govern.web.signals import nav_entries
 
-pages = bp
-"""The blueprint, under the name by which a program chooses among ``govern.features.FEATURES``."""
-
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)

@@ -72,9 +72,6 @@ from govern.voting.votes.signals import (
 from govern.web.navigation import NavEntry
 from govern.web.signals import nav_entries
 
-pages = bp
-"""The blueprint, under the name by which a program chooses among ``govern.features.FEATURES``."""
-
 
 def _link_to_standard(key: int) -> str:
     standard = db.session.get(Standard, key)

@@ -1,11 +1,9 @@
 """What a tariff asks of its members beside their days and category: figures each year, facts that last. Pure."""
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 
-from govern.kernel.texts import caseless
 from govern.tariffs.language import COMPARING, Node, names_of
-from govern.tariffs.model import Formula, Match, Rule, Tariff, components_of, formulas_of
+from govern.tariffs.model import Formula, Match, Tariff, components_of, formulas_of
 from govern.tariffs.payers import CALCULATED, FLAGS, FOUNDED
 from govern.tariffs.places import slug
 from govern.tariffs.sharing import VOTES
@@ -32,29 +30,10 @@ def facts_read(tariff: Tariff) -> list[str]:
     return sorted(facts - KNOWN - set(tariff.units))
 
 
-def figures_read(tariff: Tariff, category: Iterable[str] = ()) -> list[str]:
-    """Return the names that members count anew each year, such as beds and turnover.
-
-    With ``category``, the words by which one is called, only those that the dues of its members may read.
-    """
-    relevant = tariff
-    if category:
-        rules = tuple(_rules_for(tariff, {caseless(word) for word in category}))
-        relevant = replace(tariff, rules=rules, units={})
-    names = _names(formulas_of(relevant)) | set(relevant.units)
+def figures_read(tariff: Tariff) -> list[str]:
+    """Return the names that members count anew each year, such as beds and turnover."""
+    names = _names(formulas_of(tariff)) | set(tariff.units)
     return sorted(names - KNOWN - set(facts_read(tariff)))
-
-
-def _rules_for(tariff: Tariff, category: set[str]) -> Iterator[Rule]:
-    """Yield the rules that may hold for a member of a category."""
-    for rule in tariff.rules:
-        wanted = rule.match.values.get("category", category)
-        if category.isdisjoint(map(caseless, wanted)):
-            continue
-        yield rule
-        # The first rule that matches holds, so nothing after one for the whole category is ever reached.
-        if set(rule.match.values) <= {"category"} and rule.match.when is None:
-            return
 
 
 def _names(formulas: Iterable[Formula]) -> set[str]:

@@ -28,7 +28,7 @@ def check_signs(count: int, longest: int) -> None:
         raise InputError(too_long(longest))
 
 
-def make_paragraph(  # noqa: PLR0913 - a released signature
+def make_paragraph(  # noqa: PLR0913 - each is a property of the paragraph
     runs: Iterable[Run], marker: str = "", indent: int = 0, rank: int = 0, align: str = "", *, depth: int = 0
 ) -> list[Block]:
     """Return a paragraph with neighbours of one format joined, or nothing if it shows nothing."""

@@ -16,7 +16,6 @@ from govern.kernel.actor import Actor, Capacity
 from govern.kernel.writing import city_of
 from govern.web import menu_counts, roles
 from govern.web.navigation import Frame, MailWarning, NavItem, build_menu
-from govern.web.navigation import NavEntry as NavEntry  # noqa: PLC0414 - features of earlier releases import it here
 from govern.web.transaction import SAFE
 
 RIGHT_TO_LEFT = frozenset({"ar", "fa", "he", "ur"})

@@ -20,9 +20,6 @@ from govern.services.cluster.rules.settings import Extra
 from govern.services.cluster.signals import extra_data
 from govern.services.notifications.signals import rewriters
 
-pages = bp
-"""The blueprint, under the name by which a program chooses among ``govern.features.FEATURES``."""
-
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)

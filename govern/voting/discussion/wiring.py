@@ -34,9 +34,6 @@ from govern.voting.votes.signals import (
     withdrawn_by_hand,
 )
 
-pages = bp
-"""The blueprint, under the name by which a program chooses among ``govern.features.FEATURES``."""
-
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)

@@ -16,9 +16,6 @@ from govern.voting.proxies.routes.blueprint import bp
 from govern.voting.proxies.rules import may_list_proxies
 from govern.voting.votes.signals import MeetingProxies, carriers, exporting, meeting_proxies, voting_for_others
 
-pages = bp
-"""The blueprint, under the name by which a program chooses among ``govern.features.FEATURES``."""
-
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
