@@ -198,7 +198,7 @@ class AnswerForm(PapersForm, SeenForm):
 
 
 class LetterForm(StepForm, EnteredLetterForm):
-    """``what`` is a party and a kind, as "member:appeal". Earlier releases post ``party`` alone, for an appeal."""
+    """``what`` is a party and a kind, as "member:appeal"."""
 
     order = ("what", "dated_on", "files", "text")
     what = RadioField(_l("What is the letter?"), [Optional()], validate_choice=False)
@@ -206,13 +206,10 @@ class LetterForm(StepForm, EnteredLetterForm):
     text = _text(
         _l("Text"), required=False, hint=_l("Only the writer's own words. With a scan you can leave this out.")
     )
-    party = HiddenField()
 
     def values(self) -> dict[str, Any]:
         values = super().values()
         what = values.pop("what")
-        if not what and values["party"] in PARTIES:
-            return values
         party, _colon, kind = (what or "").partition(":")
         if party not in PARTIES or kind not in list(LetterKind):
             raise InputError(_("Choose what the letter is."))

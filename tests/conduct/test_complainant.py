@@ -96,9 +96,12 @@ def test_only_what_the_secretariat_has_seen_is_passed_on(cluster):
     assert ("Zebrafish" in page, "Quokka" in page) == (True, False)
 
 
-@pytest.mark.parametrize(("who", "step"), [("patient", "appeal"), ("office", "letter")])
-def test_the_days_to_answer_an_appeal_begin_when_the_member_can_read_it(cluster, who, step):
-    case = cluster.complain().hear().rule(0).do(who, step, party="complainant", text="Look again.").seat(APPEAL)
+@pytest.mark.parametrize(
+    ("who", "step", "letter"),
+    [("patient", "appeal", {}), ("office", "letter", {"what": "complainant:appeal", "dated_on": "2026-11-20"})],
+)
+def test_the_days_to_answer_an_appeal_begin_when_the_member_can_read_it(cluster, who, step, letter):
+    case = cluster.complain().hear().rule(0).do(who, step, text="Look again.", **letter).seat(APPEAL)
     assert (case.row.waits_for, case.refuses("professor", "draft", rung=0, reasons="No.")) == ("office", True)
     with on(2026, 12, 1):
         assert ("member" in case.pass_on().row.waits_for, case.row.due_on) == (True, date(2026, 12, 22))

@@ -40,7 +40,7 @@ def break_undertaking(case, rung, **given):
 
 
 def appeal_late(case):
-    case.do("office", "letter", party="complainant", text="Late.").pass_on()
+    case.enter("complainant:appeal", text="Late.", files=[]).pass_on()
     return case.do("clinic", "reply", text="No.").seat(APPEAL)
 
 

@@ -17,6 +17,7 @@ from govern.conduct.queries.position import position_of
 from govern.conduct.queries.reports import list_reports
 from govern.conduct.queries.verification import check_cases
 from govern.conduct.routes.steps import form_of
+from govern.conduct.rules.letters import LetterKind
 from govern.conduct.rules.procedure import may_take_step
 from govern.conduct.rules.terms import BENCHES, PARTIES, Side, Step
 from govern.extensions import db
@@ -25,6 +26,7 @@ from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.queries.people import get_user
+from govern.services.cluster.queries import today_here
 from tests.support.cases import APPEAL, PANEL, undertaking
 
 ANSWER_DAYS = timedelta(days=21)
@@ -161,7 +163,11 @@ class Life:
             Step.REPORT: {"report": f"Account {self.done[Step.REPORT]}."},
             Step.CONFIRM: {"seen": seen, "agrees": True},
             Step.SENT: {"party": max(position_of(self.case.row).untold, default="")},
-            Step.LETTER: {"party": self.chance.choice(sorted(PARTIES))},
+            Step.LETTER: {
+                "party": self.chance.choice(sorted(PARTIES)),
+                "kind": LetterKind.APPEAL,
+                "dated_on": today_here(),
+            },
             Step.CLAUSES: {"clause": [f"{self.cluster.edition}/{code}" for code in codes]},
         }.get(step, {})
 

@@ -9,7 +9,7 @@ from govern.conduct.queries.reports import list_broken_standards
 from govern.conduct.queries.verification import check_cases
 from govern.people.members.queries.register import get_member
 from tests.support import factories as make
-from tests.support.cases import APPEAL, on, undertaking, upload
+from tests.support.cases import APPEAL, on, undertaking
 from tests.support.pages import leads_to, notices
 
 pytestmark = pytest.mark.slow
@@ -49,7 +49,7 @@ def test_a_report_says_that_it_is_under_appeal_and_is_corrected_where_it_stood(c
 
     case = cluster.complain().hear().rule(3).accept().publish()
     with on(2026, 12, 10):
-        case.do("office", "letter", party="member", text="The post was late.").seat(APPEAL)
+        case.enter("member:appeal", text="The post was late.", files=[]).seat(APPEAL)
         assert in_feed() == ("2026-12-10", "Breach: public reprimand · Clinic House · Under appeal")
         assert notices(visitor.get(REPORT), "warn")
     with on(2026, 12, 15):
@@ -79,7 +79,7 @@ def test_the_fullest_page_of_a_case_keeps_within_its_statements(cluster):
     case = cluster.complain(name="Greta Wendelin").hear().do("office", "link", other_id=1)
     case.rule(3, **undertaking()).accept().do("office", "back", text="Not done.").do("clinic", "answer", text="Soon.")
     case.rule(3).accept().publish()
-    case.do("office", "letter", party="complainant", text="Late.", files=upload()).seat(APPEAL[:2])
+    case.enter("complainant:appeal", text="Late.").seat(APPEAL[:2])
     cluster.merge("clinic", "rival")
     case.do("office", "keep_back", text="It is appealed.")
     assert {case.page("office", step).status_code for step in case.offered("office")} == {200}

@@ -265,7 +265,7 @@ def test_a_restriction_keeps_open_rolls_and_is_lifted_when_overturned(cluster):
         True,
     )
     with on(2026, 12, 20):
-        case.do("office", "letter", party="member", text="It came late: the post was on strike.").do(
+        case.enter("member:appeal", text="It came late: the post was on strike.", files=[]).do(
             "patient", "reply", text="It was right."
         ).pass_on().waive().seat(APPEAL).rule(0, APPEAL)
     assert (restrictions()[0][2], case.row.outcome, list_reports(TODAY)[0].rung) == (date(2026, 12, 20), "no_breach", 0)

@@ -18,8 +18,9 @@ from govern.tasks.actions.goals import set_goal
 from govern.tasks.queries.goals import list_measurements
 from govern.tasks.rules import SECRETARIAT, Owner
 from tests.support import pages
+from tests.support.edits import guarded, save
 from tests.support.mailbox import Mailbox
-from tests.support.patients import ask, delegate, later, office, read_public, read_sheet, release, send
+from tests.support.patients import ask, delegate, fill_in, later, office, read_public, read_sheet, release, send
 
 pytestmark = pytest.mark.usefixtures("at_d")
 
@@ -102,7 +103,9 @@ def test_a_struck_year_never_gets_a_second_sum(house):
     question = {"patient_categories": house.clinics, "markets": "Germany\nSpain", "closes_on": today_here()}
     for step in ("", "/edit", "/withdrawal"):
         assert "has been released" in pages.refusal(office(house).post(f"/patients/2024{step}", data=question))
-    assert "has been released" in pages.refusal(delegate(house, 0).post("/patients/2024/answer", data={"patients": 9}))
+    clinic = delegate(house, 0)
+    late = guarded(clinic.post("/patients/2024/answer", data={"patients": 9}))
+    assert "has been released" in pages.refusal(save(clinic, late))
 
 
 def test_the_next_answer_is_not_measured_against_a_struck_slip(house):
@@ -111,7 +114,7 @@ def test_the_next_answer_is_not_measured_against_a_struck_slip(house):
     office(house).post("/patients/2024/note", data=STRIKE)
     ask(house)
     assert "than in 2023" in pages.refusal(send(delegate(house, 0), Total=4900))
-    assert send(delegate(house, 0), Total=510, read_back="y").status_code == 303
+    assert fill_in(delegate(house, 0), Total=510).status_code == 303
 
 
 @pytest.mark.reads_back("mail:goal-figure")
@@ -165,5 +168,5 @@ def test_a_note_names_no_member_and_is_withdrawn_without_changing_the_sums(house
 
 def test_the_read_back_has_one_button_that_sends(house):
     ask(house)
-    read_back = send(delegate(house, 0), Total=510, read_back="y")
+    read_back = fill_in(delegate(house, 0), Total=510)
     assert pages.text_in(read_back, "form-card").lower().count("send the figures") == 1

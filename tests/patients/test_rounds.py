@@ -28,6 +28,7 @@ from govern.services.cluster.queries import today_here
 from govern.tasks.actions.goals import set_goal
 from govern.tasks.rules import SECRETARIAT, Owner
 from tests.support import factories, pages
+from tests.support.edits import opened, save, seen
 from tests.support.mailbox import Mailbox
 from tests.support.patients import ask, delegate, later, office, play_year, send
 
@@ -63,10 +64,9 @@ def test_members_are_asked_and_everybody_reads_the_sums(house):
     assert not pages.leads_to(delegate(house, 0).get("/"), "/patients/2025/answer")
     assert "Sat 21 Nov 2026 at the earliest" in pages.refusal(office(house).post("/patients/2025"))
 
+    left_open = opened(delegate(house, 0), "/patients/2025/answer")
     with later():
-        assert "Ask the secretariat for more time" in pages.refusal(
-            delegate(house, 0).post("/patients/2025/answer", data={"patients": 1})
-        )
+        assert "Ask the secretariat for more time" in pages.refusal(save(delegate(house, 0), left_open, patients="201"))
         assert pages.leads_to(office(house).get("/"), "/patients/2025")
         office(house).post("/patients/2025")
         assert "so it cannot be changed" in pages.refusal(office(house).post("/patients/2025"))
@@ -108,6 +108,7 @@ def test_an_answer_is_checked_corrected_and_taken_back(house):
     assert send(clinic, Total=1200, Germany=60, Spain=0, confirmed=confirmed).status_code == 303
 
     change = {"patient_categories": house.clinics, "markets": "Germany", "closes_on": today_here()}
+    change |= seen(office(house), "/patients/2025/edit")
     assert "cannot be changed" in pages.refusal(office(house).post("/patients/2025/edit", data=change))
     assert "1 of 6" in pages.text_in(office(house).get("/patients/2025"), "asked")
     clinic.post("/patients/2025/answer/withdrawal")

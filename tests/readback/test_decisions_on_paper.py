@@ -146,7 +146,7 @@ def test_nothing_that_happens_later_changes_an_issued_document(hall):
         # In Bangkok the minutes were signed a day later than in Chicago.
         changed = {"locale": "pt_PT", "zone": "Asia/Bangkok", "name": "Another name"}
         others = {"legal_form": "", "territory": "", "founded_on": None, "currency": "EUR", "help_email": ""}
-        change_profile(hall.house["staff"], get_cluster(), **changed, **others)
+        change_profile(hall.house["staff"], get_cluster(), **changed, **others, country="")
     db.session.get_one(Body, hall.meeting.body_id).name = "Another body"
     db.session.get_one(User, hall.house.people["petra"]).locale = "pt_PT"
     assert [hall.get(path).data for path in paths] == issued

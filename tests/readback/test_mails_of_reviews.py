@@ -5,7 +5,6 @@ from datetime import date
 import pytest
 
 from govern.extensions import db
-from govern.kernel.canonical import digest
 from govern.people.accounts.queries.people import get_user
 from govern.reviews.actions.annulments import withdraw_reviews
 from govern.reviews.actions.clocks import extend_review, record_deemings
@@ -18,6 +17,7 @@ from govern.services.attachments.actions import Upload
 from govern.voting.votes.models import Decision
 from tests.support import spending
 from tests.support.budgets import line
+from tests.support.edits import opened, save
 from tests.support.mailbox import Mailbox
 from tests.support.reviews import _world, deliver, on_day, review
 
@@ -95,10 +95,10 @@ def test_liaison_and_chair_hear_what_silence_means_from_now_on(small_cluster):
     box = Mailbox()
     secretary = small_cluster.secretary.client()
     address = f"/settings/departments/{small_cluster.ministry_id}/edit"
-    assert secretary.post(address, data={"name": "Salud", "silence": "wait"}).status_code == 303
+    assert save(secretary, opened(secretary, address), name="Salud", silence="wait").status_code == 303
     for person in (small_cluster.liaison, small_cluster.chair):
         box.one("review-silence", to=person.email).says("solo entra en vigor", "Lucía Hernández")
-    assert secretary.post(address, data={"name": "Sanidad", "seen": digest(["name", "Salud"])[:12]}).status_code == 303
+    assert save(secretary, opened(secretary, address), name="Sanidad").status_code == 303
     assert box.take("review-silence") == [], "a released form leaves the choice alone"
 
 

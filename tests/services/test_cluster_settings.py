@@ -20,6 +20,7 @@ from govern.services.cluster.queries import list_holidays
 from govern.services.cluster.rules.holidays import HolidayDraft, parse_holidays
 from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
 from tests.support import factories
+from tests.support.edits import seen
 from tests.support.pages import refusal
 
 PROFILE = {
@@ -32,6 +33,10 @@ PROFILE = {
     "locale": "en",
     "help_email": "help@example.org",
 }
+
+
+def edit(client, address, fields):
+    return client.post(address, data=fields | seen(client, address))
 
 
 @pytest.fixture
@@ -48,17 +53,17 @@ def told(action):
 
 def test_the_profile_is_changed_and_recorded(petra):
     assert "three letters" in petra.get("/settings/profile").text.lower()
-    assert petra.post("/settings/profile", data=PROFILE).status_code == 303
+    assert edit(petra, "/settings/profile", PROFILE).status_code == 303
     cluster = db.session.get(Cluster, 1)
     assert (cluster.zone, cluster.currency, cluster.territory) == ("Europe/Madrid", "CHF", "Aurel Coast")
     assert told("cluster.changed") == ["cluster.changed"]
-    assert petra.post("/settings/profile", data=PROFILE).status_code == 303
+    assert edit(petra, "/settings/profile", PROFILE).status_code == 303
     assert len(told("cluster.changed")) == 1
 
 
 @pytest.mark.parametrize(("field", "value"), [("zone", "Mars/Olympus"), ("currency", "XXY"), ("name", " ")])
 def test_a_wrong_profile_keeps_what_was_typed(petra, field, value):
-    answer = petra.post("/settings/profile", data=PROFILE | {field: value})
+    answer = edit(petra, "/settings/profile", PROFILE | {field: value})
     assert answer.status_code == 422
     assert refusal(answer)
     assert 'value="Association"' in answer.text
@@ -77,7 +82,8 @@ def test_the_currency_is_fixed_once_there_are_amounts(app):
         bands=[(None, 1)],
         adopted_by="GA",
     )
-    given = {name: getattr(cluster, name) for name in ("name", "legal_form", "territory", "founded_on", "zone")}
+    kept = ("name", "legal_form", "territory", "founded_on", "zone", "country")
+    given = {name: getattr(cluster, name) for name in kept}
     with pytest.raises(RuleBrokenError, match="The books are in EUR"):
         change_profile(actor, cluster, **given, currency="CHF", locale="en", help_email="")
     client = app.test_client().as_user(person)
@@ -152,7 +158,7 @@ def test_the_same_day_twice_in_a_pasted_list_is_one(app):
 
 
 def test_departments_are_added_renamed_staffed_and_ended(petra):
-    new = {"name": "Department of Health", "code": "Health"}
+    new = {"name": "Department of Health", "code": "Health", "silence": "agrees"}
     assert petra.post("/settings/departments/new", data=new).status_code == 303
     assert petra.post("/settings/departments/new", data=new).status_code == 422
     department = db.session.scalars(select(Department)).one()
@@ -167,7 +173,7 @@ def test_departments_are_added_renamed_staffed_and_ended(petra):
     given = {"email": "h@example.org", "name": "Helena Voss", "role": "liaison", "document": "Letter"}
     assert petra.post("/people/invite", data=given | {"target": f"liaison:{key}"}).status_code == 303
     assert "Helena Voss" in petra.get("/settings/departments").text
-    renamed = petra.post(f"/settings/departments/{key}/edit", data={"name": "Ministry of Health"})
+    renamed = edit(petra, f"/settings/departments/{key}/edit", {"name": "Ministry of Health", "silence": "agrees"})
     assert renamed.status_code == 303
     refused = petra.post(f"/settings/departments/{key}/end", data={"reason": "Merged"})
     assert refused.status_code == 422
@@ -240,7 +246,7 @@ def test_home_of_an_empty_cluster_says_what_to_do_next(petra):
         assert petra.post(f"/set-up/{step}/skip").status_code == 303
     assert petra.post("/set-up/members/skip").status_code == 404
     assert len(steps(petra)) == 4
-    petra.post("/settings/profile", data=PROFILE)
+    edit(petra, "/settings/profile", PROFILE)
     college = factories.college()
     category = factories.category(in_college=college)
     factories.member(category)

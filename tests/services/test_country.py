@@ -24,12 +24,14 @@ from govern.web import formats, pdf
 from govern.web.amounts import read_amount
 from tests.support.bills import bill_year
 from tests.support.dues import SENDER
+from tests.support.edits import seen
 
 PROFILE = {"name": "Salud", "zone": "America/Mexico_City", "currency": "MXN", "locale": "es"}
 
 
 def choose(cluster, **fields):
     secretary = cluster.secretary.client()
+    fields |= seen(secretary, "/settings/profile")
     assert secretary.post("/settings/profile", data=PROFILE | fields).status_code == 303
     return secretary
 
@@ -62,11 +64,12 @@ def test_an_amount_is_read_as_it_is_shown_in_every_country(app):
                     assert read_amount(formats.current().amount(minor, currency), currency) == minor
 
 
-def test_the_zone_stands_in_until_a_country_is_chosen_and_a_released_form_keeps_it(app, small_cluster):
+def test_the_zone_stands_in_until_a_country_is_chosen(app, small_cluster):
     assert (country_here(), chosen_country()) == ("MX", "")
-    choose(small_cluster, country="US")
-    secretary = choose(small_cluster)
-    assert secretary.post("/settings/profile", data=PROFILE | {"country": "XX"}).status_code == 422
+    secretary = choose(small_cluster, country="US")
+    unknown = PROFILE | {"country": "XX"} | seen(secretary, "/settings/profile")
+    assert secretary.post("/settings/profile", data=unknown).status_code == 422
+    assert secretary.post("/settings/profile", data=PROFILE).status_code == 422, "it has not seen the country"
     db.session.remove()
     assert (chosen_country(), country_here()) == ("US", "US")
     db.session.info.clear()

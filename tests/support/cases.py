@@ -25,6 +25,7 @@ from govern.people.members.actions.mergers import merge_member
 from govern.people.members.models import Member
 from govern.services.notifications.models import Mail
 from govern.standards.models import Standard
+from tests.support import edits
 from tests.support import factories as make
 from tests.support.commitments import adopt
 
@@ -159,6 +160,8 @@ class Matter:
         return f'href="/cases/{self.id}' in self.cluster.client(who).get("/").text
 
     def send(self, who, step, **given):
+        if step == "cover":  # the one form that replaces what a colleague may have saved
+            given = edits.seen(self.cluster.client(who), f"{self.address(who)}?do=cover") | given
         return self.cluster.client(who).post(self.address(who), query_string={"do": step}, data=given)
 
     def do(self, who, step, **given):

@@ -13,6 +13,8 @@ from govern.patients.queries.rounds import get_round
 from govern.public.actions import set_public
 from govern.public.rules import Published
 from govern.services.cluster.queries import today_here
+from tests.support.edits import guarded, save
+from tests.support.pages import has
 
 DELEGATE = frozenset({Role.DELEGATE})
 
@@ -35,13 +37,22 @@ def ask(house, year=2025, **changes):
     return office(house).post("/patients/new", data=question | changes)
 
 
-def send(client, year=2025, **by_label):
-    """Fill in the fields by their labels, as the page shows them."""
+def fill_in(client, year=2025, **by_label):
+    """Fill in the fields by their labels, as the page shows them, and press the button once."""
     tree = html.fromstring(client.get(f"/patients/{year}/answer").text)
     names = {label.text_content().strip(): label.get("for") for label in tree.iter("label")}
     names["Total"] = names.get("Total number of patients")
     data = {names.get(label, label): value for label, value in by_label.items()}
-    return client.post(f"/patients/{year}/answer", data=data)
+    marks = {field.name: field.value for field in tree.xpath("//input[@data-mark]")}
+    return client.post(f"/patients/{year}/answer", data=marks | data)
+
+
+def send(client, year=2025, **by_label):
+    """Fill in the fields, and say yes where the figures are only read back."""
+    answer = fill_in(client, year, **by_label)
+    if answer.status_code == 200 and has(answer, "read-back"):
+        return save(client, guarded(answer))
+    return answer
 
 
 def later(days=1):

@@ -28,10 +28,7 @@ class FoundingForm(FlaskForm):
 
     @property
     def chosen_country(self) -> str:
-        """Return "" for the form of an earlier release, which founds the cluster that it always did."""
-        if self.country.sent is None:
-            return ""
-        return self.country.sent or country_of_zone(text_value(self.zone))
+        return text_value(self.country) or country_of_zone(text_value(self.zone))
 
     def validate_currency(self, field: Field) -> None:
         field.data = text_value(field) or currency_of(self.chosen_country, clock.now().date())

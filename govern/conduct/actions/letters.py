@@ -31,18 +31,17 @@ def enter_letter(  # noqa: PLR0913 - the fields of its form
     files: Sequence[CheckedUpload],
     *,
     party: str,
-    kind: LetterKind = LetterKind.APPEAL,
-    dated_on: date | None = None,
+    kind: LetterKind,
+    dated_on: date,
 ) -> StepInProgress:
-    """Add a letter as the step of its writer, and carry that out. Only the form of earlier releases has no date."""
+    """Add a letter as the step of its writer, and carry that out."""
     side = Side(party)
     step = list_possible_letters(position_of(case)).get((side, kind))
     if step is None:
         raise RuleBrokenError(_("The case has moved on. Choose again what the letter is."))
     if not text:
         _check_scan_is_enough(case, side, kind, files)
-    if dated_on is not None:
-        check_date(dated_on, earliest=_earliest_date(case, kind), today=today_here())
+    check_date(dated_on, earliest=_earliest_date(case, kind), today=today_here())
 
     writer = Author(side)
     entry = add_entry(case, writer, step, text, files)

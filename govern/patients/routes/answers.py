@@ -54,8 +54,7 @@ def answer(patient_round: PatientRound) -> Response:
         fingerprint = digest(figures.as_text())
         if is_open and form.confirmed.data != fingerprint:
             form.confirmed.data = fingerprint
-            # A form from before 0.4.0 lacks this mark, and expects a first answer to be stored at once.
-            if "read_back" in request.form and _has_first_figure(typed, earlier, given):
+            if _has_first_figure(typed, earlier, given):
                 read_back.update(typed)
             _ask_about_surprises(form, typed, earlier, earlier_year)
         if read_back:

@@ -75,8 +75,8 @@ def change_profile(  # noqa: PLR0913 - one keyword per field of the profile
     currency: str,
     locale: str,
     help_email: str,
+    country: str,
     competition_statement: str = "",
-    country: str | None = None,
 ) -> None:
     """Change the cluster's profile. Refuse another currency once a tariff or the books hold amounts in this one."""
     values = {
@@ -84,7 +84,7 @@ def change_profile(  # noqa: PLR0913 - one keyword per field of the profile
         "legal_form": tidy_spaces(legal_form),
         "territory": tidy_spaces(territory),
         "founded_on": founded_on,
-        "country": cluster.country if country is None else country,
+        "country": country,
         "zone": zone,
         "currency": currency,
         "locale": locale,

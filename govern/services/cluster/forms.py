@@ -10,7 +10,7 @@ from flask_babel import lazy_gettext as _l
 from flask_babel.speaklater import LazyString
 from flask_wtf.file import FileField
 from wtforms import BooleanField, Field, RadioField, SelectField, StringField, TextAreaField
-from wtforms.validators import DataRequired, Length, Optional, Regexp, StopValidation, ValidationError
+from wtforms.validators import DataRequired, InputRequired, Length, Optional, Regexp, StopValidation, ValidationError
 lazy from babel.numbers import list_currencies
 
 from govern.kernel.clock import is_zone
@@ -115,15 +115,11 @@ class ExtrasForm(EditForm):
 
 
 class CountryField(SelectField):
-    """The cluster's country; ``without`` names the empty choice. Forms of earlier releases do not send it."""
+    """The cluster's country; ``without`` names the empty choice."""
 
     def __init__(self, without: LazyString, **kwargs: Any) -> None:
         choices = countries() | {"": str(without)}
         super().__init__(_l("Country"), [Optional()], choices=choices, default="", **kwargs)
-
-    @property
-    def sent(self) -> str | None:
-        return text_value(self) if self.raw_data else None
 
 
 class ProfileForm(EditForm):
@@ -165,11 +161,9 @@ WAIT = "wait"
 
 
 class SilenceForm(FlaskForm):
-    """Releases before 0.6.0 post no choice, which leaves it as it is."""
-
     silence = RadioField(
         _l("If it does not answer a review in time"),
-        [Optional()],
+        [InputRequired(_l("Choose an answer."))],
         choices=[
             SelectChoice(AGREES, _l("Silence counts as no objection")),
             SelectChoice(WAIT, _l("Wait for its answer")),

@@ -1,6 +1,6 @@
 """Add, edit and end the departments that review the cluster's decisions."""
 
-from flask import request, url_for
+from flask import url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
@@ -35,7 +35,7 @@ def new_department() -> Response:
     form = prefilled(DepartmentForm, silence=AGREES)
 
     def act() -> None:
-        agrees = form.silence.data != WAIT
+        agrees = form.silence.data == AGREES
         actions.add_department(actor(), code=text_value(form.code), name=text_value(form.name), silence_agrees=agrees)
 
     if submitted(form, act, _("The department has been added. Appoint its liaison next.")):
@@ -47,14 +47,10 @@ def new_department() -> Response:
 @allow(may_change_settings, department=queries.get_department_by_id)
 def edit_department(department: Department) -> Response:
     silence = AGREES if department.silence_agrees else WAIT
-    if request.method == "POST" and "silence" not in request.form:
-        # A released form has no such field, so it cannot save over somebody's choice.
-        silence = ""
     form = editing(EditDepartmentForm, obj=department, silence=silence)
     if form.validate_on_submit():
         actions.rename_department(actor(), department, name=text_value(form.name))
-        if form.silence.data:
-            actions.set_silence(actor(), department, agrees=form.silence.data == AGREES)
+        actions.set_silence(actor(), department, agrees=form.silence.data == AGREES)
         flash_message(_("Saved."))
         return redirect_to("cluster.departments")
     return page("cluster/department.html", form=form, department=department)

@@ -50,7 +50,7 @@ def _change(form: ProfileForm) -> None:
         legal_form=text_value(form.legal_form),
         territory=text_value(form.territory),
         founded_on=form.founded_on.data,
-        country=form.country.sent,
+        country=text_value(form.country),
         zone=text_value(form.zone),
         currency=text_value(form.currency),
         locale=text_value(form.locale),
