@@ -21,6 +21,7 @@ from tests.arch.access_table import audit as log_table
 from tests.arch.conftest import file_of, kept_of
 from tests.support import factories, selection
 from tests.support.access import TABLE, arguments_of
+from tests.support.samples import SAMPLES
 
 SIGNED_OUT = {302, 303, 401}
 
@@ -71,6 +72,22 @@ def test_doors(house, personas, objects, endpoint):
                     assert status != 404 or endpoint in OBJECTLESS, (name, method, url, status)
                 else:
                     assert status in {403, 404}, (name, method, url, status)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("printed_once")
+def test_every_kind_of_address_that_a_release_sent_out_still_opens(house, personas, objects):
+    adapter = house.url_map.bind("localhost")
+    dead_ends = []
+    for address in (SAMPLES / "sent_addresses.txt").read_text().split():
+        rule, _arguments = adapter.match(address, "GET", return_rule=True)
+        _domain, url = rule.build(arguments_of(rule.endpoint, rule, objects))
+        allowed = TABLE[rule.endpoint][1]
+        readers = [house.test_client()] if allowed is None else [personas[name] for name in personas if name in allowed]
+        answers = (client.get(url, follow_redirects=True, buffered=True) for client in readers)
+        if rule.endpoint not in OBJECTLESS and not any(answer.status_code == 200 for answer in answers):
+            dead_ends.append(url)
+    assert dead_ends == []
 
 
 @pytest.mark.slow
