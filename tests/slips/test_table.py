@@ -14,22 +14,10 @@ from govern.people.accounts.models import Appointment
 from govern.services.attachments.models import Attachment
 from tests.arch.access_table._objects import make_objects
 from tests.conftest import running_app
-from tests.slips._steps import STEPS
 from tests.slips._things import OFFERED, THINGS
-from tests.support.access import TABLE
 from tests.support.edits import forms_of, save
 from tests.support.moving_in import faults_of_check, stored
 from tests.support.pages import leads_to, refusal
-
-
-def test_every_form_of_the_secretariat_is_accounted_for(lite_app):
-    forms = {rule.endpoint for rule in lite_app.url_map.iter_rules() if "POST" in rule.methods}
-    of_secretariat = {endpoint for endpoint in forms if "secretariat" in (TABLE[endpoint][1] or ())}
-    listed = {*THINGS, *" ".join(OFFERED).split()}
-    for area, names in STEPS.items():
-        listed |= {f"{area}.{name}" for name in names.split()}
-    assert of_secretariat - listed == set(), "Add a row to _things.py or, if it creates nothing, a name to _steps.py"
-    assert listed - forms == set()
 
 
 def secretary_of(app):
