@@ -30,7 +30,7 @@ from tests.support import factories as make
 from tests.support.audit import seal_all
 from tests.support.budgets import line
 from tests.support.decided import confirm, offered, rule_draft, write
-from tests.support.edits import post_seen, seen
+from tests.support.edits import post_seen
 from tests.support.facts_page import Facts, send_form, upload, written_up
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, circulated, found, hold, minute, plan
@@ -348,13 +348,12 @@ def test_words_that_a_department_reviews_never_change(house, client_of):
     minute(house, meeting)
     petra, irene = client_of("petra"), client_of("irene")
     write(petra, 1, vote=vote_id)
-    opened_before = seen(petra, "/meetings/decided/1/edit")
     confirm(irene, 1)
     db.session.execute(db.update(ItemDecision).values(paragraphs=WRONG.splitlines()[2]))
     adopted = standing()
     send_version(petra, WRONG)
-    typed = opened_before | {"text": "No.", "outcome": "adopted"}
-    assert "cannot change" in refusal(petra.post("/meetings/decided/1/edit", data=typed))
+    correction = petra.get("/meetings/decided/1/edit", follow_redirects=True)
+    assert "cannot change" in refusal(press(petra, correction, "form-card", text="No.", outcome="adopted"))
 
     send_version(petra, RIGHT)
     assert offered(irene, 1) == ""

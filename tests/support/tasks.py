@@ -2,12 +2,10 @@
 
 from datetime import date, timedelta
 
-from govern.extensions import db
 from govern.kernel.actor import Capacity, Role
-from govern.services.audit.actions import record
 from govern.tasks.actions.giving import give_task
-from govern.tasks.actions.tasks import add_history, announce_task, assign_task
-from govern.tasks.rules import TaskState, Terms
+from govern.tasks.actions.tasks import assign_task
+from govern.tasks.rules import Terms
 from tests.support import factories as make
 
 TODAY = date(2026, 11, 20)
@@ -42,14 +40,3 @@ def share(world, days=7, circle="all", months=0, **given):
     """A task for a whole circle."""
     values = {"title": "Send your licence", "due_on": TODAY + timedelta(days=days)}
     return give_task(world["staff"], Terms(circle, months=months), **values | given)
-
-
-def mark_accepted(actor, task):
-    """Store that its owner has accepted a task, as earlier releases did. Such tasks are still open."""
-    before = task.state
-    task.state = TaskState.ACCEPTED
-    announce_task(task, told=[actor.user_id])
-    db.session.flush()
-    event = add_history(actor, task, "accepted", "")
-    after = {"state": task.state, "note": event.note}
-    record(actor, "task.accepted", "task", task.id, before={"state": before}, after=after)

@@ -22,8 +22,9 @@ from govern.tasks.rules import Owner, Share, TaskAction, TaskState, allowed_acti
 from govern.tasks.signals import source_links
 from tests.support import edits
 from tests.support import factories as make
+from tests.support.accepted_tasks import mark_accepted
 from tests.support.pages import has, leads_to
-from tests.support.tasks import TODAY, _world, assign, mark_accepted
+from tests.support.tasks import TODAY, _world, assign
 from tests.support.todo import waiting_for
 
 

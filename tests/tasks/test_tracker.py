@@ -17,7 +17,8 @@ from govern.tasks.models import Task
 from govern.tasks.queries.shared import list_parts
 from govern.tasks.rules import TaskState
 from tests.support import edits
-from tests.support.tasks import TODAY, _world, assign, mark_accepted, share
+from tests.support.accepted_tasks import mark_accepted
+from tests.support.tasks import TODAY, _world, assign, share
 
 SWAP = {"HX-Request": "true"}
 

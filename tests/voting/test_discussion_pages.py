@@ -224,8 +224,8 @@ def test_the_last_day_for_comments_is_set_on_its_page(lite_app, house):
     past = (clock.now() - timedelta(days=3)).date().isoformat()
     soon = (clock.now() + timedelta(days=3)).date().isoformat()
     assert staff.get(f"/votes/{key}/comments-until").status_code == 200
-    assert staff.post(f"/votes/{key}/comments-until", data={"last_day": past, "grace_days": "0"}).status_code == 422
-    assert staff.post(f"/votes/{key}/comments-until", data={"last_day": soon, "grace_days": "5"}).status_code == 303
+    assert post_seen(staff, f"/votes/{key}/comments-until", {"last_day": past, "grace_days": "0"}).status_code == 422
+    assert post_seen(staff, f"/votes/{key}/comments-until", {"last_day": soon, "grace_days": "5"}).status_code == 303
     assert "Deadline for departments" in staff.get(f"/votes/{key}/discussion").text
     shown = edits.opened(staff, f"/votes/{key}/comments-until")
     assert dict(shown.form_values()).items() >= {"last_day": soon, "grace_days": "5"}.items()

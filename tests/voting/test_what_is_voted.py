@@ -305,7 +305,7 @@ def tariff_vote(house, clerk):
 def test_the_tariff_that_was_voted_on_comes_into_force_whatever_is_done_to_its_draft(house, clerk, tariff_vote):
     assert "1,200" in get_vote_detail(tariff_vote).motion.text
     draft = f"/dues/tariffs/drafts/{newest(TariffDraft).id}"
-    changed = clerk.post(f"{draft}/text", data={"document": tariff(9000), "from_year": "2027"})
+    changed = post_seen(clerk, f"{draft}/text", {"document": tariff(9000), "from_year": "2027"})
     assert (changed.status_code, changed.location == draft) == (303, False)
     assert clerk.post(f"{draft}/adopt", data={"adopted_by": "Me"}).status_code == 422
     clerk.post(f"{draft}/edit", data={"do": "discard"})

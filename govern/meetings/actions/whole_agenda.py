@@ -92,7 +92,7 @@ def write_agenda(actor: Actor, meeting: Meeting, items: Sequence[ItemText], *, s
     return remarks
 
 
-def _check_unchanged(items: Sequence[AgendaItem], seen: str) -> None:
+def _check_unchanged(items: Sequence[AgendaItem], seen: str | None) -> None:
     """Refuse to write over an agenda that somebody else has changed since the form was opened."""
     if seen is not None and seen != agenda_mark(items):
         now = "; ".join(f"{item.position}. {item.title}" for item in items)

@@ -35,7 +35,7 @@ from govern.tasks.actions.reassigning import reassign_task
 from govern.tasks.actions.tasks import complete_task, decline_task
 from govern.tasks.models import Task
 from govern.tasks.rules import Owner, Share
-from tests.support.tasks import mark_accepted
+from tests.support.accepted_tasks import mark_accepted
 
 FILES = Path(__file__).parent / "files"
 
