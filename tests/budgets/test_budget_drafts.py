@@ -35,7 +35,8 @@ from govern.voting.votes.queries.motions import get_motion, list_versions_of
 from govern.voting.votes.queries.subjects import subjects_of
 from tests.support import factories
 from tests.support import votes as story
-from tests.support.budgets import adopt, form_of, line, sent_back
+from tests.support.budgets import adopt, form_of, line, lowering, sent_back
+from tests.support.edits import post_seen
 from tests.support.pages import figures, figures_in, has, text_in
 from tests.support.reviews import decide
 
@@ -91,14 +92,15 @@ def seen(page):
 
 def test_a_draft_that_breaks_a_limit_is_kept_and_refused_with_its_figures_until_it_is_corrected(house):
     client, rule = house.client, house.rule.code
-    sent = client.post("/budgets/2027/draft", data=typed(house, FIRST | REST, profile=rule))
+    sent = post_seen(client, "/budgets/2027/draft", typed(house, FIRST | REST, profile=rule))
     assert (sent.status_code, sent.location) == (303, "/budgets/2027/draft")
     said = seen(client.get("/budgets/2027/draft"))
     assert "Department of Tourism: 75 % of line L2 (EUR 45,000.00 of EUR 60,000.00). The maximum is 50 %" in said
     assert "Public money: 52.13 % of all lines (EUR 98,000.00 of EUR 188,000.00). The maximum is 50 %" in said
     assert 'value="45,000.00"' in client.get("/budgets/2027/draft").text
 
-    sent = client.post("/budgets/2027/draft", data=typed(house, SECOND | REST, profile=rule))
+    asked = post_seen(client, "/budgets/2027/draft", typed(house, SECOND | REST, profile=rule))
+    sent = sent_back(client, asked, propose="1", **lowering(asked))
     assert sent.location.startswith("/votes/1/opening?closes_on=")
     page = client.get("/votes/1")
     assert "164,000.00 93,000.00 56.71 28,000.00 17.07 43,000.00 26.22 43.29 50" in " ".join(
@@ -113,7 +115,7 @@ def test_a_draft_that_breaks_a_limit_is_kept_and_refused_with_its_figures_until_
 
 def test_a_budget_of_one_line_is_held_to_the_limit_on_all_lines(house):
     one = {"L5": (8000, 0, 14000)}
-    house.client.post("/budgets/2027/draft", data=typed(house, one, profile=house.rule.code))
+    post_seen(house.client, "/budgets/2027/draft", typed(house, one, profile=house.rule.code))
     assert "Public money: 63.64 % of all lines" in seen(house.client.get("/budgets/2027/draft"))
 
 
@@ -128,7 +130,12 @@ def test_what_somebody_else_saved_meanwhile_is_not_replaced_unseen(house):
     assert has(refused, "meanwhile")
     assert 'value="L2"' in refused.text
     assert len(subjects_of(find_draft(2027).id)) == len(REST)
-    assert house.client.post("/budgets/2027/draft", data=typed(house, SECOND, seen=shown())).status_code == 303
+    assert (
+        house.client.post(
+            "/budgets/2027/draft", data=typed(house, SECOND, seen=shown(), **lowering(refused))
+        ).status_code
+        == 303
+    )
 
 
 def test_the_lines_of_a_prepared_vote_have_one_editor(house):
@@ -188,13 +195,13 @@ def test_a_cluster_without_departments_reads_the_sum_and_is_offered_the_coming_y
 
 def test_a_draft_for_later_does_not_take_the_place_of_the_next_budget(house):
     adopt(house, "Budget 2027", line("L1", 900))
-    house.client.post("/budgets/2028/draft", data=typed(house, SECOND))
+    post_seen(house.client, "/budgets/2028/draft", typed(house, SECOND))
     assert "<h1><bdi>Budget 2027</bdi></h1>" in house.client.get("/budgets/").text
 
 
 def test_what_cannot_be_read_is_named_and_nothing_typed_is_lost(house):
     lines = {"L1": ("18.000", 0, 0), "L2": ("1 250,50", 0, 0), "L3": ("many", 0, 0), "L4": (0, 0, 0)}
-    page = house.client.post("/budgets/2027/draft", data=typed(house, lines))
+    page = post_seen(house.client, "/budgets/2027/draft", typed(house, lines))
     said = seen(page)
     assert page.status_code == 422
     assert "Row 3: Own share: many is not an amount in EUR." in said
@@ -210,7 +217,7 @@ GERMAN += "Summe\t\t\t18.000,00\t18.000\t36.000\r\n"
 
 def test_an_amount_typed_beside_those_of_the_page_may_have_other_signs(house):
     typed_in = typed(house, {"L1": ("1.000,50", 0, 0), "L2": ("2,000.00", 0, 0), "L3": ("30,5", 0, 0)})
-    assert house.client.post("/budgets/2027/draft", data=typed_in).status_code == 303
+    assert post_seen(house.client, "/budgets/2027/draft", typed_in).status_code == 303
     assert [each.own_minor for each in subjects_of(find_draft(2027).id)] == [1_000_50, 2_000_00, 30_50]
 
 
@@ -302,7 +309,7 @@ def test_a_change_moves_only_what_changes_and_is_measured_on_the_whole_year(hous
     db.session.commit()
     changed = REST | SECOND | {"L5": (9000, 0, 15000), "L7": (4000, 0, 5000)}
     form = typed(house, changed, profile=house.rule.code) | {"cost": ["development"] * len(changed)}
-    house.client.post("/budgets/2027/draft", data=form)
+    post_seen(house.client, "/budgets/2027/draft", form)
     assert [each.code for each in subjects_of(find_draft(2027).id)] == ["L5", "L7"]
     page = house.client.get("/votes/2")
     assert "L5 Line L5 : EUR 24,000.00 instead of EUR 22,000.00" in seen(page)
@@ -311,7 +318,7 @@ def test_a_change_moves_only_what_changes_and_is_measured_on_the_whole_year(hous
     assert "<del>14,000.00</del> 15,000.00" in page.text
 
     without = {code: amounts for code, amounts in changed.items() if code != "L8"}
-    house.client.post("/budgets/2027/draft", data=typed(house, without) | {"cost": ["development"] * len(without)})
+    post_seen(house.client, "/budgets/2027/draft", typed(house, without) | {"cost": ["development"] * len(without)})
     assert "Budget line L8, Line L8: own share EUR 0.00" in find_draft(2027).text
 
 
@@ -417,7 +424,7 @@ def test_the_treasurer_sees_where_a_draft_stands_and_is_led_only_to_what_opens(a
         assert reader.get(link).status_code == 200
         return "secretariat" in found.text, link
 
-    client.post("/budgets/2027/draft", data=typed(house, {"L1": (100, 0, 0)}))
+    post_seen(client, "/budgets/2027/draft", typed(house, {"L1": (100, 0, 0)}))
     assert notice(client) == (False, "/budgets/2027/draft?motion=1")
     sent_back(client, client.get("/budgets/2027/draft"), profile=rule, propose="1")
     assert notice(client) == (True, "/budgets/2027/draft?motion=1")
@@ -470,11 +477,11 @@ def test_the_income_follows_the_sheet_and_its_answers_unless_it_was_typed(house)
 
     client = house.client
     begun = client.get("/budgets/2027/draft")
-    answers = {"answer-section-3-3": "income", "answer-section-5-6": "cost", "answer-section-8-9": "cost"}
+    answers = {"row-3": "income", "row-4": "below-cost"}
     read = sent_back(client, sent_back(client, begun, cells=UNKNOWN), **answers)
     assert income(read) == "9,000.00"
     without = "Title\tAmount\nRent\t70\nPost\t5\nTotal\t75"
-    for change in ({"answer-section-3-3": "cost"}, {"answer-section-3-3": "out"}, {"cells": without}):
+    for change in ({"row-3": "cost"}, {"row-3": "out"}, {"cells": without}):
         assert income(sent_back(client, read, **change)) == income(begun)
     typed_in = sent_back(client, read, income="500", read="1")
     assert figures_in(typed_in, "other-income") == ["9,000.00"]
@@ -510,7 +517,7 @@ def test_saving_a_draft_says_that_its_rule_is_not_kept(house):
     story.adopt(house, story.simple(), code="second")
     db.session.commit()
     data = typed(house, SECOND | REST) | {"profile": house.rule.code}
-    page = house.client.post("/budgets/2027/draft", data=data, follow_redirects=True)
+    page = house.client.get(post_seen(house.client, "/budgets/2027/draft", data).location)
     assert "not saved with" in page.text
     assert sent_back(house.client, page).status_code == 303
     assert "not saved with" not in house.client.get("/budgets/2027/draft").text

@@ -82,11 +82,6 @@ def test_marks_are_dropped_when_the_cells_change(client):
     assert saved(client, sent_back(client, marked, cells="Title\tAmount\nRent\t70\nPost\t5")) == [70, 5]
 
 
-def test_the_ticks_and_answers_of_an_earlier_release_keep_their_meaning(client):
-    earlier = {"shown": "row-6 row-7", "ticked": "row-6", "row-7": "line", "answer-section-3-4": "income"}
-    assert saved(client, sent_back(client, pasted(client, SHEET), **earlier)) == [12]
-
-
 def test_another_sheet_of_a_workbook_is_read_instead_or_as_well(client):
     book, file = Workbook(), io.BytesIO()
     for name, rows in {

@@ -14,7 +14,7 @@ from govern.voting.votes.routes.wording import motion_text
 from tests.support import budgets
 from tests.support import votes as story
 from tests.support.budgets import form_of, sent_back
-from tests.support.pages import has, text_in
+from tests.support.pages import text_in
 
 house = budgets.house
 DRAFT = "/budgets/2027/draft"
@@ -132,17 +132,6 @@ def test_a_saved_row_follows_a_new_name_and_goes_with_a_new_amount(client):
     assert "Less: discount" in text_in(sums, "remarks")
     assert client.post(DRAFT, data=MultiDict(form.form_values())).status_code == 303
     assert split_lowered(find_draft(2027).text, "EUR")[1] == [RESERVES._replace(line="Fees")]
-
-
-def test_the_page_of_an_earlier_release_gets_the_preview_and_saves_no_netted_line(client):
-    form = form_of(sent_back(client, pasted(client), **PLACED))
-    fields = MultiDict((name, value) for name, value in form.form_values() if "lower" not in name)
-    # That page had taken the sheet into its grid without a question.
-    fields["taken"] = fields["marked"]
-    page = client.post(DRAFT, data=fields)
-    assert has(page, "sheet-rows")
-    assert form_of(page).fields["answer-lowers-row-10"] is None
-    assert find_draft(2027) is None
 
 
 @pytest.mark.parametrize("name", ["Less: 5%; row 2", "Taken off: EUR 1.00", "割引"])

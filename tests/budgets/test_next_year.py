@@ -17,6 +17,7 @@ from govern.voting.votes.routes.wording import motion_text
 from tests.support import budgets, factories
 from tests.support import votes as story
 from tests.support.budgets import adopt, form_of, line, lowering, sent_back
+from tests.support.edits import seen
 from tests.support.mailbox import Mailbox
 from tests.support.online import work
 from tests.support.pages import figures_in, has, refusal, text_in
@@ -121,8 +122,9 @@ def test_a_share_that_follows_only_a_code_is_pointed_out(client):
     assert "Salaries" in text_in(page, "inherited")
 
 
-def test_the_form_of_an_earlier_release_is_not_asked(client):
-    assert client.post(DRAFT, data={"text": "Yes.", "code": "L1", "title": "Line L1", "own": "9"}).status_code == 303
+def test_a_post_without_the_tick_does_not_lower_a_share(client):
+    fields = {"text": "Yes.", "code": "L1", "title": "Line L1", "own": "9"}
+    assert "Some shares are lower" in refusal(client.post(DRAFT, data=fields | seen(client, DRAFT)))
 
 
 @pytest.mark.parametrize("lines", [[], [line("L1", 900)]])

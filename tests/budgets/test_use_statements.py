@@ -33,6 +33,7 @@ from govern.services.notifications.models import Mail
 from tests.support import spending as story
 from tests.support.banking import IBAN, bring_in, camt, transaction
 from tests.support.budgets import line
+from tests.support.edits import post_seen
 from tests.support.pages import figures, figures_in, flashed, has, leads_to, notices, text_in
 from tests.support.reviews import on_day
 from tests.support.sheets import read_sheet
@@ -358,7 +359,7 @@ def test_a_refund_goes_with_the_costs_of_its_line_and_needs_no_invoice(app, hous
     enter(cost_legs(-60_00, use=Use("line:2026-L6")))  # nothing of that line is claimed
     db.session.commit()
     assert figures_in(client.get(page), "stray-refunds") == ["400.00"]
-    client.post("/budgets/costs/3", data={"use": L2.key})
+    post_seen(client, "/budgets/costs/3", {"use": L2.key})
     assert not has(client.get(page), "stray-refunds")
     assert client.post(page, data={"cost": "1"}).status_code == 303
     refund = sent(1 + is_claimed_before)["costs"][-1]

@@ -14,7 +14,7 @@ from openpyxl import Workbook
 
 from govern.budgets.forms.grid import list_shortened, sheet_rows
 from govern.budgets.rules.groups import join_title, split_title
-from govern.budgets.rules.marks import LOWERS, OF_ROWS, untick
+from govern.budgets.rules.marks import LOWERS, OF_ROWS
 from govern.budgets.rules.sheet_files import MOST_ROWS, Setting, as_text, find_rows, find_sheets
 from govern.budgets.rules.sheets import read_budget
 from govern.kernel.errors import InputError
@@ -30,7 +30,7 @@ def read(sheet, **chosen):
     rows = find_rows(content, SETTING)
     found = read_budget(rows, SETTING, chosen)
     # Each negative row is put on the first line that is offered.
-    while found.has_unplaced_row:
+    while any(each.key.startswith(LOWERS) and not each.answer for each in found.questions):
         question = next(each for each in found.questions if each.key.startswith(LOWERS) and not each.answer)
         chosen[question.key] = next(iter(question.options))
         found = read_budget(rows, SETTING, chosen)
@@ -503,17 +503,17 @@ def test_unticking_any_line_lowers_the_total_by_just_that_line_or_says_so():
         sheet = in_unknown_words(rng, drawn_with_words(rng)[0], rng.choice([0, 0.4, 1]))
         before = read(sheet)
         for line in before.lines:
-            after = read(sheet, **untick(before.marks, [f"row-{line.row}"]))
+            after = read(sheet, **{**before.marks, f"row-{line.row}": "out"})
             assert is_flagged(after) or after.total == before.total - sum(line.shares.values()), (sheet, line.row)
             outcomes[after.total != before.total - sum(line.shares.values())] += 1
     assert outcomes[False] > max(examples(400), 10 * outcomes[True])
 
 
 def test_a_row_that_spoils_a_sum_can_be_unticked():
-    named = read("Title|Amount / Rent|70 / Rate|3 / Gala|20 / Post|5 / Total|95", **untick({}, ["row-3", "row-4"]))
+    named = read("Title|Amount / Rent|70 / Rate|3 / Gala|20 / Post|5 / Total|95", **{"row-3": "out", "row-4": "out"})
     assert euros(named) == [70, 5]
     nameless = "Xx|Yy / Rent|1203 / Rate|7 / Post|51 / Zz|1254"
-    chosen = {"section-2-5": "cost", "row-3": "out"}
+    chosen = {"row-2": "below-cost", "row-3": "out"}
     assert read(nameless, **chosen).guessed == {5}
     assert euros(read(nameless, **chosen, **{"row-5": "sum"})) == [1203, 51]
 
@@ -558,13 +558,6 @@ def test_a_total_that_adds_income_to_costs_proves_nothing_about_the_income():
 )
 def test_a_line_without_an_amount_is_no_group(sheet):
     assert sorted(line.title for line in corrected(sheet).lines) == ["Fairs", "Rent", "Staff"]
-
-
-def test_the_answers_of_earlier_releases_keep_their_meaning():
-    sheet = "Item|Draft|Final / In / Aa|50|57 / Out / Bb|10|12 / Cc|6|5 / Total|15|18 / Dd|3|4 / Balance|1|1"
-    answers = {"amounts": "column-2-final", "row-7": "out", "row-9": "out", "section-3-3": "income", "rest": "cost"}
-    found = read(sheet, **answers)
-    assert (euros(found), found.income) == ([12, 5, 4], 57_00)
 
 
 def test_a_marked_line_with_its_amount_in_another_column_is_told_the_way_out():

@@ -13,7 +13,7 @@ from wtforms.validators import Length, Optional
 from govern.budgets.forms.income import Entered, typed_income, written_income
 from govern.budgets.rules.income import Income
 from govern.budgets.rules.lowered import Lowered
-from govern.budgets.rules.marks import Marks, untick
+from govern.budgets.rules.marks import Marks
 from govern.budgets.rules.sheet_files import as_text
 from govern.kernel.canonical import digest
 from govern.voting.votes.forms.motions import LONGEST_TEXT, LONGEST_TITLE
@@ -62,7 +62,7 @@ class DraftForm(EditForm):
 
     def to_restore(self, chosen: Marks) -> dict[str, list[str]]:
         """Return the fields from which the sheet in ``cells`` is read again, with these marks."""
-        passing = (ANSWER, "row-", "column-", "sheet", "shown", "ticked", "csrf_token")
+        passing = (ANSWER, "row-", "column-", "sheet", "csrf_token")
         fields = {name: values for name, values in self.sent.lists() if not name.startswith(passing)}
         fields |= {ANSWER + key: [value] for key, value in chosen.items()}
         fields |= {"sheet-name": list(self.workbook), "sheet-cells": list(self.workbook.values())}
@@ -82,15 +82,6 @@ class DraftForm(EditForm):
         return [
             name for name, cells in self.workbook.items() if cells and f" {' '.join(cells.split())} " in f" {words} "
         ]
-
-    @property
-    def asks_for_vote(self) -> bool:
-        if "propose" in self.sent:
-            return True
-        # The form of 24 December 2026 had no such button: choosing a rule put the draft to the vote.
-        # It is the only one that has the cells without the question.
-        is_early_form = "cells" in self.sent and "question" not in self.sent
-        return is_early_form and bool(self.profile.data)
 
     def offer(self, rules: Sequence[tuple[str, str]]) -> DraftForm:
         self.profile.choices = choices_to_pick(_l("Choose a rule"), rules)
@@ -112,9 +103,7 @@ class DraftForm(EditForm):
         for key, value in self.sent.items():
             if key.startswith(ANSWER) and value:
                 chosen[key.removeprefix(ANSWER)] = value
-        # The pages of earlier versions have a tick for each row.
-        unticked = set(self.sent.get("shown", "").split()) - set(self.sent.getlist("ticked"))
-        return untick(chosen, unticked)
+        return chosen
 
     def fingerprint(self, chosen: Marks) -> str:
         # Empty lines at the top count, because they move every row.
@@ -128,11 +117,6 @@ class DraftForm(EditForm):
     @property
     def has_typed_income(self) -> bool:
         return self.entered.mark != text_value(self.filled_in)
-
-    @property
-    def asks_about_grants(self) -> bool:
-        """Return False for the page of an earlier version, whose one amount of income excludes the shares."""
-        return "source" in self.sent
 
     def fill_in_income(self, income: Income | None, currency: str, lowered: Sequence[Lowered]) -> None:
         """Replace the rows of income. Answers about grants stay, and hold as far as their rows do."""

@@ -42,7 +42,7 @@ class Entered:
 
     @property
     def mark(self) -> str:
-        """Return what changes when somebody types in the rows. The pages of earlier versions hold the one amount."""
+        """Return what changes when somebody types in the rows."""
         return "|".join(cell for row in self.rows for cell in (row.name, row.amount) if cell)
 
 
@@ -62,7 +62,6 @@ class IncomeTable:
 
 
 def typed_income(form: Any) -> Entered:
-    # The pages of earlier versions send one amount and no name.
     cells = zip_longest(form.getlist("source"), form.getlist("income"), form.getlist("income-lowered"), fillvalue="")
     rows = [IncomeRow(" ".join(name.split()), amount.strip(), lowered) for name, amount, lowered in cells]
     answers = {key: value for key, value in form.items() if key.startswith(GRANT)}

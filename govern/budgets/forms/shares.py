@@ -19,11 +19,10 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 
 @dataclass(frozen=True, slots=True)
 class SharesQuestion:
-    """``answer``: the ``mark`` of the list that was confirmed. The pages of earlier versions did not ask."""
+    """``answer``: the ``mark`` of the list that was confirmed."""
 
     lost: Sequence[LostShare]
     answer: str
-    was_asked: bool
 
     @property
     def mark(self) -> str:
@@ -31,7 +30,7 @@ class SharesQuestion:
         return digest([list(share) for share in self.lost])
 
     def check(self) -> None:
-        if self.was_asked and self.lost and self.answer != self.mark:
+        if self.lost and self.answer != self.mark:
             raise InputError(_("Some shares are lower than before. Enter them again, or confirm that this is right."))
 
 
@@ -42,7 +41,7 @@ def ask_about_shares(
     lost = list_lost_shares(lines, replaced)
     named = {(share.title, share.payer_id) for share in lost}
     lost += [share for share in list_lost_shares(lines, stored) if (share.title, share.payer_id) not in named]
-    return SharesQuestion(lost, form.get("lower_shares", ""), was_asked="shares_asked" in form)
+    return SharesQuestion(lost, form.get("lower_shares", ""))
 
 
 def write_replaced(lines: Sequence[SubjectDraft], payers: Sequence[Department]) -> str:

@@ -102,9 +102,6 @@ def save_draft(year: int) -> Response:
     if content is not None:
         return preview_sheet(drafting, form, content)
     reading = read_again(drafting, form)
-    if reading and reading.has_unplaced_row:
-        # The page of an earlier release holds lines from which such a row was subtracted unasked.
-        return preview_sheet(drafting, form, (form.cells.data or "").encode())
     grid = drafting.typed(form)
     # Asked before saving, because a new text can cancel the notice of a prepared vote.
     vote_before = find_prepared_vote(drafting.motion)
@@ -121,7 +118,7 @@ def save_draft(year: int) -> Response:
             return redirect(url_for("votes.show", vote_id=vote.id), code=303)
     elif "on_paper" in request.form and may_manage_votes(actor()):
         return redirect(url_for("paper_votes.new", kind="budget", draft=motion.id), code=303)
-    elif not form.asks_for_vote:
+    elif "propose" not in request.form:
         flash_message(_("The draft has been saved."))
     elif breaches_of(motion, subjects_of(motion.id)):
         flash_message(
@@ -184,7 +181,7 @@ def _save(drafting: Drafting, form: DraftForm, grid: Grid) -> Motion:
     currency = current_user.cluster.currency
     lines = drafting.changes(grid.lines)
     income = _check_income(drafting, form, grid)
-    if not lines and form.asks_about_grants and income not in {None, find_adopted_income(drafting.year)}:
+    if not lines and income not in {None, find_adopted_income(drafting.year)}:
         # A motion belongs to a budget by its lines. So one is moved again, if possible one that needs no review.
         lines = [min(grid.lines, key=lambda line: len(line.shares))]
     if not lines:
@@ -213,8 +210,8 @@ def _check_income(drafting: Drafting, form: DraftForm, grid: Grid) -> Income | N
     if table.faults:
         raise InputError(list(table.faults))
     income = table.income
-    if income is None or not form.asks_about_grants:
-        return income
+    if income is None:
+        return None
     stored = find_stored_income(drafting)
     if unanswered := [question.text for question in table.questions if not question.answer]:
         # An answer changes the text, which would cancel the notice of a vote whose figures nobody has touched.

@@ -434,8 +434,8 @@ class LineForm(PassageForm):
 
 
 def _income_form(passage: str) -> IncomeLineForm | None:
-    """Return the form for a row of income. Earlier releases had it typed in its notation, as "words"."""
-    if not passage.startswith(BEGINNINGS) or "words" in request.form:
+    """Return the form for a row of income."""
+    if not passage.startswith(BEGINNINGS):
         return None
     currency = get_cluster().currency
     stated = read_income(passage, currency)

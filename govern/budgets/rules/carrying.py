@@ -1,6 +1,5 @@
 """Corrections that carry other rows with them: those of a heading, those below, or those of other levels. Pure."""
 
-import re
 from collections.abc import Sequence
 
 from govern.budgets.rules import marks
@@ -10,10 +9,6 @@ from govern.budgets.rules.marks import Marks, key_of_row
 from govern.budgets.rules.sections import ENDING, Side, side_named_by
 from govern.budgets.rules.sheet_files import Rows
 from govern.budgets.rules.sums import Item, Layout
-
-_SECTION = re.compile(r"section-(\d{1,7})-(\d{1,7})")
-_REST = "rest"
-"""The pages of earlier versions send an answer for a run of rows, and one for all that have none."""
 
 
 def level_of(cells: Cells) -> int | None:
@@ -44,7 +39,7 @@ def find_dropped(rows: Rows, chosen: Marks) -> set[int]:
 
 def correct_sides(read: dict[int, Side], items: Sequence[Item], layout: Layout, chosen: Marks) -> dict[int, Side]:
     """Return the sides as the treasurer has corrected them. The narrower correction wins."""
-    said = _read_earlier_answers(read, chosen)
+    said: dict[int, str] = {}
     line_rows = layout.line_rows
     running = ""
     blocks = []
@@ -64,17 +59,6 @@ def correct_sides(read: dict[int, Side], items: Sequence[Item], layout: Layout, 
     said |= {item.row: item.mark for item in items if item.mark in marks.SIDES}
     said |= {item.row: marks.OUT for item in items if item.is_unticked}
     return read | {row: Side(kind) for row, kind in said.items()}
-
-
-def _read_earlier_answers(read: dict[int, Side], chosen: Marks) -> dict[int, str]:
-    said = {}
-    if chosen.get(_REST) == marks.COST:
-        said = {row: marks.COST for row, side in read.items() if side.is_guess}
-    for key, answer in chosen.items():
-        section = _SECTION.fullmatch(key)
-        if section and answer in {*marks.SIDES, marks.OUT}:
-            said |= {row: answer for row in read if int(section[1]) <= row <= int(section[2])}
-    return said
 
 
 def _find_rows_of(head: Item, items: Sequence[Item], layout: Layout) -> list[int]:

@@ -1,6 +1,6 @@
 """What a treasurer says of a sheet, and the questions that ask for it. Pure."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 
 COST = "cost"
@@ -27,8 +27,6 @@ OF_ROWS = frozenset({*LINES, HEADING, SUM, OUT, COST_OUT, LEVEL, *FROM_HERE, *WI
 LOWERS = "lowers-"
 """With the key of a negative row, the key of the question which line it lowers."""
 
-KEPT = "-kept"
-"""Ends the key under which an unticked row keeps its mark."""
 
 Marks = Mapping[str, str]
 """What a person chose, by the key of a row, a column or a question."""
@@ -58,12 +56,6 @@ def key_of_income(row: int) -> str:
     return f"income-{row}"
 
 
-def untick(marks: Marks, keys: Collection[str]) -> dict[str, str]:
-    """Return the marks without the rows that were unticked on the page of an earlier version."""
-    kept = {key + KEPT: marks[key] for key in keys if marks.get(key, OUT) != OUT}
-    return {**marks, **kept, **dict.fromkeys(keys, OUT)}
-
-
 def with_rows_left_out(marks: Marks) -> dict[str, str]:
     """Turn the answer that a negative row lowers no line into the row's own mark, where it can be taken back."""
     chosen = dict(marks)
@@ -79,9 +71,6 @@ def is_unticked(row: int, marks: Marks) -> bool:
 
 
 def mark_of(row: int, marks: Marks) -> str:
-    """Return what a row itself is marked as, whether it is ticked or not."""
-    key = key_of_row(row)
-    if is_unticked(row, marks):
-        key += KEPT
-    mark = marks.get(key, "")
+    """Return what a row itself is marked as, or "" if it is left out."""
+    mark = marks.get(key_of_row(row), "")
     return mark if mark in {*LINES, HEADING, SUM} else ""

@@ -144,11 +144,6 @@ class Reading:
         return digest([self.totals.ours, compared])
 
     @property
-    def has_unplaced_row(self) -> bool:
-        """Return whether nobody has said yet which line a negative row lowers."""
-        return any(question.key.startswith(marks.LOWERS) and not question.answer for question in self.questions)
-
-    @property
     def is_stopped(self) -> bool:
         is_unaccepted = bool(self.differences) and self.marks.get(ACCEPT) != self.acceptance
         return bool(self.faults) or is_unaccepted or not all(question.answer for question in self.questions)
