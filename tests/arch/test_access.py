@@ -134,6 +134,7 @@ WHY_OBJECTLESS = {
     "no standard of the story is a document; tests/standards opens it": {"standards.set_answering"},
     "the story restricts nobody; test_membership opens these": {"members.lift"},
     "the story pays nothing back and writes nothing off; test_accounts opens it": {"dues.reverse_movement"},
+    "the first invoice is a bill, and no note; test_reductions opens it": {"dues.cancel"},
     "the story corrects no tariff; test_second_person opens these": {"dues.agree_correction", "dues.refuse_correction"},
     "the story collects no debits; test_debits opens these": {
         f"direct_debits.{name}"

@@ -19,8 +19,9 @@ from govern.reviews.models import Review
 from govern.services.notifications.models import Mail
 from tests.support import spending as story
 from tests.support.banking import IBAN, bring_in, camt, transaction
-from tests.support.bookings import save
+from tests.support.bookings import book_on_page, save
 from tests.support.budgets import line, sent_back
+from tests.support.edits import post_seen
 from tests.support.pages import figures_in, has, leads_to, refusal, tags, text_in
 from tests.support.reviews import on_day
 from tests.support.spending import FREE, HELD, booked
@@ -170,8 +171,8 @@ def test_an_old_cost_is_given_its_line_later(app, house):
     assert booked(client, "80.00").status_code == 303
     path = re.search(r'href="(/budgets/costs/\d+)"', client.get("/ledger/entries/1").text)[1]
     assert client.get(path).status_code == 200
-    assert client.post(path, data={"use": "line:2026-L9"}).status_code == 422
-    assert client.post(path, data={"use": "line:2026-L1", "supplier": "Farol"}).status_code == 303
+    assert post_seen(client, path, {"use": "line:2026-L9"}).status_code == 422
+    assert post_seen(client, path, {"use": "line:2026-L1", "supplier": "Farol"}).status_code == 303
     assert figures("L1")[2] == 80
     assert "2026 L1" in client.get("/ledger/entries/1").text
 
@@ -268,7 +269,7 @@ def test_what_a_supplier_pays_back_is_free_again_on_its_line(app, house):
     db.session.commit()
     assert "line:2026-L2" in client.get("/bank/lines/1").text
     form = {"account": "6200", "fund": "dues", "use": "line:2026-L2"}
-    assert client.post("/bank/lines/1/other", data=form).status_code == 303
+    assert book_on_page(client, 1, form).status_code == 303
     assert figures("L2") == (36_000, 0, 4_000, 32_000)
 
 
@@ -304,7 +305,7 @@ def test_a_cost_without_a_line_is_named_until_it_has_one(app, house):
     address = f"/budgets/costs/{cost.id}"
     assert leads_to(treasurer.get("/budgets/2026"), address, within="without-line")
     assert "37.50" not in text_in(browse(app, house, "member").get("/budgets/2026"), "not-counted")
-    treasurer.post(address, data={"use": "line:2026-L2"})
+    post_seen(treasurer, address, {"use": "line:2026-L2"})
     assert not has(treasurer.get("/budgets/2026"), "not-counted")
     assert figures("L2")[2] == 137
 

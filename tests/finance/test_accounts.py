@@ -13,7 +13,6 @@ from sqlalchemy import func, select, update
 
 from govern.cli.migrating import migrate_database
 from govern.extensions import db
-from govern.finance.banking.actions.corrections import take_back_payment
 from govern.finance.banking.actions.proposals import book_certain
 from govern.finance.banking.queries.candidates import list_candidates
 from govern.finance.banking.queries.lines import list_open
@@ -53,8 +52,9 @@ from govern.services.notifications.models import Mail
 from tests.conftest import running_app
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
-from tests.support.bookings import book_refund, book_return, confirm_entry, reopen
+from tests.support.bookings import book_refund, book_return, confirm_entry, reopen, take_back
 from tests.support.dues import OTHER, SENDER, STAFF, TODAY, browse
+from tests.support.pages import refusal
 
 DUES, COLLECT = 1560_00, TODAY + timedelta(days=20)
 
@@ -152,19 +152,20 @@ def test_who_left_in_march_is_credited_three_quarters_and_a_debit_note_undoes_th
 
 def test_a_write_off_takes_two_people_is_a_loss_and_never_becomes_credit(app, four):
     member, invoice = four[0][0], four[1][0]
-    key, cancel = member.id, f"/dues/invoices/{invoice.id}/cancel"
+    key = member.id
+    reduce = f"/dues/statements/{key}/reduce?invoice={invoice.id}"
     pay(member, 400_00)
     first, second = (browse(app, factories.staff().id) for _ in range(2))
-    form = {"amount": "1160.00", "reason": "Insolvent"}
-    assert first.post(f"/dues/statements/{key}/write-off", data=form | {"amount": "1160.01"}).status_code == 422
-    assert first.post(f"/dues/statements/{key}/write-off", data=form).status_code == 303
+    form = {"cause": "write_off", "amount": "1160.00", "reason": "Insolvent"}
+    assert first.post(reduce, data=form | {"amount": "1160.01"}).status_code == 422
+    assert first.post(reduce, data=form).status_code == 303
     approve = f"/dues/reliefs/{db.session.scalar(select(Relief.id))}/approve"
     first.post(approve)
     assert standing_of(key, TODAY).owed_minor == 1160_00
     second.post(approve)
     assert (standing_of(key, TODAY).owed_minor, balance_of(WRITTEN_OFF)) == (0, 1160_00)
     undone = {"on": TODAY.isoformat(), "reason": "Wrong"}
-    assert first.post(cancel, data=undone).status_code == 422
+    assert "Reverse the write-off first" in refusal(first.post(reduce, data=form | {"cause": "credit"}))
     (undo,) = re.findall(r"/dues/movements/\d+/reverse", first.get(f"/dues/statements/{key}").text)
     assert [first.post(undo, data=undone).status_code for _ in range(2)] == [303, 422]
     assert (standing_of(key, TODAY).owed_minor, balance_of(WRITTEN_OFF)) == (1160_00, 0)
@@ -265,11 +266,11 @@ def test_a_payment_taken_back_at_the_member_finds_its_bank_line(four, returned):
     bring_in(camt(transaction("1560.00", reference_of(four[1][0].number))))
     book_certain(SYSTEM, [list_open()[0].line.id])
     payment = db.session.scalars(select(Payment)).one()
-    take_back_payment(SYSTEM, payment, on=TODAY, reason="No", returned=returned)
+    take_back(payment, on=TODAY, returned=returned)
     assert len(list_open()) == (0 if returned else 1)
     if returned:
         bring_in(camt(transaction("-1560.00", "Return", day=TODAY.isoformat())))
-        book_return(list_open()[0].line, payment, reason="")
+        book_return(list_open()[0].line, payment)
     assert (balance_of(BANK), now(four[0][0])[0]) == (0, DUES)
 
 
@@ -322,7 +323,7 @@ def test_a_batch_and_a_return_that_were_booked_by_hand_find_their_bank_lines(bat
     credit, back = list_open()
     assert book_certain(SYSTEM, [credit.line.id]) == 1
     found, *_others = list_returnable(back, list_unconfirmed(others_from=date.min))
-    book_return(back.line, found.Payment, reason="")
+    book_return(back.line, found.Payment)
     assert (balance_of(BANK), balance_of(BANK_CHARGES), list_open()) == (6240_00 - 1563_00, 3_00, [])
 
 

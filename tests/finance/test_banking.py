@@ -178,7 +178,7 @@ def test_a_returned_debit_reopens_the_invoice_and_books_the_charges(app, at_d):
     book_members(paid.line, [(members[0].id, 1560_00)])
     ((payment, _code, _name, same, _fits),) = list_returnable(back, list_unconfirmed(others_from=date.min))
     assert same
-    book_return(back.line, payment, reason="Account closed")
+    book_return(back.line, payment)
     assert charge.line.charge
     assert count_open() == 0
     assert standing_of(members[0].id, TODAY).owed_minor == 1560_00
@@ -216,9 +216,9 @@ def test_a_collected_debit_that_comes_back_ends_the_collection_too(app, at_d, go
     bring_in(camt(transaction("-1560.00", "returned", day="2026-12-12"), transaction("3.00", "tip", day="2026-12-12")))
     back, tip = list_open()
     ((payment, *_rest),) = list_returnable(back, list_unconfirmed(others_from=date.min))
-    book_return(back.line, payment, reason="No funds")
+    book_return(back.line, payment)
     (debit,) = db.session.scalars(db.select(Debit))
-    assert (debit.ended_on, debit.end_reason) == (date(2026, 12, 12), "No funds")
+    assert (debit.ended_on, debit.end_reason) == (date(2026, 12, 12), "returned")
     assert standing_of(members[0].id, date(2026, 12, 13)).owed_minor == 1560_00
     assert propose_bookings([tip])[tip.line.id].parts == ((members[0].id, 3_00),), "the mandate names the account"
 
@@ -298,7 +298,7 @@ def test_debits_credited_one_by_one_and_one_that_comes_back_with_its_charges(app
     bring_in(camt(transaction("-1563.50", f"Returned {batch.message}-2 AC04", day="2026-12-14")))
     (back,) = list_open()
     ((payment, *_rest),) = list_returnable(back, list_unconfirmed(others_from=date.min))
-    book_return(back.line, payment, reason="AC04")
+    book_return(back.line, payment)
     owed = [standing_of(member.id, date(2026, 12, 14)).owed_minor for member in members]
     assert (owed, balance_of(BANK_CHARGES), balance_of(BANK)) == ([0, 1560_00], 3_50, 1560_00 - 3_50)
 
@@ -386,5 +386,5 @@ def test_a_debit_that_comes_back_with_charges_is_found_without_our_reference(app
     bring_in(camt(transaction("-1563.00", text, account=account, day="2026-12-14")))
     (back,) = list_open()
     ((payment, *_rest),) = list_returnable(back, list_unconfirmed(others_from=date.min))
-    book_return(back.line, payment, reason="")
+    book_return(back.line, payment)
     assert (standing_of(member.id, date(2026, 12, 14)).owed_minor, balance_of(BANK_CHARGES)) == (1560_00, 3_00)

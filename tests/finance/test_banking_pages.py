@@ -24,7 +24,7 @@ from govern.kernel.actor import SYSTEM, Role
 from govern.services.jobs.actions.queue import run_chains
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
-from tests.support.bookings import shown_values
+from tests.support.bookings import book_on_page, reopen_on_page, save, shown_values
 from tests.support.pages import figures, has, is_empty, leads_to, notices, refusal, text_in, to_do
 
 
@@ -140,16 +140,16 @@ def test_certain_lines_are_booked_together_and_others_one_by_one(app, keys):
     assert figures(to_do(client.get("/"))["/bank/queue"]) == ["2"]
     second = client.get(f"/bank/lines/{ids[1]}").text
     assert shown_values(second)["rows-0-member"] == "Clinic Borealis"
-    refused = client.post(f"/bank/lines/{ids[1]}/book", data={"member": "nobody"})
+    refused = book_on_page(client, ids[1], {"member": "nobody"})
     assert "nobody" in refusal(refused)
-    assert client.post(f"/bank/lines/{ids[1]}/book", data={"member": "M002"}).status_code == 303
+    assert book_on_page(client, ids[1], {"member": "M002"}).status_code == 303
     following = client.get(f"/bank/lines/next?after={ids[1]}")
     assert following.location == f"/bank/lines/{ids[2]}"
     assert client.post(f"/bank/lines/{ids[2]}/aside", data={"reason": "Tea"}).status_code == 303
     assert client.get("/bank/lines/next").location == "/bank/queue"
     assert is_empty(client.get("/bank/queue"), "lines")
     assert "Tea" in client.get(f"/bank/lines/{ids[2]}").text
-    assert client.post(f"/bank/lines/{ids[2]}/take-back").status_code == 303
+    assert reopen_on_page(client, ids[2]).status_code == 303
     assert count_open() == 1
 
 
@@ -178,9 +178,10 @@ def test_several_members_share_a_line(app, keys):
     bring_in(camt(transaction("3120.00", "both")))
     line = db.session.scalars(select(BankLine.id)).one()
     client = browse(app, keys)
-    wrong = client.post(f"/bank/lines/{line}/book", data={"parts": "M001 x\nM002 5"})
+    wrong = book_on_page(client, line, {"member": "M001", "amount": "x"}, {"member": "M002", "amount": "5"})
     assert figures(refusal(wrong))[0] == "1"
-    assert client.post(f"/bank/lines/{line}/book", data={"parts": "M001 1560.00\nM002 1560.00"}).status_code == 303
+    shares = [{"member": code, "amount": "1560.00"} for code in ("M001", "M002")]
+    assert book_on_page(client, line, *shares).status_code == 303
     assert db.session.scalars(select(Payment.member_id).order_by(Payment.id)).all() == [keys["one"], keys["two"]]
 
 
@@ -189,13 +190,13 @@ def test_paid_in_full_less_what_banks_kept_on_the_way(app, keys):
     bring_in(camt(transaction("1545.00", "dues")))
     line = db.session.scalars(select(BankLine.id)).one()
     client = browse(app, keys)
-    wrong = client.post(f"/bank/lines/{line}/book", data={"member": "M001", "kept": "1560.00"})
+    wrong = book_on_page(client, line, {"member": "M001"}, kept="1560.00")
     assert (wrong.status_code, "Bank charges must be less than the payment." in wrong.text) == (422, True)
-    assert client.post(f"/bank/lines/{line}/book", data={"member": "M001", "kept": "15.00"}).status_code == 303
+    assert book_on_page(client, line, {"member": "M001"}, kept="15.00").status_code == 303
     assert standing_of(keys["one"], date(2026, 11, 20)).owed_minor == 0
     assert (balance_of(BANK), balance_of(BANK_CHARGES)) == (1545_00, 15_00)
     assert [finding.faults for finding in (check_lines(), check_clearings())] == [(), ()]
-    assert client.post(f"/bank/lines/{line}/take-back").status_code == 303
+    assert reopen_on_page(client, line).status_code == 303
     assert (balance_of(BANK), balance_of(BANK_CHARGES), count_open()) == (0, 0, 1)
 
 
@@ -203,15 +204,15 @@ def test_money_that_went_out(app, keys):
     bring_in(camt(transaction("50.00", "M001"), transaction("-50.00", "M001 returned"), transaction("-2.00", "fee")))
     paid, back, fee = db.session.scalars(select(BankLine.id).order_by(BankLine.id)).all()
     client = browse(app, keys)
-    client.post(f"/bank/lines/{paid}/book", data={"member": "M001"})
+    book_on_page(client, paid, {"member": "M001"})
     assert 'value="return-1"' in client.get(f"/bank/lines/{back}").text
     payment = db.session.scalars(select(Payment.id)).one()
-    assert client.post(f"/bank/lines/{back}/return", data={}).status_code == 422
-    assert client.post(f"/bank/lines/{back}/return", data={"payment": payment, "reason": "R"}).status_code == 303
-    assert client.post(f"/bank/lines/{fee}/charge").status_code == 303
-    assert client.post(f"/bank/lines/{fee}/charge").status_code == 422
+    assert book_on_page(client, back, {"member": ""}, known=[]).status_code == 422
+    assert book_on_page(client, back, {"member": ""}, known=f"return-{payment}").status_code == 303
+    page = client.get(f"/bank/lines/{fee}")
+    assert [save(client, page, {"account": BANK_CHARGES}).status_code for _ in range(2)] == [303, 422]
     assert "Bank charges" in client.get(f"/bank/lines/{fee}").text
-    assert client.post(f"/bank/lines/{back}/take-back").status_code == 303
+    assert reopen_on_page(client, back).status_code == 303
     assert (balance_of(BANK), count_open()) == (48_00, 1)
 
 
@@ -275,17 +276,17 @@ def test_a_grant_and_a_bill_go_into_the_books_from_their_lines(app, keys):
     add_fund(SYSTEM, code="g-tourism", name="Tourism grant", kind=FundKind.GRANT)
     grant, bill = db.session.scalars(select(BankLine.id).order_by(BankLine.id)).all()
     client = browse(app, keys)
-    assert "g-tourism" in client.get(f"/bank/lines/{grant}/other", follow_redirects=True).text
-    booked = client.post(f"/bank/lines/{grant}/other", data={"account": "4200", "fund": "g-tourism", "text": ""})
+    assert "g-tourism" in client.get(f"/bank/lines/{grant}").text
+    booked = book_on_page(client, grant, {"account": "4200", "fund": "g-tourism", "text": ""})
     assert booked.status_code == 303
-    wrong = client.post(f"/bank/lines/{bill}/other", data={"account": "1100", "fund": "dues"})
+    wrong = book_on_page(client, bill, {"account": "1100", "fund": "dues"})
     assert figures(refusal(wrong)) == ["1100"]
-    itself = client.post(f"/bank/lines/{bill}/other", data={"account": BANK, "fund": "dues"})
+    itself = book_on_page(client, bill, {"account": BANK, "fund": "dues"})
     assert (itself.status_code, "the bank account itself" in itself.text) == (422, True)
-    assert client.post(f"/bank/lines/{bill}/other", data={"account": "6900", "fund": "dues"}).status_code == 303
+    assert book_on_page(client, bill, {"account": "6900", "fund": "dues"}).status_code == 303
     assert (balance_of("4200"), balance_of("6900"), count_open()) == (-16800_00, 30_00, 0)
     assert has(client.get(f"/bank/lines/{grant}"), "booked")
-    assert client.post(f"/bank/lines/{grant}/take-back").status_code == 303
+    assert reopen_on_page(client, grant).status_code == 303
     assert (balance_of("4200"), count_open()) == (0, 1)
     assert not check_books().faults
 
@@ -294,7 +295,7 @@ def test_a_line_whose_entry_was_reversed_in_the_books_is_opened_again(app, keys)
     bring_in(camt(transaction("-30.00", "Paper")))
     line = db.session.scalars(select(BankLine.id)).one()
     client = browse(app, keys)
-    client.post(f"/bank/lines/{line}/other", data={"account": "6900", "fund": "dues"})
+    book_on_page(client, line, {"account": "6900", "fund": "dues"})
     entry = db.session.scalars(select(LineBooking.entry_id)).one()
     reason = {"on": "2026-11-20", "reason": "Wrong account"}
     assert client.post(f"/ledger/entries/{entry}/reverse", data=reason).status_code == 303

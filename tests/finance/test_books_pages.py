@@ -20,6 +20,7 @@ from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.clock import at_local, frozen_at
 from govern.people.accounts.models import User
 from tests.support import factories, payers
+from tests.support.edits import post_seen
 from tests.support.factories import ZONE
 from tests.support.pages import flashed, is_empty, text_in
 
@@ -173,8 +174,8 @@ def test_accounts_and_funds_are_kept_on_their_pages(app, keys):
     assert client.post("/ledger/accounts", data=own).status_code == 303
     assert "already exists" in client.post("/ledger/accounts", data=own).text
     assert "Printing" in client.get("/ledger/accounts/6210/edit").text
-    assert client.post("/ledger/accounts/6210/edit", data={"name": "Printers"}).status_code == 303
-    assert client.post("/ledger/accounts/6210/edit", data={"name": " "}).status_code == 422
+    assert post_seen(client, "/ledger/accounts/6210/edit", {"name": "Printers"}).status_code == 303
+    assert post_seen(client, "/ledger/accounts/6210/edit", {"name": " "}).status_code == 422
     client.post("/ledger/accounts/6210/close")
     assert db.session.get(Account, "6210").closed_on
     assert "already been closed" in client.post("/ledger/accounts/6210/close", follow_redirects=True).text

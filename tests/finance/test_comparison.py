@@ -9,7 +9,7 @@ from sqlalchemy import delete, select, update
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account, close_account
 from govern.finance.banking.actions.booking import book_line, set_aside
-from govern.finance.banking.actions.corrections import correct_typed, take_back_payment
+from govern.finance.banking.actions.corrections import correct_typed, record_return
 from govern.finance.banking.actions.imports import undo_import
 from govern.finance.banking.actions.upgrading import link_earlier_books
 from govern.finance.banking.models import BankImport, Clearing, EarlierBooks
@@ -216,7 +216,7 @@ def test_the_upgrade_copes_with_how_the_first_releases_reversed_money(app, at_d,
     [tea] = book_line(SYSTEM, line, [AccountPart("6900", -5_00)])
     reverse_entry(SYSTEM, get_entry(tea.entry_id), booked_on=march(2), text="Slip", currency="EUR")
     payment = record_payment(SYSTEM, member, received_on=march(3), amount_minor=9_00)
-    take_back_payment(SYSTEM, payment, on=march(8), reason="Slip", returned=True)
+    record_return(SYSTEM, payment, on=march(8), reason="Slip")
     # Its period is closed, but its line may still come.
     rent = type_cost(march(1), 70_00)
     db.session.execute(delete(Clearing))

@@ -8,7 +8,6 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.banking.actions.corrections import take_back_payment
 from govern.finance.banking.models import AccountMemory
 from govern.finance.banking.queries.lines import count_open
 from govern.finance.dues.actions.payments import record_payment
@@ -24,10 +23,8 @@ from govern.finance.ledger.queries.corrections import last_entry_id
 from govern.finance.ledger.queries.entries import find_voucher, get_entry, legs_of
 from govern.finance.ledger.rules.chart import BANK, BANK_CHARGES
 from govern.kernel.actor import SYSTEM
-from govern.kernel.errors import RuleBrokenError
 from govern.people.members.queries.register import get_member
 from govern.services.audit.models import AuditEntry
-from govern.services.cluster.queries import today_here
 from govern.services.notifications.models import Mail
 from tests.support.bookings import save, shown_values
 from tests.support.dues import on_day
@@ -114,27 +111,6 @@ def test_the_words_of_the_bank_stay_with_payments_refunds_returns_and_charges(of
     assert get_entry(get_payment(1).reversal_entry_id).text.endswith("AM04")
     office.booked("-1.00", {"account": BANK_CHARGES}, reference="x" * 81)
     assert get_entry(last_entry_id()).text == "Bank charges: " + "x" * 80
-
-
-@pytest.mark.parametrize("is_typed", [False, True])
-def test_the_released_address_reverses_a_mistake_once_and_keeps_its_reason(office, is_typed):
-    if is_typed:
-        office.pay("M001")
-    else:
-        office.save(office.line("1545.00"), AURORA, kept="15")
-    with pytest.raises(RuleBrokenError):
-        take_back_payment(SYSTEM, get_payment(1), on=today_here(), reason=" ", returned=False)
-    fields = {"on": str(today_here()), "reason": "Wrong clinic", "once": "a" * 32}
-    for _time in range(2):
-        assert office.client.post("/dues/payments/1/reverse", data=fields).status_code == 303
-    assert get_entry(get_payment(1).reversal_entry_id).text.endswith("Wrong clinic")
-    assert balance_of(BANK) == 0
-
-
-def test_the_released_address_does_not_reverse_the_payments_of_other_members(office):
-    office.booked("20.00", AURORA | {"amount": "10"}, BOREALIS)
-    answer = office.client.post("/dues/payments/1/reverse", data={"on": str(today_here()), "reason": "Wrong"})
-    assert "several" in refusal(answer)
 
 
 def test_a_correction_is_checked_like_a_booking(office):

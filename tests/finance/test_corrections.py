@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import func, select
 
 from govern.extensions import db
-from govern.finance.banking.actions.corrections import take_back_payment
+from govern.finance.banking.actions.corrections import record_return
 from govern.finance.banking.models import BankLine
 from govern.finance.banking.queries.agreement import closing_points
 from govern.finance.banking.queries.lines import count_open
@@ -37,7 +37,17 @@ from govern.services.audit.signals import checks
 from govern.services.cluster.queries import today_here
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
-from tests.support.bookings import book_refund, confirm_entry, reopen
+from tests.support.bookings import (
+    book_on_page,
+    book_refund,
+    confirm_entry,
+    reopen,
+    reopen_on_page,
+    reverse_mistake,
+    save,
+    shown_values,
+    take_back,
+)
 from tests.support.dues import on_day
 from tests.support.mailbox import Mailbox
 
@@ -62,14 +72,14 @@ def books_on(day):
 def test_a_bank_line_that_is_booked_again_counts_once(app, clinic, is_closed):
     member_id = clinic.id
     bring_in(camt(transaction("2000.00")))
-    line = f"/bank/lines/{db.session.scalars(select(BankLine.id)).one()}"
+    line_id = db.session.scalars(select(BankLine.id)).one()
     staff = app.test_client().as_user(factories.staff().id, "staff")
-    assert staff.post(f"{line}/book", data={"member": "M001"}).status_code == 303
+    assert book_on_page(staff, line_id, {"member": "M001"}).status_code == 303
     if is_closed:
         close_period(SYSTEM, name="First half", last_on=MIDYEAR, today=today_here())
-    assert staff.post(f"{line}/take-back").status_code == 303
+    assert reopen_on_page(staff, line_id).status_code == 303
     assert books_on(today_here()) == [0, 1560_00, 0]
-    assert staff.post(f"{line}/book", data={"member": "M001"}).status_code == 303
+    assert book_on_page(staff, line_id, {"member": "M001"}).status_code == 303
     for day in (PAID_ON, MIDYEAR, date(2026, 7, 1), today_here()):
         assert books_on(day) == [2000_00, 0, -440_00]
         assert standing_of(member_id, day).credit_minor == 440_00
@@ -78,7 +88,7 @@ def test_a_bank_line_that_is_booked_again_counts_once(app, clinic, is_closed):
 @pytest.mark.parametrize(("returned", "in_the_bank"), [(False, 0), (True, 100_00)])
 def test_returned_money_was_there_for_a_while_and_a_mistake_never(clinic, returned, in_the_bank):
     payment = record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=100_00)
-    take_back_payment(SYSTEM, payment, on=today_here(), reason="Gone", returned=returned)
+    take_back(payment, on=today_here(), returned=returned)
     assert books_on(MIDYEAR) == [in_the_bank, 1560_00 - in_the_bank, 0]
 
 
@@ -90,7 +100,7 @@ def test_a_refund_is_asked_back_today_however_old_the_cause(clinic, cause):
     if cause == "import":
         reverse_payments(SYSTEM, [payment], reason="Wrong file")
     else:
-        take_back_payment(SYSTEM, payment, on=MIDYEAR, reason="Gone", returned=cause == "return")
+        take_back(payment, on=MIDYEAR, returned=cause == "return")
     if cause == "tax":
         reverse_movement(SYSTEM, tax, on=PAID_ON, reason="No certificate")
     assert set(db.session.scalars(select(Invoice.issued_on).filter_by(kind=CHARGE))) == {today_here()}
@@ -105,7 +115,7 @@ def test_a_refund_is_not_asked_back_once_the_mistake_is_corrected(clinic, then, 
     factories.delegate(clinic, role=Role.DUES_CONTACT)
     payment = record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=2000_00)
     made = refund(SYSTEM, clinic, on=MIDYEAR, amount_minor=440_00, reason="Too much")
-    take_back_payment(SYSTEM, payment, on=PAID_ON, reason="A slip", returned=False)
+    reverse_mistake(payment)
     invoice = db.session.scalars(select(Invoice).filter_by(kind=CHARGE)).one()
     january = date(2027, 1, 10)
     with on_day(january):
@@ -156,7 +166,7 @@ def test_an_invoice_that_is_dated_back_counts_only_credit_that_is_still_there(cl
     if since == "refunded":
         refund(SYSTEM, clinic, on=today_here(), amount_minor=400_00, reason="Too much")
     if since == "returned":
-        take_back_payment(SYSTEM, payment, on=today_here(), reason="No cover", returned=True)
+        record_return(SYSTEM, payment, on=today_here(), reason="No cover")
     bill_next_year(clinic, MIDYEAR)
     assert sum(db.session.scalars(select(AppliedCredit.minor))) == credit
 
@@ -193,10 +203,10 @@ def pay_rent():
 
 def test_the_annual_accounts_count_only_money_that_came_in_or_went_out(clinic):
     mistake = record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=200_00)
-    take_back_payment(SYSTEM, mistake, on=MIDYEAR, reason="A slip", returned=False)
+    reverse_mistake(mistake)
     record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=2000_00)
     bounced = record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=7_00)
-    take_back_payment(SYSTEM, bounced, on=MIDYEAR, reason="No cover", returned=True)
+    record_return(SYSTEM, bounced, on=MIDYEAR, reason="No cover")
     made = refund(SYSTEM, clinic, on=MIDYEAR, amount_minor=440_00, reason="Too much")
     reverse_movement(SYSTEM, made, on=MIDYEAR, reason="Never sent")
     pay_rent()
@@ -209,19 +219,18 @@ def test_the_annual_accounts_count_only_money_that_came_in_or_went_out(clinic):
 def test_a_cost_that_was_entered_by_hand_is_not_booked_again_unasked(app, clinic, is_same):
     entry_id = pay_rent().id
     bring_in(camt(transaction("-120.00", "Hall"), transaction("-120.00", "Balls")))
-    first, second = (f"/bank/lines/{key}" for key in db.session.scalars(select(BankLine.id).order_by(BankLine.id)))
+    first, second = db.session.scalars(select(BankLine.id).order_by(BankLine.id))
     staff = app.test_client().as_user(factories.staff().id, "staff")
     assert f'value="{PAID_ON}"' in staff.get(f"/ledger/entries/{entry_id}/reverse").text
-    assert f'value="entry-{entry_id}"' in staff.get(first).text
-    cost = {"account": "6900", "fund": "dues"}
-    assert staff.post(f"{first}/other", data=cost).status_code == 422
+    pages = [staff.get(f"/bank/lines/{line_id}") for line_id in (first, second)]
+    assert f'value="entry-{entry_id}"' in pages[0].text
+    assert not shown_values(pages[0]).get("rows-0-account")
     if is_same:
-        assert staff.post(f"{first}/match", data={"entry": entry_id}).status_code == 303
-        assert staff.post(f"{second}/match", data={"entry": entry_id}).status_code == 422
+        assert [save(staff, page, known=f"entry-{entry_id}").status_code for page in pages] == [303, 422]
     else:
-        assert staff.post(f"{first}/other", data=cost | {"another": "y"}).status_code == 303
+        assert save(staff, pages[0], {"account": "6900"}, known=[]).status_code == 303
     assert balance_of("6900") == (120_00 if is_same else 240_00)
-    assert staff.post(f"{first}/take-back").status_code == 303
+    assert reopen_on_page(staff, first).status_code == 303
     assert balance_of("6900") == 120_00
 
 
@@ -251,7 +260,7 @@ def test_a_member_that_heard_of_a_mistake_hears_of_its_correction(clinic):
     factories.delegate(clinic, role=Role.DUES_CONTACT)
     mailbox = Mailbox()
     payment = record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=156_00)
-    take_back_payment(SYSTEM, payment, on=today_here(), reason="A digit is missing", returned=False)
+    reverse_mistake(payment)
     (removed,) = mailbox.take("account-notice")
     removed.says("You owe EUR 1,560.00 in total.")
 

@@ -45,6 +45,7 @@ from govern.services.files.queries import content_of, get_file
 from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support.dues import SENDER, TODAY, billed, browse
+from tests.support.edits import post_seen
 from tests.support.pages import is_empty, tags
 
 IBAN = "DE89 3704 0044 0532 0130 00"
@@ -106,7 +107,7 @@ def test_for_an_account_outside_the_eea_the_town_is_asked_and_never_guessed(app,
 
     typed = {"name": "Clinic 002", "code": "M002", "category": "CLI", "country": "GB", "tax_number": "GB 123 4567 89"}
     typed |= {"street": "12 Mews Lane", "postcode": "W1G 9PF", "town": "London"}
-    assert client.post(edit, data=typed).status_code == 303
+    assert post_seen(client, edit, typed).status_code == 303
     batch = prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=COLLECT, version=version)
     content = content_of(get_file(batch.file_id)).decode()
     xmlschema.XMLSchema(str(files("sepaxml") / "schemas" / f"{version}.xsd")).validate(content)
@@ -139,8 +140,8 @@ def test_the_last_collection_is_added_to_a_lapsed_mandate_and_changes_no_invoice
     path = f"/dues/mandates/{old}/last-collection"
     assert f'href="{path}"' in client.get("/dues/mandates").text
     with clock.frozen_at(clock.now() + timedelta(minutes=1)):
-        assert client.post(path, data={"collected_before_on": "2019-03-01"}).status_code == 422
-        assert client.post(path, data={"collected_before_on": "2026-03-01"}).status_code == 303
+        assert post_seen(client, path, {"collected_before_on": "2019-03-01"}).status_code == 422
+        assert post_seen(client, path, {"collected_before_on": "2026-03-01"}).status_code == 303
         member = db.session.get(Member, keys["good"])
         after = charge_costs(SYSTEM, member, amount_minor=20_00, text="Third copy", issued_on=TODAY)
     assert get_paper(after).debit is not None

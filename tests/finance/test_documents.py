@@ -32,6 +32,7 @@ from govern.services.documents.handlers.rendering import pdf_document
 from govern.web import pdf
 from tests.support import factories
 from tests.support.dues import SENDER, billed, browse, pdf_text
+from tests.support.edits import post_seen
 
 EXEMPT = {"tax_category": "E", "vat_id": "PT503504564", "exemption": "Exempt under article 132 of the Directive."}
 
@@ -226,8 +227,8 @@ def test_without_a_country_there_is_no_e_invoice_and_the_member_is_named(keys, l
     client, path = browse(lite_app, keys["staff"]), f"/members/{keys['late']}/edit"
     assert '<option selected value="Calandria">Calandria</option>' in client.get(path).text
     typed = {"name": "Clinic 002", "code": "M002", "category": "CLI", "country": "ES"}
-    assert client.post(path, data=typed | {"country": "The moon"}).status_code == 422
-    assert client.post(path, data=typed).status_code == 303
+    assert post_seen(client, path, typed | {"country": "The moon"}).status_code == 422
+    assert post_seen(client, path, typed).status_code == 303
     assert "<ram:CountryID>ES</ram:CountryID>" in write_xml(paper(keys).e_invoice).decode()
 
 
@@ -237,7 +238,7 @@ def test_purchase_order_and_buyer_reference_stand_on_the_invoice(keys, lite_app)
     db.session.commit()
     client, path = browse(lite_app, keys["staff"]), f"/dues/invoices/{invoice}"
     assert client.get(f"{path}/order").status_code == 200
-    assert client.post(f"{path}/order", data={"purchase_order": "PO 4711"}).status_code == 303
+    assert post_seen(client, f"{path}/order", {"purchase_order": "PO 4711"}).status_code == 303
     assert "PO 4711" in client.get(f"{path}/order").text
     printed = client.get(f"{path}/print").text
     xml = client.get(f"{path}/e-invoice").data
@@ -319,8 +320,8 @@ def test_without_the_libraries_the_page_to_print_says_so(lite_app, keys, monkeyp
 def test_billing_is_kept_from_a_day_on(lite_app, keys):
     client = browse(lite_app, keys["staff"])
     form = {**asdict(SENDER), "seller": "New name"}
-    assert client.post("/dues/billing", data={**form, "iban": "PT51"}).status_code == 422
-    assert client.post("/dues/billing", data=form).status_code == 303
+    assert post_seen(client, "/dues/billing", {**form, "iban": "PT51"}).status_code == 422
+    assert post_seen(client, "/dues/billing", form).status_code == 303
     assert 'value="New name"' in client.get("/dues/billing").text
     assert paper(keys).sender.seller == SENDER.seller
 

@@ -9,7 +9,7 @@ from sqlalchemy import func, select
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import store_open_items
 from govern.finance.dues.actions.assessing import open_year
-from govern.finance.dues.actions.invoicing import cancel_invoice, charge_joiner, issue_invoices
+from govern.finance.dues.actions.invoicing import cancel_invoice, issue_invoices
 from govern.finance.dues.actions.payments import record_payment, reverse_payment
 from govern.finance.dues.actions.replacing import correct_invoice
 from govern.finance.dues.models import Assessment
@@ -29,7 +29,7 @@ from govern.people.members.actions.register import report_units
 from govern.people.members.models import UnitReport
 from govern.people.members.rules.status import MemberStatus
 from tests.support import banking, factories
-from tests.support.dues import EUR, SENDER, STAFF, TODAY, found_cluster
+from tests.support.dues import EUR, SENDER, STAFF, TODAY, bill_joiner, found_cluster
 from tests.support.worlds import copied
 
 
@@ -238,11 +238,10 @@ def test_a_joiner_after_1_july_pays_half_and_a_whole_joining_fee(cluster):
         categories["CLI"], "M25", "Bright Arch Dental Studio", joined_on=date(2026, 7, 15), status=MemberStatus.ADMITTED
     )
     report_units(STAFF, studio, year=2026, units=5, reported_on=date(2026, 7, 1))
-    dues, joining = charge_joiner(STAFF, studio, issued_on=date(2026, 11, 9))
+    dues, joining = bill_joiner(studio, date(2026, 11, 9))
     assert (dues.amount_minor, joining.amount_minor) == (750 * EUR, 1500 * EUR)
     assert (dues.kind, joining.kind) == ("dues", "joining")
-    with pytest.raises(RuleBrokenError, match="already"):
-        charge_joiner(STAFF, studio, issued_on=date(2026, 11, 9))
+    assert bill_joiner(studio, date(2026, 11, 9)) == []
 
 
 def test_who_joined_before_the_year_was_billed_still_owes_its_joining_fee(cluster):
@@ -251,10 +250,9 @@ def test_who_joined_before_the_year_was_billed_still_owes_its_joining_fee(cluste
     report_units(STAFF, studio, year=2026, units=5, reported_on=date(2026, 2, 1))
     open_year(STAFF, 2026)
     issue_invoices(STAFF, 2026, issued_on=date(2026, 2, 21))
-    (joining,) = charge_joiner(STAFF, studio, issued_on=date(2026, 3, 1))
+    (joining,) = bill_joiner(studio, date(2026, 3, 1))
     assert (joining.kind, joining.amount_minor) == ("joining", 1500 * EUR)
-    with pytest.raises(RuleBrokenError, match="already"):
-        charge_joiner(STAFF, studio, issued_on=date(2026, 3, 1))
+    assert bill_joiner(studio, date(2026, 3, 1)) == []
 
 
 @pytest.mark.slow

@@ -11,7 +11,7 @@ from sqlalchemy import event, func, select
 
 from govern.extensions import db
 from govern.finance.banking.actions.booking import book_line
-from govern.finance.banking.actions.corrections import correct_line, take_back_payment
+from govern.finance.banking.actions.corrections import correct_line, record_return
 from govern.finance.banking.actions.imports import undo_import
 from govern.finance.banking.actions.posting import return_payment
 from govern.finance.banking.actions.proposals import book_certain
@@ -166,7 +166,7 @@ def test_no_action_reads_the_books_before_it_has_their_lock(office):
         partial(cancel_movement, SYSTEM, movement, **how),
         partial(return_payment, SYSTEM, payment, **how),
         partial(restore_payment, SYSTEM, payment, reason="A slip"),
-        partial(take_back_payment, SYSTEM, payment, returned=False, **how),
+        partial(record_return, SYSTEM, payment, **how),
         partial(reverse_payment, SYSTEM, payment, **how),
         partial(reverse_payments, SYSTEM, [], reason="A slip"),
         partial(recompute_accounts, SYSTEM, [1], on=DAY),

@@ -26,8 +26,10 @@ from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.models import Cluster
 from govern.services.jobs.actions.queue import run_chains
 from tests.support import factories
+from tests.support.bills import fill
+from tests.support.bookings import save
 from tests.support.dues import TODAY, billed, browse
-from tests.support.pages import figures_in, has, is_empty, text_in, wrong_fields
+from tests.support.pages import figures_in, has, is_empty, leads_to, text_in, wrong_fields
 from tests.support.sheets import read_sheet
 from tests.support.todo import waiting_for
 
@@ -113,8 +115,8 @@ def test_a_year_is_previewed_opened_and_invoiced(app, keys):
     assert db.session.scalar(select(func.count()).select_from(Assessment)) == 2
     assert client.post("/dues/years/2027/open").status_code == 303
     assert "Issue and send" in client.get("/dues/years/2027").text
-    assert client.post("/dues/years/2027/invoices", data={"issued_on": ""}).status_code == 422
-    started = client.post("/dues/years/2027/invoices", data={"issued_on": "2026-11-20"})
+    assert client.post("/dues/years/2027/bill", data={"issued_on": ""}).status_code == 422
+    started = client.post("/dues/years/2027/bill", data={"issued_on": "2026-11-20"})
     assert run_chains() == 1
     assert "2 of 2 done" in client.get(started.location).text
     assert "2026-0004" in client.get("/dues/years/2027").text
@@ -148,7 +150,6 @@ def test_who_bills_is_asked_before_the_first_invoice(app, keys):
     for lacking in ({}, who, who | {"iban": "PT50 0002"}):
         assert client.post("/dues/years/2027/bill", data=day | lacking).status_code == 422
     assert client.post("/dues/years/2027/open").status_code == 303
-    assert client.post("/dues/years/2027/invoices", data=day | who).status_code == 422, "nor without sending"
     assert db.session.scalar(select(func.count()).where(Invoice.fiscal_year == 2027)) == 0
     who["iban"] = "PT50 0002 0123 1234 5678 9015 4"
     assert client.post("/dues/years/2027/bill", data=day | who).status_code == 303
@@ -190,6 +191,7 @@ def test_a_payment_is_recorded_by_invoice_number_or_code_and_taken_back(app, key
     client = browse(app, keys["staff"])
     assert 'value="1560.00"' in client.get("/dues/payments/new?invoice=2026-0002").text
     typed = {"member": "2026-0002", "amount": "1,000.00", "received_on": "2026-11-20", "reference": "bank"}
+    typed |= {"short": 560_00, "difference": "owed"}
     assert client.post("/dues/payments/new", data=typed).status_code == 303
     assert client.post("/dues/payments/new", data=typed | {"member": "M002", "amount": "560"}).status_code == 303
     assert standing_of(keys["late"], TODAY).good
@@ -198,14 +200,15 @@ def test_a_payment_is_recorded_by_invoice_number_or_code_and_taken_back(app, key
     payment = db.session.scalar(select(func.max(Payment.id)))
     assert client.get(f"/dues/payments/{payment}/reverse", follow_redirects=True).status_code == 200
     back = {"on": "2026-11-20", "reason": "Returned by the bank"}
-    assert client.post(f"/dues/payments/{payment}/reverse", data=back).status_code == 303
-    assert client.post(f"/dues/payments/{payment}/reverse", data=back).status_code == 422
+    assert client.post(f"/dues/payments/{payment}/return", data=back).status_code == 303
+    assert client.post(f"/dues/payments/{payment}/return", data=back).status_code == 422
     assert standing_of(keys["late"], TODAY).owed_minor == 560_00
 
 
 def test_an_entry_of_the_books_leads_to_what_it_was_posted_for(app, keys):
     client = browse(app, keys["staff"])
     typed = {"member": "2026-0002", "amount": "1,000.00", "received_on": "2026-11-20", "reference": "bank"}
+    typed |= {"short": 560_00, "difference": "owed"}
     assert client.post("/dues/payments/new", data=typed).status_code == 303
     invoice = db.session.get_one(Invoice, keys["invoice"])
     payment = db.session.scalars(select(Payment).order_by(Payment.id.desc())).first()
@@ -240,10 +243,9 @@ def test_a_payment_plan_is_typed_line_by_line(app, keys):
 @pytest.mark.slow
 def test_an_invoice_is_cancelled_and_issued_again(app, keys):
     client, base = browse(app, keys["staff"]), f"/dues/invoices/{keys['invoice']}"
-    assert client.get(f"{base}/cancel").status_code == 200
-    typed = {"on": "2026-11-20", "reason": "7 chairs, not 6"}
-    assert client.post(f"{base}/cancel", data=typed | {"reason": ""}).status_code == 422
-    assert client.post(f"{base}/cancel", data=typed).status_code == 303
+    page = client.get(f"/dues/statements/{keys['late']}/reduce?invoice={keys['invoice']}")
+    assert save(client, page, cause="credit", reason="").status_code == 422
+    assert save(client, page, cause="credit", reason="7 chairs, not 6").status_code == 303
     text = client.get(base).text
     assert "2026-0003" in text
     assert "Reissue" in text
@@ -254,10 +256,10 @@ def test_an_invoice_is_cancelled_and_issued_again(app, keys):
     assert first_unbilled(TODAY) == 2027
     note = db.session.scalar(select(Invoice.id).where(Invoice.number == "2026-0003"))
     assert f'href="{base}"' in client.get(f"/dues/invoices/{note}").text
-    assert client.get(f"{base}/reissue").status_code == 200
-    answer = client.post(f"{base}/reissue", data={"issued_on": "2026-11-20"})
-    assert "Invoice 2026-0004" in client.get(answer.location).text
-    assert client.post(f"{base}/reissue", data={"issued_on": "2026-11-20"}).status_code == 422
+    page = client.get(f"{base}/correct")
+    assert save(client, page, seen=[]).status_code == 422, "nobody has seen the amount"
+    assert "Invoice 2026-0004" in client.get(save(client, page).location).text
+    assert save(client, page, once="b" * 32).status_code == 422
 
 
 def test_a_new_member_is_charged_once(app, keys):
@@ -266,10 +268,12 @@ def test_a_new_member_is_charged_once(app, keys):
     studio = factories.add(Member(code="M900", name="Bright Arch", category_id=clinic, **values))
     report_units(SYSTEM, studio, year=2026, units=5, reported_on=TODAY)
     key, client = studio.id, browse(app, keys["staff"])
-    assert "First dues" in client.get(f"/members/{key}").text
-    assert client.get(f"/dues/joiners/{key}").location == "/dues/years/2026"
-    assert client.post(f"/dues/joiners/{key}", data={"issued_on": "2026-11-20"}).status_code == 303
-    assert client.post(f"/dues/joiners/{key}", data={"issued_on": "2026-11-20"}).status_code == 422
+    assert leads_to(client.get(f"/members/{key}"), "/dues/years/2026")
+    page = client.get("/dues/years/2026")
+    action, data = fill(page, "bill")
+    for _time in range(2):
+        client.post(action, data=data)
+        run_chains()
     assert standing_of(key, TODAY).owed_minor == 750_00 + 1500_00
 
 

@@ -18,11 +18,12 @@ from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.models import Entry
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
-from govern.people.members.models import Member, UnitReport
+from govern.people.members.models import Member
 from govern.services.jobs.actions.queue import forget_done
 from govern.services.jobs.models import Submission
 from govern.services.jobs.rules import submission_key
 from tests.support import factories
+from tests.support.bookings import shown_values
 
 DAY = date(2026, 1, 15)
 SOON = 60
@@ -88,15 +89,16 @@ def test_a_form_that_was_refused_keeps_its_key(petra):
 @pytest.mark.slow
 @pytest.mark.repeats("engine_name")
 def test_a_credit_note_and_the_invoice_after_it_are_made_once(petra):
-    invoice = db.session.scalars(select(Invoice.id).order_by(Invoice.id)).first()
-    url = f"/dues/invoices/{invoice}/cancel"
-    fields = fields_of(petra, url, on="2026-02-01", reason="160 rooms billed, the licence says 150")
+    bills = select(Invoice.id, Invoice.member_id, Invoice.amount_minor).order_by(Invoice.id)
+    invoice, member_id, minor = db.session.execute(bills).first()
+    url = f"/dues/statements/{member_id}/reduce?invoice={invoice}"
+    fields = fields_of(petra, url, cause="credit", amount=minor // 100, reason="160 rooms billed, the licence says 150")
     before = count(Invoice)
     answers = [petra.post(url, data=fields) for _ in range(2)]
     assert [answer.status_code for answer in answers] == [303, 303]
     assert count(Invoice) == before + 1
-    url = f"/dues/invoices/{invoice}/reissue"
-    fields = fields_of(petra, url, issued_on="2026-02-02")
+    url = f"/dues/invoices/{invoice}/correct"
+    fields = shown_values(petra.get(url))
     answers = [petra.post(url, data=fields) for _ in range(2)]
     assert [answer.status_code for answer in answers] == [303, 303]
     assert answers[0].location == answers[1].location
@@ -112,24 +114,6 @@ def test_a_payment_is_taken_back_once(petra):
     entries = count(Entry)
     assert [petra.post(url, data=fields).status_code for _ in range(2)] == [303, 303]
     assert count(Entry) - entries <= 2
-
-
-@pytest.mark.slow
-@pytest.mark.repeats("engine_name")
-def test_a_joiner_is_charged_once(petra):
-    category = db.session.scalars(select(Member)).first().category_id
-    factories.add(
-        Member(code="M90", name="Newcomer", category_id=category, status="active", joined_on=date(2026, 9, 1))
-    )
-    key = db.session.scalars(select(Member.id).where(Member.code == "M90")).one()
-    factories.add(UnitReport(member_id=key, year=2026, units=10, evidence="Licence", reported_on=DAY))
-    url = f"/dues/joiners/{key}"
-    fields = {"once": "a" * 32, "issued_on": "2026-09-02"}
-    first = petra.post(url, data=fields)
-    assert first.status_code == 303, first.text
-    made = count(Invoice, Invoice.member_id == key)
-    assert petra.post(url, data=fields).status_code == 303
-    assert count(Invoice, Invoice.member_id == key) == made > 0
 
 
 @pytest.mark.slow

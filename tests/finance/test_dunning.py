@@ -45,6 +45,7 @@ from govern.services.cluster.queries import today_here
 from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support.dues import SENDER
+from tests.support.edits import post_seen, seen
 from tests.support.pages import flashed, is_empty, leads_to, refusal, text_in
 
 TODAY = date(2026, 11, 20)
@@ -286,9 +287,9 @@ def test_the_pages(app, late):
     assert "Ana Reis" in text
     assert "Send 1 reminder" in text
     assert "Levels" in staff.get("/reminders/terms").text
-    assert staff.post("/reminders/terms", data={"levels": "x", "gap_days": "14"}).status_code == 422
+    assert post_seen(staff, "/reminders/terms", {"levels": "x", "gap_days": "14"}).status_code == 422
     data = {"levels": "15\n45 5.00", "gap_days": "14", "bank_days": "5", "tolerance": "1"}
-    assert staff.post("/reminders/terms", data=data).status_code == 303
+    assert post_seen(staff, "/reminders/terms", data).status_code == 303
     words = {"level": "1", "language": "en", "subject": "Late", "body": "{gold}"}
     assert "{gold}" in refusal(staff.post("/reminders/texts", data=words))
     assert staff.post("/reminders/texts", data=words | {"body": "{member}"}).status_code == 303
@@ -299,7 +300,7 @@ def test_the_pages(app, late):
     held = db.session.scalar(select(DunningHold.id))
     assert "Talks" in staff.get(where).text
     assert staff.post(f"/reminders/holds/{held}/lift").status_code == 303
-    assert staff.post(f"{where}/override", data={"extra_days": "2"}).status_code == 303
+    assert staff.post(f"{where}/override", data={"extra_days": "2"} | seen(staff, where)).status_code == 303
     assert staff.post("/reminders/send").status_code == 303
     assert "being sent" in staff.get("/reminders/sent").text
     send_in_worker({"run": db.session.scalar(select(DunningRun.id))})

@@ -10,7 +10,7 @@ from sqlalchemy import delete, select
 
 from govern.extensions import db
 from govern.finance.banking.actions.booking import book_line, set_aside
-from govern.finance.banking.actions.corrections import correct_typed, take_back_payment
+from govern.finance.banking.actions.corrections import correct_typed, record_return
 from govern.finance.banking.actions.upgrading import link_earlier_books
 from govern.finance.banking.models import Clearing, EarlierBooks, LineBooking
 from govern.finance.banking.queries.invariants import check_clearings
@@ -88,7 +88,7 @@ def test_the_upgrade_arrives_at_the_links_that_are_stored_today(members, lacking
     book_account(drawn, CASH_IN_HAND)
     set_aside(SYSTEM, foreign)
     returned = record_payment(SYSTEM, other, received_on=march(3), amount_minor=8_00)
-    take_back_payment(SYSTEM, returned, on=march(4), reason="No cover", returned=True)
+    record_return(SYSTEM, returned, on=march(4), reason="No cover")
     mistake = record_payment(SYSTEM, other, received_on=march(3), amount_minor=9_00)
     correct_typed(SYSTEM, mistake.entry_id, [])
     stored = read_links()

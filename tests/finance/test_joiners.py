@@ -6,7 +6,6 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.dues.actions.declarations import record_figure
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.queries.differences import list_differences
 from govern.finance.invoices.models import Invoice
@@ -16,10 +15,10 @@ from govern.people.members.queries.register import get_member
 from govern.people.members.rules.status import MemberStatus
 from tests.support import factories
 from tests.support.bills import APRIL, MAY, bill_year, fill, open_parts, send_bills, submit
-from tests.support.dues import on_day
+from tests.support.dues import bill_joiner, on_day, record_figure
 from tests.support.mailbox import Mailbox
 from tests.support.online import work
-from tests.support.pages import figures_in, has, leads_to, to_do
+from tests.support.pages import figures_in, has, leads_to, refusal, to_do
 from tests.support.payers import without_printing
 
 YEAR = "/dues/years/2027"
@@ -73,21 +72,20 @@ def test_following_home_issues_the_dues_and_the_joining_fee(clerk, join):
     assert len([mail for mail in Mailbox().take("invoice-sending") if mail.to == "pagos@example.org"]) == 2
     assert YEAR not in to_do(clerk.get("/"))
     assert not has(clerk.get(YEAR), "joining-fees")
-    assert not leads_to(clerk.get("/members/13"), "/dues/joiners/13")
+    assert "First dues" not in clerk.get("/members/13").text
 
 
-@pytest.mark.parametrize("address", ["/dues/joiners/13", f"{YEAR}/bill"])
-def test_the_released_posts_issue_the_same_bills(clerk, address):
+def test_a_post_that_was_offered_no_joining_fee_is_refused(clerk):
     admit()
-    assert clerk.post(address, data={"issued_on": APRIL.isoformat()}).status_code == 303
+    assert refusal(clerk.post(f"{YEAR}/bill", data={"issued_on": APRIL.isoformat()}))
     work()
-    assert billed() == FIRST_BILLS
+    assert billed() == []
 
 
 def test_an_admitted_member_gives_its_figure_there_and_paying_late_does_not_lower_its_bill(clerk):
     factories.member(get_member(1).category, "M13", status=MemberStatus.ADMITTED, joined_on=None)
     db.session.commit()
-    assert clerk.get("/dues/joiners/13").location == YEAR
+    assert leads_to(clerk.get("/members/13"), YEAR)
     submit(clerk, YEAR, "figures", **{"figure-13-turnover": "9000000"})
     send_bills(clerk)
     assert open_parts(13) == [(MAY, 3375_00), (MAY, 500_00)]
@@ -152,7 +150,8 @@ def test_an_admitted_member_with_nothing_to_pay_becomes_active(small_cluster, mo
 
 def test_home_lists_a_bill_until_it_has_gone_by_email_or_by_post(clerk):
     admit(email="")
-    clerk.post("/dues/joiners/13", data={"issued_on": APRIL.isoformat()})
+    bill_joiner(get_member(13), APRIL)
+    db.session.commit()
     assert to_do(clerk.get("/"))["/dues/unsent"] == "14 bills have not been sent"
     submit(clerk, "/dues/unsent", "unsent")
     assert len(Mailbox().take("invoice-sending")) == 12

@@ -49,11 +49,11 @@ def test_every_line_is_booked_on_the_first_open_day(aurora):
 def test_such_a_booking_can_be_undone_and_its_payment_can_come_back(aurora):
     dues = list_open()[0].line
     book_members(dues, [(aurora.id, 1560_00)])
-    reopen(dues, reason="Wrong member")
+    reopen(dues)
     assert (balance_of(BANK, until=CLOSED), balance_of(BANK)) == (0, 0)
     assert not standing_of(aurora.id, date(2026, 11, 20)).good
     [payment] = book_members(dues, [(aurora.id, 1560_00)])
     bring_in(f"Account;{IBAN};\n\nDate;Description;Amount\n2026-06-30;Returned;-1560.00".encode(), "more.csv")
-    book_return(list_open()[-1].line, payment, reason="")
+    book_return(list_open()[-1].line, payment)
     assert (balance_of(BANK, until=CLOSED), balance_of(BANK)) == (0, 0)
     assert list(check_balances().faults) == []

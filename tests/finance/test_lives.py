@@ -13,7 +13,7 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.banking.actions.corrections import correct_line, take_back_payment
+from govern.finance.banking.actions.corrections import correct_line, record_return
 from govern.finance.banking.models import BankLine, LineBooking
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.rules.bookings import BookingKind
@@ -73,7 +73,7 @@ from govern.services.documents.handlers.rendering import pdf_document
 from govern.services.documents.rules.wording import Copy
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
-from tests.support.bookings import book_members, book_return, confirm_entry, reopen
+from tests.support.bookings import book_members, book_return, confirm_entry, reopen, reverse_mistake
 from tests.support.dues import OTHER, SENDER, STAFF, on_day
 from tests.support.mailbox import Mailbox
 from tests.support.payers import without_printing
@@ -319,7 +319,7 @@ class Life:
         in_the_bank = balance_of(BANK)
         bring_in(camt(transaction(f"-{minor // 100}.{minor % 100:02}", "Return", day=self.day.isoformat())))
         line = list_open()[-1].line
-        book_return(line, payment, reason="")
+        book_return(line, payment)
         with self.correcting():
             reopen(line)
         assert balance_of(BANK) == in_the_bank
@@ -328,11 +328,11 @@ class Life:
     def take_payment_back(self, _member):
         payment = self.any(Payment, Payment.reversed_on.is_(None))
         if self.chance.randint(0, 1):
-            take_back_payment(SYSTEM, payment, on=self.day, reason="No", returned=True)
+            record_return(SYSTEM, payment, on=self.day, reason="No")
             self.tells(payment.member_id)
         else:
             with self.correcting():
-                take_back_payment(SYSTEM, payment, on=self.day, reason="No", returned=False)
+                reverse_mistake(payment)
         return {payment.member_id: payment.amount_minor}
 
     def pay_too_much(self, member):

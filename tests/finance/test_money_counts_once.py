@@ -14,7 +14,7 @@ import pytest
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import split_account
 from govern.finance.banking.actions.booking import book_line
-from govern.finance.banking.actions.corrections import correct_line, correct_typed, take_back_payment
+from govern.finance.banking.actions.corrections import correct_line, correct_typed, record_return
 from govern.finance.banking.actions.posting import Origin
 from govern.finance.banking.models import BankAccount, BankLine
 from govern.finance.banking.queries.bookings import find_payment_of
@@ -223,7 +223,7 @@ class Treasurer:
             self.at_bank(-paid.minor - self.pick([0, 3_00]), returns=paid)
             return
         payment = find_payment_of(paid.entry_id)
-        take_back_payment(SYSTEM, payment, on=self.today, reason="Bounced", returned=True)
+        record_return(SYSTEM, payment, on=self.today, reason="Bounced")
         # It leaves the account on which the bank had it, wherever it was typed.
         arrivals = [replace(move, day=self.today) for move in self.model.moves if paid in move.booked]
         account = self.model.ledger_of(arrivals[0]) if arrivals else paid.account

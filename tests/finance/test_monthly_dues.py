@@ -7,7 +7,6 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.banking.actions.corrections import take_back_payment
 from govern.finance.dues.actions.declarations import approve_relief, propose_relief
 from govern.finance.dues.actions.invoicing import cancel_invoice
 from govern.finance.dues.actions.payments import record_payment
@@ -28,6 +27,7 @@ from govern.people.members.queries.register import get_member
 from govern.people.members.rules.status import MemberStatus
 from tests.support import factories
 from tests.support.bills import bill_year, fill, open_parts, scale, send_bills, submit
+from tests.support.bookings import reverse_mistake
 from tests.support.dues import OTHER, SENDER, STAFF, on_day
 from tests.support.online import read_english
 from tests.support.pages import figures_in, text_in, to_do, wrong_fields
@@ -89,7 +89,7 @@ def test_a_joiner_pays_its_own_months_and_is_active_with_the_first(cluster):
         assert member.status is MemberStatus.ACTIVE
         # The later months are no first dues, so undoing a further payment leaves it active.
         wrong = record_payment(SYSTEM, member, received_on=JULY, amount_minor=166_67)
-        take_back_payment(SYSTEM, wrong, on=JULY, reason="Another member's", returned=False)
+        reverse_mistake(wrong)
         assert member.status is MemberStatus.ACTIVE
 
 

@@ -7,8 +7,8 @@ import pytest
 
 from govern.extensions import db
 from govern.finance.dues.actions.assessing import open_year, renew_unbilled
-from govern.finance.dues.actions.declarations import propose_relief, record_figure
-from govern.finance.dues.actions.invoicing import cancel_invoice, charge_joiner, issue_invoices
+from govern.finance.dues.actions.declarations import propose_relief
+from govern.finance.dues.actions.invoicing import cancel_invoice, issue_invoices
 from govern.finance.dues.actions.payments import Received, record_payment, record_payments
 from govern.finance.dues.actions.replacing import correct_invoice
 from govern.finance.dues.actions.tariffs import adopt_document, adopt_tariff
@@ -31,7 +31,8 @@ from govern.people.members.queries.membership import list_changes
 from govern.people.members.rules.status import MemberStatus
 from govern.services.jobs.actions.queue import run_chains
 from tests.support import factories
-from tests.support.dues import billed, browse
+from tests.support.bills import send_bills
+from tests.support.dues import bill_joiner, billed, browse, record_figure
 from tests.support.pages import figures, flashed, has, leads_to, text_in
 from tests.support.todo import waiting_for
 
@@ -80,7 +81,7 @@ def admitted(keys):
 def test_who_was_admitted_is_asked_for_first_dues_and_active_once_they_are_paid(keys):
     studio = admitted(keys)
     assert asked(keys) == ["First bill for Bright Arch"]
-    first, *others = charge_joiner(SYSTEM, studio, issued_on=date(2026, 11, 20))
+    first, *others = bill_joiner(studio, date(2026, 11, 20))
     assert asked(keys) == []
     record_payment(SYSTEM, studio, received_on=date(2026, 11, 20), amount_minor=first.amount_minor - 1)
     assert studio.status == MemberStatus.ADMITTED, "something is still owed"
@@ -94,7 +95,7 @@ def test_first_dues_paid_before_the_day_of_the_invoice_count(keys, read_later):
     studio = admitted(keys)
     deeds = [
         lambda: record_payment(SYSTEM, studio, received_on=date(2026, 11, 3), amount_minor=9000_00),
-        lambda: charge_joiner(SYSTEM, studio, issued_on=date(2026, 11, 5)),
+        lambda: bill_joiner(studio, date(2026, 11, 5)),
     ]
     for deed in reversed(deeds) if read_later else deeds:
         deed()
@@ -104,7 +105,7 @@ def test_first_dues_paid_before_the_day_of_the_invoice_count(keys, read_later):
 
 def test_the_money_of_a_joiner_that_is_to_leave_is_taken(keys):
     studio = admitted(keys)
-    owed = sum(one.amount_minor for one in charge_joiner(SYSTEM, studio, issued_on=date(2026, 11, 5)))
+    owed = sum(one.amount_minor for one in bill_joiner(studio, date(2026, 11, 5)))
     told = {"notice_on": date(2026, 1, 1), "reason": "Letter"}
     move_member(SYSTEM, studio, MemberStatus.RESIGNED, on=date(2026, 12, 31), **told)
     record_payment(SYSTEM, studio, received_on=date(2026, 11, 20), amount_minor=owed)
@@ -113,7 +114,7 @@ def test_the_money_of_a_joiner_that_is_to_leave_is_taken(keys):
 
 def test_payments_booked_together_begin_each_membership_on_its_own_day(keys):
     studio = admitted(keys)
-    owed = sum(one.amount_minor for one in charge_joiner(SYSTEM, studio, issued_on=date(2026, 11, 2)))
+    owed = sum(one.amount_minor for one in bill_joiner(studio, date(2026, 11, 2)))
     record_payments(
         SYSTEM,
         [Received(studio.id, date(2026, 11, 5), owed, ""), Received(keys["late"], date(2026, 11, 19), 100, "")],
@@ -123,7 +124,7 @@ def test_payments_booked_together_begin_each_membership_on_its_own_day(keys):
 
 def test_a_credit_note_is_no_dues_paid(keys):
     studio = admitted(keys)
-    for invoice in charge_joiner(SYSTEM, studio, issued_on=date(2026, 11, 5)):
+    for invoice in bill_joiner(studio, date(2026, 11, 5)):
         cancel_invoice(SYSTEM, invoice, reason="Wrong figure", on=date(2026, 11, 6))
     record_payment(SYSTEM, studio, received_on=date(2026, 11, 7), amount_minor=1_00)
     assert studio.status == MemberStatus.ADMITTED
@@ -136,7 +137,7 @@ def test_who_is_asked_for_nothing_is_a_member_at_once(app, keys):
     db.session.commit()
     with clock.frozen_at(JANUARY):
         staff = app.test_client().as_user(keys["staff"], "staff")
-        staff.post(f"/dues/joiners/{key}", data={"issued_on": "2027-01-05"})
+        send_bills(staff)
         assert db.session.get(Member, key).status == MemberStatus.ACTIVE
 
 
@@ -144,7 +145,7 @@ def test_a_payment_is_recorded_whatever_becomes_of_the_status(keys):
     category = db.session.get(Member, keys["late"]).category_id
     studio = factories.add(Member(code="M9", name="Bright Arch", category_id=category, status=MemberStatus.ADMITTED))
     report_units(SYSTEM, studio, year=2026, units=5, reported_on=date(2026, 11, 1))
-    first = sum(one.amount_minor for one in charge_joiner(SYSTEM, studio, issued_on=date(2026, 11, 20)))
+    first = sum(one.amount_minor for one in bill_joiner(studio, date(2026, 11, 20)))
     move_member(SYSTEM, studio, MemberStatus.ACTIVE, on=date(2026, 12, 1), reason="Board")
     record_payment(SYSTEM, studio, received_on=date(2026, 11, 20), amount_minor=first)
     assert studio.status == MemberStatus.ADMITTED, "the board said December"

@@ -25,6 +25,7 @@ from govern.people.members.queries.register import get_member
 from govern.services.cluster.actions import draw_number
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
+from tests.support.edits import post_seen
 
 TODAY = date(2026, 11, 20)
 
@@ -135,8 +136,8 @@ def test_invoices_that_an_earlier_version_renumbered_are_matched_by_their_old_nu
 def test_numbering_goes_on_from_paper_and_a_slip_can_be_corrected_until_a_number_is_drawn(app, clinics):
     aurora_id = clinics[0].id
     staff = app.test_client().as_user(factories.staff().id, "staff")
-    assert staff.post("/settings/numbering", data={"invoice": "410", "decision": "7"}).status_code == 303
-    assert staff.post("/settings/numbering", data={"invoice": "41", "decision": "7"}).status_code == 303
+    assert post_seen(staff, "/settings/numbering", {"invoice": "410", "decision": "7"}).status_code == 303
+    assert post_seen(staff, "/settings/numbering", {"invoice": "41", "decision": "7"}).status_code == 303
     aurora = get_member(aurora_id)
     assert (next_invoice(aurora), draw_number("decision", 2026)) == ("2026-0042", 8)
     with pytest.raises(RuleBrokenError, match="42 is already in use"):

@@ -10,6 +10,7 @@ from govern.kernel.errors import InputError
 from govern.people.members.queries.categories import get_category
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
+from tests.support.bookings import book_on_page
 
 
 def test_a_name_a_code_and_an_invoice_number_mean_the_same_member(app, at_d):
@@ -31,8 +32,8 @@ def test_a_bank_line_is_booked_by_name(app, at_d):
     one, two = [row.line.id for row in list_open()]
     client = app.test_client().as_user(factories.staff().id, "staff")
     assert f'<option value="{names[0]}">M001</option>' in client.get(f"/bank/lines/{one}").text
-    client.post(f"/bank/lines/{one}/book", data={"member": names[0]})
-    client.post(f"/bank/lines/{two}/book", data={"parts": f"{names[0]} 1000.00\n{names[1]} 2120.00"})
+    book_on_page(client, one, {"member": names[0]})
+    book_on_page(client, two, {"member": names[0], "amount": "1000.00"}, {"member": names[1], "amount": "2120.00"})
     assert count_open() == 0
     paid = db.session.execute(db.select(Payment.member_id, Payment.amount_minor).order_by(Payment.id)).all()
     assert [tuple(row) for row in paid] == [(keys[0], 1560_00), (keys[0], 1000_00), (keys[1], 2120_00)]

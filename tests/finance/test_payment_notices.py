@@ -32,6 +32,7 @@ from govern.services.cluster.queries import get_cluster, today_here
 from tests.finance.conftest import go_to
 from tests.support.banking import IBAN, bring_in, camt, transaction
 from tests.support.dues import SENDER
+from tests.support.edits import post_seen
 from tests.support.mailbox import Mailbox
 from tests.support.pages import leads_to, refusal, to_do
 from tests.support.payers import ISSUED, bill, secretariat, two_hotels, without_printing
@@ -119,11 +120,11 @@ def test_home_asks_a_cluster_that_bills_already_until_it_answers(hotels):
     db.session.execute(update(Billing).values(issues=""))
     staff = secretariat()
     assert ticked(staff.get("/dues/billing")) == []
-    assert staff.post("/dues/billing", data=DETAILS).status_code == 303
+    assert post_seen(staff, "/dues/billing", DETAILS).status_code == 303
     assert not issues_notices()
     assert "/dues/billing" in to_do(staff.get("/"))
-    staff.post("/dues/billing", data=DETAILS | {"issues": "notices"})
-    assert staff.post("/dues/billing", data=DETAILS).status_code == 303
+    post_seen(staff, "/dues/billing", DETAILS | {"issues": "notices"})
+    assert post_seen(staff, "/dues/billing", DETAILS).status_code == 303
     assert issues_notices(), "a form without the question keeps the answer"
     assert "/dues/billing" not in to_do(staff.get("/"))
 
@@ -143,8 +144,8 @@ def test_the_accountants_number_is_recognised_like_the_bills_own(hotels, is_repl
     choose("notices")
     bill()
     staff = secretariat()
-    following = staff.post("/dues/invoices/1/tax-invoice", data={"number": "FT 2026/15", "onward": "1"}).location
-    assert "2026-0001" in refusal(staff.post(following, data={"number": "ft 2026-15"}))
+    following = post_seen(staff, "/dues/invoices/1/tax-invoice", {"number": "FT 2026/15", "onward": "1"}).location
+    assert "2026-0001" in refusal(post_seen(staff, following, {"number": "ft 2026-15"}))
     current = get_invoice(1)
     if is_replaced:
         cancel_invoice(SYSTEM, current, reason="Wrong", on=ISSUED)
@@ -174,7 +175,7 @@ def test_the_accountants_number_is_recognised_like_the_bills_own(hotels, is_repl
 def test_a_number_that_two_members_can_mean_is_not_guessed(hotels):
     choose("notices")
     bill()
-    secretariat().post("/dues/invoices/1/tax-invoice", data={"number": "2026/0002"})
+    post_seen(secretariat(), "/dues/invoices/1/tax-invoice", {"number": "2026/0002"})
     with pytest.raises(InputError, match="several members"):
         get_payer("2026-0002")
 
@@ -183,7 +184,7 @@ def test_a_payer_enters_the_purchase_order_of_its_own_bill_alone(hotels):
     bill()
     payer = hotels[0].browser()
     assert leads_to(payer.get("/dues/invoices/1"), "/dues/invoices/1/order")
-    payer.post("/dues/invoices/1/order", data={"purchase_order": "PO-771"})
+    post_seen(payer, "/dues/invoices/1/order", {"purchase_order": "PO-771"})
     assert "PO-771" in payer.get("/dues/invoices/1/print").text
     assert payer.post("/dues/invoices/2/order", data={"purchase_order": "PO-771"}).status_code in {403, 404}
 
@@ -197,9 +198,9 @@ def test_a_corrected_account_is_checked_and_told_to_those_who_have_not_paid(hote
     go_to(date(2026, 1, 11))
     staff = secretariat()
     mexican = DETAILS | {"country": "MX"}
-    assert "digit" in refusal(staff.post("/dues/billing", data=mexican | {"iban": "CLABE 032180000118359718"}))
+    assert "digit" in refusal(post_seen(staff, "/dues/billing", mexican | {"iban": "CLABE 032180000118359718"}))
     assert sender_on(today_here()).iban
-    offer = staff.post("/dues/billing", data=mexican | {"iban": "CLABE 032180000118359719"}).location
+    offer = post_seen(staff, "/dues/billing", mexican | {"iban": "CLABE 032180000118359719"}).location
     assert "Hotel Aurora" in staff.get(offer).text
     staff.post(offer)
     staff.post(offer)

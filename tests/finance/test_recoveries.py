@@ -131,6 +131,7 @@ def test_with_open_invoices_and_no_number_the_secretariat_is_asked_and_can_chang
     factories.delegate(member)
     staff, key = browse(app, factories.staff().id), member.id
     form = {"member": "M001", "amount": "300.00", "received_on": TODAY.isoformat()}
+    form |= {"short": 200_00, "difference": "owed"}
     answer = staff.post("/dues/payments/new", data=form, follow_redirects=True)
     address = "/dues/payments/1/recovery"
     assert "1,560.00" in flashed(answer, "warn")

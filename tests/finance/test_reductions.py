@@ -11,7 +11,7 @@ from govern import config
 from govern.extensions import db
 from govern.finance.banking.queries.lines import count_open
 from govern.finance.dues.actions.declarations import propose_relief
-from govern.finance.dues.actions.invoicing import charge_costs
+from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.models import ForgivenAlone, Relief
 from govern.finance.dues.queries.accounts import list_open_items, standing_of
@@ -161,11 +161,10 @@ def test_the_bank_s_list_says_why_her_own_member_s_fee_is_refused(office):
 
 
 def test_charges_on_a_line_s_own_page_follow_the_rule(app, office):
-    appoint(app)
     address = office.line("1525.00")
-    assert "press Reduce" in refusal(office.send(address, {"member": "M001"}, kept="35"))
-    # A released post lacks the field.
-    office.save(address, {"member": "M001"}, kept="35", limits_fee="")
+    office.save(address, {"member": "M001"}, kept="35")
+    appoint(app)
+    assert "press Reduce" in refusal(office.send(office.line("1524.00"), {"member": "M002"}, kept="36"))
     office.save(f"{address}/correct")
     forgiven = db.session.execute(select(ForgivenAlone.__table__)).one()
     assert (forgiven.member_id, forgiven.amount_minor, forgiven.restored_vote) == (1, 35_00, True)
@@ -173,13 +172,10 @@ def test_charges_on_a_line_s_own_page_follow_the_rule(app, office):
     assert has(office.get(ANNEX), f"reversed-{forgiven.entry_id}")
 
 
-def test_the_released_post_cancels_at_once_and_is_listed(app, office):
+def test_the_address_that_reverses_a_note_does_not_cancel_a_bill(app, office):
     appoint(app)
-    act_for_the_member(secretary())
-    office.client.post("/dues/invoices/1/cancel", data={"on": "2026-11-01", "reason": "Ours"})
-    forgiven = db.session.execute(select(ForgivenAlone.__table__)).one()
-    assert (office.owed()[0], get_invoice(5).issued_on, forgiven.amount_minor) == (0, date(2026, 11, 1), 1560_00)
-    assert has(office.get(ANNEX), f"own-{forgiven.entry_id}")
+    refused = office.client.post("/dues/invoices/1/cancel", data={"on": "2026-11-01", "reason": "Ours"})
+    assert (refused.status_code, office.owed()[0], booked(), reliefs()) == (404, 1560, (0, 0, 0), [])
 
 
 def test_a_waiting_request_shows_on_home_among_the_reminders_and_in_the_board_s_task(app, office):
@@ -243,7 +239,7 @@ def test_a_request_that_is_overtaken_cannot_be_approved(app, office, cause, sinc
     elif since == "corrected":
         office.save("/dues/invoices/1/correct", reason="Wrong address", billing_name="Aurora Lda")
     else:
-        office.client.post("/dues/invoices/1/cancel", data={"on": TODAY.isoformat(), "reason": "Twice"})
+        cancel_invoice(SYSTEM, get_invoice(1), reason="Twice", on=TODAY)
     owed = office.owed()
     treasurer.post("/dues/reliefs/1/approve")
     page = treasurer.get("/dues/reliefs")

@@ -25,6 +25,7 @@ from govern.people.members.actions.register import change_member
 from govern.people.members.queries.register import get_member
 from tests.support.bills import APRIL, DUE, JANUARY, MAY, bill_year, fill, open_parts, submit
 from tests.support.dues import SENDER, on_day, write_off
+from tests.support.edits import post_seen
 from tests.support.mailbox import Mailbox
 from tests.support.online import key_in, press, work
 from tests.support.pages import flashed, has, leads_to, refusal, text_in, to_do
@@ -54,8 +55,8 @@ def correct(clerk, invoice_id, **typed):
 
 
 def set_turnover(clerk, member_id, value):
-    figure = {"member": f"M{member_id:02}", "year": 2027, "unit": "turnover", "value": value, "evidence": "Letter"}
-    return clerk.post("/dues/units/record", data=figure, follow_redirects=True)
+    figure = {f"figure-{member_id}-turnover": value, "evidence": "Letter"}
+    return clerk.post("/dues/figures?year=2027", data=figure, follow_redirects=True)
 
 
 def pay(member_id, minor):
@@ -151,9 +152,10 @@ def test_a_new_rate_of_tax_applies_only_if_chosen(clerk, basis, owed):
 
 
 def test_a_bill_with_a_write_off_is_refused(clerk):
+    action, data = fill(clerk.get(f"/dues/invoices/{SMALL}/correct"), "confirm", reason="A slip", basis="same")
     write_off(get_member(SMALL), 300_00)
     db.session.commit()
-    answer = clerk.post(f"/dues/invoices/{SMALL}/correct", data={"reason": "A slip", "basis": "same"})
+    answer = clerk.post(action, data=data)
     assert "write-off" in refusal(answer)
     set_turnover(clerk, SMALL, "9000000")
     assert "bill" not in fill(clerk.get(DIFFERENCES), "differences")[1]
@@ -202,7 +204,7 @@ def read_export(clerk, address):
 @pytest.mark.parametrize("cluster", [{"sender": replace(SENDER, issues="notices")}], indirect=True)
 @pytest.mark.reads_back("export:dues.payments_file")
 def test_the_accountant_hears_of_a_correction_and_can_tell_money_from_withheld_tax(clerk):
-    clerk.post(f"/dues/invoices/{SMALL}/tax-invoice", data={"number": "A-114"})
+    post_seen(clerk, f"/dues/invoices/{SMALL}/tax-invoice", {"number": "A-114"})
     new_id = correct(clerk, SMALL)
     assert "A-114" in flashed(clerk.get(f"/dues/invoices/{new_id}"), "warn")
     (old,) = [row for row in read_export(clerk, "/dues/export.csv?year=all") if row["accountant's invoice"]]

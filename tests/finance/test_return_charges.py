@@ -6,7 +6,7 @@ from itertools import permutations
 import pytest
 
 from govern.extensions import db
-from govern.finance.banking.actions.corrections import correct_typed, take_back_payment
+from govern.finance.banking.actions.corrections import correct_typed, record_return
 from govern.finance.banking.actions.posting import Origin
 from govern.finance.banking.queries.bookings import find_typed
 from govern.finance.banking.queries.candidates import list_candidates, list_unconfirmed_for
@@ -29,7 +29,17 @@ from govern.kernel.errors import RuleBrokenError
 from govern.services.audit.signals import checks
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, compare_with, transaction
-from tests.support.bookings import book_account, book_members, book_return, confirm_entry, reopen, save, shown_values
+from tests.support.bookings import (
+    book_account,
+    book_members,
+    book_on_page,
+    book_return,
+    confirm_entry,
+    reopen,
+    reopen_on_page,
+    save,
+    shown_values,
+)
 from tests.support.dues import SENDER, TODAY, browse, on_day
 from tests.support.mailbox import Mailbox
 from tests.support.worlds import copied
@@ -73,7 +83,7 @@ def test_one_return_includes_its_charges_and_the_other_has_them_on_a_separate_li
     def book(position):
         row = rows[position]
         if position < len(debits):
-            book_return(row.line, get_payment(debits[position].payment_id), reason="")
+            book_return(row.line, get_payment(debits[position].payment_id))
         elif offered := list_candidates(row):
             # A treasurer in a hurry takes the first offer, whosever charges those are.
             confirm_entry(row.line, offered[0].entry_id)
@@ -99,7 +109,7 @@ def test_a_transfer_comes_back_with_charges_in_the_same_sum(app, at_d, is_record
     (member,), (invoice,), _account = billed(1)
     payment = record_payment(SYSTEM, member, received_on=TODAY - timedelta(days=3), amount_minor=1560_00)
     if is_recorded:
-        take_back_payment(SYSTEM, payment, on=TODAY, reason="The bank rang", returned=True)
+        record_return(SYSTEM, payment, on=TODAY, reason="The bank rang")
     clues = {"name": member.name.upper(), "reference": f"Return {invoice.number}"}
     day = TODAY.isoformat()
     bring_in(camt(transaction("-1562.50", day=day, **{clue: clues[clue]}), transaction("-1600.00", "Rent", day=day)))
@@ -107,7 +117,7 @@ def test_a_transfer_comes_back_with_charges_in_the_same_sum(app, at_d, is_record
     assert list_returnable(rent, []) == []
     assert [found.Payment for found in list_returnable(back, list_unconfirmed_for([back]))] == [payment]
 
-    book_return(back.line, payment, reason="")
+    book_return(back.line, payment)
     assert (balance_of(BANK), balance_of(BANK_CHARGES), balance_of(RECEIVABLES)) == (-2_50, 2_50, 1560_00)
 
 
@@ -116,7 +126,7 @@ def test_a_restored_payment_that_has_its_line_does_not_absorb_another(app, at_d)
     payment = record_payment(SYSTEM, member, received_on=TODAY - timedelta(days=1), amount_minor=50_00)
     bring_in(camt(*[transaction(amount, day=TODAY.isoformat()) for amount in ("-50.00", "50.00", "50.00")]))
     back, first, second = [row.line for row in list_open()]
-    book_return(back, payment, reason="")
+    book_return(back, payment)
     confirm_entry(first, payment.entry_id)
     reopen(back)
     book_members(second, [(member.id, 50_00)])
@@ -134,7 +144,7 @@ def test_a_return_is_undone_and_booked_again_and_the_member_hears_of_each(debits
     mailbox = Mailbox()
     line = line_of_return(debit)
     for _time in range(2):
-        book_return(line, get_payment(debit.payment_id), reason="")
+        book_return(line, get_payment(debit.payment_id))
         (failed,) = mailbox.take("account-notice")
         failed.says("You owe EUR 1,560.00 in total.")
         reopen(line)
@@ -151,7 +161,7 @@ def test_a_member_whose_debit_is_then_undone_and_credited_again_hears_that_it_ow
     factories.delegate(debit.mandate.member, role=Role.DUES_CONTACT)
     mailbox = Mailbox()
     line = line_of_return(debit)
-    book_return(line, get_payment(debit.payment_id), reason="")
+    book_return(line, get_payment(debit.payment_id))
     reopen(line)
     correct_typed(SYSTEM, get_payment(debit.payment_id).entry_id, [])
     mailbox.take("account-notice")
@@ -167,12 +177,12 @@ def test_after_closing_a_return_is_undone_on_the_first_open_day_and_one_that_is_
     bring_in(camt(*[transaction("-1563.00", debit.invoice.number, day=COLLECT.isoformat()) for debit in debits]))
     lines = [row.line for row in list_open()]
     for debit, line in zip(debits, lines, strict=True):
-        book_return(line, get_payment(debit.payment_id), reason="")
+        book_return(line, get_payment(debit.payment_id))
     later = COLLECT + timedelta(days=2)
     go_to(later)
     close_period(SYSTEM, name="So far", last_on=COLLECT, today=later)
     reopen(lines[0])
-    book_return(lines[0], get_payment(debits[0].payment_id), reason="")
+    book_return(lines[0], get_payment(debits[0].payment_id))
     compared = compare_with(-6_00)
     assert compared.books_minor == -6_00
     reopen(lines[1])
@@ -183,7 +193,7 @@ def test_after_closing_a_return_is_undone_on_the_first_open_day_and_one_that_is_
 
 def test_a_return_stays_once_its_amount_is_being_collected_again(debits):
     line = line_of_return(debits[0])
-    book_return(line, get_payment(debits[0].payment_id), reason="")
+    book_return(line, get_payment(debits[0].payment_id))
     again = prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=COLLECT + timedelta(days=21))
     with pytest.raises(RuleBrokenError, match=again.message):
         reopen(line)
@@ -191,13 +201,15 @@ def test_a_return_stays_once_its_amount_is_being_collected_again(debits):
 
 def test_lower_charges_are_pointed_out_and_the_line_is_found_again_and_untied(app, debits):
     return_debit(SYSTEM, debits[0], on=COLLECT, reason="AM04", charges_minor=5_00, pass_on=True)
-    address = f"/bank/lines/{line_of_return(debits[0]).id}"
-    data = {"payment": debits[0].payment_id}
+    line_id = line_of_return(debits[0]).id
+    address = f"/bank/lines/{line_id}"
+    known = f"return-{debits[0].payment_id}"
     client = browse(app, factories.staff().id)
     assert address not in client.get("/bank/booked").text
-    assert "correction" in client.post(f"{address}/return", data=data, follow_redirects=True).text
+    booked = book_on_page(client, line_id, known=known)
+    assert "correction" in client.get(booked.location, follow_redirects=True).text
     assert address in client.get("/bank/booked").text
-    client.post(f"{address}/take-back")
+    reopen_on_page(client, line_id)
     assert (balance_of(BANK_CHARGES), balance_of(RECEIVABLES), len(list_open())) == (5_00, 1565_00, 1)
 
 

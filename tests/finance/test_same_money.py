@@ -17,10 +17,11 @@ from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.models import Payment
 from govern.finance.ledger.actions.periods import close_period
 from govern.finance.ledger.queries.balances import balance_of
-from govern.finance.ledger.rules.chart import BANK
+from govern.finance.ledger.rules.chart import BANK, BANK_CHARGES
 from govern.kernel.actor import SYSTEM
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, compare_with, transaction
+from tests.support.bookings import book_on_page, reopen_on_page, save, shown_values
 from tests.support.selection import some_of
 
 DAY = "2026-03-03"
@@ -59,26 +60,28 @@ class Treasurer:
         return self.client.post(path, data=data | more)
 
     def returned(self, **more):
-        data = {"on": DAY, "reason": "No cover", "returned": "y"}
-        return self.client.post(f"/dues/payments/{self.payment_id}/reverse", data=data | more)
+        data = {"on": DAY, "reason": "No cover"}
+        return self.client.post(f"/dues/payments/{self.payment_id}/return", data=data | more)
 
-    def line(self, action, **data):
-        return self.client.post(f"/bank/lines/{self.line_id}/{action}", data=data)
+    def line(self, known=(), **row):
+        """Book the line as just this, whatever its page proposes."""
+        empty = {"member": "", "account": "", "amount": ""}
+        return book_on_page(self.client, self.line_id, empty | row, known=list(known))
 
-    def line_for_member(self, **more):
-        return self.line("book", member="M001", **more)
+    def line_for_member(self):
+        return self.line(member="M001")
 
-    def line_to_account(self, **more):
-        return self.line("other", account="6900", fund="dues", **more)
+    def line_to_account(self):
+        return self.line(account="6900")
 
-    def line_as_charge(self, **more):
-        return self.line("charge", **more)
+    def line_as_charge(self):
+        return self.line(account=BANK_CHARGES)
 
 
-PAIRS = [*product(TYPED, TYPED + FROM_BANK), *product(FROM_BANK, TYPED)]
+PAIRS = list(product(TYPED + FROM_BANK, TYPED))
 CASES = [(-1, *pair) for pair in PAIRS]
 CASES += some_of([(1, *pair) for pair in PAIRS if "line_as_charge" not in pair])
-CASES += [(-1, "returned", other) for other in ("entry", "line_to_account", "line_as_charge")]
+CASES += [(-1, "returned", "entry")]
 
 
 @pytest.mark.slow
@@ -88,14 +91,21 @@ def test_money_counts_twice_only_if_a_person_says_that_it_is_different(app, at_d
     assert getattr(treasurer, first)().status_code == 303
     asked = getattr(treasurer, second)()
     assert treasurer.times_counted() == 1
-    if (first, second) == ("for_member", "line_for_member"):
-        # The same member and amount: the line is tied to what was recorded.
-        assert asked.status_code == 303
-        return
     assert asked.status_code == 422
-    assert ('name="another"' if second in TYPED else 'name="known"') in asked.text
+    assert 'name="another"' in asked.text
     assert getattr(treasurer, second)(another="y").status_code == 303
     assert treasurer.times_counted() == 2
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("sign", "first"), [*product((-1, 1), TYPED), (-1, "returned")])
+def test_the_page_of_a_line_offers_what_was_typed_and_one_press_does_not_book_it_again(app, at_d, sign, first):
+    treasurer = Treasurer(app, sign)
+    assert getattr(treasurer, first)().status_code == 303
+    page = treasurer.client.get(f"/bank/lines/{treasurer.line_id}")
+    assert 'name="known"' in page.text
+    save(treasurer.client, page)
+    assert treasurer.times_counted() == 1
 
 
 @pytest.mark.parametrize(
@@ -112,7 +122,7 @@ def test_money_of_another_week_or_account_is_other_money(app, at_d, change, stat
 def test_a_booking_that_was_undone_raises_no_question(app, at_d, first, second):
     treasurer = Treasurer(app, -1)
     getattr(treasurer, first)()
-    treasurer.line("take-back")
+    reopen_on_page(treasurer.client, treasurer.line_id)
     assert getattr(treasurer, second)().status_code == 303
     assert treasurer.times_counted() == 1
 
@@ -150,12 +160,11 @@ def test_a_payment_that_was_recorded_and_returned_by_hand_finds_both_its_lines(a
     treasurer = Treasurer(app, -1)
     treasurer.returned()
     bring_in(camt(transaction("1560.00", "M001", day="2026-02-27")))
-    treasurer.line("return", payment=treasurer.payment_id)
+    treasurer.line(known=[f"return-{treasurer.payment_id}"])
     (row,) = list_open()
-    address = f"/bank/lines/{row.line.id}"
-    page = treasurer.client.get(address).text
+    page = treasurer.client.get(f"/bank/lines/{row.line.id}").text
     entry, *_others = re.findall(r'value="entry-(\d+)"', page)
-    treasurer.client.post(f"{address}/match", data={"entry": entry})
+    save(treasurer.client, page, {"member": ""}, known=f"entry-{entry}")
     assert list_open() == []
     assert treasurer.times_counted() == 1
 
@@ -164,12 +173,14 @@ def test_a_recorded_return_does_not_take_an_equal_payment_with_it(app, at_d):
     treasurer = Treasurer(app, -1)
     bring_in(camt(*[transaction("1560.00", "M001", day=day) for day in ("2026-02-27", "2026-02-10")]))
     for line_id in [row.line.id for row in list_open() if row.line.amount_minor > 0]:
-        treasurer.client.post(f"/bank/lines/{line_id}/book", data={"member": "M001"})
+        proposed = shown_values(treasurer.client.get(f"/bank/lines/{line_id}")).getlist("known")
+        book_on_page(treasurer.client, line_id, {"member": "" if proposed else "M001"})
     other = db.session.scalars(select(Payment.id).filter_by(received_on=date(2026, 2, 10))).one()
     treasurer.before = balance_of(BANK)
     treasurer.returned()
-    assert treasurer.line("return", payment=other).status_code == 422
-    assert treasurer.line("return", payment=treasurer.payment_id).status_code == 303
+    page = treasurer.client.get(f"/bank/lines/{treasurer.line_id}")
+    assert f"return-{other}" not in shown_values(page).getlist("known")
+    assert treasurer.line(known=[f"return-{treasurer.payment_id}"]).status_code == 303
     assert treasurer.times_counted() == 1
 
 
@@ -191,7 +202,7 @@ def test_a_correction_after_closing_makes_no_difference_to_the_bank(app, at_d, s
         comparison = compare_with(at_the_bank)
         return comparison.unexplained_minor, comparison.books_minor - comparison.bank_minor
 
-    assert treasurer.line("take-back").status_code == 303
+    assert reopen_on_page(treasurer.client, treasurer.line_id).status_code == 303
     assert compared() == (0, 0)
     assert book().status_code == 303
     assert compared() == (0, 0)

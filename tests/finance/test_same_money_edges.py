@@ -52,4 +52,3 @@ def test_cash_is_a_candidate_for_90_days_before_the_earliest_line():
     rows = [arrives(50_00, day=day) for day in (100, 101)]
     assert [entry.entry_id for entry in list_unconfirmed_for(rows)] == [entry_id]
     assert [len(list_candidates(row)) for row in rows] == [1, 0]
-    assert list_candidates(rows[0], [2]) == []

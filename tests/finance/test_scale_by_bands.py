@@ -138,8 +138,7 @@ BY_ASSETS = {"bands": "activos", "steps": [{"to": 20_000_000_000, "amount": 1000
 
 
 def record(cluster, unit, value):
-    data = {"member": get_member(1).code, "year": 2027, "unit": unit, "value": value, "evidence": "Balance"}
-    return cluster.secretary.client().post("/dues/units/record", data=data)
+    return cluster.secretary.client().post("/dues/figures?year=2027", data={f"figure-1-{unit}": value})
 
 
 @pytest.mark.parametrize(

@@ -78,9 +78,10 @@ def test_a_larger_fee_waits_for_a_second_person(office, pay):
     office.mailbox.one("account-notice").says("A bank kept EUR 21.00")
 
 
-def test_a_script_is_not_asked(office):
-    office.client.post("/dues/payments/new", data={"member": "M001", "amount": "1545", "received_on": "2026-11-19"})
-    assert outcome(office) == (15, 0, 0)
+def test_a_post_that_lacks_the_question_is_asked_it(office):
+    typed = {"member": "M001", "amount": "1545", "received_on": "2026-11-19"}
+    assert "15.00" in refusal(office.client.post("/dues/payments/new", data=typed))
+    assert outcome(office) == (1560, 0, 0)
 
 
 @pytest.mark.parametrize(("field", "words"), [("kept", "kept EUR 15.00"), ("withheld", "You withheld EUR 15.00")])

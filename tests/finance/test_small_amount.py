@@ -72,7 +72,7 @@ def test_one_person_writes_off_that_much_a_year_and_never_for_her_own_member(off
     secretary = db.session.scalars(select(User).filter_by(name="Petra Lund")).one()
     factories.appointment(secretary, Capacity.MEMBER, Role.DELEGATE, member_id=2)
     for member_id, amount in [(1, "15"), (1, "6"), (1, "5"), (2, "1")]:
-        office.save(f"/dues/statements/{member_id}/write-off", amount=amount, reason="Small change")
+        office.save(f"/dues/statements/{member_id}/reduce", cause="write_off", amount=amount, reason="Small change")
     assert office.owed()[:2] == [1540, 1560]
     assert db.session.scalars(select(Relief.amount_minor).order_by(Relief.id)).all() == [6_00, 1_00]
     assert [small_amount_left([1], year) for year in (2026, 2027)] == [0, 20_00]

@@ -7,9 +7,11 @@ from lxml import html
 from sqlalchemy import select, update
 
 from govern.extensions import db
+from govern.finance.dues.actions.invoicing import cancel_invoice
 from govern.finance.dues.actions.tariffs import adopt_decided
 from govern.finance.dues.queries.differences import list_differences
 from govern.finance.dues.queries.tariffs import list_tariffs, weights
+from govern.finance.invoices.queries.invoices import get_invoice
 from govern.finance.ledger.actions.periods import close_period
 from govern.kernel.actor import SYSTEM
 from govern.people.members.queries.register import get_member
@@ -20,6 +22,7 @@ from govern.voting.votes.queries.votes import get_vote_detail
 from tests.support.bills import APRIL, DUE, MAY, bill_year, open_parts, scale, submit
 from tests.support.competition import ticked_for
 from tests.support.dues import on_day, set_small_amount
+from tests.support.edits import post_seen
 from tests.support.mailbox import Mailbox
 from tests.support.online import adopt_rule, draft_vote, key_in, press
 from tests.support.pages import has, refusal, text_in, to_do
@@ -76,10 +79,10 @@ def test_one_person_can_neither_adopt_a_correction_nor_change_it_while_it_waits(
     press(cluster.secretary, f"{address}/correction", **ASKED)
     press(cluster.secretary, "/dues/tariffs/corrections/1/agree")
     edit = {"from_year": 2027, "document": scale(high=1)}
-    assert "Withdraw" in refusal(clerk.post(f"{address}/text", data=edit))
+    assert "Withdraw" in refusal(post_seen(clerk, f"{address}/text", edit))
     assert len(list_tariffs()) == 1
     press(cluster.secretary, "/dues/tariffs/corrections/1/refuse")
-    press(cluster.secretary, f"{address}/text", **edit)
+    assert post_seen(clerk, f"{address}/text", edit).status_code == 303
 
 
 def test_what_a_vote_adopted_is_corrected_only_by_a_vote(cluster):
@@ -145,7 +148,8 @@ def test_an_open_vote_keeps_its_weights_and_the_next_has_the_new_ones(cluster):
 
 def test_bills_that_were_cancelled_over_the_mistake_can_be_issued_again_together(cluster):
     for invoice_id in (1, 3):
-        press(cluster.secretary, f"/dues/invoices/{invoice_id}/cancel", on=APRIL.isoformat(), reason="Wrong scale")
+        cancel_invoice(SYSTEM, get_invoice(invoice_id), on=APRIL, reason="Wrong scale")
+    db.session.commit()
     assert list_differences(2027) == []
     press(cluster.secretary, f"{draft(cluster, high=45000)}/correction", **ASKED)
     agree_as_chair(cluster)

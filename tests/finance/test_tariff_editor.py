@@ -13,8 +13,7 @@ from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries.tariffs import document_of, find_tariff, read_document
 from govern.finance.dues.rules.year_days import day_in_words, read_year_day
 from govern.services.cluster.queries import get_cluster
-from govern.tariffs import editing, read_tariff
-from govern.tariffs.places import load
+from govern.tariffs import read_tariff
 from tests.support import factories
 from tests.support.dues import STAFF
 from tests.support.pages import flashed
@@ -45,28 +44,25 @@ def test_saving_untouched_keeps_the_same_tariff(page_of):
     assert read_document(db.session.get(TariffDraft, draft_id).document) == before
 
 
-def test_the_fields_and_buttons_of_the_released_form_still_work(page_of):
+def test_bands_that_become_plain_in_a_refused_form_are_still_read_as_they_are_shown(page_of):
     staff, url, draft_id = page_of
-    before = db.session.get(TariffDraft, draft_id).document
-    part = "rules-1-components-1"
-    sent = {"base": json.dumps(editing.opened(load(before))), "from_year": 2028, "rules-1-category": "HOS"}
-    for command in ("add rules-1-components bands", f"add {part}-steps", "more rules-1", "more early"):
-        sent["base"] = fields_of(staff.post(url, data=sent | {"do": command}).text)["base"]
-    assert db.session.get(TariffDraft, draft_id).document == before
-    sent |= {"rules-1-unit": "sites", "rules-1-fixed": "2 * sites", "joining_fee-annual_fees": "2"}
-    sent |= {f"{part}-bands": "licensed_bed", f"{part}-mode": "", f"{part}-steps-2-amount": "500"}
-    sent |= {f"{part}-steps-1-end": "below", f"{part}-steps-1-limit": "200", f"{part}-steps-1-rate": "3"}
-    refused = staff.post(url, data=sent | {f"{part}-steps-1-amount": "ten ("})
-    assert f'href="#{part}-steps-1-amount"' in refused.text
-    assert staff.post(url, data=sent | {f"{part}-steps-1-amount": "250"}).status_code == 303
-    saved = read_document(db.session.get(TariffDraft, draft_id).document)
-    fixed, each, bands = saved.rules[0].components
-    assert (fixed.amount.text, each.by.text, bands.by.text) == ("2 * sites", "sites", "licensed_bed")
-    assert [(step.high, step.high_in, step.amount.text) for step in bands.steps] == [
-        (200, False, "250"),
-        (None, False, "500"),
-    ]
-    assert (bands.steps[0].rate.text, saved.joining.annual_fees) == ("3", 2)
+    bands = {"bands": "sites", "steps": [{"to": 200, "amount": 250}, {"amount": 500}]}
+    rules = [{"components": [{"per_unit": "beds", "amount": 3}, bands]}]
+    save_draft(
+        STAFF, json.dumps(BY_STAFF | {"rules": rules}), from_year=2028, draft=db.session.get(TariffDraft, draft_id)
+    )
+    db.session.commit()
+    sent = fields_of(staff.get(url).text)
+    (count,) = [name for name in sent if name.endswith("-bands") and name.startswith("rules-1")]
+    refused = staff.post(url, data=sent | {count: "beds", "from_year": ""})
+    end = count.removesuffix("bands") + "steps-1-end"
+    assert staff.post(url, data=fields_of(refused.text) | {end: "below", "from_year": "2028"}).status_code == 303
+    _each, saved = read_document(db.session.get(TariffDraft, draft_id).document).rules[0].components
+    assert (saved.by.text, saved.steps[0].high, saved.steps[0].high_in) == ("beds", 200, False)
+
+
+def test_a_form_whose_document_is_broken_is_refused(page_of):
+    staff, url, _draft_id = page_of
     assert staff.post(url, data={"base": "[]"}).status_code == 422
 
 

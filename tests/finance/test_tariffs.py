@@ -280,10 +280,6 @@ def test_the_pages(at_d, cluster):
     figure = {"year": "2027", "unit": "licensed_room_or_chair", "value": "15", "evidence": "CL-0118"}
     assert delegate.post("/dues/units", data=figure).status_code == 303
     assert delegate.post("/dues/units", data=figure | {"value": "-999"}).status_code == 422
-    known = figure | {"member": "M06", "value": "16", "evidence": ""}
-    assert staff.post("/dues/units/record", data=known).status_code == 422
-    assert staff.post("/dues/units/record", data=known | {"evidence": "Letter"}).status_code == 303
-    assert delegate.post("/dues/units/record", data=known).status_code == 403
     made = db.session.scalar(select(UnitDeclaration.id))
     for said in ("Declared figure approved", "This figure has already been dealt with"):
         assert staff.post(f"/dues/units/{made}/approve").status_code == 303

@@ -7,7 +7,6 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.dues.actions.assessing import open_year
-from govern.finance.dues.actions.declarations import record_figure
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.tariffs import adopt_document
 from govern.finance.dues.models import UnitDeclaration
@@ -23,6 +22,7 @@ from govern.tariffs import read_tariff
 from govern.tariffs.payers import Facts
 from govern.tariffs.roster import read_roster
 from tests.support import factories
+from tests.support.dues import record_figure
 from tests.support.pages import text_in
 from tests.support.payers import secretariat
 
@@ -72,8 +72,8 @@ def test_every_form_reads_a_turnover_like_an_amount(language, typed, meant):
     [missing] = get_year(2027).missing
     staff = secretariat()
     staff.post("/dues/years/2027/figures", data={missing.field: typed})
-    said = {"member": "Alder", "unit": "turnover", "value": typed, "units": typed, "evidence": "Accounts"}
-    staff.post("/dues/units/record", data=said | {"year": 2028})
+    said = {"units": typed, "evidence": "Accounts"}
+    staff.post("/dues/figures?year=2028", data={missing.field: typed})
     staff.post("/members/1/units/new", data=said | {"year": 2029})
     assert sorted(reported()) == [5] + ([meant] * 3 if meant else [])
     assert set(db.session.scalars(select(UnitDeclaration.value))) == ({str(meant)} if meant else set())

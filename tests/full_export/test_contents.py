@@ -107,7 +107,8 @@ def test_the_year_has_what_a_tax_return_needs_and_pages_where_no_pdf_can_be_made
         ),
     )
     secretary = dues.browse(app, made["staff"])
-    cancelled = secretary.post(f"/dues/invoices/{made['invoice']}/cancel", data={"reason": "Twice", "on": "2026-11-20"})
+    reduce = f"/dues/statements/{made['late']}/reduce?invoice={made['invoice']}"
+    cancelled = secretary.post(reduce, data={"cause": "credit", "amount": "1918.80", "reason": "Twice"})
     assert cancelled.status_code == 303
     files = export(secretary, YEAR)
     assert columns(rows_of(files["books/2026/invoices-2026.csv"]), "net", "tax", "tax rate", "corrects") == [

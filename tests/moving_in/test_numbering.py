@@ -74,10 +74,10 @@ def test_the_refusal_leads_to_the_question(secretary):
     secretary.post("/set-up/past/moving_in")
     unnumbered = upload(secretary, "opening", "member,due,amount\nV01,2026-03-31,1200.00\n")
     from_import = f"{NUMBERING}&upload={unnumbered.rpartition('/')[2]}"
-    for address, question in ((unnumbered, from_import), ("/dues/years/2026/bill", NUMBERING)):
-        answer = secretary.post(address, data={"on": TODAY, "issued_on": TODAY})
-        assert "last bill number for 2026" in refusal(answer)
-        assert leads_to(answer, question)
+    answer = secretary.post(unnumbered, data={"on": TODAY})
+    assert "last bill number for 2026" in refusal(answer)
+    assert leads_to(answer, from_import)
+    assert "Enter your last bill number" in refusal(secretary.post("/dues/years/2026/bill", data={"issued_on": TODAY}))
     assert secretary.post(from_import, data={"invoice": 0, "decision": 0}).location == unnumbered
     answer = secretary.post("/settings/numbering?billing=2026", data={"invoice": 0, "decision": 0})
     assert answer.location.startswith("/dues/years/2026")

@@ -10,7 +10,6 @@ from sqlalchemy import select
 from govern import database
 from govern.cli.checking import run_checks
 from govern.extensions import db
-from govern.finance.dues.actions.invoicing import charge_joiner
 from govern.finance.invoices.models import Invoice
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Role
@@ -34,7 +33,7 @@ from govern.voting.votes.models import Decision
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.audit import backed_up, seal_all, write
-from tests.support.dues import TODAY, billed
+from tests.support.dues import TODAY, bill_joiner, billed
 from tests.support.mailbox import Mailbox
 from tests.support.pages import has, refusal, text_in
 
@@ -49,7 +48,7 @@ def administrator(app):
 def bill_new_member(code):
     member = factories.member(db.session.scalar(select(Category)), code, code, country="PT", joined_on=TODAY)
     report_units(SYSTEM, member, year=2026, units=6, reported_on=TODAY)
-    charge_joiner(SYSTEM, member, issued_on=TODAY)
+    bill_joiner(member, TODAY)
     return db.session.scalar(select(Invoice.number).filter_by(member_id=member.id))
 
 

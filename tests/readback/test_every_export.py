@@ -31,7 +31,7 @@ WHY_NO_EXPORT = {
     ),
     "a PDF": ("meetings.earlier_signed", "overview.make_annex", "overview.make_pack", "overview.pack_pdf"),
     "hands out what the worker made for another view": ("files.download",),
-    "has the worker issue or send invoices, and makes no file": ("dues.bill", "dues.issue", "dues.send_year"),
+    "has the worker issue or send invoices, and makes no file": ("dues.bill",),
     "says nothing of the record": (
         "accounts.second_step_qr",
         "installation.health",

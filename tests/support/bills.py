@@ -8,7 +8,6 @@ from werkzeug.datastructures import MultiDict
 
 from govern.extensions import db
 from govern.finance.dues.actions.assessing import open_year
-from govern.finance.dues.actions.declarations import record_figure
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.tariffs import adopt_document
 from govern.finance.dues.queries.accounts import list_open_items
@@ -16,7 +15,7 @@ from govern.finance.invoices.actions.billing import set_billing
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import today_here
-from tests.support.dues import SENDER, on_day
+from tests.support.dues import SENDER, on_day, record_figure
 from tests.support.factories import actor_of
 from tests.support.online import read_english, work
 from tests.support.pages import refusal

@@ -4,7 +4,8 @@ import lxml.html
 from werkzeug.datastructures import MultiDict
 
 from govern.finance.banking.actions.booking import book_line
-from govern.finance.banking.actions.corrections import correct_line
+from govern.finance.banking.actions.corrections import correct_line, correct_typed, record_return
+from govern.finance.banking.queries.bookings import find_line_of
 from govern.finance.banking.queries.candidates import list_unconfirmed_for
 from govern.finance.banking.queries.lines import load_row
 from govern.finance.banking.queries.returns import parts_of_return
@@ -31,9 +32,9 @@ def book_account(line, account=BANK_CHARGES, **details):
     book_line(SYSTEM, line, [AccountPart(account, line.amount_minor, **details)])
 
 
-def book_return(line, payment, reason=""):
+def book_return(line, payment):
     row = load_row(line.id)
-    parts = parts_of_return(row, payment, list_unconfirmed_for([row]), reason=reason)
+    parts = parts_of_return(row, payment, list_unconfirmed_for([row]))
     book_line(SYSTEM, line, with_charges(parts, line.amount_minor))
 
 
@@ -41,8 +42,23 @@ def confirm_entry(line, entry_id):
     book_line(SYSTEM, line, [EntryPart(entry_id, line.amount_minor)])
 
 
-def reopen(line, reason=""):
-    correct_line(SYSTEM, line, [], reason=reason)
+def reopen(line):
+    correct_line(SYSTEM, line, [])
+
+
+def reverse_mistake(payment):
+    """Press "Reverse" on the correction of a payment, or of the line that it came from."""
+    if line_id := find_line_of(payment.entry_id):
+        reopen(load_row(line_id).line)
+    else:
+        correct_typed(SYSTEM, payment.entry_id, [])
+
+
+def take_back(payment, *, on, returned):
+    if returned:
+        record_return(SYSTEM, payment, on=on, reason="No cover")
+    else:
+        reverse_mistake(payment)
 
 
 def type_cost(day, minor, text="Rent", account=BANK, against="6900"):
@@ -70,3 +86,11 @@ def save(client, page, *rows, **fields):
     for position, row in enumerate(rows):
         values |= {f"rows-{position}-{name}": value for name, value in row.items()}
     return client.post(_main_form(page).action, data=values)
+
+
+def book_on_page(client, line_id, *rows, **fields):
+    return save(client, client.get(f"/bank/lines/{line_id}"), *rows, **fields)
+
+
+def reopen_on_page(client, line_id):
+    return save(client, client.get(f"/bank/lines/{line_id}/correct"), reverse="1")

@@ -7,7 +7,7 @@ import pytest
 
 from govern.extensions import db
 from govern.finance.dues.actions.assessing import open_year
-from govern.finance.dues.actions.declarations import approve_relief, propose_relief
+from govern.finance.dues.actions.declarations import approve_relief, approve_units, declare_units, propose_relief
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.small_amount import agree_small_amount, ask_small_amount
@@ -164,3 +164,14 @@ def standing_after(dues, paid_minor, on):
 def set_small_amount(minor):
     ask_small_amount(STAFF, minor)
     agree_small_amount(OTHER, find_requested_amount().id)
+
+
+def record_figure(actor, member, *, on, **figure):
+    return approve_units(actor, declare_units(actor, member, on=on, **figure), on=on)
+
+
+def bill_joiner(member, issued_on):
+    """Run the year's billing with this member's joining fee ticked. Returns its new invoices."""
+    open_year(SYSTEM, issued_on.year)
+    issued = issue_invoices(SYSTEM, issued_on.year, issued_on=issued_on, joining_for=[member.id])
+    return [invoice for invoice in issued if invoice.member_id == member.id]

@@ -10,7 +10,6 @@ from govern.database.statements import build_once, fetch_rows
 from govern.extensions import db
 from govern.finance.dues.models import DuesRequest, UnitDeclaration, YearToCorrect
 from govern.finance.dues.queries.asking import ask_account
-from govern.finance.dues.queries.joiners import first_year_of
 from govern.finance.dues.queries.unbilled import DECEMBER, is_unbilled
 from govern.finance.dues.queries.unsent import IS_UNDELIVERED, count_undelivered
 from govern.finance.dues.rules.access import may_manage_dues
@@ -27,6 +26,7 @@ from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind, RareItems, Timing
 from govern.people.accounts.queries.validity import has_left
 from govern.people.members.models import Member
+from govern.people.members.rules.periods import first_year_of
 from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.queries import day_here, select_set_up_time
 

@@ -9,12 +9,6 @@ KEPT = (
     "close_account",
     "edit_account",
     "delete_account",
-    "book",
-    "charge",
-    "other",
-    "match",
-    "return_payment",
-    "take_back",
     "past_imports",
 )
 MATCHED = ("upload", "columns", "confirm", "directions", "discard", "book_certain", "aside", "book_form")

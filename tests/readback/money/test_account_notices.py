@@ -7,7 +7,7 @@ from flask import current_app
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.banking.actions.corrections import take_back_payment
+from govern.finance.banking.actions.corrections import record_return
 from govern.finance.direct_debits.actions.batches import prepare_batch, send_batch
 from govern.finance.direct_debits.actions.outcomes import book_batch
 from govern.finance.direct_debits.queries.batches import list_debits
@@ -23,6 +23,7 @@ from govern.people.members.actions.mergers import merge_member
 from govern.people.members.actions.status import move_member
 from govern.people.members.rules.status import MemberStatus
 from tests.support import factories
+from tests.support.bookings import reverse_mistake
 from tests.support.dues import OTHER, STAFF
 from tests.support.mailbox import Mailbox
 from tests.support.pages import has, leads_to, text_in
@@ -65,7 +66,7 @@ def test_a_write_off_and_a_deferral_and_taking_each_back(hotels):
     aurora, _borealis = hotels
     factories.staff()  # who proposes
     staff = secretariat()
-    form = staff.get(f"/dues/statements/{aurora.id}/write-off")
+    form = staff.get(f"/dues/statements/{aurora.id}/reduce")
     assert "told by email. The member's vote is suspended. A payment of EUR 1,000.00 or more will restore" in text_in(
         form, "effect"
     )
@@ -110,8 +111,9 @@ def test_a_credit_note_is_sent_at_once_and_is_the_notice(hotels):
     aurora, _borealis = hotels
     aurora.pays(700_00)
     staff = secretariat()
-    assert "A payment of EUR 300.00 or more will restore it" in text_in(staff.get("/dues/invoices/1/cancel"), "effect")
-    confirm(staff, "/dues/invoices/1/cancel", amount="350")
+    reduce = f"/dues/statements/{aurora.id}/reduce?invoice=1"
+    assert "A payment of EUR 300.00 or more will restore it" in text_in(staff.get(reduce), "effect")
+    confirm(staff, reduce, cause="credit", amount="350")
     mail = the_notice(aurora)
     assert (mail.subject, mail.outcomes) == ("Credit note 2026-0003: EUR 350.00", [BACK])
     assert list(mail.files) == ["credit-note-2026-0003.pdf"]
@@ -158,7 +160,7 @@ def test_delegates_hear_of_the_vote_and_a_notice_that_waited_is_up_to_date(hotel
     aurora, _borealis = hotels
     delegate = factories.delegate(aurora.member).email
     payment = aurora.pays(1000_00)
-    take_back_payment(SYSTEM, payment, on=TODAY, reason="No funds", returned=True)
+    record_return(SYSTEM, payment, on=TODAY, reason="No funds")
     payment = aurora.pays(400_00)
     mails = Mailbox().take()
     assert [mail.to for mail in mails] == [aurora.email, delegate]
@@ -166,7 +168,7 @@ def test_delegates_hear_of_the_vote_and_a_notice_that_waited_is_up_to_date(hotel
         "Your payment of EUR 1,000.00 has been returned",
         "EUR 600.00",
     )
-    take_back_payment(SYSTEM, payment, on=TODAY, reason="Typed twice", returned=False)
+    reverse_mistake(payment)
     the_notice(aurora).says("We incorrectly recorded a payment of EUR 400.00 dated Wed 10 Jun 2026")
 
 

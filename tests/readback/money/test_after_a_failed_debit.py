@@ -5,7 +5,7 @@ from datetime import date
 
 import pytest
 
-from govern.finance.banking.actions.corrections import take_back_payment
+from govern.finance.banking.actions.corrections import record_return
 from govern.finance.direct_debits.actions.batches import prepare_batch, remake_batch, send_batch, withdraw_batch
 from govern.finance.direct_debits.actions.outcomes import refuse_debit, return_debit
 from govern.finance.direct_debits.queries.batches import get_batch, list_debits
@@ -119,7 +119,7 @@ def test_a_refund_that_is_asked_back_is_sent():
     aurora, _borealis = two_hotels()
     payment = aurora.pays(200_00)
     refund(SYSTEM, aurora.member, on=ISSUED, amount_minor=200_00, reason="Too much")
-    take_back_payment(SYSTEM, payment, on=ISSUED, reason="No funds", returned=True)
+    record_return(SYSTEM, payment, on=ISSUED, reason="No funds")
     mail = Mailbox().one("invoice-sending")
     assert (mail.subject, list(mail.files)) == ("Invoice 2026-0001: EUR 200.00", ["invoice-2026-0001.pdf"])
     mail.says("Refund asked back", "We refunded this amount to you")

@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.banking.actions.corrections import take_back_payment
+from govern.finance.banking.actions.corrections import record_return
 from govern.finance.dues.actions.opening import book_open_items
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.votes import tell_changed_votes
@@ -23,6 +23,7 @@ from govern.people.members.actions.mergers import merge_member
 from govern.people.members.actions.status import move_member
 from govern.people.members.rules.status import MemberStatus
 from tests.support import factories
+from tests.support.bookings import save
 from tests.support.mailbox import Mailbox
 from tests.support.pages import leads_to, text_in
 from tests.support.payers import ISSUED, bill, secretariat, two_hotels, without_printing
@@ -66,7 +67,7 @@ def test_time_suspends_the_vote_and_a_payment_gives_it_back(go_to):
     go_to(date(2026, 6, 1))
     payment = aurora.pays(1000_00)
     assert [mail.subject for mail in daily()] == [BACK, BACK]
-    take_back_payment(SYSTEM, payment, on=date(2026, 6, 1), reason="No funds", returned=True)
+    record_return(SYSTEM, payment, on=date(2026, 6, 1), reason="No funds")
     assert [mail.outcomes for mail in Mailbox().take()] == [[SUSPENDED], [SUSPENDED]]
     go_to(date(2026, 6, 2))
     assert daily() == []
@@ -159,19 +160,20 @@ def test_the_end_of_a_deferral_is_no_surprise(go_to):
 
 @pytest.mark.slow
 def test_an_invoice_that_is_issued_again_is_sent_and_the_forms_name_the_lost_discount(go_to):
-    aurora, _borealis = two_hotels(early_payment={"until": "01-31", "percent": 2})
+    aurora, borealis = two_hotels(early_payment={"until": "01-31", "percent": 2})
     bill()
     aurora.pays(980_00)
     go_to(date(2026, 3, 2))
     staff = secretariat()
-    assert "a discount of EUR 20.00" in text_in(staff.get("/dues/invoices/1/cancel"), "discount")
-    assert 'id="discount"' not in staff.get("/dues/invoices/2/cancel").text
-    staff.post("/dues/invoices/1/cancel", data={"on": "2026-03-02", "reason": "Wrong address"})
+    reduce = staff.get(f"/dues/statements/{aurora.id}/reduce?invoice=1")
+    assert "a discount of EUR 20.00" in text_in(reduce, "discount")
+    assert 'id="discount"' not in staff.get(f"/dues/statements/{borealis.id}/reduce?invoice=2").text
+    save(staff, reduce, cause="credit", amount="1000", reason="Wrong address")
     Mailbox().one("account-notice")
-    form = staff.get("/dues/invoices/1/reissue")
+    form = staff.get("/dues/invoices/1/correct")
     assert "its discount of EUR 20.00" in text_in(form, "discount")
     assert "will be sent" in text_in(form, "effect")
-    staff.post("/dues/invoices/1/reissue", data={"issued_on": "2026-03-02"})
+    save(staff, form)
     assert Mailbox().one("invoice-sending", to=aurora.email).facts["Amount"] == "EUR 20.00"
 
 

@@ -10,7 +10,7 @@ from govern.finance.banking.actions.kept_fees import note_kept_fee
 from govern.finance.banking.actions.posting import Origin, Posted, post_parts, return_payment, unpost
 from govern.finance.banking.actions.reopening import follow_reversals, remove_parts
 from govern.finance.banking.models import BankLine
-from govern.finance.banking.queries.bookings import find_line_of, find_payment_of, find_typed, list_booked_parts
+from govern.finance.banking.queries.bookings import find_payment_of, find_typed, list_booked_parts
 from govern.finance.banking.queries.lines import list_bookings, load_row
 from govern.finance.banking.rules.bookings import BookingKind
 from govern.finance.banking.rules.parts import MemberPart, Part, check_parts, sum_parts
@@ -20,7 +20,7 @@ from govern.finance.dues.actions.deductions import drop_deductions, hand_over_de
 from govern.finance.dues.actions.invoicing import cancel_invoice
 from govern.finance.dues.actions.naming import change_named_invoice, set_named_invoice
 from govern.finance.dues.actions.notices import explain_fee
-from govern.finance.dues.actions.payments import check_reversal, deactivate_unpaid_members
+from govern.finance.dues.actions.payments import deactivate_unpaid_members
 from govern.finance.dues.models import Payment
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.dues.queries.naming import list_nameable, list_named
@@ -47,7 +47,7 @@ class NeedlessFeesError(QuestionError):
 
 
 def correct_line(
-    actor: Actor, line: BankLine, parts: Sequence[Part], *, reason: str = "", cancel_fees: Collection[int] | None = ()
+    actor: Actor, line: BankLine, parts: Sequence[Part], *, cancel_fees: Collection[int] | None = ()
 ) -> list[Posted]:
     """Book a line as ``parts`` instead, and leave alone those that it has already. With none it is open again.
 
@@ -67,7 +67,7 @@ def correct_line(
                 new.remove(booked.part)
             else:
                 wrong.append(booked)
-        mistakes = remove_parts(actor, line, wrong, reason) if wrong else []
+        mistakes = remove_parts(actor, line, wrong) if wrong else []
         posted = add_parts(actor, row, new)
         _note_replacements(actor, mistakes, posted)
         _follow_payments(actor, mistakes, posted)
@@ -76,13 +76,12 @@ def correct_line(
     return posted
 
 
-def correct_typed(  # noqa: PLR0913 - the fields of a correction
+def correct_typed(
     actor: Actor,
     entry_id: int,
     parts: Sequence[Part],
     origin: Origin | None = None,
     *,
-    reason: str = "",
     cancel_fees: Collection[int] | None = (),
 ) -> list[Posted]:
     """Replace a typed payment, return or refund by ``parts``. With none it is only reversed.
@@ -103,7 +102,7 @@ def correct_typed(  # noqa: PLR0913 - the fields of a correction
             if kept := find_payment_of(entry_id):
                 _name_typed_invoices(actor, parts, [kept.id])
             return post_parts(actor, origin, new)
-        unpost(actor, entry_id, reason or in_cluster_language(_("Correction")))
+        unpost(actor, entry_id, in_cluster_language(_("Correction")))
         posted = post_parts(actor, origin, new)
         _note_replacements(actor, [entry_id], posted)
         _follow_payments(actor, [entry_id], posted)
@@ -111,34 +110,17 @@ def correct_typed(  # noqa: PLR0913 - the fields of a correction
     return posted
 
 
-def take_back_payment(  # noqa: PLR0913 - the fields of the form
-    actor: Actor, payment: Payment, *, on: date, reason: str, returned: bool, key: str = ""
-) -> None:
-    """Take back a payment that the bank ``returned`` on a day, or that never counted.
+def record_return(actor: Actor, payment: Payment, *, on: date, reason: str, key: str = "") -> None:
+    """Record by hand that the bank has taken a payment back.
 
     ``key`` identifies the form: if that is sent again, nothing more happens.
     """
     lock_accounts()
     if find_made(key) is not None:
         return
-    if returned:
-        check_open(on, closed_through())
-        return_payment(actor, payment, on=on, reason=reason)
-    else:
-        check_reversal(payment, payment.received_on, reason)
-        _reverse_mistaken_payment(actor, payment, reason)
+    check_open(on, closed_through())
+    return_payment(actor, payment, on=on, reason=reason)
     note_made(key, payment.id)
-
-
-def _reverse_mistaken_payment(actor: Actor, payment: Payment, reason: str) -> None:
-    line_id = find_line_of(payment.entry_id)
-    if line_id is None:
-        correct_typed(actor, payment.entry_id, [], reason=reason)
-        return
-    line = load_row(line_id).line
-    if any(booking.payment_id not in {None, payment.id} for booking in list_bookings(line)):
-        raise RuleBrokenError(_("This payment is one of several in a bank transaction. Correct that under Bank."))
-    correct_line(actor, line, [], reason=reason)
 
 
 @contextmanager

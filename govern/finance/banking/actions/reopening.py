@@ -33,7 +33,7 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
 
 
-def remove_parts(actor: Actor, line: BankLine, parts: Sequence[BookedPart], reason: str) -> list[int]:
+def remove_parts(actor: Actor, line: BankLine, parts: Sequence[BookedPart]) -> list[int]:
     """Undo parts of a line, and return the entries that are reversed. What the line only confirmed stays."""
     bookings = [booking for booked in parts for booking in booked.bookings]
     made = []
@@ -41,7 +41,7 @@ def remove_parts(actor: Actor, line: BankLine, parts: Sequence[BookedPart], reas
         booking.undone_at = clock.now()
         entry_id = entry_of(booking)
         if entry_id is not None and not only_confirms(booking):
-            unpost(actor, entry_id, reason or in_cluster_language(_("The bank transaction was booked incorrectly")))
+            unpost(actor, entry_id, in_cluster_language(_("The bank transaction was booked incorrectly")))
             made.append(entry_id)
     db.session.flush()
     forget_payers(line.counter_account)
@@ -68,7 +68,7 @@ def _follow_reversal(actor: Actor, booking: LineBooking, after_id: int) -> None:
     others = list_booked_parts(row.line)
     stale = next(booked for booked in others if booking in booked.bookings)
     others.remove(stale)
-    remove_parts(actor, row.line, [stale], reason="")
+    remove_parts(actor, row.line, [stale])
     if not booking.amount_minor:
         # Tax that was withheld is no part of the line's sum.
         return
@@ -89,4 +89,4 @@ def _follow_reversal(actor: Actor, booking: LineBooking, after_id: int) -> None:
             )
         )
     if others:
-        remove_parts(actor, row.line, others, reason="")
+        remove_parts(actor, row.line, others)

@@ -118,8 +118,6 @@ class BookingForm(FlaskForm):
     fees_asked = HiddenField()
     seen = HiddenField()
     asked = HiddenField()
-    limits_fee = HiddenField()
-    """Sent by the page. Posts of releases up to 0.5.0 lack it, and book any charges at once."""
     offers: Sequence[Offer] = ()
     prefilled: Sequence[Part] = ()
     """The parts with which the page opens: those that are proposed, or booked."""

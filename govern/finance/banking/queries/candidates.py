@@ -1,6 +1,6 @@
 """Where a line and something typed may be the same money, whichever came first."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from datetime import date
 
 from sqlalchemy import ColumnElement, Row, false, select
@@ -22,10 +22,10 @@ def list_unconfirmed_for(rows: Sequence[LineRow]) -> list[Unconfirmed]:
     return list_unconfirmed(others_from=first_day - LATE_AT_BANK)
 
 
-def list_candidates(row: LineRow, members: Collection[int] = ()) -> list[Unconfirmed]:
-    """Return the unconfirmed entries with the line's amount, or of the members that it points to."""
+def list_candidates(row: LineRow) -> list[Unconfirmed]:
+    """Return the unconfirmed entries with the line's amount."""
     matcher = Matcher(list_unconfirmed_for([row]))
-    return matcher.find(row.line.amount_minor, row.ledger_account, row.movement.booked_on, members)
+    return matcher.find(row.line.amount_minor, row.ledger_account, row.movement.booked_on, ())
 
 
 def find_same_money(account: str, minor: int, day: date, member_id: int | None) -> Row[Entry, int] | None:

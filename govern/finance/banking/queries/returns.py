@@ -108,12 +108,10 @@ def _is_payer_named(line: BankLine) -> ColumnElement[bool]:
     return (Folded(member_card.c.name) == Folded(literal(line.counterparty))) | Payment.member_id.in_(invoiced)
 
 
-def parts_of_return(
-    row: LineRow, payment: Payment, unconfirmed: Sequence[Unconfirmed], *, reason: str = ""
-) -> list[Part]:
+def parts_of_return(row: LineRow, payment: Payment, unconfirmed: Sequence[Unconfirmed]) -> list[Part]:
     """Return the parts that book a line as the return of a payment, or confirm a return that was typed."""
     if payment.reversal_entry_id is None:
-        return [ReturnPart(payment.id, -payment.amount_minor, reason=reason)]
+        return [ReturnPart(payment.id, -payment.amount_minor)]
     parts: list[Part] = [EntryPart(payment.reversal_entry_id, -payment.amount_minor)]
     # A line without charges leaves those that were typed to another line.
     if -row.line.amount_minor > payment.amount_minor:

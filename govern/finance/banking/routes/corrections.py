@@ -10,7 +10,7 @@ from sqlalchemy import select
 from werkzeug.wrappers import Response
 
 from govern.extensions import db
-from govern.finance.banking.actions.corrections import NeedlessFeesError, correct_line, correct_typed, take_back_payment
+from govern.finance.banking.actions.corrections import NeedlessFeesError, correct_line, correct_typed, record_return
 from govern.finance.banking.actions.kept_fees import check_kept_fee
 from govern.finance.banking.actions.posting import Origin, Posted
 from govern.finance.banking.forms.booking import BookingForm, TypedForm
@@ -23,7 +23,7 @@ from govern.finance.banking.routes.lines import flash_recoveries
 from govern.finance.banking.routes.open_lines import members_by_id
 from govern.finance.banking.rules.access import may_manage_bank
 from govern.finance.banking.rules.parts import EntryPart, MemberPart, Part, ReturnPart
-from govern.finance.dues.forms.payments import ReversalForm, UndoForm
+from govern.finance.dues.forms.payments import UndoForm
 from govern.finance.dues.models import Payment
 from govern.finance.dues.queries.accounts import list_activations, was_refunded
 from govern.finance.dues.queries.first_dues import owes_first_dues
@@ -146,8 +146,7 @@ def line(line: LineRow) -> Response:
             form.ask_once(
                 _("This transaction is for several members. To reverse it for all of them, press the button again.")
             )
-        if form.limits_fee.data:
-            check_kept_fee(actor(), right, booked=parts)
+        check_kept_fee(actor(), right, booked=parts)
         return correct_line(actor(), line.line, right, cancel_fees=cancel_fees)
 
     if not form.is_submitted():
@@ -202,21 +201,17 @@ def typed(entry: Entry) -> Response:
     )
 
 
-def _taken_back(form: UndoForm, payment: Payment, *, returned: bool) -> bool:
-    def act() -> None:
-        key = form.key("reversal", actor().user_id, payment.id)
-        reason = text_value(form.reason)
-        take_back_payment(actor(), payment, on=date_value(form.on), reason=reason, returned=returned, key=key)
-
-    return submitted(form, act, _("The payment has been reversed; the amount it covered is owed again."))
-
-
 @bp.route("/dues/payments/<int:payment_id>/return", methods=["GET", "POST"])
 @allow(may_manage_dues, payment=get_payment)
 def return_payment(payment: Payment) -> Response:
     """Record that the bank has taken a payment back. That is new money, and no correction."""
     form = prefilled(UndoForm, on=today_here())
-    if _taken_back(form, payment, returned=True):
+
+    def act() -> None:
+        key = form.key("reversal", actor().user_id, payment.id)
+        record_return(actor(), payment, on=date_value(form.on), reason=text_value(form.reason), key=key)
+
+    if submitted(form, act, _("The payment has been reversed; the amount it covered is owed again.")):
         return redirect(url_for("members.show", member_id=payment.member_id, _anchor="dues"), code=303)
     # The page forecasts the effect on the vote. What went to a written-off debt paid no invoice, so is not owed again.
     recovered = sum(recovery.amount_minor for recovery in list_recoveries_of(payment))
@@ -232,15 +227,8 @@ def return_payment(payment: Payment) -> Response:
     )
 
 
-@bp.route("/dues/payments/<int:payment_id>/reverse", methods=["GET", "POST"])
+@bp.get("/dues/payments/<int:payment_id>/reverse")
 @allow(may_manage_dues, payment=get_payment)
 def reverse_payment(payment: Payment) -> Response:
-    """Lead to the correction of a payment, or of its return. A POST has the fields of earlier releases."""
-    if request.method != "POST":
-        return redirect(url_for(".correct", entry_id=payment.reversal_entry_id or payment.entry_id))
-    form = ReversalForm()
-    back = url_for("members.show", member_id=payment.member_id, _anchor="dues")
-    if _taken_back(form, payment, returned=form.returned.data):
-        return redirect(back, code=303)
-    title = _("Reverse the payment")
-    return page("layouts/form.html", form=form, title=title, submit=title, crumbs=[], back=back)
+    """Lead to the correction of a payment, or of its return."""
+    return redirect(url_for(".correct", entry_id=payment.reversal_entry_id or payment.entry_id))

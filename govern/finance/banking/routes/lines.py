@@ -39,7 +39,6 @@ from govern.services.cluster.queries import in_cluster_language
 from govern.services.files.actions.storage import put_file
 from govern.services.files.rules.uploads import CheckedUpload, check_upload
 from govern.web.access import actor, allow
-from govern.web.base_form import FlaskForm
 from govern.web.forms import attempt, flash_message, submitted, text_value
 from govern.web.pages import page
 from govern.web.shell import wants_fragment
@@ -63,7 +62,7 @@ def book_form(line: LineRow) -> Response:
     if "more" in request.form:
         form.add_row()
     elif not form.form_errors and submitted(form, lambda: _book_form(line, form, file), _("Bank transaction booked")):
-        return after_booking(line)
+        return _after_booking(line)
     return _show(load_row(line.line.id), form, allowed, list_bookings(line.line))
 
 
@@ -140,9 +139,8 @@ def _show(row: LineRow, form: BookingForm, allowed: Allowed, bookings: Sequence[
 
 def _book_form(row: LineRow, form: BookingForm, file: CheckedUpload | None) -> None:
     parts = form.read_line(row.line)
-    if form.limits_fee.data:
-        check_kept_fee(actor(), parts)
-    posted = book_parts(row, parts)
+    check_kept_fee(actor(), parts)
+    posted = _book_parts(row, parts)
     if file is not None:
         file_id = put_file(actor(), file).id
         for one in posted:
@@ -151,7 +149,7 @@ def _book_form(row: LineRow, form: BookingForm, file: CheckedUpload | None) -> N
                 attach_scan(actor(), one.entry_id, file_id)
 
 
-def book_parts(row: LineRow, parts: Sequence[Part]) -> list[Posted]:
+def _book_parts(row: LineRow, parts: Sequence[Part]) -> list[Posted]:
     """Book a line as a person has said, and point out what else that did."""
     posted = book_line(actor(), row.line, parts, reason=in_cluster_language(messages.gettext("Chosen manually")))
     flash_recoveries(posted, parts, received_of(row).text)
@@ -173,16 +171,11 @@ def flash_recoveries(posted: Sequence[Posted], parts: Sequence[Part], text: str)
             flash_recovery(get_payment(one.payment_id), "; ".join([text, *named]))
 
 
-def after_booking(row: LineRow) -> Response:
+def _after_booking(row: LineRow) -> Response:
     """Show in place how the line is booked. Without htmx, go on to the next line."""
     if wants_fragment():
         return redirect(url_for("banking.line", line_id=row.line.id), code=303)
     return redirect(url_for("banking.next_line", after=row.line.id), code=303)
-
-
-def refused_page(row: LineRow, form: FlaskForm) -> Response:
-    """Show a line with the reasons why another form than its own was refused."""
-    return line_page(load_row(row.line.id), [error for errors in form.errors.values() for error in errors])
 
 
 @bp.post("/lines/<int:line_id>/aside")
@@ -191,5 +184,5 @@ def aside(line: LineRow) -> Response:
     form = AsideForm()
     act = partial(set_aside, actor(), line.line, reason=text_value(form.reason))
     if submitted(form, act, _("The transaction has been marked as not ours.")):
-        return after_booking(line)
-    return refused_page(line, form)
+        return _after_booking(line)
+    return line_page(load_row(line.line.id), [error for errors in form.errors.values() for error in errors])

@@ -82,8 +82,7 @@ def book_certain() -> Response:
             ticked[int(line_id)] = proposal_key
             if account := request.form.get(f"account-{line_id}"):
                 accounts[int(line_id)] = account
-            # A form of an earlier version does not ask.
-            answer = request.form.get(f"difference-{line_id}", Difference.OWED)
+            answer = request.form.get(f"difference-{line_id}", "")
             if answer in DIFFERENCES:
                 differences[int(line_id)] = Difference(answer)
     with pointing_out_fees():

@@ -1,6 +1,5 @@
 """Apply the tariff to the members of a year, and follow a change of their figures."""
 
-from dataclasses import replace
 from datetime import date
 
 from sqlalchemy import delete, insert, select
@@ -14,7 +13,6 @@ from govern.finance.dues.queries.joiners import list_billable
 from govern.finance.dues.queries.tariffs import (
     engine_of,
     find_assessment,
-    find_payer,
     find_running,
     list_assessments,
     tariff_of_year,
@@ -26,7 +24,6 @@ from govern.finance.invoices.rules.claims import lines_text
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError
-from govern.people.members.models import Member
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, today_here
 
@@ -55,19 +52,6 @@ def open_year(actor: Actor, year: int) -> list[Assessment]:
         after = {"assessments": len(assessments), "total_minor": total_minor}
         record(actor, "year.opened", "fiscal_year", year, after=after)
     return assessments
-
-
-def assess_joiner(actor: Actor, member: Member, on: date) -> Assessment:
-    """Assess one member for the year of ``on``. Without a day of joining, it is charged from that day."""
-    year = on.year
-    tariff = tariff_of_year(year)
-    payer = find_payer(member.id, year)
-    payer = replace(payer, joined_on=payer.joined_on or on)
-    calculation = calculate(engine_of(tariff), [payer], year)
-    assessment = store_assessment(actor, tariff, calculation.dues_of(member.id), year, reason="First dues")
-    if member.joined_on is None:
-        assessment.joined_on = on
-    return assessment
 
 
 def renew_unbilled(actor: Actor, year: int, *member_ids: int) -> None:

@@ -93,19 +93,6 @@ def declare_units(  # noqa: PLR0913 - the fields of a declaration
     return declaration
 
 
-def record_figure(  # noqa: PLR0913 - the fields of a declaration
-    actor: Actor, member: Member, *, year: int, unit: str, value: str, evidence: str, on: date
-) -> UnitDeclaration:
-    """Record a figure that a member's dues rest on, such as its beds, for which the secretariat has evidence.
-
-    Unlike one that the member declares, it is approved at once.
-    """
-    if not evidence.strip():
-        raise InputError(_("Name the licence, letter or register that confirms this."))
-    declaration = declare_units(actor, member, year=year, unit=unit, value=value, evidence=evidence, on=on)
-    return approve_units(actor, declaration, on=on)
-
-
 def _check_declared_value(document: engine.Tariff, member: Member, year: int, name: str, value: str) -> bool:
     """Refuse a figure or a day that nobody can have. Return whether the value is a fact that lasts beyond the year."""
     if name == FOUNDED and found_day(value) is None:

@@ -66,15 +66,6 @@ def reduce_debt(actor: Actor, reduction: Reduction, *, key: str = "", is_told: b
     return verdict
 
 
-def credit_at_once(actor: Actor, reduction: Reduction, *, on: date, key: str = "") -> None:
-    """Issue a credit note without a second person, as posts to the released address do. The auditors read of it."""
-    lock_accounts()
-    if find_made(key) is None:
-        check_reduction(reduction)
-        _forgive(actor, reduction, on=on)
-        note_made(key, _DONE)
-
-
 def finish_alone(actor: Actor, relief: Relief) -> Reduction:
     """Withdraw one's own request, which nobody is left to answer, and book it alone."""
     lock_accounts()
@@ -115,14 +106,12 @@ def _ask(actor: Actor, reduction: Reduction) -> Relief:
     return relief
 
 
-def _forgive(
-    actor: Actor, reduction: Reduction, *, on: date | None = None, relief_id: int | None = None, is_told: bool = True
-) -> None:
+def _forgive(actor: Actor, reduction: Reduction, *, relief_id: int | None = None, is_told: bool = True) -> None:
     """Book a reduction that one person has decided, and keep it for the annual accounts."""
     today = today_here()
     member_id = reduction.member.id
     had_vote = has_vote(member_id, today)
-    entries = book_reduction(actor, reduction, on=on)
+    entries = book_reduction(actor, reduction)
     restored_vote = not had_vote and has_vote(member_id, today) and _is_voter(member_id, today)
     note_forgiven(actor, reduction, entries, restored_vote=restored_vote, relief_id=relief_id)
     # A credit note is its own notice.

@@ -1,7 +1,5 @@
 """Check and book a reduction that is decided. ``forgiving`` says who may decide it."""
 
-from datetime import date
-
 from sqlalchemy import delete
 
 from govern.extensions import db
@@ -70,16 +68,14 @@ def check_still_wanted(relief: Relief) -> Reduction:
     return reduction
 
 
-def book_reduction(
-    actor: Actor, reduction: Reduction, *, relief_id: int | None = None, on: date | None = None
-) -> dict[int, int]:
+def book_reduction(actor: Actor, reduction: Reduction, *, relief_id: int | None = None) -> dict[int, int]:
     """Book a checked reduction, and return by entry of the books how much it forgave.
 
-    A credit note, dated ``on`` or today, is mailed. Of anything else the caller tells the member.
+    A credit note is mailed. Of anything else the caller tells the member.
     """
     if reduction.cause is Cause.CREDIT and reduction.invoice is not None:
-        day = on or today_here()
-        note = cancel_invoice(actor, reduction.invoice, reason=reduction.reason, on=day, amount_minor=reduction.minor)
+        today = today_here()
+        note = cancel_invoice(actor, reduction.invoice, reason=reduction.reason, on=today, amount_minor=reduction.minor)
         return {note.entry_id: reduction.minor}
     if reduction.payment is not None:
         deduction = start_deduction(reduction.payment.id, relief_id)

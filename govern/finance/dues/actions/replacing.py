@@ -32,18 +32,25 @@ MOST_AT_ONCE = 50
 
 
 def correct_invoice(  # noqa: PLR0913 - the fields of a correction
-    actor: Actor, invoice: Invoice, basis: Basis, *, reason: str, on: date, key: str = "", seen: Collection[str] = ()
+    actor: Actor,
+    invoice: Invoice,
+    basis: Basis,
+    *,
+    reason: str,
+    on: date,
+    key: str = "",
+    seen: Collection[str] | None = None,
 ) -> Invoice:
     """Replace an invoice, live or cancelled, and mail the result. Return it, or the credit note if nothing is owed.
 
     ``key`` identifies the form: if that is sent again, the first result is returned. ``seen``: the fingerprints of the
-    replacements that the preview showed.
+    replacements that the preview showed, if there was one.
     """
     lock_accounts()
     earlier_id = find_made(key)
     if earlier_id is not None:
         return get_invoice(earlier_id)
-    if seen:
+    if seen is not None:
         bill = plan_replacements(invoice, on).bills.get(basis)
         if bill is None or bill.fingerprint not in seen:
             raise RuleBrokenError(AMOUNTS_CHANGED)

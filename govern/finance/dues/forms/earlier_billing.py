@@ -15,13 +15,15 @@ from govern.web.forms import CheckboxList, EditForm
 
 class EarlierBillingForm(EditForm):
     members = CheckboxList(_l("Billed before Govern"), coerce=int)
-    resumes_on = SelectField(_l("Govern bills them from"), [Optional()], choices=[], default="")
+    resumes_on = SelectField(_l("Govern bills them from"), choices=[])
 
     def offer(self, payers: Sequence[Payer]) -> None:
         self.members.choices = [SelectChoice(payer.member_id, payer.name) for payer in payers]
 
     def offer_days(self, days: Sequence[date]) -> None:
-        """Offer the first days of the year's later periods, and next year."""
+        """Offer the first days of the year's later periods, and next year. Without such days, nothing is asked."""
+        if not days:
+            self.resumes_on.validators = [Optional()]
         self.resumes_on.choices = [
             *(SelectChoice(day.isoformat(), formats.current().day(day)) for day in days),
             SelectChoice("", _l("Next year")),

@@ -102,8 +102,7 @@ def editor(
     which members have figures.
     """
     walk = Walk(node, categories, sent)
-    if sent is not None and "joining_months" in sent:
-        walk.plain.add(JOINING)
+    walk.plain.add(JOINING)
     # The sections come first, because pasted bands are checked against the period.
     sections = [walk.group("", title, shape, name) for name, title, shape in SECTIONS]
     labels = Labels(node, categories, with_figures)

@@ -84,7 +84,7 @@ def _place_of_bands(walk: Walk, path: str) -> str:
     plain = fee_table.plain_bands_of(rule)
     for number, part in enumerate(rule["components"], 1):
         place = f"{path}-components-{number}"
-        # The form of earlier versions has a field for each term of the bands, and is still taken as it was.
+        # Bands that became plain in a form that was then refused still stand there with a field for each term.
         is_sent_in_full = walk.sent is not None and f"{place}-bands" in walk.sent
         if part is plain and not is_sent_in_full:
             return place

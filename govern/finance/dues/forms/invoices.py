@@ -1,4 +1,4 @@
-"""The forms that issue invoices, plan their instalments and import opening balances."""
+"""The forms that issue and correct invoices, and plan their instalments."""
 
 from datetime import date
 
@@ -42,13 +42,10 @@ class PlanForm(FlaskForm):
         return parts
 
 
-class IssueForm(OnceForm):
-    issued_on = DateField(_l("Issue date"), [Required(), until_today])
-
-
-class YearIssueForm(IssueForm):
+class YearIssueForm(FlaskForm):
     """The day on which a year is billed and, while Govern does not know it, the number from which it goes on."""
 
+    issued_on = DateField(_l("Issue date"), [Required(), until_today])
     last_number = IntegerField(_l("Last bill number"), [Optional(), NumberRange(0, HIGHEST_NUMBER)])
 
 

@@ -25,7 +25,7 @@ class PaymentForm(MoneyForm):
     receipt = BooleanField(_l("Email a receipt"))
     difference = RadioField(_l("Difference"), [Optional()])
     short = HiddenField(default="0")
-    """The missing sum that the page has asked about. Scripts do not send it, and are not asked."""
+    """The missing sum that the page has asked about."""
 
     def __init__(self, **options: Any) -> None:
         super().__init__(**options)
@@ -33,12 +33,12 @@ class PaymentForm(MoneyForm):
 
     def read_difference(self, short_minor: int, currency: str) -> Difference:
         """Return why so much is missing. Refuse the form with that question until it is answered."""
-        asked = self.short.data if self.short.raw_data else None
+        asked = self.short.data
         self.short.data = str(short_minor)
         if not short_minor:
             return Difference.OWED
-        if asked is None or (asked == self.short.data and self.difference.data):
-            return Difference(self.difference.data or Difference.OWED)
+        if asked == self.short.data and self.difference.data:
+            return Difference(self.difference.data)
         raise QuestionError(ask_about_difference(short_minor, currency))
 
 
@@ -57,10 +57,6 @@ class NamedInvoiceForm(FlaskForm):
 class UndoForm(OnceForm):
     on = DateField(_l("Day"), [Required(), until_today])
     reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
-
-
-class ReversalForm(UndoForm):
-    returned = BooleanField(_l("The bank returned the money"))
 
 
 class MovementForm(UndoForm):

@@ -36,6 +36,7 @@ YEARS_MAIL = "dues.years_mail"
 YEARS_BILLS = "dues.years_bills"
 MAKERS = {
     YEARS_BILLS: Maker(write=next_bills),
+    # Nothing starts these two, but a stored job may be of their kind.
     YEARS_RUN: Maker(write=next_invoices),
     YEARS_MAIL: Maker(write=next_mails),
 }

@@ -54,11 +54,6 @@ def list_declarable(member_id: int, year: int) -> list[tuple[str, str]]:
     return [(key, label_of(key, category.unit, document)) for key in keys]
 
 
-def list_asked(year: int) -> list[str]:
-    """Return the name of every figure and fact that the tariff of ``year``, or an open draft, reads."""
-    return [name for document in _list_documents(year) for name in _names_read(document)]
-
-
 def find_document_asking(name: str, year: int) -> engine.Tariff | None:
     """Return the tariff that says what a declared name means: that of ``year``, unless only a draft reads it."""
     first = None

@@ -44,11 +44,6 @@ def list_billable(year: int) -> Billable:
     return Billable(payers, admitted, undated)
 
 
-def first_year_of(joined_on: date | None, today: date) -> int:
-    """Return the year of an admitted member's first bill: this one, unless it joins in a later one."""
-    return max(today, joined_on or today).year
-
-
 def _is_admitted_for(year: int, today: date) -> ColumnElement[bool]:
     """Condition: the member is admitted, and ``year`` is its ``first_year_of``."""
     if year < today.year:

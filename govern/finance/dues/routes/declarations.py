@@ -38,7 +38,6 @@ from govern.finance.dues.rules.declarations import (
 from govern.finance.dues.rules.reductions import CAUSE_NAMES
 from govern.finance.dues.second_person import describe_reliefs
 from govern.finance.invoices.queries.payers import get_payer
-from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member, list_names
 from govern.second_person import describe_ending
 from govern.services.cluster.queries import get_cluster, today_here
@@ -72,7 +71,7 @@ def _own_member_id() -> int:
 def units() -> Response:
     """What was declared: a member sees its own, the secretariat everybody's."""
     form = UnitsForm(formdata=None, year=request.args.get("year", type=int))
-    return units_page(_offered(form), QueryForm(formdata=None))
+    return _units_page(_offered(form), QueryForm(formdata=None))
 
 
 def _offered(form: UnitsForm) -> UnitsForm:
@@ -86,7 +85,7 @@ def _offered(form: UnitsForm) -> UnitsForm:
     return form
 
 
-def units_page(form: FlaskForm, query: QueryForm) -> Response:
+def _units_page(form: UnitsForm, query: QueryForm) -> Response:
     """Show the declared figures that dues depend on, with the ``form`` to declare one and that to ``query`` one."""
     who = actor()
     manages = may_manage_dues(who)
@@ -110,17 +109,24 @@ def units_page(form: FlaskForm, query: QueryForm) -> Response:
 def declare_units() -> Response:
     """Let a member declare a figure that its dues rest on, for the secretariat to approve."""
     form = _offered(UnitsForm())
-    if form.validate_on_submit() and attempt(form, lambda: declare_figure(form, get_member(_own_member_id()))):
+
+    def act() -> UnitDeclaration:
+        year = int_value(form.year)
+        unit = text_value(form.unit)
+        return actions.declare_units(
+            actor(),
+            get_member(_own_member_id()),
+            year=year,
+            unit=unit,
+            value=read_declared(text_value(form.value), unit, year),
+            evidence=text_value(form.evidence),
+            on=today_here(),
+        )
+
+    if form.validate_on_submit() and attempt(form, act):
         flash_message(_("The secretariat will check the figure."))
         return redirect(url_for("dues.units"), code=303)
-    return units_page(form, QueryForm(formdata=None))
-
-
-def declare_figure(form: UnitsForm, member: Member) -> UnitDeclaration:
-    value = read_declared(text_value(form.value), text_value(form.unit), int_value(form.year))
-    said = {"unit": text_value(form.unit), "value": value, "evidence": text_value(form.evidence)}
-    action = actions.record_figure if may_manage_dues(actor()) else actions.declare_units
-    return action(actor(), member, year=int_value(form.year), on=today_here(), **said)
+    return _units_page(form, QueryForm(formdata=None))
 
 
 @bp.post("/units/<int:declaration_id>/approve")
@@ -142,7 +148,7 @@ def query_units(declaration: UnitDeclaration) -> Response:
         _("Saved. The member can read your question beside its figure, but gets no email."),
     ):
         return redirect(url_for("dues.units"), code=303)
-    return units_page(_offered(UnitsForm(formdata=None)), query=form)
+    return _units_page(_offered(UnitsForm(formdata=None)), query=form)
 
 
 @bp.get("/reliefs")

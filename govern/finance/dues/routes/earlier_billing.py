@@ -1,6 +1,6 @@
 """The page that says who was invoiced for a year before Govern."""
 
-from flask import redirect, request, url_for
+from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
@@ -41,9 +41,7 @@ def earlier_billing(year: FiscalYear) -> Response:
     form.offer_days(days)
 
     def save() -> None:
-        # A post without the field, as of earlier releases, means the whole year.
-        day = form.read_day() if "resumes_on" in request.form else None
-        set_billed_earlier(actor(), year.year, set(form.members.data or ()), day)
+        set_billed_earlier(actor(), year.year, set(form.members.data or ()), form.read_day())
 
     if submitted(form, save, _("Saved.")):
         return redirect(url_for("dues.year", year_id=year.year), code=303)

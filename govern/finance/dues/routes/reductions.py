@@ -1,7 +1,5 @@
 """The page that reduces a debt."""
 
-from collections.abc import Callable
-
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
@@ -25,7 +23,6 @@ from govern.finance.dues.rules.standing import sum_up
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import get_invoice, list_related, remainder_of
 from govern.finance.invoices.rules.claims import NOTES
-from govern.finance.ledger.forms.books import OnceForm
 from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError, NotFoundError
 from govern.people.members.models import Member
@@ -46,11 +43,23 @@ def reduce(member: Member) -> Response:
         invoice = _find_bill(member, request.args["invoice"])
         if invoice is None:
             raise NotFoundError
-    if request.method != "POST":
-        return new_reduction_page(member, invoice)
     form = ReduceForm()
-    answer = submit_reduction(form, lambda: _read(form, member, invoice), back_href(member, invoice))
-    return answer or reduction_page(form, member, invoice)
+
+    def act() -> Response:
+        # Whoever reads the payment that came short must hold the lock already.
+        lock_accounts()
+        reduction = _read(form, member, invoice)
+        key = form.key(f"reduce {request.full_path}", actor().user_id)
+        if reduce_debt(actor(), reduction, key=key) is Verdict.WAITS:
+            flash_message(_("The amount is still owed until a second person approves."), kind="warn")
+            return redirect(url_for("dues.reliefs"), code=303)
+        flash_message(_("The debt has been reduced."))
+        point_out_credit_note(reduction)
+        return redirect(_back_href(member, invoice), code=303)
+
+    if form.validate_on_submit() and (answer := attempt(form, act)):
+        return answer
+    return _reduction_page(form, member, invoice)
 
 
 def _find_bill(member: Member, key: str) -> Invoice | None:
@@ -74,45 +83,19 @@ def _read(form: ReduceForm, member: Member, invoice: Invoice | None) -> Reductio
     return Reduction(cause, member, minor, text_value(form.reason), invoice, payment)
 
 
-def submit_reduction(form: OnceForm, read: Callable[[], Reduction], back: str) -> Response | None:
-    """Do what the form asks for, and say what became of it. Return None if the form has to be shown again."""
-
-    def act() -> Response:
-        # Whoever reads the payment that came short must hold the lock already.
-        lock_accounts()
-        reduction = read()
-        key = form.key(f"reduce {request.full_path}", actor().user_id)
-        if reduce_debt(actor(), reduction, key=key) is Verdict.WAITS:
-            flash_message(_("The amount is still owed until a second person approves."), kind="warn")
-            return redirect(url_for("dues.reliefs"), code=303)
-        say_reduced(reduction)
-        return redirect(back, code=303)
-
-    return attempt(form, act) if form.validate_on_submit() else None
-
-
-def say_reduced(reduction: Reduction) -> None:
-    flash_message(_("The debt has been reduced."))
-    point_out_credit_note(reduction)
-
-
 def point_out_credit_note(reduction: Reduction) -> None:
     """Say so if the accountant has issued a tax invoice for the bill that has just been lowered."""
     if reduction.cause is Cause.CREDIT and reduction.invoice is not None:
         remind_of_accountant([max(list_related(reduction.invoice), key=lambda note: note.id)])
 
 
-def back_href(member: Member, invoice: Invoice | None) -> str:
+def _back_href(member: Member, invoice: Invoice | None) -> str:
     if invoice is None:
         return url_for("dues.statement", member_id=member.id)
     return url_for("dues.invoice", invoice_id=invoice.id)
 
 
-def new_reduction_page(member: Member, invoice: Invoice | None, cause: Cause | None = None) -> Response:
-    return reduction_page(ReduceForm(formdata=None, cause=cause), member, invoice)
-
-
-def reduction_page(form: ReduceForm, member: Member, invoice: Invoice | None) -> Response:
+def _reduction_page(form: ReduceForm, member: Member, invoice: Invoice | None) -> Response:
     today = today_here()
     currency = get_cluster().currency
     forecast = Forecast([member.id], today)
@@ -126,8 +109,8 @@ def reduction_page(form: ReduceForm, member: Member, invoice: Invoice | None) ->
     payment = find_short_payment(family, invoice)
     left_minor = remainder_of(invoice).amount_minor if invoice else 0
     if not form.is_submitted():
-        # Of a bill in instalments, only the late ones are proposed. The address that cancels proposes all of it.
-        minor = left_minor if form.cause.data == Cause.CREDIT else sum_up(items, today).overdue_minor
+        # Of a bill in instalments, only the late ones are proposed.
+        minor = sum_up(items, today).overdue_minor
         form.amount.data = major_text(minor, currency) if minor else ""
     form.offer_bills(bills)
     form.offer_causes(is_unpaid=bool(items), has_payment=payment is not None)
@@ -137,7 +120,7 @@ def reduction_page(form: ReduceForm, member: Member, invoice: Invoice | None) ->
         form=form,
         member=member,
         invoice=invoice,
-        back=back_href(member, invoice),
+        back=_back_href(member, invoice),
         payment=payment,
         left_minor=left_minor,
         open_minor=sum(item.open_minor for item in items),

@@ -28,7 +28,6 @@ from govern.people.members.actions.register import change_member
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
-from govern.web.base_form import FlaskForm
 from govern.web.forms import attempt, flash_message, text_value
 from govern.web.pages import page
 
@@ -60,29 +59,28 @@ def correct(invoice: Invoice) -> Response:
         say_sent([result])
         remind_of_accountant([result])
         return redirect(url_for("dues.invoice", invoice_id=result.id), code=303)
-    return correction_page(invoice, form, form)
+    return _correction_page(invoice, form)
 
 
-def correction_page(invoice: Invoice, correction: ReplacementForm, sent: FlaskForm) -> Response:
-    """Show the replacements to choose from, with the errors of the form that was ``sent``."""
+def _correction_page(invoice: Invoice, form: ReplacementForm) -> Response:
+    """Show the replacements to choose from."""
     try:
         check_correctable(invoice)
     except RuleBrokenError as refused:
-        return page("dues/correct.html", form=sent, invoice=invoice, refusal=str(refused))
+        return page("dues/correct.html", form=form, invoice=invoice, refusal=str(refused))
     today = today_here()
     planned = plan_replacements(invoice, today)
     payer_id = payer_of(invoice.member_id, today)
     paid_minor = 0
     if unchanged := planned.bills.get(Basis.SAME):
         paid_minor = unchanged.draft.amount_minor - sum_open(invoice, today)
-    correction.basis.choices = _name_choices(planned)
-    if correction.basis.data not in planned.bills:
+    form.basis.choices = _name_choices(planned)
+    if form.basis.data not in planned.bills:
         # Where there is a choice, only she knows whether the address was wrong or the amount.
-        correction.basis.data = next(iter(planned.bills)).value if len(planned.bills) == 1 else None
+        form.basis.data = next(iter(planned.bills)).value if len(planned.bills) == 1 else None
     return page(
         "dues/correct.html",
-        form=sent,
-        correction=correction,
+        form=form,
         invoice=invoice,
         refusal="",
         planned=planned,

@@ -76,10 +76,10 @@ def go_to_year() -> Response:
 @allow(may_read_ledger, year=get_fiscal_year)
 def year(year: FiscalYear) -> Response:
     """What the invoices of the year will say before anything is written, what is still missing, and what was sent."""
-    return year_page(year, PlainForm(formdata=None))
+    return _year_page(year, PlainForm(formdata=None))
 
 
-def year_page(fiscal_year: FiscalYear, form: FlaskForm) -> Response:
+def _year_page(fiscal_year: FiscalYear, form: FlaskForm) -> Response:
     """Show a fiscal year: what its invoices will say, which figures are missing, and what was sent.
 
     ``form`` is the one that was sent, with its errors.
@@ -103,7 +103,7 @@ def year_page(fiscal_year: FiscalYear, form: FlaskForm) -> Response:
         asks_earlier=not (is_answered or has_bills) and may_be_billed_earlier(fiscal_year.year),
         numbering_year=today_here().year if awaits_numbering(today_here().year) else None,
         form=form,
-        issue=form if isinstance(form, YearIssueForm) or fiscal_year.missing else issue_form(formdata=None),
+        issue=form if isinstance(form, YearIssueForm) or fiscal_year.missing else _issue_form(formdata=None),
         grid=_grid_of(fiscal_year),
         found=fiscal_year,
         ticked=_list_ticked(fiscal_year),
@@ -131,9 +131,7 @@ def _list_ticked(year: FiscalYear) -> list[int]:
 
 def _check_fees_were_seen(year: FiscalYear) -> None:
     """Refuse a page that is older than a new member. Its dues would go out, and its joining fee be forgotten."""
-    if "offered" not in request.form:
-        return
-    offered = request.form["offered"].split()
+    offered = request.form.get("offered", "").split()
     if any(str(fee.payer.member_id) not in offered for fee in year.proposed_fees):
         raise RuleBrokenError(AMOUNTS_CHANGED)
 
@@ -153,7 +151,7 @@ def _list_by_post(year: FiscalYear) -> list[str]:
     return [name for key, name in names.items() if not contacts.get(key)]
 
 
-def issue_form(**given: Any) -> YearIssueForm:
+def _issue_form(**given: Any) -> YearIssueForm:
     """Return the form for the day of issue. While invoices could not say who bills and how to pay, it asks that too."""
     sender = sender_on(today_here())
     form = YearIssueForm(**given) if may_be_paid(sender) else FirstIssueForm(**given)
@@ -170,58 +168,50 @@ def _grid_of(year: FiscalYear) -> Grid:
 @bp.post("/years/<int:year_id>/figures")
 @allow(may_manage_dues, year=get_fiscal_year)
 def record_figures(year: FiscalYear) -> Response:
-    return save_figures(year)
-
-
-def save_figures(year: FiscalYear) -> Response:
     """Record the figures that were typed for members that had not declared theirs; empty fields stay missing."""
     form = PlainForm()
     if save_grid(_grid_of(year), form):
         return redirect(url_for("dues.year", year_id=year.year), code=303)
-    return year_page(year, form)
+    return _year_page(year, form)
 
 
-def run_in_background(year: FiscalYear, form: FlaskForm, start: Callable[[], ExportJob]) -> Response:
+def _run_in_background(year: FiscalYear, form: FlaskForm, start: Callable[[], ExportJob]) -> Response:
     """Go to the progress of what ``start`` gives to the worker, or show why it was refused."""
     if form.validate_on_submit() and (export := attempt(form, start)):
         return redirect(url_for("files.show", export_id=export.id), code=303)
-    return year_page(get_year(year.year), form)
+    return _year_page(get_year(year.year), form)
 
 
 @bp.post("/years/<int:year_id>/bill")
 @allow(may_manage_dues, year=get_fiscal_year)
 def bill(year: FiscalYear) -> Response:
     """Assess everybody, issue every invoice and send it: the action of the year, in the background."""
-    form = issue_form()
-    return run_in_background(year, form, lambda: _bill(year, form))
+    form = _issue_form()
+    return _run_in_background(year, form, lambda: _bill(year, form))
 
 
 def _bill(year: FiscalYear, form: YearIssueForm) -> ExportJob:
-    """Calculate everybody's dues for the year, and start the background job that issues and mails the invoices."""
+    """Calculate everybody's dues for the year, and start the background job that issues and mails the invoices.
+
+    What would make that job fail is refused first.
+    """
     # Afterwards the user returns to the year's page if members without an address need their invoice by post.
     back = url_for("dues.year", year_id=year.year) if _list_by_post(year) else url_for("dues.index", year=year.year)
-    export = start_billing(year, form, YEARS_BILLS, total=year.waiting, back=back)
-    _open(year)
-    return export
-
-
-def start_billing(year: FiscalYear, form: YearIssueForm, kind: str, *, total: int, back: str) -> ExportJob:
-    """Start the background job of this ``kind`` that issues the year's invoices, and return it.
-
-    What would make it fail is refused first. ``total`` is for its progress bar, ``back`` the page to return to.
-    """
-    prepare_issue(form)
+    _prepare_issue(form)
     _check_fees_were_seen(year)
     joining_for = _list_ticked(year)
-    total += len(joining_for)
+    # Where no bill waits, the job still has to make active those who have nothing to pay.
+    total = (year.waiting + len(joining_for)) or len(year.admitted_for_nothing)
     # Figures or reliefs may have changed since the dues were calculated.
     renew_unbilled(actor(), year.year)
     arguments = {"year": year.year, "issued_on": date_value(form.issued_on).isoformat(), "joining_for": joining_for}
     title = messages.gettext("Bills for %(year)s", year=str(year.year))
-    return start_export(actor(), kind, title, arguments=arguments, total=total, back=back, for_staff=True)
+    export = start_export(actor(), YEARS_BILLS, title, arguments=arguments, total=total, back=back, for_staff=True)
+    _open(year)
+    return export
 
 
-def prepare_issue(form: YearIssueForm) -> None:
+def _prepare_issue(form: YearIssueForm) -> None:
     """Store what the form asked before the first invoice, and refuse whatever would make issuing fail."""
     if isinstance(form, FirstIssueForm):
         set_billing(actor(), form.read(sender_on(today_here())), from_day=today_here())
@@ -236,11 +226,9 @@ def _continue_numbers(form: YearIssueForm) -> None:
     this_year = today_here().year
     if not awaits_numbering(this_year):
         return
-    if form.last_number.data is not None:
-        confirm_numbering(actor(), this_year, form.last_number.data, invoices_only=True)
-    elif form.last_number.raw_data:
-        # A form without the field gets the link of ``check_numbering``. Here that would lead away from the typing.
+    if form.last_number.data is None:
         raise InputError(messages.gettext("Enter your last bill number, or 0 if there is none."))
+    confirm_numbering(actor(), this_year, form.last_number.data, invoices_only=True)
 
 
 @bp.post("/years/<int:year_id>/open")
@@ -250,7 +238,7 @@ def open_year(year: FiscalYear) -> Response:
     form = PlainForm()
     assessments = attempt(form, lambda: _open(year)) if form.validate_on_submit() else None
     if assessments is None:
-        return year_page(get_year(year.year), form)
+        return _year_page(get_year(year.year), form)
     flash_message(
         ngettext(
             "Dues have been calculated for %(num)s member.",
@@ -278,7 +266,7 @@ def few(faults: list[str]) -> list[str]:
 @allow(may_read_ledger, year=get_fiscal_year)
 def zip_invoices(year: FiscalYear) -> Response:
     """Every invoice and credit note of the year as PDF, in the background."""
-    return run_in_background(year, PlainForm(), lambda: _zip(year))
+    return _run_in_background(year, PlainForm(), lambda: _zip(year))
 
 
 def _zip(year: FiscalYear) -> ExportJob:

@@ -37,6 +37,7 @@ from govern.people.members.rules.access import (
     may_see_standing,
 )
 from govern.people.members.rules.licences import warning_due
+from govern.people.members.rules.periods import first_year_of
 from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web.access import actor, allow
@@ -109,6 +110,7 @@ def show(member: Card) -> Response:
         standing=standing,
         invoices=invoices,
         asks_first_dues=_is_new(member.member, today) and not is_billed,
+        first_dues_year=first_year_of(member.member.joined_on, today),
         payments=payments,
         figures=figures,
         sees_money=sees_money,

@@ -25,3 +25,8 @@ def last_day(first: date, months: int) -> date | None:
     day_before_anniversary = add_months(first, months) - _DAY
     anniversary_of_day_before = add_months(first - _DAY, months)
     return max(day_before_anniversary, anniversary_of_day_before)
+
+
+def first_year_of(joined_on: date | None, today: date) -> int:
+    """Return the year of an admitted member's first bill: this one, unless it joins in a later one."""
+    return max(today, joined_on or today).year
