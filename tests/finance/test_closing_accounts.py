@@ -13,8 +13,10 @@ from govern.people.accounts.rules.appointments import Awaits
 from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.edits import post_seen
 from tests.support.factories import ZONE
 from tests.support.pages import text_in
+from tests.support.seats import end_on_page, leave
 
 
 @pytest.fixture
@@ -30,10 +32,6 @@ def house(app, at_d):
 
 def today():
     return clock.today(ZONE)
-
-
-def leave(client, person, **typed):
-    return client.post(f"/people/{person}/leaving", data={"document": "Letter"} | typed)
 
 
 def test_one_act_ends_all_that_a_person_holds(app, house):
@@ -113,14 +111,13 @@ def test_the_last_administrator_stays(app, house):
     boss = factories.staff("Boss", Role.ADMIN).id
     db.session.commit()
     client, post = app.test_client().as_user(boss), list_held(boss, today())[0][0].id
-    for page, typed in ((f"/people/{boss}/leaving", {}), (f"/appointments/{post}/end", {"document": "Letter"})):
-        refused = client.post(page, data=typed)
+    for refused in (leave(client, boss), end_on_page(client, post)):
         assert (refused.status_code, "There is no other administrator" in refused.text) == (422, True)
 
 
 def test_an_erased_person_keeps_no_name_it_asked_for(app, house):
     person, keeper = house.person, app.test_client().as_user(house.keeper.user_id)
-    app.test_client().as_user(person).post("/account", data={"name": "Petra Lund", "theme": "dark", "locale": ""})
+    post_seen(app.test_client().as_user(person), "/account", {"name": "Petra Lund", "theme": "dark", "locale": ""})
     leave(keeper, person)
     keeper.post(f"/people/{person}/privacy", data={"reason": "Letter"})
     second = app.test_client().as_user(factories.staff("Second").id)

@@ -21,6 +21,7 @@ from govern.voting.votes.actions.declaring import declare
 from tests.support import contests, factories, pages, votes
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import bring_in, faults_of_check, mails_after_work, stored, upload
+from tests.support.seats import end_on_page, renew
 
 TODAY = date(2026, 11, 20)
 HEAD = "Name,Office,Body,From,Until,Email\n"
@@ -52,7 +53,7 @@ def test_nobody_is_told_and_nobody_has_rights_until_invited(secretary):
     waiting = next(appointment.id for appointment in stored(Appointment) if appointment.awaits)
     assert secretary.post(f"/appointments/{waiting}", data={"answer": "yes"}).status_code == 403
     assert secretary.post("/people/remind").status_code == 303
-    assert secretary.post(f"/appointments/{waiting}/end").status_code == 303
+    assert end_on_page(secretary, waiting).status_code == 303
     with clock.frozen_at(clock.now() + timedelta(days=1)):
         assert mails_after_work() == []
         assert faults_of_check() == []
@@ -64,7 +65,7 @@ def test_a_term_counts_from_its_real_first_day_and_is_renewed_at_its_end(app, se
     assert [user.name for user in list_holders({Role.CHAIR}, TODAY)] == ["Nora Quist"]
     assert "has since been invited" in pages.refusal(secretary.post(f"{address}/undo"))
     with clock.frozen_at(datetime(2028, 5, 1, 9, tzinfo=UTC)):
-        assert secretary.post("/bodies/2/terms", data={"document": "Decision 2028-003"}).status_code == 303
+        assert renew(secretary, 2, document="Decision 2028-003").status_code == 303
     days = [(term.first, term.ends) for term in list_terms(body_id=2)][:4]
     assert days == [(date(2028, 5, 20), date(2031, 5, 19))] * 2 + [(date(2025, 5, 20), date(2028, 5, 19))] * 2
 

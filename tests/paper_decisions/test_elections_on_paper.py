@@ -8,6 +8,7 @@ from tests.support.edits import post_seen
 from tests.support.moving_in import faults_of_check, mails_after_work, stored, upload
 from tests.support.pages import has, refusal, text_in, to_do
 from tests.support.paper import enter, press, undo
+from tests.support.seats import end_on_page
 
 TABLE = "name,office,body,first day,last day,email\nAna Reis,President,Board,2025-05-20,2028-05-19,ana@example.org\n"
 
@@ -41,7 +42,7 @@ def test_a_by_election_says_how_to_end_the_term_of_the_predecessor(clerk, second
     successor = "name,office,body,first day,email\nRui Paz,President,Board,2026-11-20,rui@example.org\n"
     assert "first correct its dates" in text_in(clerk.get(upload(clerk, "offices", successor)), "faults")
     [office] = [post.id for post in stored(Appointment) if post.seat_id]
-    assert clerk.post(f"/appointments/{office}/end", data={"document": "Resigned"}).status_code == 303
+    assert end_on_page(clerk, office).status_code == 303
     assert not has(clerk.get(upload(clerk, "offices", successor)), "faults")
 
 

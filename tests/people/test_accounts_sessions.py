@@ -25,8 +25,10 @@ from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support.accounts import PASSWORD, found_house, hash_cheaply, is_in, make_session, post, sign_in
 from tests.support.client import counted_statements
+from tests.support.edits import seen
 from tests.support.factories import ZONE
-from tests.support.pages import has, wrong_fields
+from tests.support.pages import has, leads_to, wrong_fields
+from tests.support.seats import end_on_page
 
 
 @pytest.fixture
@@ -151,10 +153,12 @@ def test_the_first_password_needs_a_recent_sign_in(app, house):
 def test_the_profile_is_saved_with_what_was_before(app, house):
     client = app.test_client()
     sign_in(client, house[1].email)
-    answer = post(client, "/account", {"name": "Miguel B. Sarmento", "theme": "dark", "locale": ""}, page="/account")
+    profile = {"name": "Miguel B. Sarmento", "theme": "dark", "locale": ""} | seen(client, "/account")
+    answer = post(client, "/account", profile, page="/account")
     assert answer.status_code == 303
     assert 'data-theme="dark"' in client.get("/account").text
-    assert post(client, "/account", {"name": "", "theme": "pink", "locale": ""}, page="/account").status_code == 422
+    wrong = {"name": "", "theme": "pink", "locale": ""} | seen(client, "/account")
+    assert post(client, "/account", wrong, page="/account").status_code == 422
     entry = db.session.scalars(select(AuditEntry).where(AuditEntry.action == "user.changed")).one()
     assert b'"theme":"auto"' in entry.payload
 
@@ -189,9 +193,7 @@ def test_an_ended_appointment_takes_its_rights_at_once(app, house):
     held = db.session.scalars(select(Appointment.id).where(Appointment.user_id == delegate.id)).one()
     secretariat = app.test_client()
     sign_in(secretariat, staff.email)
-    page = f"/appointments/{held}/end"
-    leaving = secretariat.get(page).location
-    assert post(secretariat, page, {"document": "Letter of 20 November"}, page=leaving).status_code == 303
+    assert end_on_page(secretariat, held).status_code == 303
     assert "Sorriso Dental Centre" not in old.get("/account").text
     kept = db.session.get(Appointment, held)
     assert kept.ended_at is not None
@@ -269,9 +271,9 @@ def test_a_member_admin_ends_others_of_the_own_member_only(app, house):
     of = dict(db.session.execute(select(Appointment.user_id, Appointment.id)).all())
     assert "Joana Pires" in client.get("/people").text
     assert staff.name not in client.get("/people").text
-    assert client.get(f"/appointments/{of[alternate]}/end", follow_redirects=True).status_code == 200
-    assert client.get(f"/appointments/{of[delegate.id]}/end").status_code == 403
-    assert client.get(f"/appointments/{of[staff.id]}/end").status_code == 403
+    assert client.get(f"/people/{alternate}/leaving").status_code == 200
+    assert not leads_to(client.get("/people"), f"/people/{delegate.id}/leaving?appointment={of[delegate.id]}")
+    assert client.get(f"/people/{staff.id}/leaving").status_code == 403
 
 
 def test_the_people_list_is_searched_and_cut_into_pages(app, house):

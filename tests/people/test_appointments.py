@@ -16,6 +16,7 @@ from govern.people.members.models import Category, Member
 from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support.pages import leads_to, tags
+from tests.support.seats import end_on_page
 
 TODAY = date(2026, 11, 20)
 LETTER = {"document": "Letter of 19 November"}
@@ -63,16 +64,15 @@ def address_of(user_id):
     return db.session.get(User, user_id).email
 
 
-def replace(app, house, **given):
-    """Petra replaces Conor by Nora Vance; the form of earlier releases, with its usual ticks."""
+def replace(app, house, also_ended=None, **given):
+    """Petra replaces Conor by Nora Vance. His other roles at the member end too, unless others are named."""
     client = browse(app, house["petra"])
     appointment = held(house["conor"], Role.DELEGATE, house["member"])
-    path = f"/members/{house['member']}/representatives/{appointment}/replace"
-    shown = client.get(path, follow_redirects=True).text
-    ticked = [held(house["conor"], role, house["member"]) for role in (Role.MEMBER_ADMIN, Role.DUES_CONTACT)]
-    nora = {"email": "nora@example.org", "name": "Nora Vance", "valid_from": "2026-11-20", "ends": ticked}
-    answer = client.post(path, data=nora | LETTER | given)
-    return shown, answer
+    shown = client.get(f"/people/{house['conor']}/leaving?appointment={appointment}").text
+    at_member = [held(house["conor"], role, house["member"]) for role in (Role.MEMBER_ADMIN, Role.DUES_CONTACT)]
+    answers = {f"role-{key}": "ends" for key in also_ended or at_member}
+    nora = {"email": "nora@example.org", "name": "Nora Vance"}
+    return shown, end_on_page(client, appointment, **nora | answers | LETTER | given)
 
 
 def test_who_is_replaced_has_no_rights_at_the_member(app, house):
@@ -83,16 +83,14 @@ def test_who_is_replaced_has_no_rights_at_the_member(app, house):
         assert other_role in shown
     assert answer.status_code == 303
     left = select(Appointment.member_id, Appointment.role).filter_by(user_id=house["conor"], ended_at=None)
-    assert sorted(db.session.execute(left).all(), key=str) == [(house["other"], "dues_contact"), (None, "seat")], (
-        "at the member everything ends, unless told otherwise; the rest stays, unless told otherwise"
-    )
+    assert sorted(db.session.execute(left).all(), key=str) == [(house["other"], "dues_contact"), (None, "seat")]
     assert conor.get("/people").status_code == 403
     assert conor.post("/people/invite", data={}).status_code == 403
 
 
 def test_a_seat_ends_with_the_delegate_where_it_is_ticked(app, house):
     seat = db.session.scalar(select(Appointment.id).filter_by(role=Role.SEAT))
-    _shown, answer = replace(app, house, ends=[seat])
+    _shown, answer = replace(app, house, also_ended=[seat])
     assert answer.status_code == 303
     left = select(Appointment.role).filter_by(user_id=house["conor"], ended_at=None, member_id=house["member"])
     assert set(db.session.scalars(left)) == {Role.MEMBER_ADMIN, Role.DUES_CONTACT}
@@ -127,9 +125,7 @@ def test_nobody_appoints_himself_to_a_vote(app, house, role):
     """As an administrator of the member, and as the secretariat: by the page of people and by that of the member."""
     own = browse(app, house["conor"], f"member:{house['member']}")
     me = {"email": address_of(house["conor"]), "name": "Conor Hale", "role": role, "document": "My own letter"}
-    browse(app, house["petra"]).post(
-        f"/appointments/{held(house['conor'], Role.DELEGATE, house['member'])}/end", data=LETTER
-    )
+    end_on_page(browse(app, house["petra"]), held(house["conor"], Role.DELEGATE, house["member"]))
     refused = own.post("/people/invite", data=me | {"target": f"member:{house['member']}"})
     assert (refused.status_code, "You cannot appoint yourself to a voting role" in refused.text) == (422, True)
     staff = browse(app, house["samir"])
@@ -143,8 +139,7 @@ def test_nobody_appoints_himself_to_a_vote(app, house, role):
 def test_an_ended_appointment_is_told_to_whom_it_was_taken(app, house):
     """A member's administrator ends the alternate: she, the rest of the member and the secretariat hear of it."""
     own = browse(app, house["conor"], f"member:{house['member']}")
-    path = f"/appointments/{held(house['ana'], Role.ALTERNATE, house['member'])}/end"
-    assert own.post(path, data=LETTER).status_code == 303
+    assert end_on_page(own, held(house["ana"], Role.ALTERNATE, house["member"])).status_code == 303
     to, texts = mails()
     assert sorted(texts) == sorted(address_of(house[name]) for name in ("ana", "petra", "samir"))
     assert len(to) == len(texts)
@@ -281,7 +276,7 @@ def clerk(app, house):
     """Ines, an administrator of Lumen Eye Clinic who does not vote; its delegate Owen has left."""
     ines = factories.delegate(db.session.get(Member, house["other"]), "Ines Faro", Role.MEMBER_ADMIN).id
     delegate = held(house["owen"], Role.DELEGATE, house["other"])
-    assert browse(app, house["petra"]).post(f"/appointments/{delegate}/end", data=LETTER).status_code == 303
+    assert end_on_page(browse(app, house["petra"]), delegate).status_code == 303
     return browse(app, ines, f"member:{house['other']}")
 
 

@@ -70,7 +70,7 @@ def test_pages(app, staff):
     assert client.post("/bodies/new", data={"code": "BOARD", "name": "Board", "kind": "board"}).status_code == 422
     assert is_empty(client.get(address), "seats")
     assert client.get(f"{address}/seats/new").status_code == 200
-    seat = {"position": "1", "label": "Chair", "member": "0", "college": "0", "votes": "y", "is_chair": "y"}
+    seat = {"position": "1", "label": "Chair", "member": "0", "college": "0", "votes": "y", "kind": "chair"}
     assert client.post(f"{address}/seats/new", data=seat).status_code == 303
     assert client.post(f"{address}/seats/new", data=seat).status_code == 422
     page = client.get(address).text

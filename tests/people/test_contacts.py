@@ -17,7 +17,9 @@ from govern.people.members.models import Contact, Member
 from govern.people.members.queries.imports import last_run
 from govern.services.notifications.models import Mail
 from tests.support import factories
+from tests.support.edits import post_seen
 from tests.support.pages import flashed, has
+from tests.support.seats import end_on_page
 
 TODAY = date(2026, 11, 20)
 LIST = (
@@ -197,8 +199,8 @@ def test_a_member_with_several_addresses_can_be_edited(client):
     key, address = db.session.execute(select(Member.id, Member.email)).one()
     assert address == "a@lake.example, b@lake.example"
     form = {"name": "Lake Hospital", "code": "M001", "category": "GOLD", "email": address}
-    assert client.post(f"/members/{key}/edit", data=form).status_code == 303
-    refused = client.post(f"/members/{key}/edit", data=form | {"email": "a@lake.example; nobody"})
+    assert post_seen(client, f"/members/{key}/edit", form).status_code == 303
+    refused = post_seen(client, f"/members/{key}/edit", form | {"email": "a@lake.example; nobody"})
     assert "Enter an email address" in refused.text
 
 
@@ -218,11 +220,11 @@ def test_somebody_named_is_appointed_alone_or_taken_off_on_the_page_of_the_membe
 def test_somebody_named_who_replaces_the_delegate_is_a_contact_no_more(client):
     written(client)
     member = db.session.scalar(select(Member).where(Member.name == "Hotel Miramar"))
-    key, before = member.id, factories.delegate(member, "Ivo Brandt")
+    before = factories.delegate(member, "Ivo Brandt")
     post = db.session.scalar(select(Appointment.id).filter_by(user_id=before.id))
-    sent = {"email": "eva@miramar.example", "name": "Eva Lind", "document": "Letter", "valid_from": "2026-11-20"}
+    sent = {"email": "eva@miramar.example", "name": "Eva Lind"}
     assert "Eva Lind" in keys()
-    assert client.post(f"/members/{key}/representatives/{post}/replace", data=sent).status_code == 303
+    assert end_on_page(client, post, **sent).status_code == 303
     assert "Eva Lind" not in keys()
 
 

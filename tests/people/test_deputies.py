@@ -23,6 +23,7 @@ from tests.support import factories
 from tests.support import votes as story
 from tests.support.factories import ZONE
 from tests.support.pages import has
+from tests.support.seats import end_on_page
 from tests.support.votes import simple
 
 
@@ -178,9 +179,7 @@ def test_a_deputy_goes_with_the_delegate(app, house):
     rui = named(app, house)
     staff = app.test_client().as_user(house.staff_key, "staff")
     delegate = db.session.scalar(select(Appointment.id).filter_by(user_id=house.marta))
-    nora = {"email": "nora@example.org", "name": "Nora Vance", "valid_from": clock.today(ZONE), "document": "A letter"}
-    path = f"/members/{house.member}/representatives/{delegate}/replace"
-    assert staff.post(path, data=nora).status_code == 303
+    assert end_on_page(staff, delegate, email="nora@example.org", name="Nora Vance").status_code == 303
     assert db.session.scalar(select(Appointment.ended_at).filter_by(user_id=rui)) is not None
     assert "You no longer act" in "".join(db.session.scalars(select(Mail.subject).filter_by(to="rui@example.org")))
 

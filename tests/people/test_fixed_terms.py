@@ -54,10 +54,11 @@ def test_a_renewal_asks_who_and_until_when_even_after_the_last_day(small, day):
         assert can_chair(small.chair.client())
 
 
-def test_the_form_of_earlier_releases_renews_for_as_long_again(small):
+def test_a_post_that_says_neither_who_nor_until_when_renews_nobody(small):
     with on("2028-02-20"):
-        small.secretary.client().post(f"/bodies/{small.board_id}/terms", data={"document": "Assembly"})
-        assert {term.last for term in list_terms(body_id=small.board_id)} == {LAST_DAY, date(2030, 3, 11)}
+        refused = small.secretary.client().post(f"/bodies/{small.board_id}/terms", data={"document": "Assembly"})
+        assert refused.status_code == 422
+        assert {term.last for term in list_terms(body_id=small.board_id)} == {LAST_DAY}
 
 
 def test_home_keeps_a_lapsed_board_for_a_year_and_its_vacant_chair_for_good(small):

@@ -9,6 +9,7 @@ from govern.people.accounts.queries.mailboxes import list_people_at
 from govern.people.accounts.queries.people import get_user
 from govern.services.notifications.models import Mail
 from tests.support import votes as story
+from tests.support.edits import post_seen
 from tests.support.pages import text_in
 
 
@@ -22,7 +23,7 @@ def house(app, at_d):
 
 
 def save(client, name):
-    return client.post("/account", data={"name": name, "theme": "dark", "locale": ""})
+    return post_seen(client, "/account", {"name": name, "theme": "dark", "locale": ""})
 
 
 def name_of(person):

@@ -22,6 +22,7 @@ from govern.services.audit.models import AuditEntry
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.models import Mail
 from tests.support import edits, factories
+from tests.support.edits import post_seen
 from tests.support.pages import flashed, refusal
 
 PASSWORD = "a/long#secret?"
@@ -75,7 +76,7 @@ def typed(inbox, **changed):
 
 
 def save(administrator, data):
-    return administrator.post("/settings/mail", data=data)
+    return post_seen(administrator, "/settings/mail", data)
 
 
 def test_a_server_is_tried_with_a_mail_to_oneself_and_then_used_by_the_worker(administrator, inbox):

@@ -22,7 +22,9 @@ from govern.people.members.models import Category, College, Licence, Member, Sit
 from govern.people.members.queries.register import list_roll
 from govern.people.members.rules.status import MemberStatus
 from tests.support import dues, factories
+from tests.support.edits import post_seen
 from tests.support.pages import flashed, leads_to, text_in
+from tests.support.seats import end_on_page
 
 TODAY = date(2026, 11, 20)
 
@@ -117,9 +119,9 @@ def test_the_secretariat_adds_and_edits_a_member(app, cluster):
     answer = client.post("/members/new", data=typed)
     assert answer.status_code == 303
     member = db.session.scalar(select(Member.id).where(Member.code == "M05"))
-    assert "The code M05 is already in use" in client.post("/members/new", data=typed).text
+    assert "The code M05 is already in use" in client.post("/members/new", data=typed | {"is_different": "y"}).text
     assert client.get(f"/members/{member}/edit").status_code == 200
-    client.post(f"/members/{member}/edit", data=typed | {"website": "https://lumen.example.org", "start_up": "y"})
+    post_seen(client, f"/members/{member}/edit", typed | {"website": "https://lumen.example.org", "start_up": "y"})
     member = db.session.scalar(select(Member).where(Member.code == "M05"))
     assert (member.website, member.start_up, member.public_body) == ("https://lumen.example.org", True, False)
 
@@ -154,7 +156,7 @@ def test_units_licences_and_sites_are_kept_on_the_page(app, cluster):
     assert "Main house" in text
     licence, site = db.session.scalar(select(Licence.id)), db.session.scalar(select(Site.id))
     assert client.get(f"/members/licences/{licence}/end").status_code == 200
-    client.post(f"/members/licences/{licence}/end", data={"valid_to": "2027-01-31"})
+    post_seen(client, f"/members/licences/{licence}/end", {"valid_to": "2027-01-31"})
     assert client.get(f"/members/sites/{site}/remove").status_code == 200
     client.post(f"/members/sites/{site}/remove")
     text = client.get(base).text
@@ -167,11 +169,11 @@ def test_a_licence_that_will_not_be_renewed_is_asked_for_no_more(app, cluster):
     client, base = browse(app, cluster["staff"]), f"/members/{cluster['first']}"
     client.post(f"{base}/licences/new", data={"number": "HF-0007", "valid_to": "2026-01-31"})
     licence, waits = db.session.scalar(select(Licence.id)), "Licence expiring: HF-0007"
-    client.post(f"/members/licences/{licence}/end", data={"valid_to": "2026-01-30"})
+    post_seen(client, f"/members/licences/{licence}/end", {"valid_to": "2026-01-30"})
     assert waits in client.get("/").text
     assert "HF-0007" in client.get("/members/licences").text
     end = {"valid_to": "2026-01-30", "not_renewed": "The ward is closed"}
-    assert client.post(f"/members/licences/{licence}/end", data=end).status_code == 303
+    assert post_seen(client, f"/members/licences/{licence}/end", end).status_code == 303
     assert waits not in client.get("/").text
     assert "HF-0007" not in client.get("/members/licences").text
     assert "Expired" not in client.get(base).text
@@ -187,13 +189,13 @@ def test_categories_and_colleges_are_kept(app, cluster):
     assert client.post("/members/categories/new", data=typed).status_code == 303
     assert "No vote" in client.get("/members/categories").text
     category = db.session.scalar(select(Category.id).where(Category.code == "TOU"))
-    client.post(f"/members/categories/{category}/edit", data=typed | {"college": "II"})
+    post_seen(client, f"/members/categories/{category}/edit", typed | {"college": "II"})
     shown = client.get(f"/members/categories/{category}/edit").text
     assert re.findall(r'<option selected value="(\w+)"', shown) == ["II"]
     assert "No vote" not in client.get("/members/categories").text
     college = db.session.scalar(select(College.id).where(College.code == "II"))
     assert client.get(f"/members/colleges/{college}/edit").status_code == 200
-    client.post(f"/members/colleges/{college}/edit", data={"code": "II", "name": "Hospitality and travel"})
+    post_seen(client, f"/members/colleges/{college}/edit", {"code": "II", "name": "Hospitality and travel"})
     assert "Hospitality and travel" in client.get("/members/categories").text
 
 
@@ -205,12 +207,11 @@ def test_a_replaced_delegate_loses_its_rights_at_once(app, cluster):
         before.as_user(old, f"member:{key}")
         assert before.get("/dues/mine").status_code == 200
     client = browse(app, cluster["staff"])
-    address = f"/members/{key}/representatives/{appointment}/replace"
-    assert "Beatriz Amaral" in text_in(client.get(address, follow_redirects=True), "main")
-    typed = {"email": "rui@example.org", "name": "Rui Tavares", "valid_from": "2026-11-20", "document": "Letter"}
-    for slip in ({"document": ""}, {"email": "", "name": ""}, {"valid_from": "2026-11-21"}):
-        assert client.post(address, data=typed | slip).status_code == 422
-    assert client.post(address, data=typed).status_code == 303
+    assert "Beatriz Amaral" in text_in(client.get(f"/people/{old}/leaving?appointment={appointment}"), "main")
+    typed = {"email": "rui@example.org", "name": "Rui Tavares"}
+    for slip in ({"email": ""}, {"last_day": []}):
+        assert end_on_page(client, appointment, **typed | slip).status_code == 422
+    assert end_on_page(client, appointment, **typed).status_code == 303
     factories.accept(app, "rui@example.org")
     people = [(user.name, held.role) for held, user in list_representatives(key, TODAY)]
     assert people == [("Rui Tavares", Role.DELEGATE)]
@@ -246,9 +247,7 @@ def test_a_member_has_one_delegate_and_ordered_alternates(app, cluster):
     assert sorted(people) == ["Alt 1", "Alt 2", "One"]
     assert people.index("Alt 1") < people.index("Alt 2")
     appointment = next(held.id for held, user in list_representatives(key, TODAY) if user.name == "Alt 1")
-    end = f"/members/{key}/representatives/{appointment}/end"
-    assert client.get(end, follow_redirects=True).status_code == 200
-    assert client.post(end, data={"document": "Letter of resignation"}).status_code == 303
+    assert end_on_page(client, appointment).status_code == 303
     assert len(list_representatives(key, TODAY)) == 2
 
 
@@ -322,5 +321,5 @@ def test_a_corrected_category_names_the_invoice_that_it_leaves_behind(app, at_d)
     address = f"/members/{member.id}/edit"
     typed = {"name": member.name, "code": member.code, "category": member.category.code}
     staff = browse(app, billed["staff"])
-    assert number not in flashed(staff.post(address, data=typed, follow_redirects=True), "warn")
-    assert number in flashed(staff.post(address, data=typed | {"category": "NEW"}, follow_redirects=True), "warn")
+    assert number not in flashed(post_seen(staff, address, typed, follow_redirects=True), "warn")
+    assert number in flashed(post_seen(staff, address, typed | {"category": "NEW"}, follow_redirects=True), "warn")

@@ -3,7 +3,6 @@
 import re
 from datetime import date, timedelta
 
-import lxml.html
 import pytest
 from sqlalchemy import func, select
 
@@ -42,6 +41,7 @@ from tests.support.factories import ZONE
 from tests.support.mailbox import send_all
 from tests.support.membership import TODAY, applied, brought_to_the_board, browse, decide, member, on_roll
 from tests.support.pages import flashed, has, text_in
+from tests.support.seats import end_on_page
 from tests.support.todo import waiting_for
 
 house = shared.house
@@ -63,15 +63,6 @@ def test_an_application_names_a_country_of_the_list(app, house):
     refused = app.test_client().post("/members/apply?category=CLI", data={"name": "Bright Arch", "country": "Portugal"})
     assert refused.status_code == 422
     assert '<option value="PT">Portugal</option>' in refused.text
-
-
-def test_an_application_keeps_an_address_that_an_earlier_form_sent_as_one_text(app, house):
-    typed = {"name": "Bright Arch", "contact": "Noor", "email": "noor@example.org", "address": "Quay 1, Faro"}
-    visitor = app.test_client()
-    (form,) = lxml.html.fromstring(visitor.get("/members/apply?category=CLI").text).xpath("//main//form")
-    answers = {name: "Yes" for name in form.fields if name.startswith("answer_")}
-    visitor.post(form.action, data=dict(form.form_values()) | answers | typed)
-    assert db.session.scalars(select(Application.address)).all() == ["Quay 1, Faro"]
 
 
 def test_an_application_is_admitted_by_the_boards_vote(app, house):
@@ -300,9 +291,9 @@ def test_a_replaced_representative_loses_the_vote_at_once_and_the_new_one_has_it
     before = app.test_client().as_user(old, capacity)
     assert "A motion" in before.get("/").text
     held = db.session.scalar(select(Appointment.id).where(Appointment.user_id == old))
-    form = {"email": "new@example.org", "name": "Cy Dorn", "valid_from": "2026-11-01", "document": "Letter of 1 Nov"}
+    form = {"email": "new@example.org", "name": "Cy Dorn", "last_day": "2026-10-31", "document": "Letter of 1 Nov"}
     staff = browse(app, house)
-    replaced = staff.post(f"/members/{house['North']}/representatives/{held}/replace", data=form)
+    replaced = end_on_page(staff, held, **form)
     assert replaced.status_code == 303
     assert "Reported 4 days late" in staff.get(replaced.location).text
     assert before.post(f"/votes/{key}/ballot", data={"choice": "yes"}).status_code in {303, 401, 403, 404}

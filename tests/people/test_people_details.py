@@ -250,11 +250,3 @@ def test_the_address_of_somebody_else_is_saved_only_as_a_shared_mailbox(house, e
     assert Mailbox().take(to=hana) == []
     assert save(house.secretary, guarded(asked_again), shares_mailbox=True).status_code == 303
     assert addresses() == (grace, None if edited == "contact" else grace)
-
-
-def test_a_released_form_is_not_asked_about_the_mailbox(house):
-    hana = get_user(house.people["hana"]).email
-    form = invite_mira(house)
-    db.session.commit()
-    assert house.secretary.post(form, data={"name": "Mira Holt", "email": hana}).status_code == 303
-    assert addresses() == (WRONG, hana)

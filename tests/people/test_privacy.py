@@ -17,6 +17,7 @@ from govern.services.notifications.models import Mail
 from govern.voting.votes.actions.closing import withdraw_vote
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.edits import post_seen
 from tests.support.votes import cast_ballot
 
 
@@ -50,12 +51,12 @@ def test_everything_about_a_person_is_in_one_file_without_secrets(app, house):
     assert found["audit_entry"][0]["action"] == "site.added"
     assert {"appointment", "sign_in_session"} <= found.keys()
     assert not {"password_hash", "token_hash"} & {name for rows in found.values() for row in rows for name in row}
-    assert client.get(f"/people/{house['first']}/data").status_code == 403
+    assert client.post(f"/people/{house['first']}/data").status_code == 403
 
 
 def test_two_people_erase_and_the_record_stays(app, house):
     profile = {"name": "Ada Bell", "phone": "+351 1", "theme": "auto", "locale": ""}
-    assert app.test_client().as_user(house["person"]).post("/account", data=profile).status_code == 303
+    assert post_seen(app.test_client().as_user(house["person"]), "/account", profile).status_code == 303
     assert db.session.get(User, house["person"]).phone == "+351 1"
     end_appointments(house)
     at = f"/people/{house['person']}/privacy"
@@ -105,7 +106,7 @@ def test_the_secretariat_fetches_ballots_of_closed_votes_only_and_the_person_is_
     db.session.commit()
     with clock.frozen_at(clock.now() + timedelta(days=2)):
         staff = app.test_client().as_user(staff_key, "staff")
-        assert staff.get(at).status_code == 303
+        assert staff.get(at).status_code == 405
         assert db.session.scalar(select(AuditEntry.id).where(AuditEntry.action == "person.data_fetched")) is None
         fetched = staff.post(at)
         assert [row["vote_id"] for row in json.loads(fetched.text)["ballot"]] == [keys["closing"]]

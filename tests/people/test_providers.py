@@ -26,6 +26,7 @@ from govern.people.providers.rules import GOOGLE, MICROSOFT
 from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support.accounts import found_house, hash_cheaply, is_in, sign_in
+from tests.support.edits import post_seen
 from tests.support.tls import make_certificate
 
 KEY = RSAKey.generate_key(2048, auto_kid=True)
@@ -62,7 +63,7 @@ def house(lite_app, monkeypatch):
     made.admin = lite_app.test_client().as_user(factories.staff("Ada Keller", Role.ADMIN), "staff")
     for issuer in (MICROSOFT, GOOGLE):
         given = {"name": "Work", "issuer": issuer, "client_id": "govern", "secret": "hush-hush"}
-        assert made.admin.post(EDIT, query_string={"issuer": issuer}, data=given).status_code == 303
+        assert post_seen(made.admin, f"{EDIT}?issuer={issuer}", given).status_code == 303
     made.client = lite_app.test_client()
     sign_in(made.client, person.email)
     return made
@@ -139,12 +140,12 @@ def test_disconnecting_removing_and_erasing_leave_no_way_in(house):
 
 def test_the_secret_is_kept_and_never_shown_and_without_the_extra_nothing_is_offered(house, monkeypatch):
     given = {"name": "Hospital", "issuer": GOOGLE, "client_id": "new"}
-    assert house.admin.post(EDIT, query_string={"issuer": GOOGLE}, data=given).status_code == 303
+    assert post_seen(house.admin, f"{EDIT}?issuer={GOOGLE}", given).status_code == 303
     stored = db.session.get(Provider, 2)
     assert (stored.name, stored.client_id, stored.client_secret) == ("Hospital", "new", "hush-hush")
     assert "hush-hush" not in house.admin.get(EDIT, query_string={"issuer": GOOGLE}).text
     for issuer in (GOOGLE, "https://another.example", "http://plain.example"):
-        assert house.admin.post(EDIT, data=given | {"issuer": issuer, "secret": "s"}).status_code == 422
+        assert post_seen(house.admin, EDIT, given | {"issuer": issuer, "secret": "s"}).status_code == 422
     visitor = house.app.test_client()
     assert "/sign-in/with/1" in visitor.get("/sign-in").text
     monkeypatch.setattr(queries, "find_spec", lambda _name: None)
@@ -173,8 +174,8 @@ def test_a_provider_is_trusted_when_the_system_trusts_its_authority(lite_app, tm
         Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         issuer = f"https://127.0.0.1:{server.server_port}"
         given = {"name": "Hospital", "issuer": issuer, "client_id": "govern", "secret": "hush-hush"}
-        unknown = admin.post(EDIT, data=given)
+        unknown = post_seen(admin, EDIT, given)
         monkeypatch.setenv("SSL_CERT_FILE", str(certificate.authority))
-        known = admin.post(EDIT, data=given)
+        known = post_seen(admin, EDIT, given)
         server.shutdown()
     assert (unknown.status_code, known.status_code) == (422, 303)

@@ -26,6 +26,7 @@ from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import contests as material
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.edits import post_seen, seen
 from tests.support.pages import wrong_fields
 from tests.support.votes import cast_ballot
 
@@ -163,12 +164,12 @@ def test_the_secretariat_changes_whom_a_seat_belongs_to(lite_app, house):
     assert f"Board: Member {HOTEL}" in client.get(f"/bodies/{board_id}").text
     form = client.get(f"/bodies/seats/{seat_id}")
     assert f'value="Board: Member {OPERATOR}"' in form.text
-    refused = client.post(f"/bodies/seats/{seat_id}", data={"label": "", "member": "0", "college": "0"})
+    refused = post_seen(client, f"/bodies/seats/{seat_id}", {"label": "", "member": "0", "college": "0"})
     assert wrong_fields(refused) == ["label"]
     changed = {"label": "College II, first seat", "member": "0", "college": "0"}
-    assert client.post(f"/bodies/seats/{seat_id}", data=changed).status_code == 303
+    assert post_seen(client, f"/bodies/seats/{seat_id}", changed).status_code == 303
     assert f"College II, first seat (Member {HOTEL})" in client.get(f"/bodies/{board_id}").text
-    assert client.post(f"/bodies/seats/{seat_id}", data=changed | {"member": str(member_id)}).status_code == 303
+    assert post_seen(client, f"/bodies/seats/{seat_id}", changed | {"member": str(member_id)}).status_code == 303
 
 
 def test_one_organisation_has_no_more_seats_than_the_body_allows(house, lite_app):
@@ -177,10 +178,12 @@ def test_one_organisation_has_no_more_seats_than_the_body_allows(house, lite_app
     board, seat, member = house.board.id, free.id, house.members["M01"].id
     db.session.commit()
     staff = lite_app.test_client().as_user(house.staff_user, "staff")
-    assert staff.post(f"/bodies/{board}/limit", data={"most": "-1"}).status_code == 422
-    assert staff.post(f"/bodies/{board}/limit", data={"most": "1"}).status_code == 303
+    mark = seen(staff, f"/bodies/{board}")
+    assert staff.post(f"/bodies/{board}/limit", data={"most": "-1"} | mark).status_code == 422
+    assert staff.post(f"/bodies/{board}/limit", data={"most": "1"} | mark).status_code == 303
     why = "Member M01 already has Board: Member M01. An organisation can have at most 1 seat on this body"
-    owned = {"position": "5", "label": "Another", "member": member, "college": "0", "votes": "y"}
+    owned = {"position": "5", "label": "Another", "member": member, "college": "0", "votes": "y", "kind": "ordinary"}
+    owned |= seen(staff, f"/bodies/seats/{seat}")
     for address in (f"/bodies/{board}/seats/new", f"/bodies/seats/{seat}"):
         refused = staff.post(address, data=owned)
         assert (refused.status_code, why in refused.text) == (422, True)

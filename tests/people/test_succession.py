@@ -27,6 +27,7 @@ from govern.tasks.rules import Share, owner_of
 from govern.voting.elections.rules.contests import OptionDraft
 from govern.voting.votes.models import Ballot
 from tests.support import factories, votes
+from tests.support.edits import post_seen
 from tests.support.elected_board import Board
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import mails_after_work
@@ -219,8 +220,8 @@ def test_the_last_secretary_stays_until_her_last_day_too(app, small, at_d):
 
 def test_the_chair_hears_of_a_holders_new_address(small):
     person = small.unaccepted_director
-    small.secretary.client().post(
-        f"/members/people/{person.id}/edit", data={"name": person.name, "email": "x@example.org"}
+    post_seen(
+        small.secretary.client(), f"/members/people/{person.id}/edit", {"name": person.name, "email": "x@example.org"}
     )
     assert Mailbox().one("address-corrected", to=small.chair.email).facts["New email address"] == "x@example.org"
 

@@ -18,6 +18,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.services.audit.queries.payloads import find_last_payload
 from govern.services.cluster.queries import today_here
 from tests.support import factories
+from tests.support.edits import post_seen
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import mails_after_work
 from tests.support.pages import flashed, leads_to, refusal
@@ -46,7 +47,7 @@ class Board:
 
     def correct(self, last, first=FIRST, term=None, reason="See the minutes."):
         data = {"first_day": first, "last_day": last, "reason": reason}
-        return self.staff.post(f"/people/terms/{term or self.term}/dates", data=data)
+        return post_seen(self.staff, f"/people/terms/{term or self.term}/dates", data)
 
     def last_days(self):
         return set(db.session.scalars(select(Appointment.valid_to).filter_by(user_id=self.clara_id, kind="seat")))

@@ -20,7 +20,9 @@ from govern.people.members.queries.register import get_member
 from govern.people.members.rules.status import MemberStatus
 from govern.tasks.actions.tasks import assign_task
 from tests.support import factories
-from tests.support.pages import leads_to, text_in
+from tests.support.edits import seen
+from tests.support.pages import leads_to, refusal, text_in
+from tests.support.seats import end_on_page, press, renew
 
 
 @contextmanager
@@ -99,12 +101,12 @@ def test_a_term_that_has_not_begun_is_named_when_a_member_leaves(app, board):
         ada = db.session.get(User, board["ada"])
         appointment = factories.appointment(ada, Capacity.SEAT, Role.SEAT, seat_id=seat.id, valid_from=date(2028, 8, 1))
         db.session.commit()
-        ending = f"/appointments/{appointment.id}/end"
+        key = appointment.id
         staff = app.test_client().as_user(board["staff"], "staff")
         leaving = f"/members/{board['hotel']}/leaving"
         assert "Presidenta" in staff.get(leaving).text
-        assert leads_to(staff.get("/people"), staff.get(ending).location)
-        assert staff.post(ending, data={"document": "Statutes"}).status_code == 303
+        assert leads_to(staff.get("/people"), f"/people/{board['ada']}/leaving?appointment={key}")
+        assert end_on_page(staff, key).status_code == 303
         staff.get("/people")
         assert "Presidenta" not in staff.get(leaving).text
 
@@ -146,7 +148,8 @@ def two_years(app, board):
     with on(2027, 2, 1):
         staff = app.test_client().as_user(board["staff"], "staff")
         rules = {"most": "0", "term_months": "24", "stays": "y"}
-        assert staff.post(f"/bodies/{board['body']}/limit", data=rules).status_code == 303
+        page = f"/bodies/{board['body']}"
+        assert staff.post(f"{page}/limit", data=rules | seen(staff, page)).status_code == 303
     return board
 
 
@@ -176,7 +179,7 @@ def test_the_page_of_the_year_counts_terms_after_which_people_stay(app, two_year
     with on(2028, 12, 1):
         staff = app.test_client().as_user(two_years["staff"], "staff")
         assert "0 of 2 seats" in text_in(staff.get("/year?year=2029"), "parts")
-        staff.post(f"/bodies/{two_years['body']}/terms", data={"document": "Decision 2028-011"})
+        renew(staff, two_years["body"], document="Decision 2028-011")
         assert "2 of 2 seats" in text_in(staff.get("/year?year=2029"), "parts")
 
 
@@ -184,7 +187,10 @@ def test_who_stayed_after_the_term_leaves_when_somebody_follows(app, two_years):
     with on(2029, 2, 1):
         staff = app.test_client().as_user(two_years["staff"], "staff")
         bo = {"email": "bo@example.org", "name": "Bo Lind", "role": "seat", "target": f"seat:{two_years['seat']}"}
-        assert staff.post("/people/invite", data=bo | {"document": "Election of 2029"}).status_code == 303
+        asked = staff.post("/people/invite", data=bo | {"document": "Election of 2029"})
+        assert "Ada Reis holds this seat" in refusal(asked)
+        other_roles = re.findall(r'name="(role-\d+)"', asked.text)
+        assert press(staff, asked, "invite", **dict.fromkeys(other_roles, "stays")).status_code == 303
         assert not sits(app, two_years, "Ada Reis"), "the seat is the successor's before they accept"
         factories.accept(app, "bo@example.org")
         assert sits(app, two_years, "Bo Lind")
@@ -197,7 +203,7 @@ def test_the_same_people_are_given_another_term(app, two_years):
         staff, page = app.test_client().as_user(two_years["staff"], "staff"), f"/bodies/{two_years['body']}"
         assert leads_to(home_of(app, two_years["staff"], "staff"), page)
         assert "Name the decision" in staff.post(f"{page}/terms", data={"document": ""}).text
-        assert staff.post(f"{page}/terms", data={"document": "Decision 2028-011"}).status_code == 303
+        assert renew(staff, two_years["body"], document="Decision 2028-011").status_code == 303
         assert not leads_to(home_of(app, two_years["staff"], "staff"), page)
         assert "until Thu 9 Jan 2031" in staff.get(f"{page}?on=2029-01-10").text
         assert "No terms of office are ending soon" in staff.post(f"{page}/terms", data={"document": "Again"}).text
@@ -210,7 +216,7 @@ def test_a_term_can_end_whether_or_not_somebody_follows(app, board):
     """A by-law may say that nobody stays: then the seat is vacant, and the secretariat is told."""
     with on(2027, 2, 1):
         staff, page = app.test_client().as_user(board["staff"], "staff"), f"/bodies/{board['body']}"
-        staff.post(f"{page}/limit", data={"most": "0", "term_months": "12"})
+        staff.post(f"{page}/limit", data={"most": "0", "term_months": "12"} | seen(staff, page))
         end_appointment(SYSTEM, db.session.scalar(db.select(Appointment).filter_by(seat_id=board["seat"])))
         db.session.commit()
         assert "Vacant seat: Board: Hotel Miramar" in home_of(app, board["staff"], "staff")

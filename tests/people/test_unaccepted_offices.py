@@ -188,6 +188,6 @@ def test_one_reminder_names_both_appointments(house):
 
 
 def test_another_term_is_no_way_round_accepting(house):
-    renew_terms(house.staff, house.board, document="Decision 4")
+    renew_terms(house.staff, house.board, document="Decision 4", user_ids=[posts_of_tom()[0].user_id])
     assert [appointment.awaits for appointment in posts_of_tom()] == [Awaits.INVITATION] * 2
     assert Mailbox().take() == []

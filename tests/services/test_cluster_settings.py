@@ -22,6 +22,7 @@ from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
 from tests.support import factories
 from tests.support.edits import seen
 from tests.support.pages import refusal
+from tests.support.seats import end_on_page
 
 PROFILE = {
     "name": "Aurel Coast Health Cluster",
@@ -179,7 +180,7 @@ def test_departments_are_added_renamed_staffed_and_ended(petra):
     assert refused.status_code == 422
     assert "Helena Voss" in refusal(refused)
     appointment = db.session.scalar(select(Appointment.id).where(Appointment.department_id == key))
-    assert petra.post(f"/appointments/{appointment}/end").status_code == 303
+    assert end_on_page(petra, appointment).status_code == 303
     assert petra.post(f"/settings/departments/{key}/end", data={"reason": "Merged"}).status_code == 303
     assert "Ended on" in petra.get("/settings/departments").text
     assert f"liaison:{key}" not in petra.get("/people/invite").text

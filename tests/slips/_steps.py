@@ -5,7 +5,7 @@ STEPS = {
         session_end switch_capacity""",
     "attachments": "edit take_away",
     "banking": """aside close_account columns confirm delete_account directions discard discard_past
-        edit_account move past_columns record_past return_payment split_account take_back undo undo_past""",
+        edit_account move past_columns record_past split_account undo undo_past""",
     "bodies": """abolish_seat agree_to_correction confirm_seat correct_seat delete delete_seat edit edit_seat limit
         notice refuse_correction set_treasurer treasurers_seat""",
     "budgets": "assign_cost check_income draft_sums end_order held remove_limit",
@@ -16,12 +16,12 @@ STEPS = {
         send_batch undo_refusal withdraw_batch""",
     "discussion": """accept_amendment disposition edit_comment order_amendment vote_on_amendment window
         withdraw_amendment""",
-    "corrections": "line return_payment reverse_payment typed",
+    "corrections": "line return_payment typed",
     "dues": """adopt_draft approve_relief approve_units cancel decline earlier_billing edit_draft
         edit_draft_text new_account open_year query_units recovery refuse_relief reverse_movement
-        agree_correction ask_correction correct differences joiner_figures refuse_correction
-        send_chosen send_invoice send_receipt send_year take_up zip_invoices
-        agree_small_amount mark_paid named_invoice refuse_small_amount small_amount reduce_alone write_off""",
+        agree_correction ask_correction correct differences refuse_correction
+        send_chosen send_invoice send_receipt take_up zip_invoices
+        agree_small_amount mark_paid named_invoice refuse_small_amount small_amount reduce_alone""",
     "dunning": "lift post_letter quiet set_override set_text terms",
     "elections": "edit nomination",
     "files": "cancel",
@@ -46,7 +46,7 @@ STEPS = {
     "members": """answer_application appeal_application apply by_laws columns complete_application delete
         delete_category delete_class delete_college delete_licence discard edit edit_application
         edit_category edit_class edit_college edit_contact edit_criterion edit_licence edit_minimum
-        edit_person edit_site end_licence end_representative examine invitations lift propose_appeal
+        edit_person edit_site end_licence examine invitations lift propose_appeal
         propose_application refusal_posted remove_minimum remove_person remove_site retire_criterion undo
         withdraw_application""",
     "moving_in": "cancel check_minutes columns earlier_holders show undo undo_minutes",
@@ -55,7 +55,7 @@ STEPS = {
         vote_title""",
     "paper_votes": "ask_to_undo ask_to_undo_row confirm keep refuse undo",
     "patients": "edit_round show_round undo_strike withdraw_note withdraw_round",
-    "people": """agree_to_dates confirm_erasure confirm_name confirm_rescue correct_term delete end ending fetch_data
+    "people": """agree_to_dates confirm_erasure confirm_name confirm_rescue correct_term delete ending fetch_data
         keep_dates leaving privacy refuse_erasure refuse_name refuse_rescue remind second_step
         send_password_link sign_out_everywhere uninvited""",
     "providers": "disconnect",

@@ -413,12 +413,12 @@ THINGS = {
 OFFERED = {
     "attachments.add": ("/papers/on/agenda_item-{item}", "/papers/{paper}/edit"),
     "banking.upload": ("/bank/imports/1", "/bank/imports/1/undo"),
-    "banking.book_form banking.book banking.book_certain banking.other banking.match banking.charge": (
+    "banking.book_form banking.book_certain": (
         "/bank/lines/2",
         "/bank/lines/2/correct",
     ),
     "banking.past_imports": ("/bank/past-payments/{recorded_past}", "/bank/past-payments/{recorded_past}/undo"),
-    "bodies.renew elections.seats members.replace_representative": ("/people/50", "/people/terms/109/dates"),
+    "bodies.renew elections.seats": ("/people/50", "/people/terms/109/dates"),
     "circulars.new": ("/messages/{circular}", "/messages/new?corrects={circular}"),
     "cluster.import_holidays": ("/settings/holidays", "/settings/holidays/1/remove"),
     "cluster.stage": ("/settings/stage", "/settings/stage"),
@@ -435,14 +435,14 @@ OFFERED = {
         "/votes/{discussed_vote}/amendments/{amendment}/withdraw",
     ),
     "discussion.new_comment": ("/votes/{discussed_vote}/discussion", "/votes/{discussed_vote}/comments/{comment}/edit"),
-    "dues.bill dues.issue dues.joiner dues.reissue": (
+    "dues.bill": (
         "/dues/invoices/19",
         "/dues/invoices/19/correct",
     ),
     "dues.new_draft_text": ("/dues/tariffs/drafts/1", "/dues/tariffs/drafts/1/edit"),
     "dues.plan": ("/dues/invoices/19", "/dues/invoices/19/plan"),
     "dues.figures dues.record_figures dues.draft_figures": ("/dues/units", "/dues/figures"),
-    "dues.record_units members.new_units": ("/dues/units", "/dues/figures"),
+    "members.new_units": ("/dues/units", "/dues/figures"),
     "ledger.close": ("/ledger/closings", "/ledger/closings/1/reopen"),
     "meetings.assign_task": ("/meetings/3/minutes/edit", "/tasks/{agreed_task}/edit?minutes=1"),
     "meetings.new_decided meetings.new_elected": ("/meetings/3/minutes/edit", "/meetings/decided/{decided}/edit"),

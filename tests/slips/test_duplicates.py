@@ -40,9 +40,9 @@ def test_the_form_asks_and_keeps_what_was_typed(secretary, name):
     assert added_names() == [name]
 
 
-def test_a_released_form_is_not_asked(secretary):
+def test_a_post_that_did_not_come_from_the_page_is_asked_too(secretary):
     secretary.post("/members/new", data={"name": "Varda Hospital", "code": "V4", "category": "HOS", "status": "active"})
-    assert added_names() == ["Varda Hospital"]
+    assert added_names() == []
 
 
 @pytest.mark.parametrize("most_at_once", [2000, 1], ids=["at once", "by the worker"])

@@ -17,6 +17,7 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.queries.votes import get_vote
 from tests.support import factories
+from tests.support.edits import seen
 from tests.support.votes import cast_ballot
 
 TODAY = date(2026, 11, 20)
@@ -107,6 +108,6 @@ def brought_to_the_board(app, house):
     client, at = browse(app, house), f"/members/applications/{key}"
     assert client.post(f"{at}/complete").status_code == 303
     assert client.post(f"{at}/propose").status_code == 422
-    assert client.post(f"{at}/examine", data={"finding_1": "met", "reason_1": ""}).status_code == 303
+    assert client.post(f"{at}/examine", data={"finding_1": "met", "reason_1": ""} | seen(client, at)).status_code == 303
     assert client.post(f"{at}/propose").status_code == 303
     return address, db.session.get(Application, key).vote_id

@@ -5,12 +5,14 @@ from datetime import time, timedelta
 import lxml.html
 from werkzeug.datastructures import MultiDict
 
+from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.meetings.actions.recording import list_body_for_ticks, record_held
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.presence import get_electorate
+from govern.people.accounts.models import Appointment
 from govern.people.bodies.queries import get_body_by_id
 from govern.services.cluster.queries import get_cluster
 
@@ -67,3 +69,15 @@ def count_voters(meeting_id):
 
 def can_chair(client):
     return client.get("/tasks/new").status_code == 200
+
+
+def end_on_page(client, appointment_id, **typed):
+    """Open the page for leaving from this appointment, and end it alone."""
+    user_id = db.session.get_one(Appointment, appointment_id).user_id
+    page = client.get(f"/people/{user_id}/leaving", query_string={"appointment": appointment_id})
+    others = lxml.html.fromstring(page.text).xpath("//input[starts-with(@name, 'role-')]/@name")
+    return press(client, page, "leave", **{"document": "Letter", "closes": []} | dict.fromkeys(others, "stays") | typed)
+
+
+def renew(client, body_id, **typed):
+    return press(client, client.get(f"/bodies/{body_id}"), "renewal", **typed)

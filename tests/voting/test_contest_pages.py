@@ -187,7 +187,7 @@ def test_a_winner_who_waits_for_a_seat_is_seated_by_one_action(lite_app, house):
         assert has(waiting, "unseated")
         assert "Assign the seats" not in waiting
         seat = {"position": "30", "label": "Seat of college II", "member": "0", "college": "0", "votes": "y"}
-        assert client.post(f"/bodies/{board_id}/seats/new", data=seat).status_code == 303
+        assert client.post(f"/bodies/{board_id}/seats/new", data=seat | {"kind": "ordinary"}).status_code == 303
         assert "Assign the seats" in client.get(f"/votes/{vote_id}/seats").text
         answer = client.post(f"/votes/{vote_id}/seats")
         assert answer.status_code == 303

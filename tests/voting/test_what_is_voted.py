@@ -55,6 +55,7 @@ from tests.support.competition import ticked_for
 from tests.support.edits import post_seen
 from tests.support.motions import announced, fields_of
 from tests.support.paper import enter_tariff_unnumbered, minutes_seen
+from tests.support.seats import leave
 from tests.support.votes import YES
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
@@ -421,7 +422,7 @@ def test_a_key_holder_who_leaves_is_noticed_and_can_still_open_the_ballots(app, 
     secrets.mark(house, election, "M16", "Ruta Vale")
     closing, leaving = election.closes_at, f"/people/{holder.user_id}/leaving"
     assert clerk.get(leaving).text.count("Two board seats") == 2, "as key holder and as candidate"
-    assert clerk.post(leaving, data={"document": "Letter"}).status_code == 303
+    assert leave(clerk, holder.user_id).status_code == 303
     warned = db.session.scalars(db.select(Mail.user_id).where(Mail.key.startswith("duties:"))).all()
     assert set(warned) == {holder.user_id, staff.user_id}
     reread(house)
@@ -433,7 +434,7 @@ def test_a_key_holder_who_leaves_is_noticed_and_can_still_open_the_ballots(app, 
         gone.post(f"/votes/{key}/ceremony", data={"passphrase": f"{secrets.PASSPHRASE} 0"})
         clerk.post(f"/votes/{key}/ceremony", data={"passphrase": f"{secrets.PASSPHRASE} 1"})
     assert get_box(key).opened_at is not None
-    clerk.post(leaving, data={"document": "Letter"})
+    leave(clerk, holder.user_id)
     assert gone.get("/").status_code == 303, "now the account is closed"
 
 
@@ -442,7 +443,7 @@ def test_a_vote_does_not_open_with_a_key_holder_who_has_left(house, election, cl
     db.session.add(election)
     holder, key = house.delegate("M01"), election.id
     secrets.locked_up(house, election, [holder])
-    clerk.post(f"/people/{holder.user_id}/leaving", data={"document": "Letter"})
+    leave(clerk, holder.user_id)
     reread(house)
     with pytest.raises(RuleBrokenError, match="Delegate M01"):
         story.open_now(house, get_vote(key))

@@ -199,7 +199,7 @@ class OtherRolesForm(BaseForm):
         return replace(
             departure,
             appointment_ids=[*departure.appointment_ids, *ending],
-            left_vacant=[*departure.left_vacant, *vacant],
+            left_vacant=vacant,
         )
 
 

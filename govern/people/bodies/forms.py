@@ -74,12 +74,10 @@ class SeatForm(EditForm):
 class NewSeatForm(SeatForm):
     position = IntegerField(_l("Number"), validators=[Required(), NumberRange(1, MOST_SEATS)])
     votes = BooleanField(_l("This seat has a vote"), default=True)
-    kind = RadioField(_l("Kind of seat"), [Optional()], choices=SEAT_KIND_CHOICES)
+    kind = RadioField(_l("Kind of seat"), [Required()], choices=SEAT_KIND_CHOICES)
     carries_treasurer = BooleanField(_l("Carries the role of treasurer"))
     proposed_for = HiddenField()
     """The name for which a kind and a vote have been proposed already."""
-    is_chair = BooleanField()
-    """What earlier releases sent in place of ``kind``."""
 
 
 class AbolishForm(FlaskForm):

@@ -51,7 +51,6 @@ TABLE = {
     "people.refuse_name": ("may_manage_personal_data", {"secretariat"}),
     "people.leaving": ("may_end_all_appointments", {"secretariat"}, {"user_id": "@idle_person"}),
     "people.sign_out_everywhere": ("may_sign_out_person", {"secretariat"}, {"user_id": "@idle_person"}),
-    "people.data": ("may_manage_personal_data", {"secretariat"}),
     "people.fetch_data": ("may_manage_personal_data", {"secretariat"}),
     "people.show": (
         "may_read_person",
@@ -75,7 +74,6 @@ TABLE = {
     "people.term_request": ("may_answer_term_request", {"secretariat", "chair"}, {"appointment_id": "@term"}),
     "people.agree_to_dates": ("may_answer_term_request", {"secretariat", "chair"}, {"appointment_id": "@term"}),
     "people.keep_dates": ("may_answer_term_request", {"secretariat", "chair"}, {"appointment_id": "@term"}),
-    "people.end": ("may_end_appointment", {"secretariat"}),
     "people.question": ("may_answer_appointment", {"delegate"}, {"appointment_id": "@asked_appointment"}),
     "accounts.invitation": ("public: Whoever holds the link from an email may do what it offers", None),
 }

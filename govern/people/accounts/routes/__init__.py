@@ -11,7 +11,6 @@ from govern.people.accounts.routes import (
     login,
     people,
     privacy,
-    released,
     rescue,
     second_step,
     stand_in,

@@ -1,7 +1,5 @@
 """A person leaves, or has lost a device."""
 
-from collections.abc import Collection, Sequence
-from dataclasses import replace
 from datetime import date
 from textwrap import shorten
 from typing import Any
@@ -46,11 +44,22 @@ from govern.web.pages import page
 @allow(may_end_all_appointments, user=get_person)
 def leaving(user: Person) -> Response:
     """End what a person holds, or pass it to a successor. ``?appointment=`` says where the reader came from."""
-    if request.method == "POST" and "last_day" not in request.form:
-        # The form of earlier releases ends everything, today.
-        return leave(user, released_form(**_first_ticks(user)))
+    user_id = user.id
     form = prefilled(LeavingForm, last_day=today_here(), **_first_ticks(user))
-    return leave(user, form, origin_id=request.args.get("appointment", type=int))
+    other_roles = ask_about_other_roles(user, request.args.get("appointment", type=int))
+
+    def act() -> Handover:
+        return see_off(actor(), user, other_roles.add_to(form.departure))
+
+    _name_known_successor(form)
+    is_ready = form.validate_on_submit() and knows_whose(form, actor(), actor().member_id or 0)
+    is_answered = form.is_submitted() and other_roles.is_answered(beside=form)
+    if is_ready and is_answered and (handover := attempt(form, act)):
+        _say_what_was_done(user.user, handover, date_value(form.last_day))
+        return redirect(_next_page(user.user, handover), code=303)
+    if form.errors:  # a refusal has rolled back what was loaded
+        user = get_person(user_id)
+    return _leaving_page(user, form, other_roles)
 
 
 def ask_about_other_roles(person: Person, origin_id: int | None) -> OtherRolesForm:
@@ -62,26 +71,6 @@ def ask_about_other_roles(person: Person, origin_id: int | None) -> OtherRolesFo
         if origin_id is not None and all(appointment.id != origin_id for appointment in office):
             asked[first.id] = with_role(labels[first], first)
     return OtherRolesForm(asked, offers_successor=bool(roles_to_give(actor())))
-
-
-def released_form(
-    *, ends: Sequence[int], passes: Sequence[str], closes: bool = False, last_day: date | None = None
-) -> LeavingForm:
-    """Return today's form, filled with what an older one has sent and with what that one took for granted."""
-    sent = request.form.copy()
-    sent.setlist("ends", [str(key) for key in ends])
-    sent.setlist("passes", passes)
-    sent["closes"] = "y" if closes else ""
-    sent["last_day"] = (last_day or today_here()).isoformat()
-    return LeavingForm(formdata=sent)
-
-
-def list_billing_keys(appointment: Appointment) -> list[str]:
-    """Return the addresses through which a delegate who leaves would go on getting the member's invoices."""
-    if appointment.role is not Role.DELEGATE:
-        return []
-    belongings = list_belongings(actor(), appointment.user)
-    return [each.key for each in belongings if each.gets_invoices and each.member_id == appointment.member_id]
 
 
 def _first_ticks(person: Person) -> dict[str, Any]:
@@ -104,36 +93,6 @@ def _first_ticks(person: Person) -> dict[str, Any]:
         "passes": [belonging.key for belonging in belongings],
         "closes": len(ticked) == len(offices),
     }
-
-
-def leave(
-    person: Person,
-    form: LeavingForm,
-    *,
-    origin_id: int | None = None,
-    left_vacant: Collection[int] = (),
-    after: str = "",
-) -> Response:
-    """Carry out the form if it was sent and is right, and otherwise show it.
-
-    ``origin_id``: the appointment from which the reader came. Each other role of the person then needs an answer.
-    """
-    user_id = person.id
-    other_roles = ask_about_other_roles(person, origin_id)
-
-    def act() -> Handover:
-        departure = replace(form.departure, left_vacant=left_vacant)
-        return see_off(actor(), person, other_roles.add_to(departure))
-
-    _name_known_successor(form)
-    is_ready = form.validate_on_submit() and knows_whose(form, actor(), actor().member_id or 0)
-    is_answered = form.is_submitted() and other_roles.is_answered(beside=form)
-    if is_ready and is_answered and (handover := attempt(form, act)):
-        _say_what_was_done(person.user, handover, date_value(form.last_day))
-        return redirect(after or _next_page(person.user, handover), code=303)
-    if form.errors:  # a refusal has rolled back what was loaded
-        person = get_person(user_id)
-    return _leaving_page(person, form, other_roles)
 
 
 def _name_known_successor(form: LeavingForm) -> None:

@@ -154,9 +154,6 @@ def _find_holder(form: InvitationForm) -> Appointment | None:
     if not holders or invited in [user for _appointment, user in holders]:
         return None
     holder, _user = holders[0]
-    # With the form of earlier releases, somebody who stays only until followed gives way unasked, as they did then.
-    if form.is_submitted() and "holder" not in request.form and holder.term_to is not None:
-        return None
     return holder
 
 

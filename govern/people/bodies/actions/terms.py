@@ -17,10 +17,7 @@ from govern.people.accounts.signals import past_corrected, seat_term
 from govern.people.bodies import queries
 from govern.people.bodies.mails import tell_of_term_end
 from govern.people.bodies.models import Body
-from govern.people.members.rules.periods import last_day
 from govern.services.cluster.queries import find_cluster, today_here
-
-DAYS_A_MONTH = 365.25 / 12
 
 
 def warn_of_term_ends(_arguments: object = None) -> None:
@@ -39,26 +36,23 @@ def warn_of_term_ends(_arguments: object = None) -> None:
 
 
 def renew_terms(
-    actor: Actor, body: Body, *, document: str, user_ids: Collection[int] | None = None, until: date | None = None
+    actor: Actor, body: Body, *, document: str, user_ids: Collection[int], until: date | None = None
 ) -> list[str]:
     """Give another term to people whose term is ending and who have no successor, and return their names.
 
-    Without ``user_ids``, that is all who are still in office. Without ``until``, it lasts the body's usual term or,
-    failing that, as long as their last one.
+    Without ``until``, it lasts the body's usual term.
     """
     ending = queries.list_ending(body.id, today_here())
     if not ending:
         raise RuleBrokenError(_("No terms of office are ending soon."))
     if not document.strip():
         raise RuleBrokenError(_("Name the decision that gives them another term."))
-    if user_ids is None:
-        user_ids = queries.list_still_in_office(ending)
     began: dict[int, Appointment] = {}
     # A chair of earlier releases holds the seat by two appointments, which are one term.
     terms = {(old.seat_id, user.id): (old, user, ends_on) for old, user, ends_on in ending}
     for old, user, ends_on in terms.values():
         if user.id in user_ids:
-            renewed = _renew(actor, body, old, TermDates(ends_on + ONE_DAY, until), document.strip())
+            renewed = _renew(actor, old, TermDates(ends_on + ONE_DAY, until), document.strip())
             began.setdefault(user.id, renewed)
     if not began:
         raise InputError(_("Choose at least one person."))
@@ -66,13 +60,10 @@ def renew_terms(
     return [appointment.user.name for appointment in began.values()]
 
 
-def _renew(actor: Actor, body: Body, old: Appointment, dates: TermDates, document: str) -> Appointment:
+def _renew(actor: Actor, old: Appointment, dates: TermDates, document: str) -> Appointment:
     today = today_here()
     first_day, until = dates
     seat = queries.get_seat(old.seat_id or 0)
-    if until is None and not body.term_months:
-        months = round((first_day - old.valid_from).days / DAYS_A_MONTH)
-        until = last_day(first_day, max(months, 1))
     if until is not None and until.year not in YEARS:
         raise InputError(_("Check the year."))
     if dates.end < first_day:

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
-from flask import redirect, request, url_for
+from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
@@ -122,16 +122,12 @@ def notice(body: Body) -> Response:
 def renew(body: Body) -> Response:
     """Give another term to those who are ticked."""
     form = RenewalForm()
-    user_ids = None
-    # The form of earlier releases asked neither who nor until when.
-    if "last_day" in request.form:
-        user_ids = form.people.data or []
-        if not body.term_months:
-            form.last_day.validators = [Required()]
+    if not body.term_months:
+        form.last_day.validators = [Required()]
 
     def act() -> list[str]:
         return renew_terms(
-            actor(), body, document=text_value(form.document), user_ids=user_ids, until=form.last_day.data
+            actor(), body, document=text_value(form.document), user_ids=form.people.data or [], until=form.last_day.data
         )
 
     if form.validate_on_submit() and (names := attempt(form, act)):
@@ -170,7 +166,7 @@ def _show(body: Body, form: RulesForm | RenewalForm) -> Response:
         seat_warnings = warn_of_former_members([term.appointment.id for term in terms], today)
         ending = queries.list_ending(body.id, today)
         renewal_form.people.offer({str(user.id): user.name for _appointment, user, _last_day in ending})
-        if "last_day" not in request.form:
+        if not (renewal_form is form and form.is_submitted()):
             renewal_form.people.data = queries.list_still_in_office(ending)
     return page(
         "bodies/show.html",

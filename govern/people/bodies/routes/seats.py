@@ -32,8 +32,8 @@ def new_seat(body: Body) -> Response:
         return page("bodies/new_seat.html", form=form, body=body, is_proposal=True)
 
     def act() -> None:
-        kind = _chosen_kind(form)
-        seat = actions.add_seat(
+        kind = SeatKind(form.kind.data)
+        actions.add_seat(
             actor(),
             body,
             position=form.position.data or 0,
@@ -44,7 +44,6 @@ def new_seat(body: Body) -> Response:
             is_office=kind is SeatKind.OFFICE,
             carries_treasurer=form.carries_treasurer.data,
         )
-        seat.unchecked = not form.kind.data
 
     if submitted(form, act, _("The seat has been added. Now invite somebody to fill it.")):
         return redirect(url_for(".show", body_id=body.id), code=303)
@@ -64,15 +63,6 @@ def _propose(form: NewSeatForm, body: Body) -> bool:
     form.votes.data = proposed.votes
     form.proposed_for.data = label
     return True
-
-
-def _chosen_kind(form: NewSeatForm) -> SeatKind:
-    if form.kind.data:
-        return SeatKind(form.kind.data)
-    # The form of earlier releases has a tick for the chair, and tells other offices by their names.
-    if form.is_chair.data:
-        return SeatKind.CHAIR
-    return rules.propose_facts(text_value(form.label), has_chair=True).kind
 
 
 @bp.route("/seats/<int:seat_id>", methods=["GET", "POST"])

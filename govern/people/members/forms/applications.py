@@ -37,8 +37,6 @@ class ApplicantForm(EditForm):
 class ApplicationForm(ApplicantForm):
     """An application. ``application_form_for`` adds a field for each criterion of the category."""
 
-    # Not on the page: forms from before 0.3.0 send the whole address in it.
-    address = TextAreaField(_l("Address"), [Length(max=LONG)])
     street = StringField(_l("Street and number"), [Length(max=LONG)])
     postcode = StringField(_l("Postcode"), [Length(max=SHORT)])
     town = StringField(_l("Town"), [Length(max=LONG)])
@@ -53,7 +51,7 @@ class ApplicationForm(ApplicantForm):
     def values(self) -> dict[str, Any]:
         """Return the arguments of ``submit_application``, without category and answers."""
         texts = texts_of(self, "name", "contact", "email", "website", "licence", "statement")
-        texts |= texts_of(self, "address", "street", "postcode", "town", "country", "tax_number")
+        texts |= texts_of(self, "street", "postcode", "town", "country", "tax_number")
         return texts | {"units": self.units.data, "inside_territory": bool(self.inside_territory.data)}
 
     def answers(self, criteria: Iterable[Any]) -> dict[int, str]:

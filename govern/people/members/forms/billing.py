@@ -17,5 +17,4 @@ class BillingFields(Form):
     billing_tax_number = StringField(_l("Tax number for bills"), [Length(max=SHORT)])
 
     def billing_values(self) -> dict[str, str]:
-        """Return the fields that were sent. The form of an earlier release has none, and must not empty them."""
-        return {name: text_value(self[name]) for name in BILLING_FIELDS if self[name].raw_data}
+        return {name: text_value(self[name]) for name in BILLING_FIELDS}

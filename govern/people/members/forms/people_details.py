@@ -21,8 +21,7 @@ class SharedMailboxForm(FlaskForm):
 
     def check_mailbox(self, email: str, others: Sequence[str]) -> None:
         """Raise InputError, with the question on the form, until it is answered for this very address."""
-        # The form of an earlier release has neither field, and is not asked.
-        if not others or not self.asked_address.raw_data:
+        if not others:
             return
         if self.shares_mailbox.data and self.asked_address.data == email.lower():
             return

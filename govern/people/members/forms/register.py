@@ -5,7 +5,7 @@ from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from wtforms import BooleanField, HiddenField, IntegerField, SelectField, StringField, TextAreaField, ValidationError
+from wtforms import BooleanField, IntegerField, SelectField, StringField, TextAreaField, ValidationError
 from wtforms.validators import InputRequired, Length, Optional
 
 from govern.people.members.forms.billing import BillingFields
@@ -61,12 +61,10 @@ class MemberForm(EditForm):
 class NewMemberForm(MemberForm):
     code = StringField(_l("Code"), [Length(max=SHORT)])
     status = SelectField(_l("Status"))
-    asks_about_duplicates = HiddenField()
     is_different = BooleanField(_l("This is a different organisation"))
 
     def validate_is_different(self, field: BooleanField) -> None:
-        # The form of earlier releases has no box with which to answer.
-        if field.data or not self.asks_about_duplicates.data:
+        if field.data:
             return
         if likeness := find_likeness(self.values()):
             raise ValidationError(_("%(likeness)s Is this a different organisation?", likeness=likeness.text))

@@ -16,7 +16,6 @@ from govern.people.members.routes import (
     membership_rules,
     minima,
     people_details,
-    released,
     representatives,
     sites_and_units,
     status_changes,
