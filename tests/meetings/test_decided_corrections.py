@@ -7,8 +7,11 @@ import pytest
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
+from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions import approval
 from govern.meetings.actions.calling import call_meeting
+from govern.meetings.actions.decided import DecidedDraft
+from govern.meetings.actions.decided_corrections import correct_decided
 from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.minutes import write_minute
 from govern.meetings.models import ItemDecision
@@ -26,6 +29,7 @@ from govern.voting.bylaws.queries.profiles import find_profile_in_force
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult
 from tests.support import factories as make
 from tests.support.audit import seal_all
 from tests.support.budgets import line
@@ -352,8 +356,10 @@ def test_words_that_a_department_reviews_never_change(house, client_of):
     db.session.execute(db.update(ItemDecision).values(paragraphs=WRONG.splitlines()[2]))
     adopted = standing()
     send_version(petra, WRONG)
-    correction = petra.get("/meetings/decided/1/edit", follow_redirects=True)
-    assert "cannot change" in refusal(press(petra, correction, "form-card", text="No.", outcome="adopted"))
+    assert petra.get("/meetings/decided/1/edit").status_code == 409
+    other_words = DecidedDraft(StatedResult(StatedOutcome.ADOPTED), text="No.")
+    with pytest.raises(RuleBrokenError, match="cannot change"):
+        correct_decided(house["staff"], db.session.get_one(ItemDecision, 1), other_words)
 
     send_version(petra, RIGHT)
     assert offered(irene, 1) == ""
