@@ -28,6 +28,7 @@ from govern.services.notifications.models import Mail
 from govern.services.notifications.rules.delivery import LEASE, MOST_TRIES
 from govern.services.notifications.rules.mail import WIPED, Letterhead
 from tests.support import factories
+from tests.support.edits import opened, save
 from tests.support.tls import make_certificate
 
 USER, PASSWORD = "govern", "p@ss/word"
@@ -163,7 +164,7 @@ def test_the_mail_form_says_what_is_wrong_with_a_certificate(app, tmp_path, name
         config.store(app.config["GOVERN"].instance, {"GOVERN_MAIL_CA_FILE": str(certificate.authority)})
     with contextmanager(serve)("smtp+starttls", certificate) as (inbox, address):
         typed = {"host": "localhost", "port": address.rpartition(":")[2], "user": USER, "sender": "govern@example.org"}
-        refused = admin.post("/settings/mail", data=typed | {"password": PASSWORD})
+        refused = save(admin, opened(admin, "/settings/mail"), **typed, password=PASSWORD)
     assert refused.status_code == 422
     assert advice in refused.text
     assert inbox.got == []
@@ -314,8 +315,8 @@ def test_the_mail_form_finds_that_a_server_on_this_machine_wants_starttls(app, c
     config.store(instance, {"GOVERN_MAIL_CA_FILE": str(certificate.authority)})
     with contextmanager(serve)("smtp+starttls", certificate) as (inbox, address):
         typed = {"host": "localhost", "port": address.rpartition(":")[2], "user": USER, "sender": "govern@example.org"}
-        assert browser.post("/settings/mail", data=typed | {"password": PASSWORD}).status_code == 303
-        assert browser.post("/settings/mail", data=typed).status_code == 303  # the password is kept
+        assert save(browser, opened(browser, "/settings/mail"), **typed, password=PASSWORD).status_code == 303
+        assert save(browser, opened(browser, "/settings/mail"), **typed).status_code == 303  # the password is kept
     assert [(encrypted, to) for encrypted, _signed_in, to, _message in inbox.got] == [(True, ["ada@example.org"])] * 2
     assert config.read_file(instance / config.FILE)["GOVERN_MAIL_URL"].startswith("smtp+starttls://")
 

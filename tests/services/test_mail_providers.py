@@ -34,6 +34,7 @@ from govern.services.notifications.queries import find_pause
 from govern.voting.votes.actions.reminders import remind_due
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.edits import seen
 from tests.support.mailbox import Mailbox
 from tests.support.pages import figures, has, refusal, to_do
 
@@ -149,7 +150,12 @@ def _administrator(app):
 
 def save(administrator, provider, **changed):
     given = {"host": "127.0.0.1", "port": provider.port, "user": OFFICE, "password": PASSWORD, "sender": OFFICE}
-    return administrator.post("/settings/mail", data=given | changed)
+    return administrator.post("/settings/mail", data=given | changed | seen(administrator, "/settings/mail"))
+
+
+def use_microsoft(administrator, **changed):
+    address = "/settings/mail/microsoft"
+    return administrator.post(address, data=APPLICATION | changed | seen(administrator, address))
 
 
 def send(*names, after=timedelta(), **given):
@@ -173,14 +179,14 @@ def assert_paused(client, told):
 
 
 def test_microsoft_gets_a_token_that_is_kept_until_it_ends(administrator, provider):
-    assert administrator.post("/settings/mail/microsoft", data=APPLICATION).status_code == 303
+    assert use_microsoft(administrator).status_code == 303
     assert (send("a"), len(provider.tokens)) == (1, 1)
     assert (send("b", after=timedelta(hours=1)), len(provider.tokens)) == (1, 2)
     shown = administrator.get("/settings/mail/microsoft").text + administrator.get("/settings/mail").text
     shown += str([vars(entry) for entry in db.session.scalars(select(AuditEntry))])
     assert ("our-tenant" in shown, "Xy8Q" in shown) == (True, False)
-    assert administrator.post("/settings/mail/microsoft", data=APPLICATION | {"secret": ""}).status_code == 303
-    other = administrator.post("/settings/mail/microsoft", data=APPLICATION | {"secret": "", "tenant": "theirs"})
+    assert use_microsoft(administrator, secret="").status_code == 303
+    other = use_microsoft(administrator, secret="", tenant="theirs")
     assert "Enter the client secret" in other.text
     assert "Enter the password for" in save(administrator, provider, password="").text, "a secret is no password"
 
@@ -195,24 +201,24 @@ def test_both_forms_warn_that_providers_keep_sent_mails(administrator):
 
 
 def test_what_microsoft_refuses_is_explained_and_not_kept(administrator, provider):
-    wrong = administrator.post("/settings/mail/microsoft", data=APPLICATION | {"secret": "other"})
+    wrong = use_microsoft(administrator, secret="other")
     assert "AADSTS7000222" in refusal(wrong)
     provider.takes_tokens = False
-    assert "Check its permissions" in administrator.post("/settings/mail/microsoft", data=APPLICATION).text
+    assert "Check its permissions" in use_microsoft(administrator).text
     assert config.current().mail_url == ""
     provider.takes_tokens = True
-    assert administrator.post("/settings/mail/microsoft", data=APPLICATION).status_code == 303
+    assert use_microsoft(administrator).status_code == 303
     assert len(provider.tokens) == 2, "rights that were given meanwhile are in a new token"
 
 
 @pytest.mark.slow
 def test_an_expired_secret_pauses_the_queue_until_a_new_one_is_saved(app, provider):
     administrator = _administrator(app)
-    administrator.post("/settings/mail/microsoft", data=APPLICATION)
+    use_microsoft(administrator)
     provider.secret = "renewed"
     assert send("a", "b", after=timedelta(hours=1)) == 0
     assert_paused(administrator, "The client secret has expired")
-    administrator.post("/settings/mail/microsoft", data=APPLICATION | {"secret": "renewed"})
+    use_microsoft(administrator, secret="renewed")
     assert "/undelivered" not in to_do(administrator.get("/"))
     assert send() == 2
 
@@ -367,13 +373,13 @@ def test_a_port_that_swallows_connections_is_named(administrator, provider, monk
 def test_who_uses_microsoft_365_is_not_told_to_choose_it(administrator, provider):
     provider.refusals = {"MAIL": "535 5.7.139 SMTP sign-in is switched off for this tenant"}
     assert "Use Microsoft 365" in refusal(save(administrator, provider))
-    assert "security defaults" in refusal(administrator.post("/settings/mail/microsoft", data=APPLICATION))
+    assert "security defaults" in refusal(use_microsoft(administrator))
 
 
 @pytest.mark.usefixtures("at_d")
 @pytest.mark.reads_back("mail:secret-expires")
 def test_a_secret_that_runs_out_is_announced_in_time(administrator, provider):
-    administrator.post("/settings/mail/microsoft", data=APPLICATION | {"expires_on": "2026-12-21"})
+    use_microsoft(administrator, expires_on="2026-12-21")
     assert "Renew the secret" not in administrator.get("/").text
     with clock.frozen_at(clock.now() + timedelta(days=1)):
         assert "Renew the secret" in to_do(administrator.get("/"))["/settings/mail"]
@@ -386,5 +392,5 @@ def test_a_secret_that_runs_out_is_announced_in_time(administrator, provider):
                 mail.says("21 Dec 2026")
                 warned.append(days_left)
     assert warned == [30, 7, 1]
-    administrator.post("/settings/mail/microsoft", data=APPLICATION | {"secret": "", "expires_on": "2028-01-31"})
+    use_microsoft(administrator, secret="", expires_on="2028-01-31")
     assert 'value="2028-01-31"' in administrator.get("/settings/mail/microsoft").text
