@@ -77,11 +77,7 @@ def pytest_report_header(config):
 
 def pytest_ignore_collect(collection_path, config):
     """Do not even import the files that this run leaves out. None lets pytest decide."""
-    if not _is_whole_suite(config):
-        return None
-    if collection_path.is_dir() and not selection.is_folder_wanted(collection_path):
-        return True
-    if collection_path.match("test_*.py") and not selection.is_file_wanted(collection_path):
+    if _is_whole_suite(config) and not selection.is_worth_importing(collection_path):
         return True
     return None
 

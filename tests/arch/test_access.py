@@ -23,6 +23,8 @@ from tests.support import factories, selection
 from tests.support.access import TABLE, arguments_of
 from tests.support.samples import SAMPLES
 
+pytestmark = pytest.mark.ci
+
 SIGNED_OUT = {302, 303, 401}
 
 

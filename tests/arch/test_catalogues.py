@@ -17,6 +17,8 @@ from govern.voting.bylaws.rules import shares
 from govern.web.language import language_asked_for
 from tests.translations import check, extract_texts
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 PLURAL = ("%(num)s member", "%(num)s members")
 
 

@@ -28,6 +28,8 @@ from tests.arch.conftest import appointment_of
 from tests.conftest import running_app
 from tests.support import factories
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 OWN_PROOF = {
     "audit_entry": "action",
     "audit_seal": "leaf_hash",

@@ -1,8 +1,12 @@
 """A deferred call belongs to one transaction."""
 
+import pytest
+
 from govern.database.deferred import before_commit
 from govern.extensions import db
 from tests.support import factories
+
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
 
 
 def test_each_call_is_made_once_at_the_commit(app):

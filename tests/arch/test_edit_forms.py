@@ -5,6 +5,8 @@ import pytest
 from tests.support.access import TABLE, arguments_of
 from tests.support.edits import forms_of, guarded, mark_of, meanwhile, opened, save, texts_of
 
+pytestmark = pytest.mark.ci
+
 WHY_UNGUARDED = {
     "only asks a second person, and one request waits at a time": {"dues.small_amount"},
     "it adds something new; what is filled in is a proposal": {

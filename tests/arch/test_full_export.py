@@ -18,6 +18,8 @@ from tests.arch.matters_material import plant_matters
 from tests.arch.secrets_material import plant
 from tests.support.full_export import YEAR, all_text, end_transaction, export, pdfs_as_html, unpack
 
+pytestmark = pytest.mark.ci
+
 SECRETS = """ballot.salt ballot.receipt option_ballot.salt conduct_case.salt conduct_case.token key_holder.salt
     key_holder.share sign_in_session.token_hash user.password_hash user.totp_secret conduct_case.email"""
 

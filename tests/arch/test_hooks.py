@@ -5,6 +5,8 @@ from flask import Flask
 
 from govern.hooks import KeyedSlot, Signal, Slot
 
+pytestmark = pytest.mark.ci
+
 
 def test_receivers_run_in_the_order_of_connecting_and_in_their_application_alone():
     signal, one, other = Signal(), Flask("one"), Flask("other")

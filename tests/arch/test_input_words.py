@@ -8,6 +8,8 @@ import pytest
 from govern.kernel.texts import fold
 from govern.words import any_of, read_languages, split_entries
 
+pytestmark = pytest.mark.ci
+
 TRANSLATED = sorted(folder.name[:2] for folder in (files("govern") / "translations").iterdir() if folder.is_dir())
 
 

@@ -15,6 +15,8 @@ from govern.services.documents.signals import kinds
 from govern.web import navigation
 from tests.support.access import TABLE, arguments_of
 
+pytestmark = pytest.mark.ci
+
 OPEN, CLOSE = "⟦", "⟧"
 QUIET = {"script", "style", "code", "pre", "textarea"}
 

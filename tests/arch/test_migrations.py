@@ -34,6 +34,8 @@ from tests.conftest import running_app
 from tests.support import factories, meetings, proxies, votes
 from tests.support.votes import cast_ballot
 
+pytestmark = pytest.mark.postgresql
+
 ROOT = Path(__file__).resolve().parents[2]
 MERGED = "tests/arch/merged_migrations.txt"
 

@@ -16,6 +16,8 @@ from govern.web.formats import groups_by_name
 from tests.support import factories
 from tests.support.dues import STAFF
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 SOURCE = Path(__file__).parents[2] / "govern"
 NAMES = {"name", "label", "title"}
 IN_ORDER = ["aurora", "Çelik", "İzmir", "Özel", "Şelale", "Zeytin"]

@@ -23,6 +23,8 @@ from tests.support.client import CheckedClient
 from tests.support.meetings import found
 from tests.support.pages import to_do
 
+pytestmark = pytest.mark.ci
+
 PAGE = '{% extends "layouts/page.html" %}{% block title %}Ours{% endblock title %}'
 
 

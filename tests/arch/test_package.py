@@ -13,6 +13,8 @@ import pytest
 from tests.support import selection
 from tests.support.ports import free_port, wait_until_up
 
+pytestmark = pytest.mark.ci
+
 ROOT = Path(__file__).resolve().parents[2]
 UV = [sys.executable, "-m", "uv", "--offline", "--no-cache"]
 

@@ -6,7 +6,7 @@ from tests.arch.access_table._objects import make_objects
 from tests.snapshot import pages
 from tests.support.long_story.seed import seed_long_story
 
-pytestmark = pytest.mark.sweep
+pytestmark = [pytest.mark.sweep, pytest.mark.postgresql_in_all]
 
 
 @pytest.mark.parametrize("engine_name", ["postgresql"])

@@ -3,11 +3,14 @@
 import ast
 from pathlib import Path
 
+import pytest
 from sqlalchemy import union_all
 
 import govern
 from govern.extensions import db
 from govern.voting.votes.queries import access
+
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
 
 
 def test_a_statement_may_hold_two_copies_of_a_cached_part(small_cluster):

@@ -21,6 +21,8 @@ from govern.services.attachments.models import Attachment
 from tests.support.access import FIRST
 from tests.support.client import CheckedClient
 
+pytestmark = pytest.mark.ci
+
 NAMES = [feature.bp.name for feature in FEATURES]
 NOTHING = ""
 MISSING = [

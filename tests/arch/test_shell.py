@@ -24,6 +24,8 @@ from govern.web.shell import Shell
 from tests.support.client import check_html
 from tests.support.pages import has
 
+pytestmark = pytest.mark.ci
+
 GOVERN = Path(__file__).parents[2] / "govern"
 TEMPLATES = GOVERN / "templates"
 NAMES = sorted(p.relative_to(TEMPLATES).as_posix() for p in TEMPLATES.rglob("*.html"))

@@ -36,6 +36,8 @@ from tests.support import factories, selection
 from tests.support.access import TABLE, arguments_of
 from tests.support.selection import some_of
 
+pytestmark = pytest.mark.ci
+
 SECRETS = {secret: re.compile(secret) for secret in TOLD}
 LINK = re.compile(r'(?:href|src|value)="(?:http://127.0.0.1:8000)?(/[^"#]*)')
 EACH = 2

@@ -40,7 +40,7 @@ from tests.support.edits import post_seen
 from tests.support.pages import figures, figures_in, has, text_in
 from tests.support.reviews import decide
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app", "at_d")]
 REST = {"L1": (38000, 0, 0), "L3": (12000, 12000, 0), "L4": (5000, 5000, 0), "L5": (8000, 0, 14000)} | {
     "L6": (6000, 8000, 10000),
     "L7": (4000, 0, 4000),

@@ -27,6 +27,8 @@ from tests.support.bookings import confirm_entry, save, type_cost
 from tests.support.pages import figures_in, has, text_in
 from tests.support.reviews import on_day
 
+pytestmark = pytest.mark.ci
+
 ACCOUNTS = "/ledger/years/2026"
 NOVEMBER, END = date(2026, 11, 5), date(2026, 12, 31)
 

@@ -44,6 +44,8 @@ from tests.support.costs import at_bank, book_in_list, boxes, is_left_to_a_perso
 from tests.support.pages import figures_in, has, leads_to, refusal
 from tests.support.reviews import on_day
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 L1, L2 = "line:2026-L1", "line:2026-L2"
 NOVEMBER, DECEMBER, JANUARY = date(2026, 11, 16), date(2026, 12, 15), date(2027, 1, 20)
 YEAR_END = date(2026, 12, 31)

@@ -20,6 +20,8 @@ from tests.support.bookings import save
 from tests.support.costs import at_bank, book_in_list, is_left_to_a_person, type_cost
 from tests.support.reviews import on_day
 
+pytestmark = pytest.mark.ci
+
 YEAR_END = date(2026, 12, 31)
 SUPPLIERS = {"Farol Printers": "L2", "Quay Estates": "L1", "Radio Norte": "L6"}
 WAYS = ("at once", "later", "in two parts", "with another bill", "bank only", "typed as paid", "cash", "never")

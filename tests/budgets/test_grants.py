@@ -32,6 +32,8 @@ from tests.support.pages import figures_in, has, text_in
 from tests.support.reviews import decide, on_day
 from tests.support.sheets import read_sheet
 
+pytestmark = pytest.mark.ci
+
 NOVEMBER, END = date(2026, 11, 5), date(2026, 12, 31)
 
 

@@ -31,6 +31,8 @@ from tests.support.pages import figures, figures_in, has, leads_to, refusal, tex
 from tests.support.reviews import on_day, send_letters
 from tests.support.sheets import columns, read_sheet
 
+pytestmark = pytest.mark.ci
+
 house = budgets.house
 DRAFT = "/budgets/2027/draft"
 PLAIN = "Yes.\n\n- Expected income: EUR 960.00"

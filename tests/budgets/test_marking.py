@@ -15,6 +15,8 @@ from tests.support import budgets, factories
 from tests.support.budgets import form_of, line, sent_back
 from tests.support.pages import figures_in, has, text_in
 
+pytestmark = pytest.mark.ci
+
 house = budgets.house
 DRAFT = "/budgets/2027/draft"
 RELOAD = f"{DRAFT}?sheet=1"

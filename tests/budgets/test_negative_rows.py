@@ -16,6 +16,8 @@ from tests.support import votes as story
 from tests.support.budgets import form_of, sent_back
 from tests.support.pages import text_in
 
+pytestmark = pytest.mark.ci
+
 house = budgets.house
 DRAFT = "/budgets/2027/draft"
 SHEET = (

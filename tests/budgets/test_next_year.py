@@ -22,6 +22,8 @@ from tests.support.mailbox import Mailbox
 from tests.support.online import work
 from tests.support.pages import figures_in, has, refusal, text_in
 
+pytestmark = pytest.mark.ci
+
 house = budgets.house
 DRAFT = "/budgets/2027/draft"
 TEXT = """Yes.

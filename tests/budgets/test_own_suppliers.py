@@ -1,5 +1,7 @@
 """The supplier of a cost shows whom the treasurer would pay, where the bank names nobody."""
 
+import pytest
+
 from govern.finance.banking.actions.accounts import add_account
 from govern.kernel.actor import SYSTEM
 from govern.people.accounts.models import User
@@ -8,6 +10,8 @@ from tests.support import spending as story
 from tests.support.banking import IBAN, bring_in, camt, transaction
 from tests.support.pages import refusal
 from tests.support.reviews import on_day
+
+pytestmark = pytest.mark.ci
 
 
 def test_the_treasurer_matches_no_cost_that_she_supplied(app):

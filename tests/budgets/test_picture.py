@@ -16,6 +16,8 @@ from tests.support.budgets import line
 from tests.support.dues import on_day
 from tests.support.pages import figures, figures_in, has, leads_to, notices, text_in
 
+pytestmark = pytest.mark.ci
+
 house = budgets.house
 
 

@@ -14,6 +14,8 @@ from tests.support.mailbox import Mailbox
 from tests.support.online import on, open_until, press, read_english, work
 from tests.support.pages import has, text_in
 
+pytestmark = pytest.mark.ci
+
 
 def save(*lines, title=""):
     return save_draft(SYSTEM, 2027, find_draft(2027), text="Yes.", mover="Board", subjects=lines, title=title)

@@ -14,6 +14,8 @@ from tests.support.pages import has, text_in
 from tests.support.peers import program
 from tests.support.two_years import SHARES, TwoYears, on
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2029, 3, 1)
 FIGURES = ("paid", "repaid", "used", "unspent", "owed")
 

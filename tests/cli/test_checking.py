@@ -21,6 +21,8 @@ from govern.services.cluster.models import Cluster
 from tests.support import factories
 from tests.support.commands import invoke
 
+pytestmark = pytest.mark.postgresql_in_all
+
 LOGGED = 8
 """Three tasks, and five entries with the facts of the cluster and its chart of accounts."""
 

@@ -5,6 +5,8 @@ import pytest
 from govern import cli
 from tests.support.peers import free_port
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def told(tmp_path, monkeypatch, capsys):

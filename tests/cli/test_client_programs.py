@@ -7,6 +7,8 @@ from govern.people.installation.queries import list_alarms
 from govern.people.installation.rules.alarms import Event
 from tests.support.commands import opened, run
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.mark.parametrize(
     ("client", "server", "words", "is_certain"),

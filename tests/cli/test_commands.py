@@ -4,9 +4,13 @@ import re
 import subprocess
 import sys
 
+import pytest
+
 from govern.cli import govern
 from govern.cli.commands import COMMANDS
 from tests.support.commands import invoke
+
+pytestmark = pytest.mark.ci
 
 
 def start(option):

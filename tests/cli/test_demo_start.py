@@ -15,6 +15,8 @@ from govern.cli.demo_start import DemoStart, Step
 from tests.support.pages import text_in
 from tests.support.peers import free_port
 
+pytestmark = pytest.mark.ci
+
 
 def percent(page):
     return int(lxml.html.fromstring(page.text).get_element_by_id("demo-progress").get("value"))

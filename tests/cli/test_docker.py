@@ -10,6 +10,8 @@ from govern.kernel.errors import RuleBrokenError
 from govern.services.audit.keys import VARIABLES
 from tests.support.commands import run
 
+pytestmark = pytest.mark.ci
+
 
 def test_compose_passes_every_setting_on():
     compose = (config.ROOT.parent / "compose.yaml").read_text()

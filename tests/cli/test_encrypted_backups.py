@@ -11,6 +11,8 @@ from govern.kernel.encryption import encrypt_backup, make_recovery_key, public_h
 from govern.kernel.errors import InputError
 from tests.support.commands import run
 
+pytestmark = pytest.mark.ci
+
 SAMPLE = Path(__file__).parents[1] / "samples" / "376f59b" / "backup.zip"
 KEY = make_recovery_key()
 

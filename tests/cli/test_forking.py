@@ -11,6 +11,8 @@ from govern.extensions import db
 from govern.services.cluster.queries import get_cluster
 from tests.support.ports import free_port
 
+pytestmark = pytest.mark.ci
+
 
 class ForkedError(Exception):
     pass

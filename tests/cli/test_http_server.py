@@ -15,6 +15,8 @@ from govern.web.transaction import BESIDE_FILES
 from tests.support.waiting import comes_true
 from tests.support.wire import connect, head, read_answer
 
+pytestmark = pytest.mark.ci
+
 DOCUMENT = 12 * MEGABYTE
 
 

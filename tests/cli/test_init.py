@@ -18,7 +18,7 @@ from govern.services.cluster.models import Cluster, Department
 from tests.support.client import CheckedClient
 from tests.support.commands import invoke
 
-pytestmark = pytest.mark.slow  # each test runs all migrations
+pytestmark = [pytest.mark.slow, pytest.mark.postgresql_in_all]  # each test runs all migrations
 
 ANSWERS = {
     "--name": "Lake Health Cluster",

@@ -17,6 +17,8 @@ from govern.people.installation.queries import list_alarms
 from govern.people.installation.rules.alarms import Event
 from tests.support import factories
 
+pytestmark = pytest.mark.ci
+
 
 def utc(text):
     return datetime.fromisoformat(text).replace(tzinfo=UTC)

@@ -30,6 +30,8 @@ from tests.support.commands import invoke
 from tests.support.pages import has, leads_to, notices, to_do
 from tests.support.samples import copy_upgraded
 
+pytestmark = pytest.mark.ci
+
 SAMPLE = Path(__file__).parents[1] / "samples" / "15ee3b4"
 DECISIONS = 42
 NOW = datetime(2027, 2, 1, 9, tzinfo=UTC)

@@ -33,6 +33,8 @@ from tests.support.commands import damage, opened, run
 from tests.support.pages import leads_to, to_do
 from tests.support.ports import free_port, wait_until_up
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 ROOT = Path(__file__).parents[2]
 SAMPLE = ROOT / "tests" / "samples" / "376f59b"
 on_sqlite = pytest.mark.parametrize("engine_name", ["sqlite"])

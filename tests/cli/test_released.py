@@ -73,6 +73,8 @@ from tests.support.reviews import letters_seen
 from tests.support.samples import RELEASES, SAMPLES, copy_upgraded
 from tests.support.seats import can_chair, correct_seat, holders_shown, leave
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 
 

@@ -4,6 +4,8 @@ import pytest
 
 from govern.cli.web_server import count_workers
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.mark.parametrize(
     ("cores", "gigabytes", "workers"), [(1, 2, 1), (2, 2, 2), (2, 0.5, 1), (2, 1, 1), (8, 2, 4), (64, 256, 8)]

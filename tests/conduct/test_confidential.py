@@ -19,6 +19,8 @@ from govern.services.search.actions import index_pending
 from tests.support import factories as make
 from tests.support.cases import APPEAL, PDF, undertaking, upload
 
+pytestmark = pytest.mark.ci
+
 WORD, REPORTED = "Quokkaword", "Wombatword"
 OUTSIDERS = ("board", "liaison", "auditor", "rival", "dentist", "treasurer", "observer", "nobody")
 OWN, ALIKE = ("/cases/", "/cases/1"), ("/cases/1/files/1", "/cases/figures", "/public/news.atom")

@@ -9,6 +9,8 @@ from govern.conduct.queries.verification import check_cases
 from govern.conduct.rules.terms import Step
 from tests.support.cases import APPEAL, errors, on, undertaking, upload
 
+pytestmark = pytest.mark.ci
+
 NAMED = {"name": "Greta Wendelin", "name_shown": "y", "tried": "y"}
 
 

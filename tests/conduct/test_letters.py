@@ -14,6 +14,8 @@ from tests.support.documents import pdf
 from tests.support.pages import figures_in, has
 from tests.support.readback import pdf_text
 
+pytestmark = pytest.mark.ci
+
 
 def kinds_offered(case):
     return case.choices("office", "letter", "what")

@@ -29,6 +29,8 @@ from govern.people.accounts.queries.people import get_user
 from govern.services.cluster.queries import today_here
 from tests.support.cases import APPEAL, PANEL, undertaking
 
+pytestmark = pytest.mark.ci
+
 ANSWER_DAYS = timedelta(days=21)
 LAST_WORD_DAYS = timedelta(days=7)
 WEIGHTS = {

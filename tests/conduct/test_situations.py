@@ -49,6 +49,8 @@ from tests.support.cases import APPEAL, PANEL, PDF, on, undertaking, upload
 from tests.support.commitments import adopt
 from tests.support.ownership import same_owner
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 
 

@@ -24,6 +24,8 @@ from tests.support.cases import APPEAL, on, stored, undertaking
 from tests.support.pages import has, text_in
 from tests.support.readback import pdf_text
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 
 

@@ -26,6 +26,8 @@ from tests.arch.conftest import appointment_of
 from tests.support.long_story.seed import seed_long_story
 from tests.support.pages import to_do
 
+pytestmark = pytest.mark.ci
+
 OCTOBER = 10
 OUTCOMES = {
     "Two board seats of college II": "elected",

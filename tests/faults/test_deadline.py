@@ -27,7 +27,7 @@ from tests.support.ports import free_port
 MEMBERS = 100
 SECONDS_OPEN = 15
 CHOICES = ("yes", "no", "abstain")
-pytestmark = pytest.mark.usefixtures("true_clock")
+pytestmark = [pytest.mark.usefixtures("true_clock"), pytest.mark.postgresql_in_all]
 
 
 class Race:

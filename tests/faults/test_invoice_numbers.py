@@ -18,6 +18,8 @@ from tests.conftest import make_app
 from tests.faults import room
 from tests.support import factories
 
+pytestmark = pytest.mark.postgresql_in_all
+
 PROCESSES, EACH = 8, 60
 ONE_IN = 5
 DAY = date(2026, 1, 15)

@@ -16,6 +16,8 @@ from govern.extensions import db
 from govern.services.cluster.actions import draw_number
 from govern.services.cluster.models import NumberSeries
 
+pytestmark = pytest.mark.postgresql_in_all
+
 PROCESSES = 8
 TRANSACTIONS = 250
 MOST_SECONDS = 300

@@ -20,7 +20,7 @@ from tests.faults import room
 from tests.support import secrecy as secret
 from tests.support import votes as story
 
-pytestmark = pytest.mark.filterwarnings("ignore:This process")
+pytestmark = [pytest.mark.filterwarnings("ignore:This process"), pytest.mark.postgresql_in_all]
 
 
 def die(*_given):

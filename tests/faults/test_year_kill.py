@@ -19,6 +19,8 @@ from tests.conftest import make_app
 from tests.faults import room
 from tests.support.dues import cluster  # noqa: F401 - a fixture
 
+pytestmark = pytest.mark.postgresql_in_all
+
 DAY = date(2026, 1, 15)
 MEMBERS, STEP = 24, 5
 SOON = 300

@@ -23,6 +23,8 @@ from tests.conftest import make_app
 from tests.faults import room
 from tests.support import factories
 
+pytestmark = pytest.mark.postgresql_in_all
+
 MEMBERS, KILLED_AT = 12, 7
 DAY = date(2026, 1, 10)
 

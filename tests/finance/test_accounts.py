@@ -56,6 +56,8 @@ from tests.support.bookings import book_refund, book_return, confirm_entry, reop
 from tests.support.dues import OTHER, SENDER, STAFF, TODAY, browse
 from tests.support.pages import refusal
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 DUES, COLLECT = 1560_00, TODAY + timedelta(days=20)
 
 

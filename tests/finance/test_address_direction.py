@@ -1,10 +1,13 @@
 """The address on a letter is aligned by its own direction."""
 
 import pypdfium2
+import pytest
 
 from govern.extensions import db
 from govern.people.members.models import Member
 from tests.support import dues
+
+pytestmark = pytest.mark.ci
 
 MIDDLE = (22 + 85 / 2) * 72 / 25.4
 """Of the address window, in points from the left edge."""

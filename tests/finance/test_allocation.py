@@ -19,6 +19,8 @@ from govern.kernel.actor import SYSTEM
 from tests.support.banking import billed
 from tests.support.selection import examples
 
+pytestmark = pytest.mark.ci
+
 FIRST = date(2026, 2, 1)
 LAST = date(2026, 11, 20)
 paid = st.tuples(st.integers(0, 1), st.integers(1, 2000_00), st.integers(0, 200), st.booleans())

@@ -22,6 +22,8 @@ from govern.kernel.errors import InputError
 from govern.services.cluster.models import Cluster
 from tests.support import factories
 
+pytestmark = pytest.mark.ci
+
 HOLDER = (
     ',Account,"LOTUS CLUSTER LTD. 12 BEACH ROAD 83000",,,Reference Code,1234\n'
     ",,,,,Account Number,123-4-56789-0\n"

@@ -17,6 +17,8 @@ from govern.kernel.errors import RuleBrokenError
 from tests.support import factories
 from tests.support.banking import IBAN, bring_in
 
+pytestmark = pytest.mark.ci
+
 HEAD = "Date;Description;Amount;Qq\n"
 SEPTEMBER = (HEAD + "14.09.2026;Dues Cinar;15.000,00;A\n16.09.2026;Refund Cinar;350,00;B\n").encode()
 OCTOBER = (HEAD + "14.10.2026;Printer;70,00;B\n").encode()

@@ -26,6 +26,8 @@ from tests.support.full_export import YEAR, export, pdfs_as_html, rows_of
 from tests.support.mailbox import Mailbox
 from tests.support.pages import has, leads_to, refusal, text_in
 
+pytestmark = pytest.mark.ci
+
 AURORAS_ACCOUNT = "NL91ABNA0417164300"
 OWN, MEMBERS = "you or your member", "a member's money"
 

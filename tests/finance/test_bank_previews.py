@@ -14,6 +14,8 @@ from govern.kernel.errors import InputError
 from tests.support import factories
 from tests.support.banking import IBAN, SENDER, bring_in
 
+pytestmark = pytest.mark.ci
+
 OTHER = "DE36500105170005000091"
 
 

@@ -15,6 +15,8 @@ from tests.support import factories
 from tests.support.banking import billed, camt, transaction
 from tests.support.pages import figures_in, has
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def client(app, at_d):

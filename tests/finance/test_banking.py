@@ -40,6 +40,8 @@ from tests.support.bookings import book_account, book_members, book_return, reop
 from tests.support.dues import SENDER as COLLECTOR
 from tests.support.selection import examples
 
+pytestmark = pytest.mark.postgresql_in_all
+
 TODAY = date(2026, 11, 20)
 
 

@@ -14,6 +14,8 @@ from tests.support import factories
 from tests.support.banking import IBAN, billed, bring_in, camt, transaction
 from tests.support.pages import figures, notices
 
+pytestmark = pytest.mark.ci
+
 MOVEMENTS = (
     ("02", "1920.00", "QUOTA 2026", "CLINIC NORTH"),
     ("05", "7200.00", "2026-0012", "HOSPITAL S JOAO"),

@@ -27,6 +27,8 @@ from tests.support.banking import billed, bring_in, camt, transaction
 from tests.support.bookings import book_on_page, reopen_on_page, save, shown_values
 from tests.support.pages import figures, has, is_empty, leads_to, notices, refusal, text_in, to_do
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def keys(app, at_d):

@@ -8,6 +8,8 @@ from govern.finance.invoices.handlers import papers
 from govern.web import pdf
 from tests.support.payers import bill, two_hotels
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.mark.usefixtures("lite_app", "at_d")
 @pytest.mark.parametrize(("many", "done", "way"), [(3, 0, b"in turn"), (2, 0, b"at once"), (2, 1, b"at once")])

@@ -20,6 +20,8 @@ from tests.support.banking import bring_in, camt, transaction
 from tests.support.bookings import save, shown_values
 from tests.support.pages import figures, notices, refusal
 
+pytestmark = pytest.mark.ci
+
 AURORA = {"member": "M001"}
 
 

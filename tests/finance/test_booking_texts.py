@@ -28,6 +28,8 @@ from govern.people.members.models import Member
 from tests.support import factories
 from tests.support.dues import TODAY, billed, browse
 
+pytestmark = pytest.mark.ci
+
 LEGS = (LegDraft(BANK_CHARGES, 5_00), LegDraft(BANK, -5_00))
 VALUES = {
     "year": 2027,

@@ -27,6 +27,8 @@ from tests.support import factories
 from tests.support.client import refused_by_database
 from tests.support.selection import examples
 
+pytestmark = pytest.mark.postgresql_in_all
+
 DAY, END, TODAY = date(2025, 5, 2), date(2025, 12, 31), date(2026, 11, 20)
 GRANT = [LegDraft(BANK, 90_00, fund="g1"), LegDraft("4200", -90_00, fund="g1")]
 

@@ -24,6 +24,8 @@ from tests.support.edits import post_seen
 from tests.support.factories import ZONE
 from tests.support.pages import flashed, is_empty, text_in
 
+pytestmark = pytest.mark.ci
+
 DAY = date(2025, 5, 2)
 HEAD = {"booked_on": "2026-11-19", "text": "Paper", "document": "Receipt 12"}
 

@@ -18,6 +18,8 @@ from tests.support.factories import ZONE
 from tests.support.pages import text_in
 from tests.support.seats import end_on_page, leave
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def house(app, at_d):

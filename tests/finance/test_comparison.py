@@ -46,6 +46,8 @@ from tests.support.bookings import type_cost
 from tests.support.dues import browse
 from tests.support.pages import figures, figures_in, leads_to, notices, tags, text_in
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 
 @pytest.fixture
 def staff(app, at_d):

@@ -45,6 +45,8 @@ from tests.support.bookings import book_account, confirm_entry, reopen, reverse_
 from tests.support.dues import TODAY
 from tests.support.pages import figures
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 
 @pytest.fixture(autouse=True)
 def member(app, at_d):

@@ -11,6 +11,8 @@ from govern.people.accounts.models import Appointment
 from govern.people.members.models import Member
 from tests.support.dues import browse, pdf_text
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def member(demo_app):

@@ -38,6 +38,8 @@ from tests.support.bookings import save
 from tests.support.office import correction_of
 from tests.support.pages import figures, flashed, leads_to, refusal, text_in
 
+pytestmark = pytest.mark.ci
+
 AURORA = {"member": "M001"}
 BOREALIS = {"member": "M002"}
 MIDYEAR = date(2026, 6, 30)

@@ -31,6 +31,8 @@ from tests.support.dues import on_day
 from tests.support.office import correction_of
 from tests.support.pages import refusal, text_in
 
+pytestmark = pytest.mark.ci
+
 AURORA = {"member": "M001"}
 BOREALIS = {"member": "M002"}
 OTHER_IBAN = "NL91ABNA0417164300"

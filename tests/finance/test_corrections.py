@@ -51,6 +51,8 @@ from tests.support.bookings import (
 from tests.support.dues import on_day
 from tests.support.mailbox import Mailbox
 
+pytestmark = pytest.mark.ci
+
 PAID_ON = date(2026, 3, 1)
 MIDYEAR = date(2026, 6, 30)
 

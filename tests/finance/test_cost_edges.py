@@ -1,5 +1,6 @@
 """Each cost keeps its own scan and budget line, and only a line without an order is proposed again."""
 
+import pytest
 from sqlalchemy import select
 
 from govern.budgets.queries.spending import list_uses, repeat_lines
@@ -16,6 +17,8 @@ from govern.services.files.rules.uploads import check_upload
 from tests.support import spending
 from tests.support.march import on, spent
 from tests.support.reviews import on_day
+
+pytestmark = pytest.mark.ci
 
 
 def test_a_scan_belongs_to_its_own_entry_only(clinics):

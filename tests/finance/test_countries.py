@@ -35,6 +35,8 @@ from tests.support import factories
 from tests.support.banking import bring_in
 from tests.support.dues import TODAY, browse
 
+pytestmark = pytest.mark.ci
+
 ACCOUNT = "HDFC Bank 50100012345678, IFSC HDFC0000123"
 LINK = "https://pay.example.org/lotus?sum={amount}&cur={currency}&ref={reference}"
 PLAIN = Sender("Lotus Cluster", "12 Beach Road", "IN", "No tax on dues.", registration="R-1", account=ACCOUNT)

@@ -34,6 +34,8 @@ from tests.support import factories
 from tests.support.dues import SENDER, billed, browse, pdf_text
 from tests.support.edits import post_seen
 
+pytestmark = pytest.mark.ci
+
 EXEMPT = {"tax_category": "E", "vat_id": "PT503504564", "exemption": "Exempt under article 132 of the Directive."}
 
 

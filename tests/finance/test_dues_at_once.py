@@ -39,6 +39,8 @@ from govern.kernel.errors import RuleBrokenError
 from govern.people.members.models import Member
 from tests.support.banking import bring_in, camt, transaction
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql]
+
 DAY = date(2026, 1, 15)
 SOON = 60
 

@@ -14,6 +14,8 @@ from tests.support import factories
 from tests.support.dues import TODAY
 from tests.support.march import arrives, member, on, paid
 
+pytestmark = pytest.mark.ci
+
 
 def test_a_write_off_is_approved_once_by_a_second_person_who_does_not_act_for_the_member(office):
     proposer, other = [factories.actor_of(factories.staff(name)) for name in ("Ana Reis", "Olga Other")]

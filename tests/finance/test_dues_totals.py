@@ -23,6 +23,8 @@ from tests.support.banking import billed
 from tests.support.dues import TODAY, browse, write_off
 from tests.support.pages import leads_to, text_in
 
+pytestmark = pytest.mark.ci
+
 DAY = date(2026, 1, 15)
 
 

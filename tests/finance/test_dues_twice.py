@@ -25,6 +25,8 @@ from govern.services.jobs.rules import submission_key
 from tests.support import factories
 from tests.support.bookings import shown_values
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql]
+
 DAY = date(2026, 1, 15)
 SOON = 60
 

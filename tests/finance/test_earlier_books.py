@@ -45,6 +45,8 @@ from tests.support.bookings import (
 )
 from tests.support.dues import SENDER, TODAY
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 
 @pytest.fixture(autouse=True)
 def members(app, at_d):

@@ -36,6 +36,8 @@ from tests.support import factories
 from tests.support.banking import IBAN, bring_in, camt, transaction
 from tests.support.pages import text_in
 
+pytestmark = pytest.mark.ci
+
 STAFF = Actor(
     user_id=1, name="Petra Lund", capacity=Capacity.STAFF, capacity_key="staff", roles=frozenset({Role.SECRETARIAT})
 )

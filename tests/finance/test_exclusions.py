@@ -21,6 +21,8 @@ from govern.tasks.models import Task, TaskEvent
 from tests.support.banking import billed, bring_in, camt, transaction
 from tests.support.dues import on_day
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 
 

@@ -18,6 +18,8 @@ from tests.support.dues import on_day
 from tests.support.online import press, read_english
 from tests.support.pages import text_in, wrong_fields
 
+pytestmark = pytest.mark.ci
+
 NEW = "/dues/tariffs/drafts/new"
 BANDS = "rules-1-components-1"
 

@@ -28,6 +28,8 @@ from tests.support.bills import fill, submit
 from tests.support.pages import has, leads_to, refusal, text_in
 from tests.support.payers import secretariat
 
+pytestmark = pytest.mark.ci
+
 HEAD = "Razón social,Categoría,Camas,Habitaciones,Profesionales,Empleados"
 ROWS = ("Bahía,Hospital,120,,,300", "Garza,Hotel,,24,,", "Núñez,Consultorio,,,3,", "Ancón,Servicios,,,,50")
 COUNTS = dict.fromkeys(HEAD.split(",")[2:], "units")

@@ -2,11 +2,15 @@
 
 import io
 
+import pytest
+
 from govern.finance.banking.queries.accounts import list_accounts
 from govern.kernel.actor import Role
 from tests.support import factories
 from tests.support.banking import SAVINGS, camt, transaction
 from tests.support.dues import SENDER, billed
+
+pytestmark = pytest.mark.ci
 
 
 def test_adding_another_account_first_says_that_the_one_on_the_invoices_is_missing(app, at_d):

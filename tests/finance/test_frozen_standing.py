@@ -16,6 +16,8 @@ from tests.support.pages import is_empty, leads_to
 from tests.support.proxies import given, opened
 from tests.support.votes import cast_ballot
 
+pytestmark = pytest.mark.ci
+
 THEN = "On Fri 20 Nov 2026, when this vote opened, {} dues were 284 days overdue"
 
 

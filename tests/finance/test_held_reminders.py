@@ -27,6 +27,8 @@ from tests.support.dues import STAFF, on_day
 from tests.support.mailbox import Mailbox
 from tests.support.payers import bill, two_hotels
 
+pytestmark = pytest.mark.ci
+
 
 def test_without_a_bank_account_a_member_that_has_left_is_reminded_but_not_of_a_vote(app, go_to):
     aurora, borealis = two_hotels()

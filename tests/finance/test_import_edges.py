@@ -18,7 +18,7 @@ from tests.support.banking import IBAN, SAVINGS, add_savings, balances, bring_in
 from tests.support.bookings import book_account
 from tests.support.march import arrives, booked, on
 
-pytestmark = pytest.mark.usefixtures("clinics")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("clinics"), pytest.mark.postgresql_in_all]
 
 
 def statement(day, opening, minor, closing, iban=IBAN):

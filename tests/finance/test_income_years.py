@@ -34,6 +34,8 @@ from govern.services.audit.signals import checks
 from tests.support import factories
 from tests.support.dues import on_day, write_off
 
+pytestmark = pytest.mark.ci
+
 TARIFF = {
     "format": "govern-tariff/1",
     "currency": "EUR",

@@ -21,6 +21,8 @@ from tests.support.online import work
 from tests.support.pages import figures_in, has, leads_to, refusal, to_do
 from tests.support.payers import without_printing
 
+pytestmark = pytest.mark.ci
+
 YEAR = "/dues/years/2027"
 FIRST_BILLS = [("dues", 3375_00), ("joining", 500_00)]
 

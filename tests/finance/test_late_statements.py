@@ -16,6 +16,8 @@ from govern.kernel.actor import SYSTEM
 from tests.support.banking import IBAN, billed, bring_in
 from tests.support.bookings import book_account, book_members, book_return, reopen
 
+pytestmark = pytest.mark.ci
+
 CLOSED = date(2026, 6, 30)
 STATEMENT = f"""Account;{IBAN};;
 

@@ -22,6 +22,8 @@ from govern.kernel.errors import RuleBrokenError
 from tests.support import factories
 from tests.support.client import refused_by_database
 
+pytestmark = pytest.mark.postgresql
+
 DAY = date(2026, 3, 1)
 LEGS = [LegDraft(BANK, 100_00), LegDraft(DUES_INCOME, -60_00), LegDraft(RECEIVABLES, -40_00)]
 

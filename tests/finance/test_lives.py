@@ -78,6 +78,8 @@ from tests.support.dues import OTHER, SENDER, STAFF, on_day
 from tests.support.mailbox import Mailbox
 from tests.support.payers import without_printing
 
+pytestmark = pytest.mark.ci
+
 
 class Model:
     """What each member owes, below 0 its credit: a sum of all that happened, and nothing else."""

@@ -24,6 +24,8 @@ from tests.support.bookings import save, shown_values
 from tests.support.pages import figures_in, flashed, to_do
 from tests.support.payers import bill, monthly_scale, secretariat, two_hotels
 
+pytestmark = pytest.mark.ci
+
 LIST = "/dues/?show=open"
 
 

@@ -29,6 +29,8 @@ from tests.support.banking import SAVINGS, add_savings, billed, bring_statement,
 from tests.support.dues import SENDER, TODAY, browse
 from tests.support.pages import leads_to
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def member(app, at_d):

@@ -35,6 +35,8 @@ from tests.support import factories
 from tests.support.banking import IBAN, SAVINGS, billed, bring_statement
 from tests.support.mailbox import Mailbox
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 START = date(2026, 11, 20)
 DAY = timedelta(days=1)
 DUES = 1560_00

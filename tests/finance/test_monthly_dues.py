@@ -33,6 +33,8 @@ from tests.support.online import read_english
 from tests.support.pages import figures_in, text_in, to_do, wrong_fields
 from tests.support.payers import without_printing
 
+pytestmark = pytest.mark.ci
+
 JULY = date(2027, 7, 1)
 DIFFERENCES = "/dues/years/2027/differences"
 WITH_TAX = replace(SENDER, tax_category=TAXED, tax_name="IVA", tax_rate=16_00, vat_id="MX-1")

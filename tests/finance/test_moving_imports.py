@@ -19,6 +19,8 @@ from tests.support.mailbox import Mailbox
 from tests.support.pages import leads_to, refusal, text_in
 from tests.support.payers import secretariat
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 TABLE = b"""Date,Description,Debit/Credit,Balance
 2026-03-02,Dues Aurora,1550.00,1550.00
 2026-03-03,Dues Borealis,1560.00,3110.00

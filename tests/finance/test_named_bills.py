@@ -27,6 +27,8 @@ from tests.support.dues import OTHER, STAFF
 from tests.support.office import correction_of
 from tests.support.pages import flashed
 
+pytestmark = pytest.mark.ci
+
 OLD = "2026-0001"
 NEW = "2026-0005"
 DAY = "2026-11-19"

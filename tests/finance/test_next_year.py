@@ -36,6 +36,8 @@ from tests.support.dues import bill_joiner, billed, browse, record_figure
 from tests.support.pages import figures, flashed, has, leads_to, text_in
 from tests.support.todo import waiting_for
 
+pytestmark = pytest.mark.ci
+
 JANUARY = datetime(2027, 1, 5, 9, tzinfo=UTC)
 
 

@@ -27,6 +27,8 @@ from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
 from tests.support.edits import post_seen
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 
 

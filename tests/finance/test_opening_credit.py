@@ -2,12 +2,16 @@
 
 from datetime import date
 
+import pytest
+
 from govern.finance.dues.actions.opening import book_open_items
 from govern.finance.dues.rules.opening import OpenItem
 from govern.finance.ledger.queries.periods import points_of_books
 from govern.finance.ledger.queries.reports import year_balance
 from govern.kernel.actor import SYSTEM
 from tests.support.banking import billed
+
+pytestmark = pytest.mark.ci
 
 
 def test_it_does_not_lower_what_another_member_owed(app, at_d):

@@ -16,7 +16,7 @@ from tests.support.edits import seen
 from tests.support.motions import liaison, sign_in
 from tests.support.pages import figures, flashed, has, leads_to, refusal, text_in
 
-pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("lite_app", "at_d")]
 QUORUM = [{"count": "heads", "share": "1/2"}]
 CLOSES = {"closes_on": "2026-12-15", "closes_at": ""}
 

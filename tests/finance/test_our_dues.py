@@ -21,6 +21,8 @@ from tests.support import factories
 from tests.support.dues import OTHER, STAFF
 from tests.support.pages import has
 
+pytestmark = pytest.mark.ci
+
 SENDER = Sender(
     seller="Aurel Coast",
     address="Quay 1\n1000 Aurel",

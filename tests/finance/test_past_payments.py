@@ -32,6 +32,8 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from tests.support.banking import billed
 from tests.support.commands import invoke
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 TABLE = "Paid on;Member;Invoice;Amount;Text\n2026-03-01;M001;;1.000,50;first\n2026-04-01;;2026-0001;559,50;rest\n"
 

@@ -31,6 +31,8 @@ from tests.support.edits import forms_of, save
 from tests.support.pages import leads_to, text_in
 from tests.support.reviews import on_day
 
+pytestmark = pytest.mark.ci
+
 LANDLORD = "DE36500105170005000091"
 APRIL = date(2026, 4, 1)
 TODAY = date(2026, 11, 20)

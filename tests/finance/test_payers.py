@@ -12,6 +12,8 @@ from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
 from tests.support.bookings import book_on_page
 
+pytestmark = pytest.mark.ci
+
 
 def test_a_name_a_code_and_an_invoice_number_mean_the_same_member(app, at_d):
     (one, _two), (invoice, _other), _account = billed(2)

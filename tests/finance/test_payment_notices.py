@@ -38,6 +38,8 @@ from tests.support.pages import leads_to, refusal, to_do
 from tests.support.payers import ISSUED, bill, secretariat, two_hotels, without_printing
 from tests.support.readback import pdf_text
 
+pytestmark = pytest.mark.ci
+
 __all__ = ["go_to"]
 
 TAX_WORDS = re.compile(r"invoic|fac?tur|(credit|debit) note|nota de (crédito|débito)|dekont", re.IGNORECASE)

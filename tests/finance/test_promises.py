@@ -16,6 +16,8 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from tests.support import factories
 from tests.support.pages import figures, is_empty, refusal
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 PARTS = [(date(2026, 9, 1), 16_800_00), (date(2027, 3, 1), 11_200_00)]
 

@@ -16,7 +16,7 @@ from govern.kernel.errors import RuleBrokenError
 from tests.support.banking import SENDER
 from tests.support.march import arrives, booked, on, paid, paid_at_bank, spent
 
-pytestmark = pytest.mark.usefixtures("clinics")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("clinics")]
 
 
 def proposal_of(row):

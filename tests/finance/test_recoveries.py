@@ -41,6 +41,8 @@ from tests.support.dues import SENDER, TODAY, browse, write_off
 from tests.support.mailbox import Mailbox
 from tests.support.pages import flashed, leads_to, notices, refusal, text_in
 
+pytestmark = pytest.mark.ci
+
 DUES = 1560_00
 
 

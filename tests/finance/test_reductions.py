@@ -36,6 +36,8 @@ from tests.support.dues import TODAY, set_small_amount, write_off
 from tests.support.office import correction_of
 from tests.support.pages import flashed, has, leads_to, notices, refusal, text_in
 
+pytestmark = pytest.mark.ci
+
 REDUCE = "/dues/statements/1/reduce?invoice=1"
 ANNEX = "/ledger/years/2026/annex"
 BOOKED = {"bank_fee": (35_00, 0, 0), "credit": (0, 35_00, 0), "write_off": (0, 0, 35_00)}

@@ -28,6 +28,8 @@ from tests.support.dues import SENDER, TODAY, browse
 from tests.support.mailbox import Mailbox
 from tests.support.pages import figures_in, leads_to, notices, refusal
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 COLLECT = TODAY + timedelta(days=14)
 
 

@@ -29,6 +29,8 @@ from tests.support.dues import OTHER, STAFF
 from tests.support.pages import has, leads_to, text_in, wrong_fields
 from tests.support.todo import waiting_for
 
+pytestmark = pytest.mark.ci
+
 ON = date(2026, 11, 20)
 
 

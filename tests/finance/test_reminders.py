@@ -28,6 +28,8 @@ from tests.support.mailbox import send_all, without_tokens
 from tests.support.pages import leads_to
 from tests.support.votes import YES, cast_ballot, simple
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def house(app, at_d):

@@ -31,6 +31,8 @@ from tests.support.online import key_in, press, work
 from tests.support.pages import flashed, has, leads_to, refusal, text_in, to_do
 from tests.support.payers import without_printing
 
+pytestmark = pytest.mark.ci
+
 DIFFERENCES = "/dues/years/2027/differences"
 LARGE = 1
 SMALL = 3

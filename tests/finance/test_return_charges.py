@@ -44,6 +44,8 @@ from tests.support.dues import SENDER, TODAY, browse, on_day
 from tests.support.mailbox import Mailbox
 from tests.support.worlds import copied
 
+pytestmark = pytest.mark.ci
+
 COLLECT = TODAY + timedelta(days=20)
 
 

@@ -14,7 +14,7 @@ from govern.kernel.actor import SYSTEM
 from tests.support.banking import SENDER, bring_in, camt, transaction
 from tests.support.march import arrives, comes_back, paid, paid_at_bank, spent
 
-pytestmark = pytest.mark.usefixtures("clinics")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("clinics")]
 
 
 def offers(row, *parts, is_booked=False):

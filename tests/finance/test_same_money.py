@@ -24,6 +24,8 @@ from tests.support.banking import billed, bring_in, camt, compare_with, transact
 from tests.support.bookings import book_on_page, reopen_on_page, save, shown_values
 from tests.support.selection import some_of
 
+pytestmark = pytest.mark.ci
+
 DAY = "2026-03-03"
 TYPED = ("entry", "for_member")
 FROM_BANK = ("line_for_member", "line_to_account", "line_as_charge")

@@ -7,7 +7,7 @@ from govern.finance.ledger.rules.chart import BANK, CASH_IN_HAND
 from tests.support.banking import add_savings
 from tests.support.march import arrives, comes_back, on, paid, paid_at_bank, spent
 
-pytestmark = pytest.mark.usefixtures("clinics")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("clinics")]
 
 
 def same(minor, day=10, member_id=None, account=BANK):

@@ -20,6 +20,8 @@ from tests.support.online import press, read_english
 from tests.support.pages import refusal, text_in
 from tests.support.payers import without_printing
 
+pytestmark = pytest.mark.ci
+
 NEW = "/dues/tariffs/drafts/new"
 
 

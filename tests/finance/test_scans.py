@@ -19,6 +19,8 @@ from govern.services.files.rules.uploads import check_upload
 from tests.support import factories
 from tests.support.pages import leads_to
 
+pytestmark = pytest.mark.ci
+
 WRONG = b"%PDF-1.7\n% wrong\n%%EOF\n"
 RIGHT = b"%PDF-1.7\n% right\n%%EOF\n"
 

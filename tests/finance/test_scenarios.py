@@ -2,6 +2,7 @@
 
 import json
 
+import pytest
 from flask import current_app
 from sqlalchemy import func, select
 
@@ -13,6 +14,8 @@ from govern.services.audit.models import AuditEntry
 from tests.support import factories
 from tests.support.dues import STAFF
 from tests.support.pages import figures, notices
+
+pytestmark = pytest.mark.ci
 
 
 def test_shocks_on_the_dues_show_what_is_missing(at_d, cluster):

@@ -20,6 +20,8 @@ from tests.support.dues import OTHER, set_small_amount
 from tests.support.office import correction_of
 from tests.support.pages import flashed, refusal
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def office(office):

@@ -30,6 +30,8 @@ from tests.support.dues import set_small_amount
 from tests.support.pages import text_in
 from tests.support.payers import secretariat
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.mark.parametrize("other_minor", [5_00, 5_01])
 def test_the_whole_overdue_sum_decides_everywhere_and_only_from_its_day(office, other_minor):

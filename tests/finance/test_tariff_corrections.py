@@ -28,6 +28,8 @@ from tests.support.online import adopt_rule, draft_vote, key_in, press
 from tests.support.pages import has, refusal, text_in, to_do
 from tests.support.payers import without_printing
 
+pytestmark = pytest.mark.ci
+
 DIFFERENCES = "/dues/years/2027/differences"
 ASKED = {"reason": "A nought was missing", "adopted_by": "Asamblea"}
 

@@ -19,6 +19,8 @@ from tests.support.dues import STAFF
 from tests.support.pages import flashed
 from tests.support.tariffs import BUDGET, BY_STAFF, NEW_MEMBERS
 
+pytestmark = pytest.mark.ci
+
 
 def fields_of(text):
     """What a browser would send, by name; several values as a list."""

@@ -24,6 +24,8 @@ from govern.services.documents.handlers.rendering import pdf_document
 from tests.support.dues import SENDER, TODAY, billed, browse
 from tests.support.pages import text_in
 
+pytestmark = pytest.mark.ci
+
 TAXED = replace(SENDER, tax_category="S", tax_name="VAT", tax_rate=23_00, vat_id="PT501964843")
 REASON = "Supplied outside the Union, article 6 CIVA"
 SWISS = {"street": "Seestrasse 5", "postcode": "8002", "town": "Zürich", "country": "CH"}

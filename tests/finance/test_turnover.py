@@ -26,6 +26,8 @@ from tests.support.dues import record_figure
 from tests.support.pages import text_in
 from tests.support.payers import secretariat
 
+pytestmark = pytest.mark.ci
+
 BANDS = {"bands": "turnover", "steps": [{"below": 600000, "amount": 400}, {"amount": 1149}]}
 SCALE = json.dumps(
     {

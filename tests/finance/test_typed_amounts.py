@@ -6,6 +6,8 @@ from flask_babel import force_locale
 from govern.kernel.errors import InputError
 from govern.web.amounts import minor_typed, read_number
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.mark.parametrize(
     ("language", "text", "minor"),

@@ -20,6 +20,8 @@ from govern.finance.invoices.actions.billing import set_billing
 from tests.support import factories
 from tests.support.dues import OTHER, SENDER, STAFF
 
+pytestmark = pytest.mark.ci
+
 ON = date(2026, 11, 20)
 DAYS = {"valid_from": date(2026, 1, 1), "valid_to": date(2026, 12, 31)}
 

@@ -25,6 +25,8 @@ from tests.support import factories
 from tests.support import votes as story
 from tests.support.pages import leads_to
 
+pytestmark = pytest.mark.ci
+
 
 def book(on, debit, credit, euros):
     legs = [LegDraft(debit, euros * 100), LegDraft(credit, -euros * 100)]

@@ -2,6 +2,7 @@
 
 from datetime import UTC, date, datetime
 
+import pytest
 from sqlalchemy import func, select
 
 from govern.database import in_year
@@ -11,6 +12,8 @@ from govern.services.cluster.models import Cluster
 from tests.support import factories as make
 from tests.support.meetings import found as house_of
 from tests.support.meetings import plan
+
+pytestmark = pytest.mark.ci
 
 
 def test_a_year_begins_at_midnight_where_the_cluster_is(app, at_d):

@@ -38,7 +38,7 @@ from tests.support.full_export import (
 from tests.support.moving_in import found_cluster
 from tests.support.pages import has, text_in
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.postgresql]
 
 
 @pytest.fixture

@@ -24,6 +24,8 @@ from tests.support.moving_in import bring_in, faults_of_check, stored, upload
 from tests.support.pages import text_in
 from tests.support.paper import minutes_seen
 
+pytestmark = pytest.mark.ci
+
 UNSETTLED = {DecisionState.STAYED, DecisionState.UNDER_REVIEW, DecisionState.OBJECTED}
 
 

@@ -35,6 +35,8 @@ from tests.support.budgets import adopt, line
 from tests.support.client import counted_statements
 from tests.support.pages import figures, to_do
 
+pytestmark = pytest.mark.ci
+
 
 def text(node):
     return " ".join("".join(node.itertext()).split())

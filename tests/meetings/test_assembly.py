@@ -47,6 +47,8 @@ from tests.support.mailbox import send_all
 from tests.support.meetings import START, mails
 from tests.support.room import SWAP
 
+pytestmark = pytest.mark.ci
+
 HOURS = "The office opens at nine.\n\nIt closes at five."
 
 

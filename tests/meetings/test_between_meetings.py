@@ -11,6 +11,8 @@ from govern.meetings.queries.meetings import list_items
 from govern.voting.votes.actions.declaring import declare
 from tests.support.meetings import START, found, hold, plan, pressed, vote_on
 
+pytestmark = pytest.mark.ci
+
 NOTED = ["Decision taken online: 2026-001"]
 
 

@@ -2,6 +2,7 @@
 
 from datetime import date, timedelta
 
+import pytest
 from icalendar import Calendar
 
 from govern.extensions import db
@@ -16,6 +17,8 @@ from govern.services.cluster.queries import today_here
 from govern.services.notifications.actions.calendar_feed import feed_address, renew_feed
 from govern.tasks.actions.tasks import assign_task
 from tests.support import meetings as story
+
+pytestmark = pytest.mark.ci
 
 
 def entries(app, person):

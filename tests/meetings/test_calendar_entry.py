@@ -7,6 +7,8 @@ from govern.meetings.actions.calling import call_meeting
 from tests.support import meetings
 from tests.support.mailbox import Mailbox
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.mark.usefixtures("lite_app", "at_d")
 def test_it_says_where_to_reply():

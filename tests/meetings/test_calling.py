@@ -1,7 +1,11 @@
 """The page that calls a meeting."""
 
+import pytest
+
 from tests.support.assembly import AGENDA, Assembly
 from tests.support.pages import text_in
+
+pytestmark = pytest.mark.ci
 
 
 def test_it_shows_the_words_for_which_the_caller_vouches(app, at_d):

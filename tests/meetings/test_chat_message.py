@@ -6,6 +6,8 @@ from govern.meetings.actions.calling import call_meeting
 from tests.support import meetings
 from tests.support.pages import text_in
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.mark.usefixtures("at_d")
 @pytest.mark.parametrize("body", ["assembly", "board"])

@@ -37,6 +37,8 @@ from tests.support.competition import post_call, ticked_for
 from tests.support.meetings import START, found, hold, minute, plan, vote_on
 from tests.support.pages import has, refusal, text_in, to_do, wrong_fields
 
+pytestmark = pytest.mark.ci
+
 RUNNING = START + timedelta(minutes=5)
 FIXING = {
     "title": "Agree common discount for package patients",

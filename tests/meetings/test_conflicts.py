@@ -29,6 +29,8 @@ from tests.support.moving_in import faults_of_check, mails_after_work, stored
 from tests.support.pages import has, refusal, text_in
 from tests.support.votes import simple
 
+pytestmark = pytest.mark.ci
+
 SECRET = "The lawyer fears a quokka.\n\nDecided: we pay at most one quokka.\n\nAction: haggle over the quokka."
 
 

@@ -21,6 +21,8 @@ from tests.support.edits import seen
 from tests.support.meetings import START, circulated, found, hold
 from tests.support.pages import refusal
 
+pytestmark = pytest.mark.ci
+
 AFTER = START + timedelta(hours=3)
 
 

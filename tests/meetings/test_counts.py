@@ -14,7 +14,7 @@ from tests.support.assembly import NAMES, Assembly
 from tests.support.meetings import mails
 from tests.support.votes import cast_ballot
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.postgresql_in_all]
 
 
 @pytest.fixture

@@ -63,6 +63,8 @@ from tests.support.seats import press
 from tests.support.spending import change
 from tests.support.votes import simple
 
+pytestmark = pytest.mark.ci
+
 HALF = [{"count": "heads", "share": "1/2", "comparison": "more_than"}]
 
 

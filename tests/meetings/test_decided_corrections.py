@@ -43,6 +43,8 @@ from tests.support.pages import flashed, has, leads_to, notices, refusal, text_i
 from tests.support.seats import press
 from tests.support.votes import simple
 
+pytestmark = pytest.mark.ci
+
 NEXT = START + timedelta(weeks=5)
 WRONG = "We met.\n\nDecided, unanimously: we rent the stand for 48,000.\n\nWe left."
 RIGHT = WRONG.replace("48,000", "84,000")

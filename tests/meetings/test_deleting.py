@@ -1,8 +1,12 @@
 """The page that refuses to delete a meeting."""
 
+import pytest
+
 from govern.kernel import clock
 from tests.support import meetings
 from tests.support.pages import leads_to, text_in
+
+pytestmark = pytest.mark.ci
 
 
 def test_the_way_to_the_minutes_does_not_read_like_a_second_obstacle(app, at_d):

@@ -36,6 +36,8 @@ from tests.support import secrecy
 from tests.support.assembly import NAMES, Assembly
 from tests.support.room import SWAP, fields
 
+pytestmark = pytest.mark.ci
+
 HERE = NAMES[:7]
 STATUTES = {"purpose": "election", "majority": "valid", "repeat_tie": True}
 

@@ -32,6 +32,8 @@ from tests.support.pages import figures_in, has, leads_to, text_in, to_do
 from tests.support.paper import undo
 from tests.support.seats import press, write_up
 
+pytestmark = pytest.mark.ci
+
 FLAT_FEE = scale(rules=[{"name": "Cuota", "components": [{"formula": "1000"}]}])
 HEAD = "Tarea\tResponsable\tFecha\n"
 

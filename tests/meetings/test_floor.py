@@ -31,6 +31,8 @@ from tests.support.assembly import NAMES, ORDINARY, Assembly
 from tests.support.moving_in import stored
 from tests.support.room import SWAP
 
+pytestmark = pytest.mark.ci
+
 TELLERS = {"-teller": "Gil", "second_teller": "Ines"}
 
 

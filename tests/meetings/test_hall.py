@@ -27,6 +27,8 @@ from tests.support.assembly import NAMES, Assembly
 from tests.support.pages import has
 from tests.support.room import SWAP, fields
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def hall(app, at_d):

@@ -37,6 +37,8 @@ from tests.support.mailbox import Mailbox, send_all
 from tests.support.meetings import START, plan
 from tests.support.pages import has, text_in
 
+pytestmark = pytest.mark.ci
+
 AFTER_THE_RESULT = START + timedelta(minutes=65)
 
 

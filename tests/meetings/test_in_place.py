@@ -16,6 +16,8 @@ from tests.support.meetings import START
 from tests.support.pages import flashed, hidden, leads_to
 from tests.support.room import SWAP
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def hall(lite_app, at_d):

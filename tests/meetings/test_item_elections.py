@@ -32,6 +32,8 @@ from tests.support.moving_in import stored
 from tests.support.pages import has, leads_to, text_in
 from tests.support.seats import press
 
+pytestmark = pytest.mark.ci
+
 CANDIDATES = {"options-0-label": "Ada", "options-1-label": "Bo", "options-2-label": "Cy"}
 [BY_LOT] = describe_ties({"outcome": "elected", "count": {"steps": [". By the tie order "], "ties": []}})
 

@@ -24,6 +24,8 @@ from tests.support.meetings import START, circulated, found, hold, plan
 from tests.support.pages import has, leads_to, text_in
 from tests.support.room import Room
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def house(app, at_d):

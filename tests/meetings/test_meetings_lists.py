@@ -24,6 +24,8 @@ from tests.support import factories as make
 from tests.support.meetings import START, found, minute, plan
 from tests.support.todo import waiting_for
 
+pytestmark = pytest.mark.ci
+
 AFTER = START + timedelta(hours=3)
 
 

@@ -28,6 +28,8 @@ from tests.support.pages import figures, figures_in, has, is_empty, refusal, tex
 from tests.support.paper_assembly import PAPER, PaperAssembly
 from tests.support.readback import pdf_text
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def hall(app, at_d):

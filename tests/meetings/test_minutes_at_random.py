@@ -36,6 +36,8 @@ from tests.support.factories import ZONE
 from tests.support.meetings import START, mails
 from tests.support.pages import refusal
 
+pytestmark = pytest.mark.ci
+
 ARTICLES = b"The assets go to a charity."
 NUMBER = re.compile(r"\b2026-\d{3}\b")
 

@@ -13,6 +13,8 @@ from tests.support.mailbox import send_all
 from tests.support.meetings import START, found, minute, plan
 from tests.support.pages import text_in
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.mark.parametrize(
     ("typed", "by_earlier_release", "shown"),

@@ -25,6 +25,8 @@ from tests.support.approved import BUDGET_NUMBER, Approved
 from tests.support.assembly import NAMES, RULE, Assembly
 from tests.support.meetings import mails
 
+pytestmark = pytest.mark.ci
+
 ARTICLES = b"The assets go to a charity."
 NAMED = "Part of the motion: New articles (articles.txt)"
 WORDS = "Discharge of the board"

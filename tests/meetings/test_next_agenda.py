@@ -42,6 +42,8 @@ from tests.support.edits import opened, post_seen, save
 from tests.support.meetings import START, found, hold, minute, plan, pressed, vote_on
 from tests.support.pages import figures, flashed, has, leads_to, refusal, text_in, to_do
 
+pytestmark = pytest.mark.ci
+
 AFTER = START + timedelta(hours=3)
 AGENDA = './/textarea[@name="agenda"]'
 

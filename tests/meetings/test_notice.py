@@ -14,7 +14,7 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import contests as options
 from tests.support import votes as story
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app", "at_d")]
 TEXT = "The archive moves to the harbour."
 ARCHIVE = SubjectDraft("other", "ARC", "The archive")
 MOTION = {"title": "Shall the archive move?", "text": TEXT, "mover": "Board", "subjects": [ARCHIVE]}

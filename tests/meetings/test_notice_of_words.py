@@ -20,6 +20,8 @@ from govern.voting.votes.rules.lifecycle import Room
 from tests.support.assembly import NAMES, RULE, Assembly
 from tests.support.moving_in import stored
 
+pytestmark = pytest.mark.ci
+
 OPEN = ("Put to the vote", "Show of hands")
 COUNT = ("Everybody else: For", "Close and count")
 WAIVED = "Every voter was present and agreed"

@@ -21,6 +21,8 @@ from tests.support import factories as make
 from tests.support.meetings import START, found, hold, minute
 from tests.support.moving_in import faults_of_check, mails_after_work
 
+pytestmark = pytest.mark.ci
+
 OTHER_TEXT = "Held on the catamaran."
 
 

@@ -17,6 +17,8 @@ from govern.services.attachments.queries import find_place
 from govern.services.jobs.actions.queue import run_chains
 from tests.support import meetings as material
 
+pytestmark = pytest.mark.ci
+
 WORDS = "BT /F 40 Tf 60 700 Td (Complaint) Tj 0 -60 Td (Patient: Jane Example) Tj ET"
 FRAME = "0 0 1 RG 8 w 24 24 547 794 re S"
 """Blue, around every page: by it the paper is found and measured in the pack."""

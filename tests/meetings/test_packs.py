@@ -24,6 +24,8 @@ from govern.web.pdf import Document, render
 from tests.support import meetings as material
 from tests.support.meetings import vote_on
 
+pytestmark = pytest.mark.ci
+
 NOW = material.START + timedelta(minutes=5)
 
 

@@ -36,6 +36,8 @@ from tests.support.meetings import found, mails
 from tests.support.pages import has
 from tests.support.room import SWAP
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def hall(app, at_d):

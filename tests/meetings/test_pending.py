@@ -2,11 +2,15 @@
 
 from datetime import timedelta
 
+import pytest
+
 from govern.kernel import clock
 from govern.meetings.actions.corrections import ask_correction
 from govern.meetings.actions.minutes import circulate
 from tests.support.meetings import START, circulated, found, hold, minute, plan
 from tests.support.todo import waiting_for
+
+pytestmark = pytest.mark.ci
 
 
 def is_asked(actor, **after_start):

@@ -36,6 +36,8 @@ from tests.support.pages import figures, figures_in, has, refusal, text_in, to_d
 from tests.support.paper_assembly import PaperAssembly
 from tests.support.room import fields
 
+pytestmark = pytest.mark.ci
+
 LETTER = {"posted_on": "2026-11-19", "posted_how": "registered <letter>"}
 
 

@@ -37,6 +37,8 @@ from tests.support.moving_in import faults_of_check, stored
 from tests.support.pages import refusal, text_in, wrong_fields
 from tests.support.votes import simple
 
+pytestmark = pytest.mark.ci
+
 FORM = {
     "title": "Founding meeting",
     "day": "2019-03-01",

@@ -2,6 +2,8 @@
 
 from datetime import timedelta
 
+import pytest
+
 from govern.kernel import clock
 from govern.meetings.models import Meeting
 from govern.meetings.queries.attendance import list_attendance
@@ -10,6 +12,8 @@ from tests.support.facts_page import written_up
 from tests.support.meetings import AGENDA, START, found, mails, plan
 from tests.support.moving_in import stored
 from tests.support.pages import leads_to
+
+pytestmark = pytest.mark.ci
 
 
 def test_once_it_is_over_one_press_opens_the_way_to_its_minutes(app, at_d):

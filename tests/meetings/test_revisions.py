@@ -29,6 +29,8 @@ from tests.support.moving_in import faults_of_check, stored
 from tests.support.pages import has, refusal, text_in
 from tests.support.votes import simple
 
+pytestmark = pytest.mark.ci
+
 NEXT = START + timedelta(weeks=5)
 CORRECTED = MINUTES.replace("from April", "from May")
 

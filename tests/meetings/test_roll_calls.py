@@ -24,6 +24,8 @@ from tests.support.assembly import NAMES, Assembly
 from tests.support.edits import seen
 from tests.support.meetings import START, mails
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def hall(app, at_d):

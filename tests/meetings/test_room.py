@@ -32,7 +32,7 @@ from tests.support import meetings as material
 from tests.support.meetings import START
 from tests.support.pages import has
 
-pytestmark = pytest.mark.usefixtures("app")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app")]
 
 
 @pytest.fixture

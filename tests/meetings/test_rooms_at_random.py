@@ -52,6 +52,8 @@ from tests.support import factories as make
 from tests.support.assembly import NAMES, ORDINARY, Assembly
 from tests.support.votes import cast_ballot
 
+pytestmark = pytest.mark.ci
+
 
 class Play:
     """``here``: who is in the room, kept beside the register; ``adopted``: the words that were."""

@@ -15,6 +15,8 @@ from tests.support.meetings import START
 from tests.support.pages import figures_in, has, text_in
 from tests.support.paper_assembly import PaperAssembly
 
+pytestmark = pytest.mark.ci
+
 HALF_PAST = START + timedelta(minutes=30)
 SAID = "It was decided on second call."
 

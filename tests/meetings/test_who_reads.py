@@ -38,6 +38,8 @@ from tests.support.meetings import START, circulated, found, minute, plan, press
 from tests.support.pages import text_in
 from tests.support.room import Room, fields
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 PURPOSE = "Choose between two offers."
 RECUSED = {"b1-recusals": "Board: Clinic M01: rents out the room"}
 

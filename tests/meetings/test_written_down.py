@@ -40,6 +40,8 @@ from govern.web.sheets import csv_file, xlsx_file
 from tests.support.counting import MEMBER
 from tests.support.meetings import START, circulated, found, hold, plan
 
+pytestmark = pytest.mark.ci
+
 OWED = "Nothing is owed."
 
 

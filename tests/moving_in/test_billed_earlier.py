@@ -12,6 +12,8 @@ from tests.support.bookings import save
 from tests.support.moving_in import bring_in, faults_of_check, give_last_number
 from tests.support.pages import has, leads_to, text_in
 
+pytestmark = pytest.mark.ci
+
 YEAR = "/dues/years/2026"
 TARIFF = """{"format": "govern-tariff/1", "name": "Dues", "currency": "EUR",
 "rules": [{"name": "Members", "components": [1200]}]}"""

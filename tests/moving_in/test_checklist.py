@@ -1,9 +1,13 @@
 """Home offers the checklist to an association that already exists, and setting up ends once."""
 
+import pytest
+
 from govern.people.members.models import Category, Member
 from tests.support import factories
 from tests.support.moving_in import bring_in, mails_after_work, stored, upload
 from tests.support.pages import has, leads_to, text_in
+
+pytestmark = pytest.mark.ci
 
 
 def cards(client):

@@ -6,6 +6,8 @@ from govern.people.accounts.models import Appointment
 from tests.support.moving_in import bring_in, faults_of_check, stored, upload
 from tests.support.pages import text_in
 
+pytestmark = pytest.mark.ci
+
 
 def test_a_task_with_a_corrected_date_does_not_come_in_twice(secretary):
     bring_in(secretary, "tasks", "task,owner,due\nSend the licence,V01,2026-12-01\n")

@@ -13,6 +13,8 @@ from tests.support import factories
 from tests.support.edits import forms_of, save
 from tests.support.moving_in import stored, upload
 
+pytestmark = pytest.mark.ci
+
 NAME = "Işık Sağlık"
 
 

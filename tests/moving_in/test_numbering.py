@@ -22,6 +22,8 @@ from tests.support.edits import forms_of, save
 from tests.support.moving_in import bring_in, faults_of_check, give_last_number, mails_after_work, stored, upload
 from tests.support.pages import leads_to, refusal
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 NUMBERING = "/settings/numbering?year=2026"
 DEBT = "member,invoice,due,amount\nV01,2026-0006,2026-03-31,1200.00\n"

@@ -23,6 +23,8 @@ from tests.support.mailbox import Mailbox
 from tests.support.moving_in import bring_in, faults_of_check, mails_after_work, stored, upload
 from tests.support.seats import end_on_page, renew
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 HEAD = "Name,Office,Body,From,Until,Email\n"
 OFFICES = f"""{HEAD}Otto Alt,President,Board,2016-04-12,2025-05-20,

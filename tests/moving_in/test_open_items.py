@@ -19,6 +19,8 @@ from govern.people.members.models import Member
 from tests.support import pages
 from tests.support.moving_in import bring_in, faults_of_check, give_last_number, mails_after_work, stored, upload
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 ON = "2026-11-01"
 ITEMS = """Member;Invoice;Invoice date;Due;Amount

@@ -22,6 +22,8 @@ from tests.conftest import running_app
 from tests.support import factories, pages
 from tests.support.moving_in import faults_of_check, stored, upload
 
+pytestmark = pytest.mark.ci
+
 KEYS = ("offices", "opening", "mandates", "tasks")
 READER = Actor(0, "Reader", Capacity.STAFF, roles=frozenset({Role.SECRETARIAT}))
 

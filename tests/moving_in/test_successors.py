@@ -21,6 +21,8 @@ from tests.support.pages import has, refusal
 from tests.support.paper import enter
 from tests.support.seats import can_chair, holders_shown, leave, listed, press, write_up
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 DAY = timedelta(days=1)
 HEAD = "Name,Office,Body,From,Until,Email,Stays until replaced\n"

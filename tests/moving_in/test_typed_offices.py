@@ -12,6 +12,8 @@ from tests.support.moving_in import bring_in, stored, upload
 from tests.support.pages import has, leads_to
 from tests.support.seats import press
 
+pytestmark = pytest.mark.ci
+
 HEAD = "Nombre,Cargo,Órgano,Desde,Correo\n"
 
 

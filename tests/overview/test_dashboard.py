@@ -26,6 +26,8 @@ from tests.support.dues import on_day
 from tests.support.moving_in import found_cluster, stored
 from tests.support.pages import flashed, has, leads_to, text_in, to_do
 
+pytestmark = pytest.mark.ci
+
 TARIFF = """{"format": "govern-tariff/1", "name": "Dues", "currency": "EUR",
 "rules": [{"name": "Members", "components": [1200]}]}"""
 MEMBERS = b"""Name;Type;Beds;Contact person;E-mail

@@ -37,7 +37,7 @@ from tests.support import factories
 from tests.support import votes as story
 from tests.support.factories import ZONE
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app", "at_d")]
 TEXT = "The harbour gets a new lamp."
 PAPERS = (TEXT, "Which colour?", "Not red, please.", "Green, as the others.", "Lamp of the quay", "Order the post")
 

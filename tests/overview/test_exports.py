@@ -16,6 +16,8 @@ from govern.web.sheets import xlsx_file
 from tests.support import votes as story
 from tests.support.votes import YES, simple
 
+pytestmark = pytest.mark.ci
+
 LISTS = {
     "members": "/members/export",
     "people": "/people/export",

@@ -65,6 +65,8 @@ from tests.support.online import adopt_rule, draft_vote, instant, on, open_until
 from tests.support.pages import has, text_in, to_do
 from tests.support.small_cluster import Person, SmallCluster
 
+pytestmark = pytest.mark.ci
+
 INVITED = "never accepted"
 REFUSED = "address refused"
 CLAUSES = """C-01 MUST Sterilisation is logged.

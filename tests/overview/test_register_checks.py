@@ -16,7 +16,7 @@ from govern.voting.votes.models import Annulment, Certificate, Decision, Registe
 from govern.voting.votes.rules.decisions import ActKind
 from tests.support import votes as story
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app", "at_d"), pytest.mark.postgresql_in_all]
 
 
 @pytest.fixture

@@ -43,6 +43,8 @@ from tests.support.mailbox import Mailbox
 from tests.support.online import on, open_until, vote_yes, work
 from tests.support.payers import without_printing
 
+pytestmark = pytest.mark.ci
+
 
 def told():
     """Person -> the mail about results that it got since this was asked last."""

@@ -17,6 +17,8 @@ from tests.support import factories, votes
 from tests.support.competition import ticked_for
 from tests.support.pages import leads_to, text_in
 
+pytestmark = pytest.mark.ci
+
 UNUSED = re.compile(
     r"colleg|department|ministr|own share|by dues|direct debit|budget|standard|\bbooks\b", re.IGNORECASE
 )

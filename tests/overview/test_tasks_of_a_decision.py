@@ -3,6 +3,7 @@
 import json
 from datetime import timedelta
 
+import pytest
 from lxml import html
 
 from govern.extensions import db
@@ -22,6 +23,8 @@ from tests.support.facts_page import written_up
 from tests.support.meetings import START, found, hold
 from tests.support.pages import text_in
 from tests.support.votes import simple
+
+pytestmark = pytest.mark.ci
 
 
 def line_of(page, title):

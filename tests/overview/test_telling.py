@@ -21,6 +21,8 @@ from govern.tasks.actions.tasks import assign_task
 from tests.support import factories, votes
 from tests.support.word_files import line, word
 
+pytestmark = pytest.mark.ci
+
 WORD = word(line("The deposit is paid back."))
 
 

@@ -28,7 +28,7 @@ from tests.support.client import counted_statements
 from tests.support.meetings import START, found, plan
 from tests.support.pages import figures, to_do
 
-pytestmark = pytest.mark.usefixtures("menu_counts")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("menu_counts")]
 MOST_STATEMENTS = 45
 HTMX = {"HX-Request": "true"}
 

@@ -16,6 +16,8 @@ from govern.web import access
 from govern.web.headers import HEADERS
 from tests.support import factories as make
 
+pytestmark = pytest.mark.ci
+
 
 def test_a_bare_route_stops_the_start():
     app = Flask("x", static_folder=None)

@@ -13,6 +13,8 @@ from govern.services.cluster.queries import get_cluster
 from tests.support import factories as make
 from tests.support.dues import billed
 
+pytestmark = pytest.mark.ci
+
 JANUARY = datetime(2027, 1, 4, 9, tzinfo=UTC)
 
 

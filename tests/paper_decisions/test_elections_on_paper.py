@@ -10,6 +10,8 @@ from tests.support.pages import has, refusal, text_in, to_do
 from tests.support.paper import enter, press, undo
 from tests.support.seats import end_on_page
 
+pytestmark = pytest.mark.ci
+
 TABLE = "name,office,body,first day,last day,email\nAna Reis,President,Board,2025-05-20,2028-05-19,ana@example.org\n"
 
 

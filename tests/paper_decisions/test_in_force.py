@@ -35,6 +35,8 @@ from tests.support.paper import enter, press, record, undo
 from tests.support.reviews import send_letters
 from tests.support.spending import booked
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 TEXT = "C-01 MUST Keep the lift clean. [fills a gap: patients ask for it]"
 NOW = {"decided_on": "2026-11-20", "minutes": b"Adopted."}

@@ -13,7 +13,7 @@ from tests.support import pages
 from tests.support.ownership import declare_owner, same_owner
 from tests.support.patients import ask, delegate, later, office, release, send
 
-pytestmark = pytest.mark.usefixtures("at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("at_d")]
 
 
 @pytest.mark.parametrize(("numbers", "sisters"), [((900, 700, 500, 400, 333), 4), ((600, 550, 400, 50, 45, 40), 2)])

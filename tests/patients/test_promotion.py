@@ -14,6 +14,8 @@ from govern.patients.queries.rounds import get_round
 from govern.patients.rules.rounds import Question
 from tests.support import pages, spending
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.mark.usefixtures("at_d")
 def test_only_what_was_booked_on_lines_for_promotion_counts(lite_app):

@@ -22,7 +22,7 @@ from tests.support.edits import guarded, save
 from tests.support.mailbox import Mailbox
 from tests.support.patients import ask, delegate, fill_in, later, office, read_public, read_sheet, release, send
 
-pytestmark = pytest.mark.usefixtures("at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("at_d")]
 
 CLINICS = [Figures(200, {"Germany": 60, "Spain": 50})] * 5
 HOSPITAL = Figures(500, {"Germany": 200, "Spain": 150})

@@ -21,6 +21,8 @@ from tests.support import factories
 from tests.support.accounts import LINK, PASSWORD, found_house, hash_cheaply, is_in, post, sign_in
 from tests.support.pages import flashed, leads_to
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def house(app, monkeypatch):

@@ -20,6 +20,8 @@ from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support.accounts import HASHED, LINK, PASSWORD, found_house, hash_cheaply, is_in, post, sign_in
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql]
+
 HALL = 200
 """24 members with their delegates and alternates, guests and the secretariat, behind one Wi-Fi."""
 

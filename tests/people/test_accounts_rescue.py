@@ -21,6 +21,8 @@ from tests.support.accounts import found_house, hash_cheaply, is_in, post, sign_
 from tests.support.commands import invoke
 from tests.support.pages import flashed
 
+pytestmark = pytest.mark.ci
+
 LINK = re.compile(r"http://127\.0\.0\.1:8000(/\S+)")
 
 

@@ -30,6 +30,8 @@ from tests.support.factories import ZONE
 from tests.support.pages import has, leads_to, wrong_fields
 from tests.support.seats import end_on_page
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 
 @pytest.fixture
 def house(app, monkeypatch):

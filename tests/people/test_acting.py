@@ -19,6 +19,8 @@ from tests.support import factories
 from tests.support import votes as story
 from tests.support.pages import has, leads_to, notices
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def house(lite_app, at_d):

@@ -29,6 +29,8 @@ from tests.support import membership as board
 from tests.support.mailbox import send_all
 from tests.support.votes import cast_ballot
 
+pytestmark = pytest.mark.ci
+
 house = board.house
 
 

@@ -21,6 +21,8 @@ from tests.support.edits import post_seen
 from tests.support.pages import flashed, has
 from tests.support.seats import end_on_page
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 LIST = (
     "Organisation;Tier;Ansprechpartner;Telefon;E-Mail;Delegierte(r);Rechnungs-E-Mail\n"

@@ -26,6 +26,8 @@ from tests.support.pages import has
 from tests.support.seats import end_on_page
 from tests.support.votes import simple
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def house(app, at_d):

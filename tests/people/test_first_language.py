@@ -14,6 +14,8 @@ from govern.tasks.actions.tasks import assign_task
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import mails_after_work
 
+pytestmark = pytest.mark.ci
+
 
 def follow(client, person, language):
     """Use the link in the person's newest email, and return the language that they then have."""

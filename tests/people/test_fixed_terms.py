@@ -22,6 +22,8 @@ from tests.support.pages import flashed, has, to_do, wrong_fields
 from tests.support.seats import can_chair, holders_shown, leave, press
 from tests.support.small_cluster import ZONE
 
+pytestmark = pytest.mark.ci
+
 LAST_DAY = date(2028, 3, 11)
 
 

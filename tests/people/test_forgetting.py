@@ -19,6 +19,8 @@ from govern.services.notifications.actions.queue import empty_old_mails, queue_m
 from govern.services.notifications.models import Mail
 from tests.support import factories
 
+pytestmark = pytest.mark.ci
+
 
 def erase(person):
     request = request_erasure(factories.actor_of(factories.staff()), person, reason="Letter")

@@ -2,11 +2,15 @@
 
 import io
 
+import pytest
+
 from govern.kernel.actor import SYSTEM
 from govern.people.members.actions.register import change_member
 from govern.people.members.queries.register import get_member
 from tests.support import dues
 from tests.support.pages import leads_to, text_in
+
+pytestmark = pytest.mark.ci
 
 
 def test_a_member_is_found_by_each_name_it_has_had(small_cluster):

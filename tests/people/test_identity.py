@@ -12,6 +12,8 @@ from tests.support import votes as story
 from tests.support.edits import post_seen
 from tests.support.pages import text_in
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def house(app, at_d):

@@ -27,6 +27,8 @@ from tests.support import factories
 from tests.support.commands import invoke
 from tests.support.pages import text_in
 
+pytestmark = pytest.mark.postgresql_in_all
+
 TODAY = date(2026, 11, 20)
 SMALL = (
     "Website,Tier,Since,Organisation,Remark\n"

@@ -13,6 +13,8 @@ from tests.support import factories
 from tests.support.moving_in import stored
 from tests.support.pages import has, notices
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 TODAY = date(2026, 11, 20)
 PADRON = """Razón social;Giro;Domicilio fiscal;Municipio;Fecha de afiliación;Cuota anual
 Mirador;Hospital;Av. Uno 100, Col. Centro, C.P. 22000;Tijuana;02/05/2019;48,000.50

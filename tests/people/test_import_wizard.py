@@ -16,6 +16,8 @@ from govern.services.jobs.actions.queue import run_due
 from tests.support import factories
 from tests.support.pages import has, text_in
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 TODAY = date(2026, 11, 20)
 HOSPITALS = "Establishment,Kind,Beds\nAlpha Hospital,General,120\nBeta Hospital,General,-999\nGamma Hospital,General,\n"
 

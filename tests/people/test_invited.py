@@ -47,6 +47,8 @@ from tests.support.mailbox import Mailbox
 from tests.support.motions import tie
 from tests.support.pages import flashed, has, leads_to, text_in, to_do
 
+pytestmark = pytest.mark.ci
+
 NIA = "nia@clinic.example"
 TITLE = "A bridge to the island"
 WORDS = "The bridge costs EUR 90,000."

@@ -38,6 +38,8 @@ from tests.support.factories import ZONE
 from tests.support.pages import text_in
 from tests.support.todo import waiting_for
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 LAST = TODAY + timedelta(days=30)
 """A day to come on which a member leaves."""

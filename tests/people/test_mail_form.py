@@ -17,6 +17,8 @@ from govern.services.notifications.actions.composing import compose, read_letter
 from govern.services.notifications.actions.queue import queue_mail
 from tests.support import factories
 
+pytestmark = pytest.mark.ci
+
 LINK = "https://govern.example.org/votes/7"
 
 

@@ -25,6 +25,8 @@ from tests.support import edits, factories
 from tests.support.edits import post_seen
 from tests.support.pages import flashed, refusal
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 PASSWORD = "a/long#secret?"
 
 

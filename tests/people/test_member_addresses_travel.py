@@ -13,6 +13,8 @@ from govern.people.members.models import Member
 from govern.people.members.rules.import_plan import MEMBER_FIELDS
 from tests.support import factories
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 LIST = """Code,Name,Category,Joined,Street,Postcode,Town,Country,Address,Tax number,Reason for tax exemption,\
 Buyer reference,Website,Email,Public body,Start-up,Needs mandate

@@ -10,6 +10,8 @@ from govern.people.members.queries.register import get_member
 from govern.people.members.rules.status import MemberStatus
 from tests.support.pages import tags
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.mark.parametrize(
     ("changes", "shown"),

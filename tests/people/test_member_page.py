@@ -1,8 +1,12 @@
 """What other members read on a member's page."""
 
+import pytest
+
 from govern.people.accounts.rules.appointments import Awaits
 from tests.support import factories
 from tests.support.pages import text_in
+
+pytestmark = pytest.mark.ci
 
 
 def test_a_member_with_an_invited_delegate_is_not_said_to_have_no_vote(app, at_d):

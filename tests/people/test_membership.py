@@ -44,6 +44,8 @@ from tests.support.pages import flashed, has, text_in
 from tests.support.seats import end_on_page
 from tests.support.todo import waiting_for
 
+pytestmark = pytest.mark.ci
+
 house = shared.house
 
 

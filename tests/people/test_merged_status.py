@@ -1,12 +1,15 @@
 """A member that merged did not resign."""
 
 import lxml.html
+import pytest
 
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
 from govern.people.members.actions.mergers import merge_member
 from govern.services.cluster.queries import today_here
 from tests.support import factories
+
+pytestmark = pytest.mark.ci
 
 
 def test_the_register_calls_it_merged(app):

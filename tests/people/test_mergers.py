@@ -25,6 +25,8 @@ from tests.support import factories
 from tests.support.pages import leads_to
 from tests.support.todo import waiting_for
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 
 

@@ -21,6 +21,8 @@ from govern.web import pdf
 from tests.support import factories
 from tests.support.banking import billed
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 NAMES = ["Clínica Sul", "İzmir Göz", "Özel Ege", "Yıldız Kıbrıs Tıp", "zeta 100%", "새빛병원"]
 
 

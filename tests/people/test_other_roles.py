@@ -14,6 +14,8 @@ from tests.support import factories as make
 from tests.support.pages import text_in
 from tests.support.seats import leave, press
 
+pytestmark = pytest.mark.ci
+
 SUCCESSOR = {"email": "nora@example.org", "name": "Nora New"}
 
 

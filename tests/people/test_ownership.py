@@ -25,7 +25,7 @@ from tests.support.motions import attached, sign_in, tie
 from tests.support.ownership import declare_owner, same_owner
 from tests.support.todo import waiting_for
 
-pytestmark = pytest.mark.usefixtures("at_d", "app")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("at_d", "app")]
 NEW_YEAR = date(2026, 1, 1)
 TODAY = date(2026, 11, 20)
 

@@ -24,6 +24,8 @@ from tests.support.mailbox import Mailbox
 from tests.support.pages import refusal
 from tests.support.seats import count_voters, holders_shown, leave, listed, press, write_up
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 LAST_WEEK = date(2026, 11, 13)
 

@@ -34,6 +34,8 @@ from tests.support.mailbox import Mailbox
 from tests.support.moving_in import faults_of_check, stored
 from tests.support.pages import flashed, has, leads_to, refusal
 
+pytestmark = pytest.mark.ci
+
 WRONG = "mira@cedrabay.example"
 RIGHT = "mira@cedarbay.example"
 STAFF = replace(SYSTEM, capacity=Capacity.STAFF, roles=frozenset({Role.SECRETARIAT}))

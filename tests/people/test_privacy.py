@@ -20,6 +20,8 @@ from tests.support import votes as story
 from tests.support.edits import post_seen
 from tests.support.votes import cast_ballot
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def house(app, at_d):

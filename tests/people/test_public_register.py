@@ -1,5 +1,7 @@
 """The public register is generated from the state of today."""
 
+import pytest
+
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
 from govern.people.members.actions.register import add_site
@@ -7,6 +9,8 @@ from govern.people.members.rules.status import MemberStatus
 from govern.public.actions import set_public
 from govern.public.rules import Published
 from tests.support import factories
+
+pytestmark = pytest.mark.ci
 
 
 def test_the_public_register_shows_members_of_today_and_never_persons(app, at_d):

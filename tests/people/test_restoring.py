@@ -37,6 +37,8 @@ from tests.support.dues import TODAY, bill_joiner, billed
 from tests.support.mailbox import Mailbox
 from tests.support.pages import has, refusal, text_in
 
+pytestmark = pytest.mark.ci
+
 PAGE = "/settings/alarms/restore"
 LOST = {"used": "yes", "invoice_2026": "0", "decision_2026": "0"}
 

@@ -12,6 +12,8 @@ from govern.people.bodies.rules import BodyKind
 from tests.support import factories
 from tests.support.pages import refusal
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def seat(app, at_d):

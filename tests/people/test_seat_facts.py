@@ -15,6 +15,8 @@ from tests.support.moving_in import bring_in, mails_after_work, upload
 from tests.support.pages import has, refusal
 from tests.support.seats import can_chair, correct_seat, count_voters, holders_shown, leave, press, write_up
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 LAST_WEEK = date(2026, 11, 13)
 

@@ -30,7 +30,7 @@ from tests.support.edits import post_seen, seen
 from tests.support.pages import wrong_fields
 from tests.support.votes import cast_ballot
 
-pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("lite_app", "at_d")]
 HOTEL, OPERATOR = "M13", "M17"  # categories REC and TOU
 
 

@@ -24,6 +24,8 @@ from tests.support.elected_board import DAY, Board
 from tests.support.moving_in import mails_after_work
 from tests.support.seats import agree_to_seat, correct_seat, count_voters, holders_shown, leave, listed, press, write_up
 
+pytestmark = pytest.mark.ci
+
 START = date(2026, 11, 21)
 END = date(2029, 11, 21)
 

@@ -22,6 +22,8 @@ from tests.support import factories
 from tests.support.accounts import CHEAP, PASSWORD, found_house, hash_cheaply, is_in, post, sign_in
 from tests.support.pages import text_in, wrong_fields
 
+pytestmark = pytest.mark.ci
+
 OFFICE = "office@lumen.example"
 HERS, HIS = "a lamp in the old harbour", "forty grey herons at noon"
 LINK = re.compile(r"http://127\.0\.0\.1:8000(/\S+)")

@@ -10,6 +10,8 @@ from govern.voting.bylaws.rules.terms import Terms
 from tests.support.moving_in import faults_of_check
 from tests.support.pages import text_in
 
+pytestmark = pytest.mark.ci
+
 
 def count_voters(body_id):
     roll = draw_up_roll(get_body_by_id(body_id), "heads", Terms(), date(2026, 11, 20))

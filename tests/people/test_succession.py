@@ -34,6 +34,8 @@ from tests.support.moving_in import mails_after_work
 from tests.support.pages import flashed, refusal
 from tests.support.seats import can_chair, holders_shown, leave, press
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 TERM_ENDS = date(2028, 3, 11)
 NORA = {"name": "Nora Quill", "email": "nora@example.org"}

@@ -23,6 +23,8 @@ from tests.support.mailbox import Mailbox
 from tests.support.moving_in import mails_after_work
 from tests.support.pages import flashed, leads_to, refusal
 
+pytestmark = pytest.mark.ci
+
 FIRST = date(2025, 1, 1)
 
 

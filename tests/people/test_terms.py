@@ -24,6 +24,8 @@ from tests.support.edits import seen
 from tests.support.pages import leads_to, refusal, text_in
 from tests.support.seats import end_on_page, press, renew
 
+pytestmark = pytest.mark.ci
+
 
 @contextmanager
 def on(year, month, day):

@@ -29,6 +29,8 @@ from tests.support.moving_in import bring_in, faults_of_check, stored
 from tests.support.pages import has, refusal, to_do
 from tests.support.seats import leave, press
 
+pytestmark = pytest.mark.ci
+
 HEAD = "Name,Office held,Body,First day,Last day,Email address\n"
 
 

@@ -33,6 +33,8 @@ from tests.support.mailbox import Mailbox
 from tests.support.moving_in import bring_in, stored
 from tests.support.pages import leads_to
 
+pytestmark = pytest.mark.ci
+
 BOARD = """Name,Office held,Body,First day,Last day,Email address
 Mira Holt,Chair,Board,2026-01-01,2026-12-31,mira@cedar.example
 Tom Vale,Vice Chair,Board,2026-01-01,2026-12-31,tom@pine.example

@@ -18,6 +18,8 @@ from govern.voting.votes.queries.votes import find_certificate
 from tests.support import factories
 from tests.support import votes as story
 
+pytestmark = pytest.mark.ci
+
 
 def save(client, address, **typed):
     form = next(form for form in lxml.html.fromstring(client.get(address).text).forms if set(typed) <= set(form.fields))

@@ -13,6 +13,8 @@ from govern.people.installation.actions import note_round, note_start
 from tests.support import factories
 from tests.support.pages import has
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def ada(app, at_d, monkeypatch):

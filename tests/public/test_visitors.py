@@ -19,6 +19,8 @@ from tests.support import factories as make
 from tests.support.access import TABLE
 from tests.support.commitments import adopt
 
+pytestmark = pytest.mark.ci
+
 OPEN = {
     "static": "/static/js/complaint.js",
     "cluster.logo_file": "/settings/logo.png",

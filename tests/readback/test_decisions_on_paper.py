@@ -38,7 +38,7 @@ from tests.support.mailbox import Mailbox
 from tests.support.readback import pdf_as_seen
 from tests.support.reviews import answer_review, send_letters
 
-pytestmark = pytest.mark.usefixtures("printed_once")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("printed_once")]
 POINTS = "17. The board meets four times a year. 19. Guests sign the list."
 EXTRACT = "~/minutes/extract?item=4&form=pdf"
 SAMPLE = Path(__file__).parents[1] / "samples" / "5bb051b" / "instance"

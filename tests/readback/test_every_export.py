@@ -17,6 +17,8 @@ from govern.services.files.actions.exports import start_export
 from govern.services.files.routes import send_made_pdf, send_pdf
 from tests.support.readback import claimed
 
+pytestmark = pytest.mark.ci
+
 SIGNS_OF_A_FILE = re.compile(r"Content-Disposition|\b(mimetype|content_type) ?=[^=]")
 WHY_NO_EXPORT = {
     "a file that somebody uploaded, as it came": (

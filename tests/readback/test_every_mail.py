@@ -12,6 +12,8 @@ from tests.support.mail_kinds import ANY, key_patterns, kinds, modules
 from tests.support.mailbox import Mailbox
 from tests.support.readback import claimed
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.mark.slow
 def test_each_kind_is_claimed_by_a_test_and_no_other():

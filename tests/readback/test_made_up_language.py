@@ -30,6 +30,8 @@ from tests.support.online import key_in, vote_yes, work
 from tests.support.pages import refusal
 from tests.support.small_cluster import SENDER
 
+pytestmark = pytest.mark.ci
+
 NOT_WALKED = re.compile(r"/(?:help|static|settings|system|audit|exports|account\b)|\.(?:csv|xlsx|zip|json|xml|md|ics)")
 """The manual is English, and sheets and proofs have headings that programs read."""
 

@@ -45,6 +45,8 @@ from tests.support.mailbox import Mailbox, send_all
 from tests.support.meetings import START, found, hold, minute, plan, vote_on
 from tests.support.votes import YES, cast_ballot, simple
 
+pytestmark = pytest.mark.ci
+
 WHEN = "Mon 30 Nov 2026, 14:00 (Chicago)"
 MEETING = {"Meeting": "Board meeting", "When": WHEN, "Place": "Rua do Cais 4"}
 

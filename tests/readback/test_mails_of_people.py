@@ -41,6 +41,8 @@ from tests.support.audit import seal_all
 from tests.support.factories import ZONE
 from tests.support.mailbox import Mailbox, Received
 
+pytestmark = pytest.mark.ci
+
 TODAY = D.date()
 NIA = "nia@clinic.example"
 

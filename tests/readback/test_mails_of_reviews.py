@@ -21,7 +21,7 @@ from tests.support.edits import opened, save
 from tests.support.mailbox import Mailbox
 from tests.support.reviews import _world, deliver, on_day, review
 
-pytestmark = pytest.mark.usefixtures("lite_app")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("lite_app")]
 
 
 @pytest.fixture

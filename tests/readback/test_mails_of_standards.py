@@ -20,6 +20,8 @@ from tests.support.cases import Cluster, on, undertaking
 from tests.support.commitments import CARE, TODAY, add, adopt, client_of, file, line_of, say, staff_of, world  # noqa: F401 - a fixture
 from tests.support.mailbox import Mailbox
 
+pytestmark = pytest.mark.ci
+
 
 def address_of(world, name):  # noqa: F811
     return get_user(world["people"][name]).email

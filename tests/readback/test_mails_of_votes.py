@@ -50,7 +50,7 @@ from tests.support.motions import tie
 from tests.support.paper import minutes_seen
 from tests.support.votes import cast_ballot
 
-pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("lite_app", "at_d")]
 TITLE = "A bridge to the <island> & back"
 WORDS = "17. The bridge costs EUR 164,000.50.\n18. It opens on 1 May 2028."
 CLOSES = "Fri 4 Dec 2026, 03:00 (Chicago)"

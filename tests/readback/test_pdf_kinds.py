@@ -2,7 +2,11 @@
 
 from pathlib import Path
 
+import pytest
+
 from tests.support.readback import claimed
+
+pytestmark = pytest.mark.ci
 
 TEMPLATES = Path(__file__).parents[2] / "govern" / "templates"
 FRAMES = {"documents/issued.html", "overview/accounts_paper.html"}

@@ -12,6 +12,8 @@ from tests.support.mailbox import Mailbox
 from tests.support.pages import leads_to, refusal, text_in, to_do, wrong_fields
 from tests.support.reviews import DAY_0, _world, on_day, review
 
+pytestmark = pytest.mark.ci
+
 PAGE, ADDRESS = "/reviews/deputies", "marc@tourism.example.org"
 FORM = {"name": "Marc Olin", "email": ADDRESS, "document": "Order 12/2026", "valid_from": DAY_0.isoformat()}
 

@@ -22,6 +22,8 @@ from tests.support.pages import has, text_in
 from tests.support.reviews import DAY_0, _world, answer_review, ask_question, budget, decide, on_day, review, state
 from tests.support.todo import waiting_for
 
+pytestmark = pytest.mark.ci
+
 SINCE = DAY_0 - timedelta(days=300)
 
 

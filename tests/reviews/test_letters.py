@@ -39,6 +39,8 @@ from tests.support.pages import flashed, has, leads_to, refusal, text_in
 from tests.support.reviews import DAY_0, letters_seen, on_day
 from tests.support.second_person import find_form
 
+pytestmark = pytest.mark.ci
+
 L2, L6, HEALTH_L6 = 1, 2, 3
 """The lines of the budget in ``spending``; the first two are Tourism's."""
 

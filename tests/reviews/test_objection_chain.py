@@ -27,7 +27,7 @@ from tests.support.motions import decide
 from tests.support.pages import leads_to, text_in
 from tests.support.reviews import answer_review
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app", "at_d")]
 
 
 @pytest.fixture

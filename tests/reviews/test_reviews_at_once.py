@@ -15,6 +15,8 @@ from govern.reviews.queries.reviews import list_unrecorded_deemings
 from govern.reviews.rules.clock import Answer, Ground
 from tests.support.reviews import _world, answer_review, ask_question, on_day, reply_to_question, review
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql]
+
 SOON = 60
 
 

@@ -38,6 +38,8 @@ from tests.support.audit import seal_all
 from tests.support.pages import has, text_in
 from tests.support.ports import free_port
 
+pytestmark = pytest.mark.ci
+
 STEPS = 70
 OUTCOMES = {
     "agreed",

@@ -13,7 +13,7 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories
 from tests.support import votes as story
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app", "at_d")]
 
 
 def declared(house, tourism, choice):

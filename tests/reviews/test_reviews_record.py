@@ -18,6 +18,8 @@ from govern.voting.votes.queries.decisions import list_decisions
 from tests.support.audit import refusal, seal_all
 from tests.support.reviews import _world, answer_review, ask_question, on_day, reply_to_question, review
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def world(app):

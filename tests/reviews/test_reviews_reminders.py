@@ -11,6 +11,8 @@ from govern.reviews.rules.clock import Answer
 from govern.services.notifications.models import Mail
 from tests.support.reviews import _world, answer_review, ask_question, on_day, reply_to_question, review
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def world(app):

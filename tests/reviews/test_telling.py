@@ -40,6 +40,8 @@ from tests.support.reviews import (
 )
 from tests.support.todo import waiting_for
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def world(app):

@@ -25,6 +25,8 @@ from tests.support.reviews import (
 )
 from tests.support.sheets import columns, read_sheet
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def year(app):

@@ -22,6 +22,8 @@ from govern.services.audit.queries.verification import verify_log
 from tests.support.commands import invoke
 from tests.support.pgserver import find_binaries
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 DONE = AuditEntry.object_kind != "table"
 """Entries of what somebody did, without the hashes of certified facts."""
 

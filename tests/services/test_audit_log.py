@@ -15,6 +15,8 @@ from govern.services.audit.queries.verification import verify_log
 from govern.services.audit.rules.merkle import leaf_hash
 from tests.support.audit import ODD, fill, named, raw, tamper, texts, write
 
+pytestmark = pytest.mark.postgresql
+
 
 @pytest.fixture(autouse=True, params=["alone", "with a helper"])
 def verifier(request, monkeypatch):

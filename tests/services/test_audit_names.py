@@ -9,6 +9,8 @@ from govern.kernel.canonical import canonical_bytes
 from govern.services.audit.rules.entries import details_of
 from govern.services.audit.rules.names import ACTIONS, name_of
 
+pytestmark = pytest.mark.ci
+
 
 def recorded():
     """(file, action) of every ``record(actor, "vote.opened", ...)`` in the code."""

@@ -18,6 +18,8 @@ from govern.services.audit.rules.heads import parse_head
 from tests.support import factories
 from tests.support.pages import figures_in, has, is_empty, notices
 
+pytestmark = pytest.mark.ci
+
 PETRA = Actor(7, "Petra Lund", Capacity.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
 SAMIR = Actor(8, 'Samir "Sam" Okoye', Capacity.STAFF, "staff", "Finance", frozenset({Role.SECRETARIAT}))
 

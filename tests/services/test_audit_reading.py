@@ -14,6 +14,8 @@ from tests.support import factories
 from tests.support import votes as story
 from tests.support.pages import has
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 # Each value is too long, or has the wrong signs, to turn up by chance in the hash or a token of a page.
 SECRETS = {
     "payment.recorded": ("payment", 1, {"amount": "777.00", "member": "Harbour Clinic"}),

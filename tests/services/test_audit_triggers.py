@@ -13,6 +13,8 @@ from govern.services.audit.actions import record, seal
 from govern.services.audit.queries.self_checks import check_triggers
 from tests.support.client import refused_by_database
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 TABLES = {"audit_entry": "id", "audit_seal": "position", "audit_head": "size"}
 
 

@@ -22,6 +22,8 @@ from govern.services.audit.rules.merkle import includes, leaf_hash
 from tests.support.audit import PETRA, TABLES, fill, named, raw, tamper, texts, write
 from tests.support.client import counted_statements
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 
 @pytest.fixture
 def log(app):

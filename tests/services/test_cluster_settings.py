@@ -24,6 +24,8 @@ from tests.support.edits import seen
 from tests.support.pages import refusal
 from tests.support.seats import end_on_page
 
+pytestmark = pytest.mark.postgresql_in_all
+
 PROFILE = {
     "name": "Aurel Coast Health Cluster",
     "legal_form": "Association",

@@ -26,6 +26,8 @@ from tests.support.bills import bill_year
 from tests.support.dues import SENDER
 from tests.support.edits import seen
 
+pytestmark = pytest.mark.ci
+
 PROFILE = {"name": "Salud", "zone": "America/Mexico_City", "currency": "MXN", "locale": "es"}
 
 

@@ -21,6 +21,8 @@ from tests.support import factories, votes
 from tests.support.waiting import comes_true
 from tests.support.wire import connect, head
 
+pytestmark = pytest.mark.ci
+
 
 def pdf_of(size):
     writer, out = PdfWriter(), BytesIO()

@@ -33,6 +33,8 @@ from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.models import Mail
 from tests.support import factories
 
+pytestmark = pytest.mark.postgresql
+
 ROOT = Path(__file__).resolve().parents[2]
 JOBS = 100
 # Marks each run in the database, with a key of its own: a job that ran twice leaves two rows.

@@ -21,7 +21,7 @@ from govern.services.notifications.rules.mail import MailKind
 from tests.support import factories as make
 from tests.support import meetings as story
 
-pytestmark = pytest.mark.usefixtures("at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("at_d")]
 
 
 def an_hour_later():

@@ -20,6 +20,8 @@ from tests.support.audit import backed_up, write
 from tests.support.client import counted_statements
 from tests.support.mailbox import Mailbox
 
+pytestmark = pytest.mark.ci
+
 EVENING = datetime(2026, 12, 1, 1, 30, tzinfo=UTC)
 """In Chicago it is still Monday 30 November, 19:30."""
 

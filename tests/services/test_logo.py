@@ -14,6 +14,8 @@ from govern.services.cluster.queries import find_logo
 from govern.services.notifications.actions.composing import read_letterhead
 from tests.support import factories
 
+pytestmark = pytest.mark.ci
+
 RED, BLUE = (200, 0, 0), (0, 0, 200)
 
 

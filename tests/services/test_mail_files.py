@@ -28,6 +28,8 @@ from tests.support.minutes_files import minutes_as_odt
 from tests.support.pages import has
 from tests.support.payers import bill, secretariat, two_hotels
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 NOTE = "We could not attach a document to this email."
 DIED = pdf.PdfFailedError("the process that makes PDF files ended")

@@ -21,6 +21,8 @@ from tests.support import factories
 from tests.support.pages import flashed, has, leads_to, text_in
 from tests.support.peers import free_port
 
+pytestmark = pytest.mark.ci
+
 OWN = "govern@cluster.example"
 VOTERS = [f"voter{number}@clinic{number}.example" for number in range(8)]
 

@@ -38,6 +38,8 @@ from tests.support.edits import seen
 from tests.support.mailbox import Mailbox
 from tests.support.pages import figures, has, refusal, to_do
 
+pytestmark = pytest.mark.ci
+
 OFFICE, PASSWORD, SECRET = "office@example.org", "coração§ [1]", "Xy8Q~se.cr+et&"
 APPLICATION = {"tenant": "our-tenant", "client": "govern-1", "secret": SECRET, "mailbox": OFFICE}
 

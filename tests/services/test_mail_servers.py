@@ -27,6 +27,8 @@ from govern.services.notifications.rules.delivery import LEASE, LONGEST_ANSWER
 from tests.support import factories
 from tests.support.pages import is_empty, to_do
 
+pytestmark = pytest.mark.ci
+
 SOON = timedelta(seconds=30)
 
 

@@ -14,6 +14,8 @@ from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing
 from tests.support import factories
 from tests.support.mailbox import Mailbox
 
+pytestmark = pytest.mark.ci
+
 LINK = "https://govern.example.org/votes/7"
 IBAN = "PT50 0002 0123 1234 5678 9015 4"
 

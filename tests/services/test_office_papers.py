@@ -42,6 +42,8 @@ from tests.support.audit import seal_all
 from tests.support.meetings import vote_on
 from tests.support.pages import flashed, refusal
 
+pytestmark = pytest.mark.ci
+
 PHOTO = b"\xff\xd8\xff\xe0\x00\x10JFIF"
 
 

@@ -17,6 +17,8 @@ from govern.voting.votes.queries.recusals import get_recusals
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import votes as story
 
+pytestmark = pytest.mark.ci
+
 MEMBERS, SEATS = ("M01", "M17", "M20"), ("chair", "M01", "M17")
 ties = st.tuples(
     st.sampled_from([("member", code) for code in MEMBERS] + [("seat", name) for name in SEATS]),

@@ -8,6 +8,8 @@ import pytest
 from govern.tasks.actions.tasks import assign_task
 from tests.support.meetings import found, plan
 
+pytestmark = pytest.mark.postgresql_in_all
+
 
 @pytest.fixture
 def client(app, at_d):

@@ -20,6 +20,8 @@ from tests.support.client import refused_by_database
 from tests.support.factories import ZONE
 from tests.support.pages import has, text_in
 
+pytestmark = pytest.mark.ci
+
 FORM = {"stage": "exploring", "valid_from": "2026-11-02", "reason": "a first round of talks"}
 STATUTES = "Statutes of the founding assembly"
 

@@ -21,6 +21,8 @@ from govern.voting.votes.signals import declared
 from tests.support import votes as story
 from tests.support.reviews import _world, on_day
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def house(app):

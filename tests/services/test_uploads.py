@@ -21,6 +21,8 @@ from tests.support import votes as story
 from tests.support.edits import seen
 from tests.support.proxies import opened
 
+pytestmark = pytest.mark.ci
+
 TABLE, PAPER = "govern.tables.sheet._table_in", "govern.services.attachments.actions.check_paper"
 MEMBERS = b"code;name;category\nN1;Sorriso;Dentists\n"
 PAYMENTS = b"member;date;amount\nM01;2026-03-01;100.00\n"

@@ -21,7 +21,7 @@ from tests.support import cases, dues, meetings, tasks, votes
 from tests.support.moving_in import faults_of_check, found_cluster, mails_after_work, stored
 from tests.support.pages import has, leads_to, refusal, text_in
 
-pytestmark = pytest.mark.usefixtures("at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("at_d")]
 REASON = {"reason": "Entered twice"}
 
 

@@ -9,6 +9,8 @@ from tests.support.edits import forms_of, save
 from tests.support.moving_in import found_cluster, mails_after_work, stored
 from tests.support.pages import refusal
 
+pytestmark = pytest.mark.ci
+
 LIST = b"""Name,Category,Delegate,Email,Street,Town
 Lakeside Clinic,HOS,Ana Reis,ana@lakeside.example,1 Shore Road,Varda
 "Lakeside Clinic, Inc.",HOS,Ana Reis,ana@lakeside.example,1 Shore Road,Varda

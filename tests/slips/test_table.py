@@ -19,6 +19,8 @@ from tests.support.edits import forms_of, save
 from tests.support.moving_in import faults_of_check, stored
 from tests.support.pages import leads_to, refusal
 
+pytestmark = pytest.mark.ci
+
 
 def secretary_of(app):
     post = next(post for post in stored(Appointment) if post.role == "secretariat")

@@ -26,6 +26,8 @@ from tests.support.pages import has, leads_to, refusal
 from tests.support.paper import enter, record, undo
 from tests.support.revisions import Story
 
+pytestmark = pytest.mark.ci
+
 MINUTES = "The code was adopted unanimously."
 
 

@@ -11,6 +11,8 @@ from govern.standards.rules.faults import faults_in
 from tests.support.commitments import staff_of
 from tests.support.edits import post_seen
 
+pytestmark = pytest.mark.ci
+
 WORDS = "Clinics must hand patients over."
 STORED = f"A-01 MUST (CLI) [fills a gap: no law]\n> {WORDS}\nNeeds an agreement with: HOS, CLI"
 

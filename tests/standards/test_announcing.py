@@ -2,6 +2,8 @@
 
 from datetime import timedelta
 
+import pytest
+
 from govern.extensions import db
 from govern.kernel import clock
 from govern.people.accounts.rules.appointments import Awaits
@@ -13,6 +15,8 @@ from govern.standards.models import Standard, Waiting
 from tests.support import factories as make
 from tests.support.commitments import CARE, TODAY, add, adopt, client_of, file, mails
 from tests.support.mailbox import Mailbox
+
+pytestmark = pytest.mark.ci
 
 
 def follow(days):

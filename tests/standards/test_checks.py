@@ -12,6 +12,8 @@ from tests.support.edits import post_seen
 from tests.support.ownership import same_owner
 from tests.support.pages import figures, to_do
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 
 @pytest.fixture
 def piece(world):

@@ -19,6 +19,8 @@ from tests.support.commitments import CARE, TODAY, add, adopt, client_of, file, 
 from tests.support.mailbox import Mailbox
 from tests.support.pages import figures, to_do
 
+pytestmark = pytest.mark.ci
+
 
 def row(client, key):
     """What the matrix says in the row with this id, by clause in its order."""

@@ -2,12 +2,16 @@
 
 from datetime import timedelta
 
+import pytest
+
 from govern.extensions import db
 from govern.services.cluster.queries import today_here
 from govern.standards.queries.commitments import list_parties, open_book
 from govern.tasks.models import Goal
 from govern.tasks.queries.goals import describe_aim
 from govern.tasks.rules import aim_of
+
+pytestmark = pytest.mark.ci
 
 
 def test_the_demo_has_members_that_prove_all_and_one_of_each_gap(demo_app):

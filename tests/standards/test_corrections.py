@@ -1,5 +1,6 @@
 """The secretary corrects on the page of a draft how its text was read."""
 
+import pytest
 from lxml import html
 
 from govern.standards.models import Edition
@@ -7,6 +8,8 @@ from govern.standards.queries.editions import get_draft
 from govern.standards.rules.blocks import read_blocks
 from tests.support.bills import fill
 from tests.support.revisions import FIRST, newest
+
+pytestmark = pytest.mark.ci
 
 CUT = """# Ward Rules
 

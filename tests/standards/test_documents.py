@@ -43,6 +43,8 @@ from tests.support.reviews import letters_seen
 from tests.support.revisions import FIRST, LOWER_COVER, Story, rows_of
 from tests.support.word_files import drawing, line, saved, word_with_pictures
 
+pytestmark = pytest.mark.ci
+
 CODE = care_code()
 STANDARD = "/standards/CARE"
 UNDER_CONTENTS = "# Norma\n\n## INDICE\n\nAlcance\n\nEstarán obligados a registrar cada caso."

@@ -22,6 +22,8 @@ from tests.support.factories import actor_of
 from tests.support.pages import hidden, refusal, text_in
 from tests.support.standards import edition_without_decision, post_preview, preview
 
+pytestmark = pytest.mark.ci
+
 NOTATION = re.compile(
     r"\d MUST|\d BINDS|\d SHOULD|\[restates|\[fills a gap|\[exceeds|Codes of members|reviewed by health|&gt;&gt;"
 )

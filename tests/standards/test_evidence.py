@@ -18,6 +18,8 @@ from tests.support import factories as make
 from tests.support.commitments import TODAY, add, client_of, file, mails, say, staff_of, state
 from tests.support.pages import to_do
 
+pytestmark = pytest.mark.ci
+
 
 def test_papers_count_for_the_time_they_cover_and_not_from_the_upload(world):
     client = client_of(world, "lumen")

@@ -20,6 +20,8 @@ from tests.support.edits import seen
 from tests.support.mailbox import Mailbox
 from tests.support.pages import flashed, has, leads_to, refusal, text_in
 
+pytestmark = pytest.mark.ci
+
 UNDO = "/standards/letters/1/undo"
 
 

@@ -21,6 +21,8 @@ from tests.support.commitments import CARE, TODAY, add, adopt, client_of, file, 
 from tests.support.mailbox import Mailbox
 from tests.support.pages import has, to_do
 
+pytestmark = pytest.mark.ci
+
 
 def after(days):
     return clock.frozen_at(clock.now() + timedelta(days=days))

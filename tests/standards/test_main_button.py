@@ -1,8 +1,11 @@
 """The main button of a draft never leads to a refusal."""
 
 import lxml.html
+import pytest
 
 from tests.support import factories
+
+pytestmark = pytest.mark.ci
 
 
 def main_buttons(page):

@@ -14,6 +14,8 @@ from tests.support.online import work
 from tests.support.pages import figures_in, has, text_in
 from tests.support.revisions import FIRST, WITH_LINEN, rows_of
 
+pytestmark = pytest.mark.ci
+
 SIGNED = FIRST.replace("a written", "a signed written")
 
 

@@ -23,6 +23,8 @@ from tests.support import factories as make
 from tests.support.commitments import CARE, TODAY, add, adopt, client_of, delegate_of, mails, say, staff_of, state
 from tests.support.pages import refusal, tags, text_in
 
+pytestmark = pytest.mark.ci
+
 GAP = (set(), ["You need an agreement for A-01"])
 AWAITS_CHECK = (set(), [])
 COVERED = ({"General Hospital"}, [])

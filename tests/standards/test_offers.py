@@ -11,6 +11,8 @@ from govern.standards.models import Evidence, Gap, Standard
 from tests.support.commitments import CARE, TODAY, add, adopt, client_of, file, line_of, mails, say, staff_of, state
 from tests.support.pages import leads_to, text_in
 
+pytestmark = pytest.mark.ci
+
 SECOND = CARE.replace("after surgery", "after any surgery").replace("every quarter", "every month")
 FIRST_PAGE = "/standards/evidence/1"
 SECOND_PAGE = "/standards/evidence/2"

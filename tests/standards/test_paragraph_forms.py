@@ -16,6 +16,8 @@ from govern.voting.votes.models import Motion
 from tests.support.commitments import staff_of
 from tests.support.standards import post_preview
 
+pytestmark = pytest.mark.ci
+
 WORDS = "Hospitals must have an agreement with a clinic for 500,000 euros."
 TEXT = f"# Cover\n\n1 MUST (HOS) [fills a gap: none]\n> {WORDS}\nWhy: Safety\nProof: it\nNeeds an agreement with: CLI"
 FLAG = "Members may display the cluster flag."

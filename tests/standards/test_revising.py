@@ -15,6 +15,8 @@ from tests.support.pages import has, leads_to
 from tests.support.revisions import FIRST, LOWER_COVER, WITH_LINEN, newest, rows_of
 from tests.support.standards import post_preview
 
+pytestmark = pytest.mark.ci
+
 
 def test_a_file_becomes_the_next_version_and_keeps_the_amendment_if_asked(story):
     story.announce()

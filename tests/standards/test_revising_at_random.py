@@ -19,6 +19,8 @@ from tests.support.documents import care_code, shown_document
 from tests.support.pages import figures_in, has
 from tests.support.revisions import Story
 
+pytestmark = pytest.mark.ci
+
 SUBJECTS = (
     "hand patients over to another provider for aftercare",
     "send discharge letters home during the Handover Period",

@@ -17,6 +17,8 @@ from tests.support.documents import pdf
 from tests.support.edits import post_seen
 from tests.support.tasks import TODAY, _world, assign
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def world(app, at_d):

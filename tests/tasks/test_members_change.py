@@ -24,6 +24,8 @@ from tests.support.factories import ZONE
 from tests.support.pages import has, text_in
 from tests.support.tasks import TODAY, _world, assign, share
 
+pytestmark = pytest.mark.ci
+
 MERGED = "Lumen Eye Clinic was merged into Medical Chamber."
 
 

@@ -25,6 +25,8 @@ from tests.support.pages import has, leads_to
 from tests.support.seats import leave, press
 from tests.support.todo import waiting_for
 
+pytestmark = pytest.mark.ci
+
 DAY = timedelta(days=1)
 
 

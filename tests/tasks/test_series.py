@@ -28,6 +28,8 @@ from tests.support import factories as make
 from tests.support.factories import ZONE
 from tests.support.tasks import TODAY, _world, share
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def world(app, at_d):

@@ -26,6 +26,8 @@ from tests.support.pages import figures_in, flashed, has, leads_to, refusal, tex
 from tests.support.tasks import TODAY, _world, assign, share
 from tests.support.todo import waiting_for
 
+pytestmark = pytest.mark.ci
+
 NEW = {"title": "Send your licence", "due_on": "2026-12-01"}
 
 

@@ -22,6 +22,8 @@ from tests.support.pages import text_in
 from tests.support.tasks import TODAY, _world, assign
 from tests.support.todo import waiting_for
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def world(app, at_d):

@@ -13,6 +13,8 @@ from govern.tasks.actions.tasks import assign_task, decline_task
 from tests.support import meetings as story
 from tests.support.meetings import vote_on
 
+pytestmark = pytest.mark.ci
+
 WHY = "We have no guests after surgery this season"
 READERS = {
     # A delegate may not open the board's meetings; its own tasks it reads; a recusal hides the item in every capacity.

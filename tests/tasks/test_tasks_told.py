@@ -12,6 +12,8 @@ from govern.tasks.actions.tasks import cancel_task, complete_task, decline_task,
 from govern.tasks.rules import Owner, Share
 from tests.support.tasks import TODAY, _world, assign
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def world(app, at_d):

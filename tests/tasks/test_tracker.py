@@ -20,6 +20,8 @@ from tests.support import edits
 from tests.support.accepted_tasks import mark_accepted
 from tests.support.tasks import TODAY, _world, assign, share
 
+pytestmark = pytest.mark.ci
+
 SWAP = {"HX-Request": "true"}
 
 

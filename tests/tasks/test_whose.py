@@ -24,6 +24,8 @@ from tests.support.mailbox import Mailbox
 from tests.support.pages import has, leads_to
 from tests.support.seats import write_up
 
+pytestmark = pytest.mark.ci
+
 DAY = timedelta(days=1)
 
 

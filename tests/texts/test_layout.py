@@ -1,10 +1,13 @@
 """A layout as it is stored and shown."""
 
+import pytest
 from jinja2 import Environment, PackageLoader, StrictUndefined
 from lxml import html
 
 from govern.texts.files import layout_of_text
 from govern.texts.layout import Layout
+
+pytestmark = pytest.mark.ci
 
 
 def shown(text, beside=None):

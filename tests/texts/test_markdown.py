@@ -7,6 +7,8 @@ from govern.texts.files import read_document, read_file
 from tests.support.minutes_files import odt
 from tests.support.word_files import line, row, run, word
 
+pytestmark = pytest.mark.ci
+
 
 def test_what_a_style_hides_or_strikes_is_named_and_not_taken_over():
     styles = '<style styleId="hidden"><rPr><vanish/></rPr></style><style styleId="old"><rPr><strike/></rPr></style>'

@@ -8,6 +8,8 @@ import pytest
 from govern.texts.files import read_layout
 from govern.texts.layout import UNKNOWN, Run
 
+pytestmark = pytest.mark.ci
+
 STYLES = """
 <style family="paragraph" name="hidden"><text-properties display="none"/></style>
 <style family="paragraph" name="heir" parent-style-name="hidden"/>

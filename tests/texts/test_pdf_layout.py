@@ -10,6 +10,8 @@ from govern.texts.files import read_layout
 from govern.texts.pdf_pages import draw_pages
 from tests.support.documents import pdf
 
+pytestmark = pytest.mark.ci
+
 
 def test_lines_become_paragraphs_that_know_their_page():
     layout = read_layout(pdf(["1. Fees", "The board agreed to raise", "the fee."], [], ["Ana pays."]))

@@ -15,6 +15,8 @@ from govern.texts.layout import Layout, paragraphs_in
 from tests.support.minutes_files import odt
 from tests.support.word_files import drawing, saved, with_files, word, word_with_pictures
 
+pytestmark = pytest.mark.ci
+
 RED = (255, 0, 0)
 BLUE = (0, 0, 255)
 

@@ -12,6 +12,8 @@ from govern.texts._unseen import find_unseen
 from tests.support.documents import BLACK_BAR, pdf, with_annotation
 from tests.support.word_files import line, word
 
+pytestmark = pytest.mark.ci
+
 LINE = ["Greta Wendelin pays within 30 days."]
 SPOT = (48, 796, 122, 811)
 PICTURE = "q {} cm BI /W 1 /H 1 /CS /G /BPC 8 /F /AHx ID {}> EI Q "

@@ -52,6 +52,8 @@ from tests.support.moving_in import faults_of_check, stored
 from tests.support.pages import leads_to, to_do
 from tests.support.votes import NO, YES
 
+pytestmark = pytest.mark.ci
+
 LATER = date(2027, 6, 1)
 ADVICE = "The result is advice and not binding."
 ONLINE_ADVICE = Terms(outside_meeting="advice")

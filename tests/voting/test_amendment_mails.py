@@ -14,7 +14,7 @@ from tests.support import votes as story
 from tests.support.mailbox import Mailbox
 from tests.support.motions import TEXT, YEAR, announced, propose, speaker, tie
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app", "at_d")]
 MONTH = YEAR.replace("year", "month")
 
 

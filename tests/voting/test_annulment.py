@@ -41,7 +41,7 @@ from tests.support.factories import ZONE
 from tests.support.motions import CHAIR, decide
 from tests.support.reviews import answer_review, ask_question, list_reviews, reply_to_question
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app", "at_d")]
 REASON = "The roll left out a member."
 
 

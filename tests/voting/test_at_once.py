@@ -32,6 +32,8 @@ from tests.support import contests, factories
 from tests.support import secrecy as secret
 from tests.support import votes as story
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql]
+
 TODAY = date(2026, 11, 20)
 SOON = 60
 CSV = b"name,code,category\nHarbour Clinic,M90,Hospitals\n"

@@ -11,6 +11,8 @@ from tests.support.mailbox import Mailbox
 from tests.support.online import work
 from tests.support.pages import has
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def house(app, at_d):

@@ -27,7 +27,7 @@ from tests.support.motions import attached, fields_of
 from tests.support.pages import refusal, text_in
 from tests.support.votes import YES, cast_ballot
 
-pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("lite_app", "at_d")]
 
 
 @pytest.fixture

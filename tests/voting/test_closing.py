@@ -31,6 +31,8 @@ from tests.support.online import (
 )
 from tests.support.pages import flashed, has, leads_to, text_in, to_do
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def cluster(small_cluster):

@@ -14,7 +14,7 @@ from tests.support import factories
 from tests.support import votes as story
 from tests.support.pages import notices
 
-pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("lite_app", "at_d")]
 FAR = "The vote would be open for "
 
 

@@ -16,6 +16,8 @@ from tests.support.budgets import line
 from tests.support.mailbox import Mailbox
 from tests.support.pages import flashed, leads_to, text_in
 
+pytestmark = pytest.mark.ci
+
 house = budgets.house
 
 

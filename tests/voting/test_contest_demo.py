@@ -21,6 +21,8 @@ from govern.voting.votes.queries.checks import CHECKS
 from govern.voting.votes.queries.decisions import list_decisions
 from govern.voting.votes.queries.votes import find_certificate, get_vote
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def election(demo_app):

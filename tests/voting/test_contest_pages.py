@@ -25,7 +25,7 @@ from tests.support.edits import post_seen
 from tests.support.pages import figures, flashed, has, leads_to, notices, refusal, tags
 from tests.support.votes import certify
 
-pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("lite_app", "at_d")]
 
 
 @pytest.fixture

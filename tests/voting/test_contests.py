@@ -31,7 +31,7 @@ from tests.support import votes as story
 from tests.support.contests import mark, rank
 from tests.support.votes import cast_ballot
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.usefixtures("app", "at_d"), pytest.mark.postgresql_in_all]
 
 MARSH, FELD, VALE = "Elena Marsh", "Jonas Feld", "Ruta Vale"
 MARKS = {

@@ -13,6 +13,8 @@ from govern.tasks.models import Task
 from tests.support.meetings import found
 from tests.support.pages import figures, refusal, wrong_fields
 
+pytestmark = pytest.mark.ci
+
 TASK = {"title": "Order the badges", "owner": "0", "due_on": "2026-01-15"}
 
 

@@ -22,7 +22,7 @@ from tests.support import factories as make
 from tests.support import votes as story
 from tests.support.motions import TEXT
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app", "at_d")]
 
 
 @pytest.fixture

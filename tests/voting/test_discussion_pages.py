@@ -24,7 +24,7 @@ from tests.support.motions import YEAR, announced, opened, propose, sign_in
 from tests.support.pages import has, text_in, wrong_fields
 from tests.support.votes import NO, YES, cast_ballot
 
-pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("lite_app", "at_d")]
 SIGNED_OFF = "It binds small houses beyond their means."
 
 

@@ -30,6 +30,8 @@ from tests.support.elected_board import DAY, Board
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import stored
 
+pytestmark = pytest.mark.ci
+
 MINUTE = timedelta(minutes=1)
 
 

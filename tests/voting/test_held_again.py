@@ -11,7 +11,7 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import contests, factories
 from tests.support import votes as story
 
-pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("lite_app", "at_d")]
 
 
 @pytest.fixture

@@ -14,7 +14,7 @@ from tests.support import votes as story
 from tests.support.pages import notices
 from tests.support.proxies import accepted, opened
 
-pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("lite_app", "at_d")]
 CLOSED = "This vote closed on Fri 4 Dec 2026, 03:00"
 
 

@@ -49,6 +49,8 @@ from tests.support.revisions import newest
 from tests.support.small_cluster import found_small_cluster
 from tests.support.word_files import line, word
 
+pytestmark = pytest.mark.ci
+
 SCAN = pdf([], [])
 
 

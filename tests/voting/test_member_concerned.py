@@ -19,6 +19,8 @@ from tests.support.edits import post_seen
 from tests.support.ownership import same_owner
 from tests.support.pages import refusal
 
+pytestmark = pytest.mark.ci
+
 MOTION = {"title": "A lease", "text": "We rent the zebra hall.", "profile": "rule"}
 GROUNDS = {"M06": "the motion concerns Member M06", "M17": "in the same group of companies as Member M06"}
 

@@ -13,6 +13,8 @@ from tests.support.budgets import line
 from tests.support.online import on, open_until, press, read_english
 from tests.support.pages import has
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def vote_id(small_cluster):

@@ -38,6 +38,8 @@ from tests.support.elected_board import DAY, Board
 from tests.support.moving_in import stored
 from tests.support.pages import has, leads_to
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def board(lite_app, at_d):

@@ -27,6 +27,8 @@ from tests.support.moving_in import faults_of_check, stored
 from tests.support.pages import text_in
 from tests.support.votes import ABSTAIN, NO, YES, cast_ballot
 
+pytestmark = pytest.mark.ci
+
 MEMBERS = ("M01", "M02", "M03", "M04", "M05", "M06")
 HALF = story.simple(quorum=[{"share": "1/2"}])
 AGAIN = SecondCall(after_days=0)

@@ -23,7 +23,7 @@ from tests.support.pages import figures_in, leads_to, tags, to_do
 from tests.support.proxies import accepted, given, opened
 from tests.support.votes import ABSTAIN, YES
 
-pytestmark = pytest.mark.usefixtures("at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("at_d")]
 
 
 @pytest.mark.slow

@@ -35,6 +35,8 @@ from tests.support.online import (
 )
 from tests.support.pages import figures_in, has, leads_to, refusal, text_in, to_do
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def cluster(small_cluster):

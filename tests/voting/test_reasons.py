@@ -13,6 +13,8 @@ from govern.people.members.rules.status import MemberStatus
 from tests.support import factories
 from tests.support.pages import has
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 11, 20)
 WHY = {
     "Insolvency proceedings",

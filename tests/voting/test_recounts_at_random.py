@@ -24,6 +24,8 @@ from tests.support import contests as contests_material
 from tests.support import votes as story
 from tests.support.votes import cast_ballot
 
+pytestmark = pytest.mark.ci
+
 CODES = ("M02", "M06", "M12", "M13", "M17", "M20", "M23")
 """One member of each category, with 1 to 4 votes; none holds more than a third."""
 shares = st.sampled_from(["0", "1/3", "1/2", "2/3", "3/4", "1"])

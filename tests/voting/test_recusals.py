@@ -28,7 +28,7 @@ from tests.support.motions import tie
 from tests.support.pages import tags
 from tests.support.votes import NO, YES, cast_ballot
 
-pytestmark = pytest.mark.usefixtures("at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("at_d")]
 L3 = SubjectDraft("budget_line", "L3", "Fairs", 12_000_00, {})
 L4 = SubjectDraft("budget_line", "L4", "Information", 5_000_00, {})
 REST = SubjectDraft("budget_line", "L1", "Office", 140_000_00, {})

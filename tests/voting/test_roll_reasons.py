@@ -1,6 +1,7 @@
 from dataclasses import replace
 from datetime import date, timedelta
 
+import pytest
 from flask_babel import force_locale
 
 from govern.finance.dues.rules.standing import label_of
@@ -9,6 +10,8 @@ from govern.people.members.rules.voting_rights import Rights
 from govern.voting.bylaws.rules.roll import is_vote_suspended, member_line
 from tests.support.counting import MEMBER
 from tests.support.dues import standing_after
+
+pytestmark = pytest.mark.ci
 
 TODAY = date(2026, 11, 20)
 

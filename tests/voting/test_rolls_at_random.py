@@ -29,6 +29,8 @@ from tests.support import votes as story
 from tests.support.selection import examples
 from tests.support.votes import cast_ballot
 
+pytestmark = pytest.mark.ci
+
 CODES = ("M01", "M02", "M03")
 SHARED = ("M02", "M03")
 """Members that have the same person as their second alternate."""

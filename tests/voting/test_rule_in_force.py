@@ -22,6 +22,8 @@ from tests.support.assembly import RULE
 from tests.support.motions import attached
 from tests.support.pages import leads_to, refusal, text_in
 
+pytestmark = pytest.mark.ci
+
 NEW = "/votes/rules/new"
 RENEW = f"{NEW}?code=ordinary-ga"
 

@@ -21,6 +21,8 @@ from tests.support.edits import post_seen
 from tests.support.moving_in import faults_of_check
 from tests.support.pages import leads_to, refusal
 
+pytestmark = pytest.mark.ci
+
 NEW = "Zebra rule"
 
 

@@ -35,7 +35,7 @@ from tests.support.client import refused_by_database
 from tests.support.secrecy import PASSPHRASE, SECRET, cast, give
 from tests.support.votes import cast_ballot
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.usefixtures("app", "at_d"), pytest.mark.postgresql_in_all]
 ANSWERS = {"M01": "yes", "M02": "yes", "M03": "yes", "M05": "no", "M06": "abstain", "M13": "yes"}
 
 

@@ -19,6 +19,8 @@ from tests.support import secrecy as secret
 from tests.support import votes as story
 from tests.support.factories import ZONE
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql_in_all]
+
 
 @pytest.fixture
 def house(app, at_d, monkeypatch):

@@ -26,7 +26,7 @@ from tests.support.pages import has, leads_to, notices
 from tests.support.secrecy import PASSPHRASE, SECRET
 from tests.support.votes import certify
 
-pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("lite_app", "at_d")]
 TOKEN = re.compile(r'name="csrf_token" value="[^"]*"')
 
 

@@ -17,7 +17,7 @@ from govern.voting.votes.models import BallotReceipt, Elector
 from tests.support import secrecy as secret
 from tests.support import votes as story
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app", "at_d")]
 CODES = ("M01", "M02", "M03", "M04", "M05", "M06", "M07", "M08", "M10", "M11")
 
 

@@ -1,5 +1,6 @@
 """The money of a motion is amended in fields, and stored in the notation that it always had."""
 
+import pytest
 from lxml import html
 
 from govern.services.cluster.queries import translated_for
@@ -9,6 +10,8 @@ from govern.voting.votes.queries.wording import readable_motion
 from tests.support.budgets import sent_back
 from tests.support.online import draft_vote, press
 from tests.support.revisions import newest
+
+pytestmark = pytest.mark.ci
 
 
 def amend(cluster, vote_id, **typed):

@@ -24,6 +24,8 @@ from tests.support import contests, proxies
 from tests.support import votes as story
 from tests.support.votes import NO, YES, cast_ballot
 
+pytestmark = pytest.mark.ci
+
 REFUSED = "refused"
 OPEN, DECLARED = VoteState.OPEN, VoteState.DECLARED
 

@@ -1,5 +1,6 @@
 """The bar that shows a vote's turnout on Home and in lists."""
 
+import pytest
 from flask import render_template_string
 
 from govern.extensions import db
@@ -9,6 +10,8 @@ from govern.voting.votes.queries.turnouts import list_turnouts
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import votes as story
 from tests.support.pages import has
+
+pytestmark = pytest.mark.ci
 
 
 def test_the_bar_marks_the_quorum_and_says_whether_it_is_reached(app, at_d):

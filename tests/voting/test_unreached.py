@@ -21,6 +21,8 @@ from tests.support import votes as story
 from tests.support.pages import has, is_empty, leads_to, text_in
 from tests.support.votes import cast_ballot
 
+pytestmark = pytest.mark.ci
+
 EVERYBODY = {"M01", "M02", "M03"}
 
 

@@ -18,7 +18,7 @@ from tests.support import factories as make
 from tests.support.meetings import found
 from tests.support.room import SWAP, Room
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app", "at_d")]
 
 
 @pytest.fixture

@@ -38,7 +38,7 @@ from tests.support.motions import tie
 from tests.support.pages import has
 from tests.support.votes import YES, cast_ballot
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app", "at_d")]
 ORIGIN = "http://127.0.0.1:8000"
 TITLE = "A bridge to the island"
 

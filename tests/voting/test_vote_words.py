@@ -20,7 +20,7 @@ from tests.support.competition import ticked_for
 from tests.support.pages import notices, text_in
 from tests.support.proxies import accepted
 
-pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("lite_app", "at_d")]
 
 
 @pytest.fixture

@@ -31,7 +31,7 @@ from tests.support.todo import waiting_for
 from tests.support.votes import ABSTAIN, NO, YES, cast_ballot
 
 TICK = timedelta(microseconds=1)
-pytestmark = pytest.mark.usefixtures("at_d")
+pytestmark = [pytest.mark.usefixtures("at_d"), pytest.mark.postgresql]
 
 
 def opened(house, **given):

@@ -12,7 +12,7 @@ from govern.voting.votes.queries import checks
 from tests.support import votes as story
 from tests.support.votes import NO, YES, cast_ballot
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app", "at_d"), pytest.mark.postgresql_in_all]
 
 
 @pytest.fixture

@@ -31,7 +31,7 @@ from tests.support import votes as story
 from tests.support.factories import ZONE
 from tests.support.votes import ABSTAIN, ADMISSION, BUDGET, NO, STANDARD, STATUTES, YES, cast_ballot
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app", "at_d"), pytest.mark.postgresql_in_all]
 
 
 def held(house, rule, counting="heads", *, recusals=None, default=YES, **votes):

@@ -42,7 +42,7 @@ from tests.support.meetings import START, found, hold, vote_on
 from tests.support.pages import figures, figures_in, notices, wrong_fields
 from tests.support.room import Room, hand
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app", "at_d")]
 
 
 @pytest.fixture

@@ -25,7 +25,7 @@ from tests.support.motions import attached, opened, sign_in
 from tests.support.pages import text_in, to_do, wrong_fields
 from tests.support.votes import ABSTAIN, NO, YES, cast_ballot
 
-pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("lite_app", "at_d")]
 
 
 @pytest.fixture

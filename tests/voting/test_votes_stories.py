@@ -7,7 +7,7 @@ from govern.voting.votes.actions.declaring import declare
 from tests.support import votes as story
 from tests.support.votes import NO, YES
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app", "at_d")]
 
 CARE = tuple(f"M{number:02}" for number in range(1, 13))
 

@@ -23,7 +23,7 @@ from tests.support import votes as story
 from tests.support.factories import ZONE
 from tests.support.votes import NO, YES, cast_ballot
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app", "at_d")]
 
 
 def on_the_agenda(app, house, vote):

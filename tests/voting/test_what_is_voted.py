@@ -58,7 +58,7 @@ from tests.support.paper import enter_tariff_unnumbered, minutes_seen
 from tests.support.seats import leave
 from tests.support.votes import YES
 
-pytestmark = pytest.mark.usefixtures("app", "at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("app", "at_d")]
 LATER = date(2100, 1, 1)
 MEMBERS = ("M01", "M02", "M13", "M16", "M17")
 

@@ -12,6 +12,8 @@ from tests.support import factories
 from tests.support.moving_in import stored
 from tests.support.pages import refusal
 
+pytestmark = pytest.mark.ci
+
 MEMBER = {"name": "Lake Clinic", "code": "M01", "category": "HOS", "status": "active"}
 
 

@@ -20,7 +20,11 @@ from tests.support import factories, meetings
 from tests.support import votes as story
 from tests.support.factories import ZONE
 
-pytestmark = [pytest.mark.parametrize("engine_name", ["sqlite", "postgresql"]), pytest.mark.usefixtures("app", "at_d")]
+pytestmark = [
+    pytest.mark.ci,
+    pytest.mark.parametrize("engine_name", ["sqlite", "postgresql"]),
+    pytest.mark.usefixtures("app", "at_d"),
+]
 
 
 def test_a_reused_statement_follows_the_zone_and_its_summer_time():

@@ -24,6 +24,8 @@ from tests.support import votes as story
 from tests.support.client import CheckedClient, check_html
 from tests.support.pgserver import NOT_INSTALLED, find_binaries, running
 
+pytestmark = [pytest.mark.ci, pytest.mark.postgresql]
+
 
 @pytest.mark.slow
 def test_an_sqlite_that_cannot_sign_anybody_in_is_refused_at_the_start(tmp_path, monkeypatch):

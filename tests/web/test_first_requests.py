@@ -4,9 +4,13 @@ import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
+
 from govern.extensions import db
 from govern.web import first_requests
 from govern.web.transaction import GovernApp
+
+pytestmark = pytest.mark.ci
 
 
 def open_at_once(view, visitors):

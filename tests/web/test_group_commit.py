@@ -16,6 +16,8 @@ from govern.voting.votes.models import Ballot
 from tests.support import votes as story
 from tests.support.votes import YES
 
+pytestmark = pytest.mark.ci
+
 
 def in_a_crowd(acts):
     """Run ``acts`` at once, all waiting for the same lock; what each returned or raised."""

@@ -4,9 +4,12 @@ import io
 import json
 from contextlib import redirect_stderr
 
+import pytest
 import structlog
 
 from govern.web import logs
+
+pytestmark = pytest.mark.ci
 
 
 class Stream(io.TextIOBase):

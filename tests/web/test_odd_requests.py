@@ -17,6 +17,8 @@ from tests.support.edits import opened, save
 from tests.support.mailbox import Mailbox
 from tests.support.pages import refusal, wrong_fields
 
+pytestmark = pytest.mark.ci
+
 TOLD = "A field contains a character that cannot be saved"
 
 

@@ -17,7 +17,7 @@ from tests.support import votes as story
 from tests.support.client import CheckedClient
 
 VALUES = re.compile(r"abstain|INSERT|UPDATE|SELECT|token_hash|\[parameters|Failing row|a-salt")
-pytestmark = pytest.mark.usefixtures("at_d")
+pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("at_d"), pytest.mark.postgresql]
 
 ON_SQLITE = """
     CREATE TRIGGER refuse BEFORE {when} ON {table} WHEN {condition}

@@ -9,6 +9,8 @@ from tests.support.readback import pdf_text
 from tests.support.reviews import on_day
 from tests.support.sheets import columns, read_sheet
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def house(lite_app):

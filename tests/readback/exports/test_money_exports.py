@@ -33,6 +33,8 @@ from tests.support.dues import SENDER, TODAY, browse, write_off
 from tests.support.readback import pdf_text
 from tests.support.sheets import columns, read_sheet
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def staff(lite_app, at_d):

@@ -32,6 +32,8 @@ from govern.voting.votes.models import Ballot, Decision, Elector, Motion, TextVe
 from tests.support.audit import seal_all
 from tests.support.sheets import columns, read_sheet, read_xlsx
 
+pytestmark = pytest.mark.ci
+
 ZONE = clock.zone_of("Europe/Lisbon")
 ATOM = "{http://www.w3.org/2005/Atom}"
 

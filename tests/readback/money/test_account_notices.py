@@ -29,6 +29,8 @@ from tests.support.mailbox import Mailbox
 from tests.support.pages import has, leads_to, text_in
 from tests.support.payers import ACCOUNT, ISSUED, bill, secretariat, two_hotels, without_printing
 
+pytestmark = pytest.mark.ci
+
 TODAY = date(2026, 6, 10)
 """102 days after the due date."""
 SUSPENDED = "Hotel Aurora has had its vote suspended"

@@ -28,6 +28,8 @@ from tests.support.mailbox import Mailbox, plain
 from tests.support.pages import text_in
 from tests.support.payers import ACCOUNT, ISSUED, bill, secretariat, two_hotels, without_printing
 
+pytestmark = pytest.mark.ci
+
 DUE = date(2026, 3, 2)
 
 

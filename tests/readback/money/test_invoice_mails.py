@@ -30,6 +30,8 @@ from tests.support.mailbox import Mailbox
 from tests.support.pages import figures, figures_in, has, leads_to, text_in, to_do
 from tests.support.payers import ACCOUNT, ISSUED, again, bill, monthly_scale, two_hotels, without_printing
 
+pytestmark = pytest.mark.ci
+
 REFERENCE = "RF31 2026 0001"
 
 

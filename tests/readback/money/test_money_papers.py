@@ -32,6 +32,8 @@ from tests.support.pages import leads_to
 from tests.support.payers import ACCOUNT, ISSUED, again, bill, monthly_scale, scanned, secretariat, two_hotels
 from tests.support.readback import pdf_text
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture(autouse=True)
 def _on_the_day_of_issue(lite_app, go_to):

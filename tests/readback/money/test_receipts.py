@@ -19,6 +19,8 @@ from tests.support.mailbox import Mailbox
 from tests.support.pages import flashed, leads_to
 from tests.support.payers import bill, monthly_scale, secretariat, two_hotels, without_printing
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def hotels(app, go_to):

@@ -28,6 +28,8 @@ from tests.support.mailbox import Mailbox
 from tests.support.pages import leads_to, text_in
 from tests.support.payers import ISSUED, bill, secretariat, two_hotels, without_printing
 
+pytestmark = pytest.mark.ci
+
 LAST_DAY = date(2026, 5, 29)
 """90 days after the due date."""
 TOO_LATE = date(2026, 5, 30)
