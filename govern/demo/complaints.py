@@ -52,8 +52,8 @@ def found_panels(world: World) -> None:
             appoint(SYSTEM, world.person(person), Capacity.SEAT, Role.SEAT, valid_from=today_here(), seat_id=seat.id)
 
 
-def take_office_step(world: World, case: Case, step: Step, text: str = "", **given: Any) -> None:
-    take(Author(Side.OFFICE, world.people[RECORDS].id, RECORDS), case, step, text, **given)
+def take_office_step(world: World, case: Case, step: Step, **given: Any) -> None:
+    take(Author(Side.OFFICE, world.people[RECORDS].id, RECORDS), case, step, "", **given)
 
 
 def take_member_step(world: World, case: Case, step: Step, text: str = "") -> None:

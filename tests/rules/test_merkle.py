@@ -99,7 +99,6 @@ def test_proofs_in_a_former_size_of_the_tree():
     tree = Tree(hashed(data))
     assert tree.root(37) == plain_root(data[:37])
     assert tree.inclusion(20, 37) == plain_path(20, data[:37])
-    assert tree.consistency(20, 37) == plain_proof(20, data[:37])
 
 
 @given(st.lists(st.integers(0, 40), max_size=8))
@@ -172,7 +171,7 @@ def test_consistency_at_the_ends():
     assert not merkle.extends(3, tree.root(3), 5, tree.root(), [])
 
 
-@pytest.mark.parametrize("ask", [lambda t: t.inclusion(5), lambda t: t.inclusion(0, 6), lambda t: t.consistency(3, 2)])
+@pytest.mark.parametrize("ask", [lambda t: t.inclusion(5), lambda t: t.inclusion(0, 6), lambda t: t.consistency(6)])
 def test_proofs_outside_the_tree_are_refused(ask):
     with pytest.raises(IndexError):
         ask(Tree(hashed(contents(5))))

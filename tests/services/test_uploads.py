@@ -110,7 +110,7 @@ def test_ballots_are_counted_while_budgets_balances_and_papers_are_read(room):
     assert room.post("/move-in/tables/opening", b"member;amount;due\nM01;5.00;2026-01-31\n").status_code == 303
     assert room.post(f"/papers/on/motion-{room.motion}", b"one", "files").status_code == 303
     assert room.post("/papers/1/edit", b"two").status_code == 303
-    assert room.post("/meetings/record", b"minutes", "files", body=room.body, **HELD).status_code == 303
+    assert room.post("/meetings/record", b"minutes", "files", body=room.body, approved="y", **HELD).status_code == 303
 
 
 def test_every_form_that_sends_a_file_is_read_before_the_lock_is_taken(lite_app):

@@ -95,7 +95,6 @@ MEMBER = RollMember(
     category_code="HOS",
     category_name="Hospitals",
     college_code="I",
-    college_name="Care",
     status=MemberStatus.ACTIVE,
     needs_mandate=False,
     public_body=False,

@@ -20,7 +20,7 @@ from govern.finance.dues.queries.tariff_corrections import (
     list_corrected_years,
     preview_correction,
 )
-from govern.finance.dues.queries.tariff_wording import LAST_DUE_DAY, terms_in_force
+from govern.finance.dues.queries.tariff_wording import terms_in_force
 from govern.finance.dues.queries.tariffs import engine_of, find_tariff, list_assessable, read_document
 from govern.finance.dues.rules.assessment import assess_all, with_least_units
 from govern.finance.dues.rules.scales import Band, Scale, Terms, check_bands, check_scale, document_of_scales
@@ -299,12 +299,11 @@ def adopt_tariff(  # noqa: PLR0913 - the fields of a tariff
     rules: Sequence[RuleDraft],
     bands: Sequence[BandDraft],
     adopted_by: str,
-    due_day: int = 28,
     joining_fees: int = 1,
 ) -> Tariff:
     """Put a plain tariff in force from ``from_year`` on, by the decision ``adopted_by``.
 
-    ``due_day``: of February. ``joining_fees``: annual fees charged once on joining. RuleBrokenError on a scale or
+    Dues are due on 28 February. ``joining_fees``: annual fees charged once on joining. RuleBrokenError on a scale or
     weight table that cannot work, or a second one for the year.
 
     ``rules`` are (category, unit, fixed, per unit, cap), and ``bands`` (dues below this, votes), in minor units. No
@@ -315,9 +314,7 @@ def adopt_tariff(  # noqa: PLR0913 - the fields of a tariff
         check_scale(scale)
     table = [Band(below, votes) for below, votes in bands]
     check_bands(table)
-    if not 1 <= due_day <= LAST_DUE_DAY:
-        raise RuleBrokenError(_("The due date must be a day of the month from 1 to 28."))
     document = document_of_scales(
-        name, scales, table, Terms(currency), category_cap=Fraction(1, 3), joining_fees=joining_fees, due=(2, due_day)
+        name, scales, table, Terms(currency), category_cap=Fraction(1, 3), joining_fees=joining_fees, due=(2, 28)
     )
     return adopt_document(actor, json.dumps(document, ensure_ascii=False), from_year=from_year, adopted_by=adopted_by)

@@ -49,9 +49,9 @@ def never_cancelled() -> ColumnElement[bool]:
     return ~exists().where(note.cancels_id == Invoice.id)
 
 
-def find_live_invoice(member_id: int, fiscal_year: int, kind: str = DUES) -> Invoice | None:
-    """Return the member's invoice of this kind for the year that is not cancelled, or None."""
-    asked = Invoice.member_id == member_id, Invoice.fiscal_year == fiscal_year, Invoice.kind == kind
+def find_live_invoice(member_id: int, fiscal_year: int) -> Invoice | None:
+    """Return the member's invoice of dues for the year that is not cancelled, or None."""
+    asked = Invoice.member_id == member_id, Invoice.fiscal_year == fiscal_year, Invoice.kind == DUES
     return db.session.scalar(select(Invoice).where(*asked, never_cancelled()))
 
 

@@ -72,19 +72,13 @@ class Card:
     @property
     def no_vote(self) -> str:
         """Say why its membership gives it no vote today; "" when it does. Unpaid dues are not considered."""
-        college_code = None
-        college_name = None
-        if self.college is not None:
-            college_code = self.college.code
-            college_name = self.college.name
         on_roll = RollMember(
             id=self.member.id,
             code=self.member.code,
             name=self.member.name,
             category_code=self.category.code,
             category_name=self.category.name,
-            college_code=college_code,
-            college_name=college_name,
+            college_code=self.college.code if self.college else None,
             status=self.member.status,
             needs_mandate=self.member.needs_mandate,
             public_body=self.member.public_body,
@@ -136,7 +130,6 @@ def list_roll(on: date, among: Collection[int] | None = None) -> Sequence[RollMe
             Category.code,
             Category.name,
             College.code,
-            College.name,
             status_on(on),
             Member.needs_mandate,
             Member.public_body,

@@ -53,7 +53,6 @@ class RollMember:
     category_code: str
     category_name: str
     college_code: str | None
-    college_name: str | None
     status: MemberStatus
     needs_mandate: bool
     public_body: bool

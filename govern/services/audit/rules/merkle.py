@@ -117,15 +117,14 @@ class Tree:
                 start = middle
         return path[::-1]
 
-    def consistency(self, first: int, size: int | None = None) -> list[bytes]:
-        """Return the proof that the tree of ``first`` leaves is the beginning of the tree of ``size`` leaves.
+    def consistency(self, first: int) -> list[bytes]:
+        """Return the proof that the tree of ``first`` leaves is the beginning of this one.
 
-        IndexError unless 0 <= first <= size <= leaves. Empty where nothing needs proof (first is 0 or size).
+        IndexError unless 0 <= first <= leaves. Empty where nothing needs proof (first is 0 or all of them).
         """
-        if size is None:
-            size = self.size
-        if not 0 <= first <= size <= self.size:
-            raise IndexError(f"no trees of {first} and {size} leaves")
+        size = self.size
+        if not 0 <= first <= size:
+            raise IndexError(f"no tree of {first} leaves in one of {size}")
         if first in {0, size}:
             return []
         # From the root down to the subtree that ends where the first tree does (RFC 6962, 2.1.2).

@@ -22,7 +22,7 @@ PLAIN = Rule((MAJORITY,))
 LAKE = RollLine("M1", "Lake", ElectorKind.MEMBER, member_id=1, college="I", category="HOS", needs_mandate=True)
 HILL = RollLine("M2", "Hill", ElectorKind.MEMBER, member_id=2, college="II", category="HOT", casting=True)
 MEMBER = RollMember(
-    1, "M1", "Lake", "HOS", "Hospitals", "I", "Care", MemberStatus.ACTIVE, needs_mandate=True, public_body=False
+    1, "M1", "Lake", "HOS", "Hospitals", "I", MemberStatus.ACTIVE, needs_mandate=True, public_body=False
 )
 FRIDAY = date(2026, 3, 6)
 
