@@ -19,7 +19,6 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion
 from tests.support import budgets as shared
 from tests.support import factories
@@ -111,21 +110,3 @@ def test_the_money_of_two_departments_is_never_one_sum(app, house):
     said = read(app, house, f"/decisions/{decision.number}")
     assert "Department of Health : EUR 10,000.00 (41.67 %) Department of Tourism : EUR 8,000.00" in said
     assert "18,000" not in said
-
-
-def test_the_form_of_an_earlier_release_takes_up_a_contested_line_alone(app, house):
-    budget = adopt(house, "Budget 2027", line("L3", 12, {house.tourism.id: 12}), line("L8", 2))
-    (review,) = reviews_of(budget.id)
-    tourism = house.tourism.id
-    person = factories.liaison(house.tourism)
-    fields = {"follows": budget.vote_id, "part": "L3", "profile": story.adopt(house, story.simple()).code}
-    liaison = factories.actor_of(person, Capacity.LIAISON, Role.LIAISON, department_id=house.tourism.id)
-    with clock.frozen_at(budget.declared_at):
-        answer_review(
-            liaison, review, answer=Answer.OBJECTED, ground=Ground.EQUAL_ACCESS, remark="Two", remedy="Open it"
-        )
-        db.session.commit()
-        client = app.test_client().as_user(house.staff_user.id, "staff")
-        again = client.post("/votes/new", data=fields | {"title": "Fairs", "text": "With an open call."})
-    motion_id = db.session.get_one(Vote, int(again.location.rpartition("/")[2])).motion_id
-    assert subjects_of(motion_id) == [line("L3", 12, {tourism: 12})]

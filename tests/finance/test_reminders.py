@@ -23,6 +23,7 @@ from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.reminders import ReminderStage, due_stage
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.edits import post_seen
 from tests.support.factories import ZONE
 from tests.support.mailbox import send_all, without_tokens
 from tests.support.pages import leads_to
@@ -209,7 +210,7 @@ def test_somebody_chooses_mails_by_kind_on_its_page(app, house):
     client = app.test_client().as_user(person, f"member:{house.members['M01'].id}")
     db.session.commit()
     assert "required by law" in client.get("/reminders").text
-    assert client.post("/reminders", data={"kinds": ["tasks", "results"]}).status_code == 303
+    assert post_seen(client, "/reminders", {"kinds": ["tasks", "results"]}).status_code == 303
     assert list_unwanted(person) == {MailKind.VOTES}
     page = client.get("/reminders").text
     assert re.search(r'<input checked[^>]* value="tasks"', page)

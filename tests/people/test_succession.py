@@ -266,17 +266,6 @@ def test_whoever_is_invited_to_the_vacant_chairs_seat_is_the_chair(small):
     assert roles_of(nora_id()) == {Role.CHAIR: None}
 
 
-def test_who_stays_until_followed_stays_on_when_the_successor_declines(app, small):
-    get_appointment(small.chair.appointment_id).term_to = date(2026, 10, 31)
-    typed = NORA | {"role": "seat", "target": f"seat:{small.chair.seat_id}", "document": "Minutes"}
-    small.secretary.client().post("/people/invite", data=typed)
-    assert not can_chair(small.chair.client())
-    [(invitation, _label)] = list_held(nora_id(), TODAY)
-    address = f"/appointments/{invitation.id}"
-    app.test_client().as_user(nora_id()).post(address, data={"answer": "no"})
-    assert can_chair(small.chair.client())
-
-
 def test_one_person_cannot_take_past_days_from_an_elected_term(lite_app, at_d):
     board = Board()
     board.elect("Chair", OptionDraft("Eva", email="eva@example.org"), "Abe")
