@@ -39,7 +39,7 @@ from govern.voting.secret_ballots.queries.boxes import get_box
 from govern.voting.votes.actions.closing import withdraw_vote
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.motions import keep_version, revise_motion
-from govern.voting.votes.actions.preparing import announce_vote, change_profile
+from govern.voting.votes.actions.preparing import announce_vote, change_profile, set_confidential
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.queries.calls import list_waiting_calls
 from govern.voting.votes.queries.decisions import decisions_statement, get_decision_by_number
@@ -52,7 +52,7 @@ from tests.support import factories, motions
 from tests.support import secrecy as secrets
 from tests.support import votes as story
 from tests.support.competition import ticked_for
-from tests.support.edits import post_seen
+from tests.support.edits import opened, post_seen, save
 from tests.support.motions import announced, fields_of
 from tests.support.paper import enter_tariff_unnumbered, minutes_seen
 from tests.support.seats import leave
@@ -147,6 +147,19 @@ def amendment_vote(house):
     [clause] = texts.split(forum.motion.text)
     amendment = motions.propose(house, forum, "Members answer within 20 working days.", key=clause.key)
     return put_amendment_to_vote(house.staff, forum, amendment)
+
+
+def test_a_closed_vote_with_fixed_words_stays_closed_when_it_is_saved_or_repeated(house, clerk):
+    send_rule(clerk, "1/10", "motion")
+    reread(house)
+    key = newest(Vote).id
+    set_confidential(house.staff, get_vote(key), confidential=True)  # as a closed item of an agenda does
+    assert save(clerk, opened(clerk, f"/votes/{key}/edit"), mover="Board").status_code == 303
+    assert get_vote(key).confidential
+
+    assert clerk.post(f"/votes/{key}/withdraw", data={"reason": "Too early"}).status_code == 303
+    assert clerk.post("/votes/new", data={"follows": key, "profile": "statutes"}).status_code == 303
+    assert (newest(Vote).id != key, newest(Vote).confidential) == (True, True)
 
 
 def test_the_vote_on_an_amendment_keeps_its_words_and_its_body(house, amendment_vote, clerk):

@@ -108,7 +108,8 @@ class MotionForm(EditForm):
     def is_special(self) -> bool:
         """Whether something stands in the fields that are folded away."""
         names_member = "concerned" in self and self.concerned.data
-        return bool(self.mover.data or names_member or self.confidential.data or self.has_subjects)
+        is_closed = "confidential" in self and self.confidential.data
+        return bool(self.mover.data or names_member or is_closed or self.has_subjects)
 
     def offer_members(self, members: Iterable[tuple[int, str]], stored_id: int | None) -> None:
         """Fill the choice of the member concerned, with the stored one chosen until another is sent."""

@@ -187,7 +187,8 @@ def edit(vote: VoteDetail) -> Response:
         file = read.file if read else None
         revise_motion(actor(), motion, title=title, text=text, mover=mover, subjects=subjects, file=file)
         change_profile(actor(), vote.vote, chosen_rule(form.profile.data, vote))
-        set_confidential(actor(), vote.vote, confidential=form.confidential.data)
+        if "confidential" in form:
+            set_confidential(actor(), vote.vote, confidential=form.confidential.data)
         set_concerned_member(actor(), motion, form.concerned_member_id)
 
     if form.validate_on_submit() and accepted(form, act):
@@ -264,7 +265,7 @@ def _make_form(source: VoteDetail | None, data: dict[str, object] | None = None)
     # Words that Govern generates, or that are written in another editor, cannot be typed here.
     is_generated = source is not None and has_fixed_words(source.motion, [source.vote])
     if is_generated or (source and (_find_feature_editor(source) or _has_notation(source))):
-        del form["title"], form["file"], form["text"], form["subjects"]
+        del form["title"], form["file"], form["text"], form["subjects"], form["confidential"]
     elif source and not request.values.get("part"):
         form.document = document_of(source.motion.text)
     concerned_id = source.motion.concerned_member_id if source else None
@@ -355,7 +356,8 @@ def _draft_from_form(form: MotionForm, earlier: VoteDetail | None) -> Vote:
         vote = prepare_vote(actor(), motion, rule, follows=follows)
     if follows is not None and not follows.recorded:
         carry_annexes(actor(), get_motion(follows.motion_id), vote.motion_id)
-    set_confidential(actor(), vote, confidential=form.confidential.data)
+    if "confidential" in form:
+        set_confidential(actor(), vote, confidential=form.confidential.data)
     return vote
 
 
