@@ -81,8 +81,6 @@ def test_the_refusal_leads_to_the_question(secretary):
     assert leads_to(answer, from_import)
     assert "Enter your last bill number" in refusal(secretary.post("/dues/years/2026/bill", data={"issued_on": TODAY}))
     assert secretary.post(from_import, data={"invoice": 0, "decision": 0}).location == unnumbered
-    answer = secretary.post("/settings/numbering?billing=2026", data={"invoice": 0, "decision": 0})
-    assert answer.location.startswith("/dues/years/2026")
     assert charge() == "2026-0001"
 
 

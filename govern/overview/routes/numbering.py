@@ -25,18 +25,14 @@ FIRST_YEAR = 1900
 def numbering() -> Response:
     """Ask for the last numbers that this year's invoices and decisions were given outside Govern.
 
-    ``?year=`` asks for an earlier year. ``?billing=`` is the fiscal year whose invoices wait for the answer, and
-    ``?upload=`` the import that does.
+    ``?year=`` asks for an earlier year. ``?upload=`` is the import that waits for the answer.
     """
     this_year = today_here().year
     year = request.args.get("year", this_year, type=int)
     if not FIRST_YEAR <= year <= this_year:
         raise NotFoundError
-    billing = request.args.get("billing", type=int)
     back = url_for("cluster.index")
-    if billing:
-        back = url_for("dues.year", year_id=billing, earlier="no")
-    elif upload_id := request.args.get("upload", type=int):
+    if upload_id := request.args.get("upload", type=int):
         back = url_for("moving_in.show", upload_id=upload_id)
     elif "moving_in" in request.args:
         back = url_for("moving_in.index")
