@@ -340,6 +340,7 @@ def _draft_from_form(form: MotionForm, earlier: VoteDetail | None) -> Vote:
     if earlier and "text" not in form:
         vote = proposals.repeat_proposal(actor(), earlier, rule, mover=mover, follows=follows)
         set_concerned_member(actor(), get_motion(vote.motion_id), form.concerned_member_id)
+        is_confidential = earlier.confidential
     else:
         # Once a text has been decided on, its amendments go with its file.
         kept = form.document if read is None or follows else None
@@ -354,10 +355,10 @@ def _draft_from_form(form: MotionForm, earlier: VoteDetail | None) -> Vote:
         )
         set_concerned_member(actor(), motion, form.concerned_member_id)
         vote = prepare_vote(actor(), motion, rule, follows=follows)
+        is_confidential = form.confidential.data
     if follows is not None and not follows.recorded:
         carry_annexes(actor(), get_motion(follows.motion_id), vote.motion_id)
-    if "confidential" in form:
-        set_confidential(actor(), vote, confidential=form.confidential.data)
+    set_confidential(actor(), vote, confidential=is_confidential)
     return vote
 
 
