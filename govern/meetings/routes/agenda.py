@@ -36,7 +36,13 @@ def new_item(meeting: Meeting) -> Response:
     if late_form is None and not form.is_submitted():
         check_prepared(meeting.state)
 
-    if submitted(form, lambda: add_item(actor(), meeting, **form.values, agreed_by=agreed_by), _("Agenda item added")):
+    def act() -> None:
+        item = add_item(actor(), meeting, **form.values, agreed_by=agreed_by)
+        # The button beside a prepared vote that waits for a meeting names it.
+        if vote_id := request.form.get("vote", type=int):
+            attach_vote(actor(), item, vote_id)
+
+    if submitted(form, act, _("Agenda item added")):
         return redirect(url_for(".edit_minutes" if late_form else ".show", meeting_id=meeting.id), code=303)
     return page("meetings/edit_item.html", form=form, meeting=meeting, item=None)
 
