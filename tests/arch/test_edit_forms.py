@@ -104,14 +104,14 @@ def test_a_choice_is_shown_by_its_name_and_a_third_writer_is_noticed_too(staff):
     assert meanwhile(save(staff, guarded(refused))) == ["Main Street 1"]
 
 
-def test_the_same_sent_twice_or_without_a_mark_goes_through(staff):
+def test_the_same_sent_twice_goes_through_and_a_change_without_a_mark_does_not(staff):
     # The field with several lines is offered only for an address that is stored as one text.
     stored = dict(opened(staff, "/members/3/edit").form_values())
     assert staff.post("/members/3/edit", data=stored | {"address": "Typed"}).status_code == 303
     form = opened(staff, "/members/3/edit")
     assert [save(staff, form, address="One\r\nTwo").status_code for _press in range(2)] == [303, 303]
     form.inputs["seen"].drop_tree()
-    assert save(staff, form, address="Three").status_code == 303
+    assert save(staff, form, address="Three").status_code == 422
 
 
 def test_an_agenda_is_replaced_by_saving_again(staff):

@@ -43,6 +43,7 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories as make
 from tests.support.assembly import NAMES, Assembly
 from tests.support.competition import post_call
+from tests.support.edits import seen
 from tests.support.mailbox import send_all
 from tests.support.meetings import START, mails
 from tests.support.room import SWAP
@@ -110,7 +111,10 @@ def test_the_notice_reaches_every_member_with_what_will_be_voted(hall):
     election, silent, assembly = elect(hall, 2), silent.id, hall.house.assembly.id
     db.session.commit()
     hall.now = START - timedelta(days=20)
-    assert hall.post(f"/bodies/{assembly}/notice", notice_days=14, demand_percent=20).status_code == 303
+    address = f"/bodies/{assembly}/notice"
+    with hall.at():
+        mark = seen(hall.staff, address)
+    assert hall.post(address, notice_days=14, demand_percent=20, **mark).status_code == 303
     asked = hall.get("~/call").text
     assert part(asked, "unreached") == "Clinic without mail"
     assert ("30 needed" in asked, part(asked, "too-early").startswith("Item 4, Article 4")) == (True, True)

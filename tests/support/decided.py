@@ -11,7 +11,7 @@ WORDS = "We rent the room in Heron Street."
 
 def write(client, item_id, *, vote=None, **fields):
     address = f"/meetings/items/{item_id}/decided" + (f"?vote={vote}" if vote else "")
-    return client.post(address, data={"text": WORDS, "outcome": "unanimous"} | fields)
+    return client.post(address, data={"text": WORDS, "outcome": "unanimous", "replaces": ""} | fields)
 
 
 def offered(client, meeting_id):

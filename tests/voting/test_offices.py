@@ -268,7 +268,7 @@ def test_the_particulars_stay_as_they_were_and_every_round_has_its_ballots(board
     board.body.name = get_seat(board.seats["Chair"]).label = board.house.members["M01"].name = "Renamed"
     ada = Candidate("Ada", "Member M01", from_floor=False, elected=True, declined_on=today_here().isoformat())
     bo = Candidate("Bo", "Member M02", from_floor=False, elected=False)
-    kept = ("name", "locale", "legal_form", "territory", "founded_on", "currency", "help_email")
+    kept = ("name", "locale", "legal_form", "territory", "founded_on", "currency", "help_email", "country")
     profile = {name: getattr(get_cluster(), name) for name in kept}
     with clock.frozen_at(clock.now() + timedelta(minutes=1)):
         change_profile(board.staff, get_cluster(), zone="Pacific/Honolulu", **profile)

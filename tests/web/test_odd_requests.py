@@ -13,7 +13,7 @@ from govern.extensions import db
 from govern.people.accounts.actions.login import mail_sign_in_link
 from tests.support import factories
 from tests.support import votes as story
-from tests.support.edits import opened, save
+from tests.support.edits import opened, post_seen, save
 from tests.support.mailbox import Mailbox
 from tests.support.pages import refusal, wrong_fields
 
@@ -44,7 +44,7 @@ def test_what_is_typed_holds_no_control_characters(petra):
         "category": category.code,
         "address": "Rua do Farol 12\x0b8000 Faro\r\nAlgarve",
     }
-    assert petra.post(f"/members/{key}/edit", data=typed).status_code == 303
+    assert post_seen(petra, f"/members/{key}/edit", typed).status_code == 303
     member = db.session.get(factories.Member, key)
     assert (member.name, member.address) == ("Grand Promenade Hotel", "Rua do Farol 12\r\n8000 Faro\r\nAlgarve")
 
@@ -53,7 +53,7 @@ def test_a_name_cannot_turn_the_words_after_it(petra):
     category = factories.category()
     key = factories.member(category, "M01").id
     typed = {"name": "Grand\u202e Hotel", "code": "M01", "category": category.code}
-    assert petra.post(f"/members/{key}/edit", data=typed).status_code == 303
+    assert post_seen(petra, f"/members/{key}/edit", typed).status_code == 303
     table = "Name,Category\nQuay\u2067 Clinic,Hospitals\n".encode()
     run = petra.post("/members/imports", data={"file": (BytesIO(table), "members.csv"), "mapping": ""}).location
     assert petra.post(f"{run}/apply").status_code == 303
