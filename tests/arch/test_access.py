@@ -83,6 +83,8 @@ def test_every_kind_of_address_that_a_release_sent_out_still_opens(house, person
     dead_ends = []
     for address in (SAMPLES / "sent_addresses.txt").read_text().split():
         rule, _arguments = adapter.match(address, "GET", return_rule=True)
+        if "token" in rule.arguments:
+            continue  # only a real one opens: tests/cli/test_released.py has those that a release sent
         _domain, url = rule.build(arguments_of(rule.endpoint, rule, objects))
         allowed = TABLE[rule.endpoint][1]
         readers = [house.test_client()] if allowed is None else [personas[name] for name in personas if name in allowed]

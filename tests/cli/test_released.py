@@ -655,3 +655,11 @@ def test_its_emailed_links_still_cast_a_ballot(totara, position, vote_id):
     browser = totara.test_client()
     assert browser.post(links[position]).location.startswith(f"/votes/{vote_id}")
     assert browser.post(f"/votes/{vote_id}/ballots", data={"choice": "yes"}).status_code == 303
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("start", ["/ballot-link/", "/meetings/replies/", "/unsubscribe/"])
+def test_its_emailed_links_with_a_token_still_open(totara, start):
+    sent = map(json.loads, (SAMPLES / "b6f4971" / "links.jsonl").read_text(encoding="utf-8").splitlines())
+    *_earlier, newest = (mail["link"] for mail in sent if mail["link"].startswith(start))
+    assert totara.test_client().get(newest).status_code == 200
