@@ -3,7 +3,6 @@
 from collections.abc import Iterator
 from functools import cache
 from io import BytesIO
-from itertools import batched
 from pathlib import Path
 from threading import Lock
 from typing import BinaryIO
@@ -19,8 +18,6 @@ SOURCE = "en"
 """The language that the texts are written in."""
 REGIONS = {"es_MX": "es"}
 """Locales that use the texts of another, but write numbers in their own way: 1,250.00 in Mexico, 1.250,00 in Spain."""
-ENTRIES_AT_ONCE = 200
-"""Babel needs 15 MB to parse a whole catalogue, and the process would keep them."""
 _reading = Lock()
 
 
@@ -52,29 +49,9 @@ def read_catalogue(language: str, folder: Path) -> NullTranslations:
     path = folder / language / FILE
     if not path.is_file():
         return NullTranslations()
-    with path.open("rb") as file:
-        entries = _split_entries(file)
-        header = next(entries)
-        translations = _compile(header, language)
-        for batch in batched(entries, ENTRIES_AT_ONCE, strict=False):
-            translations.merge(_compile(header + b"".join(batch), language))
-    return translations
-
-
-def _split_entries(file: BinaryIO) -> Iterator[bytes]:
-    """Yield the header, and then each entry that begins by naming its source file."""
-    lines: list[bytes] = []
-    for line in file:
-        if line.startswith(b"#: ") and lines and lines[-1].isspace():
-            yield b"".join(lines)
-            lines = []
-        lines.append(line)
-    yield b"".join(lines)
-
-
-def _compile(source: bytes, language: str) -> Translations:
     compiled = BytesIO()
-    write_mo(compiled, read_po(BytesIO(source), locale=language))
+    with path.open("rb") as file:
+        write_mo(compiled, read_po(file, locale=language))
     return Translations(BytesIO(compiled.getvalue()))
 
 
