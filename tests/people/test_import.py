@@ -172,7 +172,7 @@ def test_files_that_cannot_be_read_are_refused_whole(cluster):
         (b"", "empty"),
         (b"\xd0\xcf\x11\xe0rest", "not a readable ODS or XLS"),
         (b"PK\x03\x04rest", "not a readable XLSX"),
-        (b"a\x00b,c\n", "neither CSV nor a spreadsheet"),
+        (b"a\x00b,c\n", "not text, or is damaged"),
         (b"town,web\nx,y\n", "No column contains the name"),
         (b"name,organisation\nx,y\n", "both mean name"),
         (b'name,tier\n"open,x\n', "line"),

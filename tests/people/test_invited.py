@@ -357,7 +357,7 @@ def test_a_task_reaches_the_invited_and_its_link_accepts_and_opens_that_task(lit
         assert "Open your task" in nia.get(path_of(mail.button)).text
         assert nia.post(path_of(mail.button)).location == page
         assert not waits(appointment)
-        assert nia.post(f"{page}/accept").location.startswith(page)
+        assert nia.post(f"{page}/comments", data={"comment-note": "On its way."}).location.startswith(page)
         assert nia.get("/tasks/1").location.startswith("/sign-in")
 
 

@@ -141,7 +141,7 @@ def test_a_variable_goes_before_the_page(app, administrator, inbox, monkeypatch)
     given = {"GOVERN_INSTANCE": str(app.config["GOVERN"].instance), "GOVERN_MAIL_URL": "smtp://127.0.0.1:9"}
     monkeypatch.setitem(app.config, "GOVERN", config.load(given, mode="test"))
     assert "GOVERN_MAIL_URL" in administrator.get("/settings/mail").text
-    assert save(administrator, typed(inbox)).status_code == 409
+    assert administrator.post("/settings/mail", data=typed(inbox)).status_code == 409
     with app.app_context():
         assert config.current().mail_url == "smtp://127.0.0.1:9"
 
@@ -149,7 +149,7 @@ def test_a_variable_goes_before_the_page(app, administrator, inbox, monkeypatch)
 def test_the_demonstration_writes_to_nobody(app, administrator, inbox, monkeypatch):
     """Its people are made up, and their addresses may be somebody's."""
     monkeypatch.setitem(app.config, "GOVERN", replace(app.config["GOVERN"], mode="demo"))
-    assert save(administrator, typed(inbox)).status_code == 409
+    assert administrator.post("/settings/mail", data=typed(inbox)).status_code == 409
     assert inbox.got == []
 
 

@@ -36,6 +36,7 @@ from govern.voting.bylaws.models import PaperVote
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories, paper
 from tests.support.dues import STAFF
+from tests.support.edits import seen
 from tests.support.pages import to_do
 from tests.support.reviews import decide, send_letters
 from tests.support.seats import correct_seat
@@ -132,7 +133,8 @@ def ask_term_dates(office):
     holder = factories.seat_holder(factories.seat(factories.body("X", "Board", BodyKind.BOARD), 1, "Seat 1"))
     key = db.session.scalar(select(Appointment.id).filter_by(user_id=holder.id))
     any_elected.connect(current_app, lambda _ids: True)
-    office.send(f"/people/terms/{key}/dates", first_day="2025-01-01", last_day="2027-12-31")
+    address = f"/people/terms/{key}/dates"
+    office.send(address, first_day="2025-01-01", last_day="2027-12-31", **seen(office.asker, address))
     return MadeRequest(
         f"/people/terms/{key}/request", "Correct the dates", lambda: db.session.get(Appointment, key).valid_to
     )
