@@ -66,6 +66,7 @@ from govern.voting.discussion.models import Amendment, Comment
 from govern.voting.votes.models import Decision, RegisterAct, Vote
 from tests.conftest import running_app
 from tests.support.commands import invoke
+from tests.support.edits import post_seen
 from tests.support.moving_in import stored
 from tests.support.ownership import same_owner
 from tests.support.pages import text_in, to_do
@@ -403,11 +404,11 @@ def test_its_chairs_keep_their_rights_until_the_secretary_has_answered(sierra):
 
 def test_its_ended_invitations_have_a_past_once_the_secretary_says_so(sierra):
     secretary = sierra.test_client().as_user("petra.lund@example.org")
-    secretary.post("/people/terms/14/ending", data={"ending": "declined"})
-    secretary.post("/people/terms/15/ending", data={"ending": "mistake"})
+    post_seen(secretary, "/people/terms/14/ending", {"ending": "declined"})
+    post_seen(secretary, "/people/terms/15/ending", {"ending": "mistake"})
     assert "/people/terms/11/ending" in secretary.get("/").text
     before = holders_shown(secretary, 2, "2026-03-05")
-    secretary.post("/people/terms/11/ending", data={"ending": "served"})
+    post_seen(secretary, "/people/terms/11/ending", {"ending": "served"})
     assert holders_shown(secretary, 2, "2026-03-05").items() - before.items() == {("Vocal 3", "Luis Prado")}
     assert "/ending" not in secretary.get("/").text
 

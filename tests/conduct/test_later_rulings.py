@@ -200,7 +200,9 @@ def test_a_text_goes_when_an_appeal_shortens_the_suspension_that_it_reports(clus
 
 @pytest.mark.parametrize(("rung", "expected"), [(3, {FIRST: ["Clinic House", ("reprimand", "")]}), (0, {})])
 def test_nobody_is_named_for_the_first_time_while_a_late_appeal_is_heard(cluster, visitor, rung, expected):
-    case = appeal_late(cluster.complain().hear().rule(3).accept())
+    case = cluster.complain().hear().rule(3).accept()
+    with on(2026, 12, 8):
+        appeal_late(case)
     with on(2027, 2, 1):
         assert public(visitor) == {}
         assert pages.has(case.page("clinic"), "publication-waits")

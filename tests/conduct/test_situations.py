@@ -47,6 +47,7 @@ from govern.voting.votes.rules.lifecycle import Choice as Ballot
 from tests.support import factories as make
 from tests.support.cases import APPEAL, PANEL, PDF, on, undertaking, upload
 from tests.support.commitments import adopt
+from tests.support.edits import post_seen
 from tests.support.ownership import same_owner
 
 pytestmark = pytest.mark.ci
@@ -242,7 +243,7 @@ def test_a_sanction_waits_for_the_last_day_to_appeal_and_for_the_appeal(cluster)
         case = cluster.complain().hear().rule(4, months=3, stop="Take the advert down.")
         other = cluster.complain().hear("M-02").rule(4, months=1)
         assert (case.row.appeal_by, "Take the advert down." in case.page("clinic").text) == (date(2027, 5, 18), True)
-        assert cluster.client("office").post("/cases/rules", data=RULES | {"appeal_days": 1}).status_code == 303
+        assert post_seen(cluster.client("office"), "/cases/rules", RULES | {"appeal_days": 1}).status_code == 303
     with on(2027, 5, 18):
         other.do("clinic", "appeal", text="Too hard.")
         assert restrictions() == []

@@ -15,6 +15,7 @@ from govern.people.accounts.queries.signed_in import capacity_of
 from govern.voting.votes.models import Vote
 from tests.support import factories, votes
 from tests.support.competition import ticked_for
+from tests.support.edits import post_seen
 from tests.support.pages import leads_to, text_in
 
 pytestmark = pytest.mark.ci
@@ -73,17 +74,17 @@ def test_a_new_cluster_meets_no_word_of_what_it_does_not_use(small):
     pages = ["/", "/members/", "/members/1", "/members/categories", "/votes/", "/decisions", "/dues/", "/bodies/"]
     assert {path: UNUSED.findall(seen(small, path)) for path in pages} == {path: [] for path in pages}
     assert links(small, "/", "menu") == ["/", "/votes/", "/meetings/", "/tasks/", "/dues/", "/members/", "/settings/"]
-    small.post("/settings/extras", data={"extras": ["colleges", "standards", "budgets"]})
+    post_seen(small, "/settings/extras", {"extras": ["colleges", "standards", "budgets"]})
     assert {"Colleg", "Standard"} <= set(UNUSED.findall(seen(small, "/members/categories")))
     assert links(small, "/dues/", "beside") == ["/dues/", "/bank/", "/ledger/"]
     assert {"/standards/", "/budgets/"} < set(links(small, "/", "menu"))
-    small.post("/settings/extras", data={})
+    post_seen(small, "/settings/extras", {})
     assert links(small, "/dues/", "beside") == ["/dues/", "/bank/"]
 
 
 def test_new_vote_offers_a_standard_and_a_budget_where_they_are_used(small):
     assert 'id="draft-links"' not in small.get("/votes/new").text
-    small.post("/settings/extras", data={"extras": ["standards", "budgets"]})
+    post_seen(small, "/settings/extras", {"extras": ["standards", "budgets"]})
     offered = lxml.html.fromstring(small.get("/votes/new").text).xpath("//*[@id='draft-links']//a/@href")
     assert set(offered) == {"/standards/new", "/budgets/"}
 
@@ -98,7 +99,7 @@ def places(client):
 
 
 def test_in_a_new_cluster_a_delegate_has_ten_places_at_most_and_a_liaison_eight(small, lite_app):
-    small.post("/settings/extras", data={"extras": ["standards", "budgets", "patients"]})
+    post_seen(small, "/settings/extras", {"extras": ["standards", "budgets", "patients"]})
     liaison = lite_app.test_client().as_user(factories.liaison(factories.department()))
     delegate = holder(lite_app, Role.DELEGATE)
     assert {"/votes/", "/meetings/", "/tasks/", "/dues/mine"} < places(delegate)
@@ -119,7 +120,7 @@ def test_a_place_appears_once_there_is_something_in_it(demo_app):
 def test_what_has_data_shows_and_cannot_be_switched_off(small):
     assert 'value="ministries"' in small.get("/settings/extras").text
     factories.department()
-    small.post("/settings/extras", data={})
+    post_seen(small, "/settings/extras", {})
     assert links(small, "/reviews/", "beside") == ["/votes/", "/reviews/"]
     assert 'value="ministries"' not in small.get("/settings/extras").text
 

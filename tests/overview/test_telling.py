@@ -19,6 +19,7 @@ from govern.services.notifications.models import Mail
 from govern.tasks.actions.reminders import remind_of_tasks
 from govern.tasks.actions.tasks import assign_task
 from tests.support import factories, votes
+from tests.support.edits import post_seen
 from tests.support.word_files import line, word
 
 pytestmark = pytest.mark.ci
@@ -101,7 +102,7 @@ def test_people_invoices_and_clauses_are_found_by_who_may_open_them(demo_app):
 
 
 def test_who_wants_the_summary_gets_it_on_monday_instead_of_reminders(people):
-    people["delegate"].post("/reminders", data={"kinds": ["tasks", "votes"], "weekly": "y"})
+    post_seen(people["delegate"], "/reminders", {"kinds": ["tasks", "votes"], "weekly": "y"})
     with clock.frozen_at(datetime(2026, 11, 22, 9, tzinfo=UTC)):
         assign_task(SYSTEM, title="Send the list", due_on=date(2026, 11, 24), member_id=people["member"])
         assign_task(SYSTEM, title="Book the hall", due_on=date(2026, 11, 24))

@@ -25,6 +25,7 @@ from govern.voting.votes.queries.votes import get_motion
 from tests.support import factories, meetings, paper
 from tests.support import votes as story
 from tests.support.audit import seal_all
+from tests.support.edits import post_seen
 from tests.support.moving_in import faults_of_check
 from tests.support.pages import leads_to, refusal, text_in
 
@@ -33,7 +34,7 @@ NEW = "Zebra crossing"
 
 
 def correct(client, address, title=NEW):
-    assert client.post(f"{address}/title", data={"title": title}).status_code == 303
+    assert post_seen(client, f"{address}/title", {"title": title}).status_code == 303
 
 
 def shows_correction(client, address, original):
@@ -92,8 +93,8 @@ def test_one_person_corrects_a_decision_on_paper_and_a_closed_one_stays_closed(a
         assert shows_correction(clerk, page, "Zbera crossing"), page
         assert "crossing" not in member.get(page).text
 
-    assert refusal(clerk.post(f"{address}/title", data={"title": " "}))
-    assert "competition law" in refusal(clerk.post(f"{address}/title", data={"title": "Minimum prices"}))
+    assert refusal(post_seen(clerk, f"{address}/title", {"title": " "}))
+    assert "competition law" in refusal(post_seen(clerk, f"{address}/title", {"title": "Minimum prices"}))
     correct(clerk, address, "Zbera crossing")
     assert get_decision_by_number("7/2019").title_corrected_on is None
 

@@ -298,7 +298,7 @@ def test_a_replaced_representative_loses_the_vote_at_once_and_the_new_one_has_it
     replaced = end_on_page(staff, held, **form)
     assert replaced.status_code == 303
     assert "Reported 4 days late" in staff.get(replaced.location).text
-    assert before.post(f"/votes/{key}/ballot", data={"choice": "yes"}).status_code in {303, 401, 403, 404}
+    assert before.post(f"/votes/{key}/ballots", data={"choice": "yes"}).status_code in {303, 401, 403, 404}
     assert db.session.scalar(select(func.count()).select_from(Ballot)) == 0
     assert "A motion" not in before.get("/").text
     factories.accept(app, "new@example.org")

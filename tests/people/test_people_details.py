@@ -29,7 +29,7 @@ from govern.services.notifications.rules.mail import MailKind
 from govern.system.queries.keys import check_may_make_key
 from govern.tasks.actions.tasks import assign_task
 from tests.support import dues, factories, meetings
-from tests.support.edits import guarded, opened, save
+from tests.support.edits import guarded, opened, post_seen, save
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import faults_of_check, stored
 from tests.support.pages import flashed, has, leads_to, refusal
@@ -131,7 +131,7 @@ def test_a_used_address_is_fixed_even_when_its_sessions_have_gone(lite_app, hous
     lite_app.test_client().post(urlsplit(Mailbox().one("invitation").button).path, data={"name": "Mira Holt"})
     db.session.execute(db.delete(SignInSession).where(SignInSession.method == "invitation"))
     assert has(house.secretary.get(form), "fixed-address")
-    assert house.secretary.post(form, data={"name": "Mira Holt", "email": RIGHT}).status_code == 422
+    assert post_seen(house.secretary, form, {"name": "Mira Holt", "email": RIGHT}).status_code == 422
     assert addresses() == (WRONG, WRONG)
     assert edit(house, form, name="Mira Holte").status_code == 303
     Mailbox().one("account", to=WRONG).says("Mira Holte")
