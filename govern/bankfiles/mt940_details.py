@@ -49,10 +49,6 @@ class Information:
     charges: str = ""
     original: str = ""
 
-    @property
-    def empty(self) -> bool:
-        return not self.text.strip()
-
 
 def information_of(lines: list[str]) -> Information:
     """Return the parts of one field :86:, in whichever of the four forms the bank writes it."""
