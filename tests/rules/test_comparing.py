@@ -191,3 +191,14 @@ def test_work_grows_with_the_text_and_ends_at_a_stated_size(piece):
     assert steps_of(texts.compare, long, f"Other.\n\n{long}") < 6 * steps_of(texts.compare, short, f"Other.\n\n{short}")
     with pytest.raises(InputError, match="no longer than 1,000,000 characters"):
         texts.compare(piece * 1_000_001, "")
+
+
+def test_the_command_marks_the_words_that_went_and_came(tmp_path):
+    old, new = tmp_path / "old.txt", tmp_path / "new.txt"
+    old.write_text("1. Each clinic keeps a log.\n\n2. It is read every year.\n", encoding="utf-8")
+    new.write_text("1. Each clinic keeps a log.\n\n2. It is read every month.\n\n3. Nobody pays.\n", encoding="utf-8")
+    printed = CliRunner().invoke(compare, [str(old), str(new)], catch_exceptions=False).output
+    assert "1 changed, 0 moved, 1 added, 0 removed." in printed
+    assert "2 (changed):\nIt is read every [-year-]{+month+}." in printed
+    assert "3 (added):\n{+Nobody pays.+}" in printed
+    assert "keeps a log" not in printed

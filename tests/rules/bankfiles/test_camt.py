@@ -5,6 +5,7 @@ import pytest
 from govern.bankfiles.reading import read_bank_file
 from govern.kernel.errors import InputError
 from tests.support.camt import balance, entry, only, statement
+from tests.support.pages import figures
 
 
 @pytest.mark.parametrize("version", [f"{number:02}" for number in range(2, 14)])
@@ -145,3 +146,25 @@ def test_utf_8_under_a_declaration_of_utf_16_is_read():
     content = statement(entry()).replace(b'encoding="UTF-8"', b'encoding="utf-16"')
     assert only(content).credits_minor == 1000
     assert only(content.decode().encode("utf-16")).credits_minor == 1000
+
+
+def test_an_entry_without_a_date_gets_the_last_day_of_the_statement():
+    undated = '<Ntry><Amt Ccy="EUR">10.00</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts>BOOK</Sts></Ntry>'
+    made = "<CreDtTm>2027-04-02T08:00:00</CreDtTm>"
+    period = "<FrToDt><ToDtTm>2027-03-31T23:59:59</ToDtTm></FrToDt>"
+    found = only(statement(made, period, undated))
+    assert found.entries[0].date.isoformat() == "2027-03-31"
+    assert "the entry has no date" in found.warnings[0]
+    assert only(statement(made, undated)).entries[0].date.isoformat() == "2027-04-02"
+    with pytest.raises(InputError, match="no booking date"):
+        only(statement(undated))
+
+
+def test_the_banks_own_totals_are_compared_with_the_entries():
+    summary = """<TxsSummry><TtlCdtNtries><NbOfNtries>2</NbOfNtries><Sum>17.00</Sum></TtlCdtNtries>
+    <TtlDbtNtries><NbOfNtries>1</NbOfNtries><Sum>2.50</Sum></TtlDbtNtries></TxsSummry>"""
+    entries = [entry("10.00"), entry("2.50", "DBIT")]
+    assert not only(statement(summary, *entries, entry("7.00"))).warnings
+    count, total = only(statement(summary, *entries)).warnings
+    assert "reports 2 entries, but 1 were read" in count
+    assert figures(total)[-2:] == ["17.00", "10.00"]

@@ -4,6 +4,7 @@ import pytest
 
 from govern.bankfiles.reading import read_bank_file
 from govern.kernel.errors import InputError
+from tests.support.pages import figures
 
 HEAD = ":20:STARTUMS\n:25:37040044/0532013000\n:28C:1/1\n:60F:C261230EUR100,00\n"
 FOOT = ":62F:C261231EUR{closing}\n-\n"
@@ -130,3 +131,11 @@ def test_small_letters_and_a_line_broken_before_the_amount():
     assert line(":61:2612301230d1,01N946NONREF\n").amount_minor == -101
     broken = line(":61:2612301230CR\n30,00N062NONREF\nmore\n")
     assert (broken.amount_minor, broken.details[0].reference) == (3000, "more")
+
+
+def test_a_gap_between_two_statements_of_one_account_is_pointed_out():
+    page = HEAD + ":61:261230C10,NTRFNONREF\n" + FOOT.format(closing="110,00")
+    first, second = read_bank_file((page + page).encode()).statements
+    assert not first.warnings
+    (warning,) = second.warnings
+    assert figures(warning) == ["100.00", "110.00"]

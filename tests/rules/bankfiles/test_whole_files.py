@@ -3,12 +3,15 @@
 from pathlib import Path
 
 import pytest
+from click.testing import CliRunner
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from govern.bankfiles.command import run
 from govern.bankfiles.reading import read_bank_file
+from govern.cli.bank import bank
 from govern.kernel.errors import InputError
+from tests.support import camt
 from tests.support.selection import examples
 
 FILES = Path(__file__).parent / "files"
@@ -96,3 +99,15 @@ def test_the_command_answers_as_promised(tmp_path):
     mapping.write_text("[1]")
     assert run(str(file), str(mapping), as_json=False)[0] == 1
     assert run(str(tmp_path / "none"), None, as_json=True)[0] == 1
+
+
+def test_the_command_prints_what_it_read_or_ends_with_the_fault(tmp_path):
+    file = tmp_path / "march.xml"
+    file.write_bytes(camt.statement(camt.entry("12.34")))
+    read = CliRunner().invoke(bank, [str(file)])
+    assert (read.exit_code, read.stderr) == (0, "")
+    assert "12.34" in read.stdout
+    file.write_bytes(b"<Document>")
+    refused = CliRunner().invoke(bank, [str(file)])
+    assert (refused.exit_code, refused.stdout) == (1, "")
+    assert "march.xml" in refused.stderr

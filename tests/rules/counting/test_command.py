@@ -6,7 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from govern.counting import pieces
 from govern.counting.command import METHODS, run
+from govern.counting.errors import CountingError
 from tests.rules.counting.calling import counted, refused, write
 from tests.rules.counting.material import BLT, PB, approval, budget, first_call, ranked, tennessee
 from tests.support.counting import LEGRAND
@@ -154,3 +156,14 @@ govern(["count", {path!r}, "--method", "irv"])
     *_told, modules = done.stdout.splitlines()
     assert "Knoxville has 58 of 100" in done.stdout
     assert {"flask", "sqlalchemy", "structlog"}.isdisjoint(modules.split())
+
+
+def test_a_large_file_that_changes_between_two_readings_is_refused(folder, monkeypatch):
+    monkeypatch.setattr(pieces, "WHOLE", 0)
+    file = folder / "ballots.json"
+    file.write_text('{"ballots": [1, 2]}')
+    ballots = pieces.read_json(str(file), "ballots")["ballots"]
+    assert list(ballots) == [1, 2]
+    file.write_text('{"ballots": [1, ')
+    with pytest.raises(CountingError, match="was changed while it was read"):
+        list(ballots)

@@ -1,5 +1,13 @@
 """Rules like those of real bodies, amounts reckoned by hand; several of them once found a fault."""
 
+import json
+import re
+
+import pytest
+from click.testing import CliRunner
+
+from govern.cli.dues import dues_group
+from govern.kernel.errors import InputError
 from govern.tariffs import joining_fee
 from govern.tariffs.places import Faults, read_formula
 from tests.rules.tariffs.material import amounts, document, run
@@ -107,3 +115,47 @@ def test_who_pays_nothing_is_asked_for_nothing():
     city = {"for": "GOV", "exempt": {"reason": "Public", "approved_by": "Assembly"}}
     young = {"name": "Young", "when": "turnover < 1000", "share": "half"}
     assert amounts(document(rules=[city, {"components": [5]}], reliefs=[young]), "code,category", "A,GOV") == {"A": "0"}
+
+
+def test_a_part_is_rounded_before_the_next_is_added():
+    parts = [{"percent": 1, "of": "turnover", "rounding": "up to 10"}, {"fixed": 3}]
+    assert amounts(document(rules=[{"components": parts}]), "code,turnover", "A,1001") == {"A": "23"}
+
+
+def test_comparisons_in_a_row_must_all_hold():
+    tariff = document(rules=[{"components": [{"fixed": "if(10 < beds <= 50, 200, 100)"}]}])
+    assert amounts(tariff, "code,beds", "A,10", "B,50", "C,51") == {"A": "100", "B": "200", "C": "100"}
+
+
+@pytest.mark.parametrize(
+    ("formula", "fault"),
+    [("2 * (beds + 1", "')' is missing"), ("min(beds 4)", "')' is missing"), ("mean(beds)", "no function 'mean'")],
+)
+def test_a_slip_in_a_formula_is_named(formula, fault):
+    with pytest.raises(InputError, match=re.escape(fault)):
+        run(document(rules=[{"components": [{"fixed": formula}]}]), "code,beds", "A,1")
+
+
+def test_nan_is_no_amount():
+    with pytest.raises(InputError, match="NaN is not a number"):
+        run(document(rules=[{"components": [float("nan")]}]), "code", "A")
+
+
+def test_a_figure_that_only_the_votes_need_is_asked_of_the_member_who_lacks_it():
+    found = run(document(rules=[{"components": [100], "votes": "beds"}]), "code,beds", "M1,2", "M2,")
+    (fault,) = found.faults
+    assert (fault.count("M2"), "beds" in fault, found.fees) == (1, True, ())
+
+
+def test_the_command_prints_each_fee_or_ends_with_the_faults(tmp_path):
+    tariff, members = tmp_path / "tariff.json", tmp_path / "members.csv"
+    rules = [{"components": [{"per_unit": "beds", "amount": "if(year = 2031, 7, 9)"}]}]
+    tariff.write_text(json.dumps(document(rules=rules, valid_from="2031-01-01")), encoding="utf-8-sig")
+    command = ["preview", str(tariff), str(members)]
+    members.write_text("code,beds\nM1,11\n", encoding="utf-8")
+    assert "77.00" in CliRunner().invoke(dues_group, command).stdout
+    assert "99.00" in CliRunner().invoke(dues_group, [*command, "--year", "2032"]).stdout
+    members.write_text("code,beds\nM1,11\nM2,\n", encoding="utf-8")
+    refused = CliRunner().invoke(dues_group, command)
+    assert (refused.exit_code, refused.stdout) == (1, "")
+    assert "M2" in refused.stderr

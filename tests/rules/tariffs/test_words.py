@@ -75,3 +75,9 @@ def test_a_unit_has_its_label_however_its_name_is_written():
     units = {"careBeds": {"label": "licensed bed", "plural": "licensed beds"}}
     tariff = read(document(units=units, rules=[{"components": [{"per_unit": "careBeds", "amount": 5}]}]))
     assert rules_in_words(tariff, {})[0].parts == ("5.00 per licensed bed",)
+
+
+def test_a_shared_total_says_what_it_is_shared_by():
+    parts = [{"share_of": 9000, "by": "beds"}, {"share_of": 100, "label": "Party"}]
+    (rule,) = rules_in_words(read(document(rules=[{"components": parts}])), {})
+    assert rule.parts == ("a part of 9,000.00, shared by beds", "Party: a part of 100.00, shared alike by all members")

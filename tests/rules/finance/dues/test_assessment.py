@@ -1,5 +1,6 @@
 """Plain tariffs, the dues that follow from them, scenarios, and files of opening balances."""
 
+import json
 from dataclasses import astuple
 from datetime import date
 from fractions import Fraction
@@ -160,3 +161,10 @@ def test_whom_a_scenario_names():
     named = named_in("M1 m7,  Clinic   2,, No such", now)
     assert named == {"m1", "m7", "clinic 2", "no such"}
     assert unknown_in(named, now) == ["m7", "no such"]
+
+
+def test_a_member_whose_votes_cannot_be_computed_is_named_and_the_others_are_assessed():
+    tariff = read_tariff(json.dumps(document() | {"rules": [{"components": [100], "votes": "bed"}]}))
+    assessed, (fault,) = assess_all(tariff, [PAYERS[0], payer(2, "HOS")], 2026, {})
+    assert [one.payer.code for one in assessed] == ["M1"]
+    assert fault.count("Clinic 2") == 1
