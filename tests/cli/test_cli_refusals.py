@@ -1,5 +1,7 @@
 """Commands in an installation that is not ready, or with a file that cannot be: one sentence and status 1."""
 
+import socket
+
 import pytest
 
 from govern import cli
@@ -61,3 +63,11 @@ def test_serve_makes_no_key_of_a_demonstration(told, monkeypatch, tmp_path):
     assert status == 1
     assert "GOVERN_SECRET_KEY must hold" in said
     assert not (tmp_path / "instance").exists()
+
+
+def test_a_port_that_is_taken(told):
+    with socket.create_server(("127.0.0.1", 0)) as taken:
+        port = taken.getsockname()[1]
+        status, said = told("demo", "--port", port)
+    assert status == 1
+    assert said == f"Port {port} cannot be used: another program uses it. Choose another with --port {port + 1}."

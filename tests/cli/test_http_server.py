@@ -1,5 +1,6 @@
 """What the HTTP server holds for slow clients, and the bounds on that."""
 
+import resource
 import socket
 import tempfile
 import threading
@@ -8,6 +9,7 @@ from http.client import HTTPResponse
 
 import pytest
 
+from govern.cli import http_server
 from govern.cli.first_start.uploads import LARGEST_BACKUP
 from govern.cli.http_server import LARGEST_BODY, MEGABYTE, HttpServer, Limits, serving_in_thread
 from govern.services.attachments.rules.uploads import MOST_AT_ONCE
@@ -184,3 +186,14 @@ def test_stopping_lets_a_request_end_that_is_under_way(serve):
     assert read_answer(client) == (200, b"0")
     with pytest.raises(ConnectionRefusedError):
         connect(served.port)
+
+
+@pytest.mark.parametrize(("hard", "has_room"), [(resource.RLIM_INFINITY, True), (1024, False)])
+def test_the_limit_of_open_files_is_raised_as_far_as_the_system_allows(monkeypatch, hard, has_room):
+    asked = []
+    monkeypatch.setattr(resource, "getrlimit", lambda _kind: (256, hard))
+    monkeypatch.setattr(resource, "setrlimit", lambda _kind, limits: asked.append(limits))
+    connections = http_server._allow_connections(2000)
+    ((soft, still_hard),) = asked
+    assert (connections == 2000, soft == 1024, still_hard) == (has_room, not has_room, hard)
+    assert 256 < connections * http_server.FILES_OF_A_CONNECTION + http_server.OTHER_FILES <= soft

@@ -1,6 +1,7 @@
 """A new installation: founded by one command, entered by the link it prints."""
 
 import re
+from pathlib import Path
 
 import pytest
 from sqlalchemy import select
@@ -15,6 +16,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.models import Appointment, SignInLink, User
 from govern.services.audit.models import AuditEntry
 from govern.services.cluster.models import Cluster, Department
+from tests.conftest import running_app
 from tests.support.client import CheckedClient
 from tests.support.commands import invoke
 
@@ -159,3 +161,11 @@ def test_a_wrong_answer_is_wrong_usage_and_founds_nothing(environment, changed, 
         assert db.session.get(Cluster, 1) is None
         db.session.remove()
         db.engine.dispose()
+
+
+def test_the_country_gives_the_currency_and_an_unknown_one_is_refused(environment):
+    assert "XQ is no country" in run(country="XQ").output
+    assert run(country="pt", currency=None).exit_code == 0
+    with running_app(Path(environment["GOVERN_INSTANCE"]), config.load(environment).database_url):
+        cluster = db.session.get(Cluster, 1)
+        assert (cluster.country, cluster.currency) == ("PT", "EUR")

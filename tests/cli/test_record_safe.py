@@ -340,3 +340,17 @@ def test_lost_keys_are_replaced_on_purpose_and_old_signatures_stay_valid(old, ma
         after = {action: json.loads(payload)["with"]["after"] for action, payload in found}
     assert after["audit_key.changed"] == {"key": fingerprint}
     assert len(after["audit_key.replaced"]["entries"]) == 1  # the note of the sample's backup waited for its seal
+
+
+@on_sqlite
+@pytest.mark.slow
+def test_backups_of_a_restored_copy_go_to_the_usual_place_where_their_disk_is_missing(live, machine, tmp_path_factory):
+    disk = tmp_path_factory.mktemp("disk") / "backups"
+    disk.mkdir()
+    run(live, "setup", "--backups", disk)
+    run(live, "backup", machine / "copy.zip")
+    shutil.rmtree(disk.parent)
+    said = run(machine / "trial", "restore", machine / "copy.zip")
+    assert f"There is no folder {disk} here" in said
+    assert f"the daily backup goes to {machine / 'backups'}." in said
+    assert not disk.parent.exists()
