@@ -141,3 +141,9 @@ def test_results_of_formulas_are_shown_rounded_and_an_odd_cent_is_explained(clie
     page = pasted(client, "Item|Amount / Rent|10.00412 / Post|403.70371")
     assert "403.70" in figures_in(page, "sheet-rows")
     assert figures_in(page, "evened") == ["3"]
+
+
+def test_an_emptied_line_that_a_correction_brings_back_is_named_as_the_sheet_has_it(client):
+    page = retyped(client, pasted(client, SHEET), {"title-1": "", "own-1": ""}, **{"row-4": "less"})
+    page = sent_back(client, page, **{"answer-lowers-row-4": "3"})
+    assert text_in(page, "lost-edits").endswith(": Aa.")

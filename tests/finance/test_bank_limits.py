@@ -17,6 +17,7 @@ from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules.chart import CASH_IN_HAND
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
+from govern.people.bodies.rules import BodyKind
 from govern.people.members.queries.register import get_member
 from govern.services.jobs.actions.queue import run_chains
 from tests.support import factories
@@ -223,3 +224,14 @@ def test_the_treasurer_hears_of_what_the_secretary_books_for_herself(app, treasu
     line = arrive("-750.00", "Travel", name="OCELOT, O.")
     assert save(secretary, secretary.get(line), {"account": "6900"}).status_code == 303
     mailbox.one("own-payment").says("OCELOT, O.", "750.00")
+
+
+def test_without_a_treasurer_the_boards_chair_hears_of_what_the_secretary_books_for_herself(app, at_d):
+    billed(2)
+    seat = factories.seat(factories.body("B", "Board", BodyKind.BOARD), 1, "Chair", is_chair=True)
+    chair = factories.user("Clara Stein", "clara@example.org")
+    factories.appointment(chair, Capacity.SEAT, Role.CHAIR, seat_id=seat.id)
+    secretary = app.test_client().as_user(factories.staff("Olga Ocelot").id)
+    mailbox = Mailbox()
+    assert secretary.post("/ledger/costs", data=cost("Olga Ocelot")).status_code == 303
+    mailbox.one("own-payment", to="clara@example.org").says("Olga Ocelot has booked", "90.00")

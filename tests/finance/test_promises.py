@@ -113,3 +113,11 @@ def test_a_fund_stays_open_while_money_is_promised_for_it(house):
     pay(date(2026, 9, 1), 16_800_00, account="6200")
     close_fund(SYSTEM, fund, on=TODAY)
     assert fund.closed_on == TODAY
+
+
+def test_the_mark_of_help_in_kind_can_be_taken_back(app, house):
+    (venue,) = promised(house, [(date(2026, 9, 1), 0)], fund="dues")
+    note_delivery(SYSTEM, venue, on=date(2026, 9, 21), proof="Letter", today=TODAY)
+    staff = app.test_client().as_user(*house["staff"])
+    assert staff.post(f"/ledger/promises/{venue.id}/undo").status_code == 303
+    assert [one.uncovered for one in list_promises(SYSTEM, TODAY)] == [80]

@@ -16,7 +16,7 @@ from govern.services.cluster.queries import get_cluster
 from govern.tariffs import read_tariff
 from tests.support import factories
 from tests.support.dues import STAFF
-from tests.support.pages import flashed
+from tests.support.pages import flashed, wrong_fields
 from tests.support.tariffs import BUDGET, BY_STAFF, NEW_MEMBERS
 
 pytestmark = pytest.mark.ci
@@ -125,3 +125,47 @@ def test_a_due_date_is_read_back_as_it_is_shown(lite_app, language):
         shown = [day_in_words(day) for day in days]
     assert (shown[0] == "5 January") is (language == "en")
     assert [read_year_day(text, "PT").stored for text in shown] == days
+
+
+@pytest.mark.parametrize(
+    "field",
+    [
+        "rules-1-fixed",
+        "rules-1-each",
+        "rules-1-components-1-amounts-2-amount",
+        "units-2-least",
+    ],
+)
+def test_a_fault_stands_at_the_field_that_was_typed_in(page_of, field):
+    staff, url, draft_id = page_of
+    parts = [{"fixed": 100}, {"per_unit": "beds", "amount": 3}, {"table": "country", "amounts": {"PT": 20, "ES": 30}}]
+    units = {"chairs": {"least": 1}, "beds": {"least": 2}}
+    tariff = BY_STAFF | {"rules": [{"components": parts}], "units": units}
+    save_draft(STAFF, json.dumps(tariff), from_year=2028, draft=db.session.get(TariffDraft, draft_id))
+    db.session.commit()
+    opened = staff.post(url, data=fields_of(staff.get(url).text) | {"do": "more counted"})
+    sent = fields_of(opened.text)
+    assert wrong_fields(staff.post(url, data=sent | {field: "3 +"})) == [field]
+
+
+def test_a_rule_for_several_categories_has_them_ticked_and_keeps_what_is_ticked(page_of):
+    staff, url, draft_id = page_of
+    factories.category("SPA", "Thermal baths")
+    rules = [{"for": {"category": ["hos", "Thermal baths"]}, "components": [100]}, {"components": [50]}]
+    draft = db.session.get(TariffDraft, draft_id)
+    save_draft(STAFF, json.dumps(BY_STAFF | {"rules": rules}), from_year=2028, draft=draft)
+    db.session.commit()
+    opened = staff.post(url, data=fields_of(staff.get(url).text) | {"do": "more rules-1"})
+    sent = fields_of(opened.text)
+    assert sorted(sent["rules-1-category"]) == ["HOS", "SPA"]
+    assert staff.post(url, data=sent | {"rules-1-category": "SPA"}).status_code == 303
+    assert json.loads(db.session.get(TariffDraft, draft_id).document)["rules"][0]["for"] == {"category": ["SPA"]}
+
+
+def test_the_first_fee_scale_as_text_has_a_price_for_what_each_category_counts(app, at_d):
+    factories.cluster()
+    factories.category("SPA", "Spas", unit="Thermal pools")
+    staff = app.test_client().as_user(factories.staff(), "staff")
+    (text,) = html.fromstring(staff.get("/dues/tariffs/drafts/new/text").text).xpath("//textarea/text()")
+    _fixed, each = read_tariff(text).rules[0].components
+    assert json.loads(text)["units"][each.by.text]["label"] == "Thermal pools"

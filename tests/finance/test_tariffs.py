@@ -23,7 +23,7 @@ from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.tariffs import adopt_document, put_in_force, save_draft
 from govern.finance.dues.handlers.decisions import adopt_tariffs, withdraw_tariffs
-from govern.finance.dues.models import Tariff, UnitDeclaration
+from govern.finance.dues.models import Tariff, TariffRule, UnitDeclaration, WeightBand
 from govern.finance.dues.queries.accounts import list_late, list_standing, standing_of
 from govern.finance.dues.queries.declarations import list_declarable
 from govern.finance.dues.queries.invoices import list_instalments
@@ -43,6 +43,7 @@ from govern.finance.invoices.queries.invoices import find_live_invoice
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.members.actions.mergers import merge_member
+from govern.tariffs import preview
 from tests.support import factories
 from tests.support.dues import OTHER, STAFF, on_day
 
@@ -407,3 +408,14 @@ def test_a_name_with_another_year_is_pointed_out(at_d, app):
     later = {"from_year": "2028", "document": form.get_element_by_id("document").value}
     saved = staff.post("/dues/tariffs/drafts/new/text", data=later, follow_redirects=True)
     assert "Check its name: the fee scale starts in 2028." in saved.text
+
+
+def test_a_tariff_that_was_stored_as_plain_scales_is_read_as_a_document(app, at_d):
+    factories.cluster()
+    hospitals = factories.category(unit="bed")
+    old = factories.add(Tariff(name="Old", from_year=2020, currency="EUR"))
+    scale = {"unit": "bed", "fixed_minor": 100_00, "per_unit_minor": 10_00, "cap_minor": 900_00}
+    factories.add(TariffRule(tariff_id=old.id, category_id=hospitals.id, **scale))
+    factories.add(WeightBand(tariff_id=old.id, below_minor=None, votes=2))
+    found = preview(document_of(old), b"code,category,bed\nA,HOS,5\nB,HOS,500", year=2026)
+    assert ([fee.amount_minor for fee in found.fees], found.votes) == ([150_00, 900_00], (2, 2))
