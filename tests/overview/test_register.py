@@ -230,3 +230,12 @@ def test_the_certificate_is_a_pdf_that_holds_the_signed_document(app, house, rul
     assert document.count_attachments() == 1
     kept = json.loads(bytes(document.get_attachment(0).get_data()))
     assert sha256_hex(kept["document"].encode()) == kept["document_hash"]
+
+
+def test_the_page_filters_by_year_and_bears_a_number_that_no_database_holds(app, house, rule):
+    decided(house, rule, title="Quince harvest")
+    staff = app.test_client().as_user(house.staff.user_id, "staff")
+    assert "Quince harvest" in staff.get("/decisions?year=2026").text
+    for query in ("year=2025", f"year={10**30}", f"body={10**30}", f"department={10**30}"):
+        answer = staff.get(f"/decisions?{query}")
+        assert (answer.status_code, "Quince harvest" in answer.text) == (200, False)

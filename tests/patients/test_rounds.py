@@ -14,7 +14,8 @@ from govern.extensions import db
 from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
 from govern.patients.models import PatientAnswer, PatientRound
 from govern.patients.queries.answers import check_answers
-from govern.patients.queries.results import list_results
+from govern.patients.queries.results import list_measurements, list_results
+from govern.patients.queries.rounds import get_round
 from govern.patients.rules.figures import Figures
 from govern.people.accounts.actions.people import invite
 from govern.people.members.actions.mergers import merge_member
@@ -30,7 +31,7 @@ from govern.tasks.rules import SECRETARIAT, Owner
 from tests.support import factories, pages
 from tests.support.edits import opened, save, seen
 from tests.support.mailbox import Mailbox
-from tests.support.patients import ask, delegate, later, office, play_year, send
+from tests.support.patients import ask, delegate, later, office, play_year, release, send
 
 pytestmark = pytest.mark.usefixtures("at_d")
 
@@ -265,3 +266,19 @@ def test_the_secretariat_hears_which_members_nobody_can_answer_for(house):
 def test_shares_are_rounded_to_the_nearest_tenth(house):
     play_year(house, 2025)
     assert "Germany 300 48.8%" in pages.text_in(office(house).get("/patients/"), "markets")
+
+
+def test_after_an_answer_categories_can_be_added_but_not_removed(house):
+    ask(house)
+    send(delegate(house, 0), Total=100)
+    staff, address = office(house), "/patients/2025/edit"
+    both = {str(house.clinics), str(house.hotels)}
+    assert save(staff, opened(staff, address), patient_categories=both).status_code == 303
+    refused = save(staff, opened(staff, address), patient_categories=[str(house.clinics)])
+    assert "add categories but not remove" in pages.refusal(refused)
+    assert get_round(2025).question.patient_categories == {house.clinics, house.hotels}
+
+
+def test_the_judge_of_a_goal_is_offered_the_nights(house):
+    release(house, 2025, [Figures(100, nights=300)] * 6, night_categories=house.clinics)
+    assert pages.figures(dict(list_measurements(today_here()))["nights:2025"]) == ["2025", "1,800"]

@@ -409,3 +409,31 @@ def test_a_column_that_counts_the_rows_is_no_code(cluster):
     assert plan.ignored_columns == ("No.",)
     _run, plan = put("No.;name;type\n17;Gamma;Hotel\n")
     assert plan.created[0].code == "17"
+
+
+def test_the_command_takes_the_columns_from_a_map(command, tmp_path):
+    file, columns = tmp_path / "members.csv", tmp_path / "map.json"
+    file.write_text("Who,tier\nAlpha,Gold\n", encoding="utf-8")
+    columns.write_text("name: Who", encoding="utf-8")
+    assert "a map is one JSON object" in str(command("members", file, "--map", columns).exception)
+    columns.write_text('{"name": "Who"}', encoding="utf-8")
+    assert command("members", file, "--map", columns).exit_code == 0
+    assert db.session.scalar(select(Member.name)) == "Alpha"
+
+
+def test_a_row_without_a_code_is_refused_where_two_members_have_its_name(cluster):
+    gold = factories.category("GOLD", "Gold")
+    for code in ("M1", "M2"):
+        factories.member(gold, code, "Alpha")
+    _run, plan = put("name,tier\nAlpha,Gold\nBeta,Gold\n", skip_refused=True)
+    (refused,) = plan.report()["refused"]
+    assert refused["row"] == 2
+    assert all(words in refused["why"] for words in ("several members", "M1", "M2"))
+
+
+def test_a_category_that_counted_nothing_gets_the_files_unit_until_the_import_is_undone(cluster):
+    gold = factories.category("GOLD", "Gold", unit="")
+    run, _plan = put("name,tier,beds\nAlpha,Gold,40\n")
+    assert gold.unit == "beds"
+    undo_import(SYSTEM, run)
+    assert gold.unit == ""

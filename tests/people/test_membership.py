@@ -1,6 +1,7 @@
 """From application to member; classes, restrictions, suspension; composition; who votes."""
 
 import re
+from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
@@ -24,6 +25,7 @@ from govern.people.members.actions.register import add_site
 from govern.people.members.actions.restrictions import restrict_vote
 from govern.people.members.actions.status import apply_due_changes, move_member
 from govern.people.members.models import Application, Category, Criterion, Member
+from govern.people.members.queries.membership import get_by_laws
 from govern.people.members.rules.by_laws import ByLaws
 from govern.people.members.rules.status import MemberStatus
 from govern.people.members.rules.voting_rights import why_no_vote
@@ -37,6 +39,7 @@ from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import factories
 from tests.support import membership as shared
+from tests.support.edits import opened, save
 from tests.support.factories import ZONE
 from tests.support.mailbox import send_all
 from tests.support.membership import TODAY, applied, brought_to_the_board, browse, decide, member, on_roll
@@ -327,3 +330,20 @@ def test_a_criterion_that_was_removed_in_another_tab_says_so(app, house):
     )
     assert flashed(staff.post(address, follow_redirects=True))
     assert flashed(staff.post(address, follow_redirects=True), "warn")
+
+
+def test_a_class_is_assigned_on_the_members_page(app, house):
+    staff = browse(app, house)
+    address = f"/members/{house['North']}/class"
+    guests = save_class(SYSTEM, None, code="GUEST", name="Guests", votes=False, fee_exempt=True, guest_months=6)
+    given = {"chosen": guests.id, "valid_from": TODAY, "reason": "At its own request"}
+    assert staff.post(address, data=given).status_code == 303
+    assert why_no_vote(on_roll()["North"])
+    assert not why_no_vote(on_roll(TODAY - timedelta(days=1))["North"])
+
+
+def test_the_figures_of_the_by_laws_are_saved_on_their_page(app, house):
+    staff = browse(app, house)
+    before = get_by_laws()
+    assert save(staff, opened(staff, "/members/rules"), appeal_days="45").status_code == 303
+    assert get_by_laws() == replace(before, appeal_days=45)

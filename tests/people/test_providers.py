@@ -1,6 +1,7 @@
 """OpenID Connect with the presets. Nothing leaves this process: the answers of Microsoft and Google are made here."""
 
 import json
+import ssl
 import time
 from datetime import timedelta
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -21,6 +22,7 @@ from govern.people.accounts import keys
 from govern.people.accounts.actions.erasure import confirm_erasure, request_erasure
 from govern.people.accounts.models import Appointment, SignInSession, User
 from govern.people.providers import queries
+from govern.people.providers.client import Adapter
 from govern.people.providers.models import Provider, ProviderAccount
 from govern.people.providers.rules import GOOGLE, MICROSOFT
 from govern.services.notifications.models import Mail
@@ -179,3 +181,11 @@ def test_a_provider_is_trusted_when_the_system_trusts_its_authority(lite_app, tm
         known = post_seen(admin, EDIT, given)
         server.shutdown()
     assert (unknown.status_code, known.status_code) == (422, 303)
+
+
+def test_the_systems_authorities_are_trusted_through_a_proxy_too(tmp_path, monkeypatch):
+    certificate = make_certificate(tmp_path)
+    monkeypatch.setenv("SSL_CERT_FILE", str(certificate.authority))
+    manager = Adapter().proxy_manager_for("http://proxy.invalid")  # opens no connection
+    trusted = manager.connection_pool_kw["ssl_context"].get_ca_certs(binary_form=True)
+    assert ssl.PEM_cert_to_DER_cert(certificate.authority.read_text()) in trusted

@@ -11,6 +11,7 @@ from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import get_appointment, get_user, list_holders
+from govern.people.accounts.queries.term_dates import find_term_request
 from govern.people.accounts.rules.names import NO_ADDRESS
 from govern.people.accounts.signals import any_elected
 from govern.people.bodies.models import Body
@@ -160,3 +161,13 @@ def test_only_the_first_day_of_a_term_without_an_end_is_corrected(board, first):
     term = board.seat(factories.user("Dora Lenz"), place=1)
     assert board.correct("", first=first, term=term).status_code == 303
     assert (get_appointment(term).valid_from, get_appointment(term).valid_to) == (first, None)
+
+
+def test_the_second_person_can_refuse_and_the_dates_stay(app, board):
+    any_elected.connect(app, lambda _ids: True)
+    colleague = app.test_client().as_user(factories.staff("Samir Okoye").id)
+    board.correct("2027-06-30")
+    assert find_term_request(get_appointment(board.term))
+    colleague.post(f"/people/terms/{board.term}/keep", data={"dates": "2025-01-01/2027-06-30"})
+    assert find_term_request(get_appointment(board.term)) is None
+    assert board.last_days() == {date(2026, 12, 31)}

@@ -5,14 +5,18 @@ import os
 import re
 
 import pytest
-from PIL import ExifTags, Image, ImageDraw
+from PIL import ExifTags, Image, ImageCms, ImageDraw
+from sqlalchemy import select
 from werkzeug.datastructures import FileStorage
 from werkzeug.test import encode_multipart
 
 from govern.extensions import db
 from govern.services.cluster.queries import find_logo
+from govern.services.documents.models import IssuedDocument
+from govern.services.files.queries import content_of, get_file
 from govern.services.notifications.actions.composing import read_letterhead
 from tests.support import factories
+from tests.support.payers import bill, two_hotels
 
 pytestmark = pytest.mark.ci
 
@@ -144,3 +148,23 @@ def test_what_cannot_be_used_is_refused_and_the_old_logo_stays(client, make, tol
     assert answer.status_code == 422
     assert told in answer.text
     assert find_logo() == before
+
+
+@pytest.mark.parametrize("broken", [False, True])
+def test_colours_are_read_by_the_files_profile_unless_that_is_broken(client, broken):
+    usual = ImageCms.ImageCmsProfile(ImageCms.createProfile("sRGB")).tobytes()
+    # A profile in which red and blue have changed places.
+    swapped = usual.replace(b"rXYZ", b"----").replace(b"bXYZ", b"rXYZ").replace(b"----", b"bXYZ")
+    assert upload(client, saved(flag(), icc_profile=swapped[:40] if broken else swapped)).status_code == 303
+    assert colour_at(5, 5) == (RED if broken else BLUE)
+
+
+def test_issued_documents_share_the_logo_of_their_day_and_keep_it(app, at_d):
+    two_hotels()
+    client = app.test_client().as_user(factories.staff(), "staff")
+    upload(client, saved(flag()))
+    first = find_logo()
+    bill()
+    upload(client, saved(flag(60)))
+    (logo_id,) = set(db.session.scalars(select(IssuedDocument.logo_id)))
+    assert content_of(get_file(logo_id)) == first != find_logo()

@@ -1,8 +1,10 @@
 """Who is recused, or proposed to be, sees no papers of the item: on every page that could show them."""
 
 from datetime import date, timedelta
+from io import BytesIO
 
 import pytest
+from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel import clock
@@ -16,6 +18,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.people.interests.actions import declare, end
 from govern.people.interests.models import Interest
 from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
+from govern.services.attachments.models import Attachment
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from govern.voting.elections.actions.preparing import prepare_contest
 from govern.voting.elections.rules.contests import ContestDraft, Method, OptionDraft, OptionKind
@@ -30,7 +33,7 @@ from govern.voting.votes.queries.access import barred_for, find_ground
 from govern.voting.votes.queries.calls import find_call_after
 from govern.voting.votes.queries.votes import get_vote, list_recused
 from govern.voting.votes.rules.subjects import SubjectDraft
-from tests.support import factories
+from tests.support import factories, reviews
 from tests.support import votes as story
 from tests.support.pages import has
 from tests.support.votes import cast_ballot
@@ -281,3 +284,16 @@ def test_who_acted_for_the_recused_one_before_or_will_afterwards_votes(house):
         factories.appointment(house.delegates["M01"], Capacity.MEMBER, Role.ALTERNATE, **given)
     vote = story.open_now(house, prepared(house))
     assert cast_ballot(house.delegate("M01"), vote, story.YES)
+
+
+def test_documents_of_a_review_can_be_changed_until_it_has_ended(app):
+    with reviews.on_day(0):
+        world = reviews._world()
+        address = f"/papers/on/review-{reviews.review(world, 'tourism', 'L3').id}"
+        staff = app.test_client().as_user(factories.staff(), "staff")
+        assert staff.post(address, data={"files": (BytesIO(b"Our view"), "view.txt")}).status_code == 303
+    with reviews.on_day(30):
+        staff = app.test_client().as_user(factories.staff(), "staff")
+        late = staff.post(address, data={"files": (BytesIO(b"Too late"), "late.txt")}, follow_redirects=True)
+        assert "The review has ended." in late.text
+    assert len(db.session.scalars(select(Attachment)).all()) == 1

@@ -5,6 +5,7 @@ from io import BytesIO
 from random import Random
 
 import pytest
+from flask import current_app
 from pyhanko.pdf_utils import generic
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 from pypdf import PdfReader, PdfWriter
@@ -15,6 +16,7 @@ from govern.kernel.errors import InputError
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.rules.lifecycle import Duty
 from govern.overview.rules.verification.bundle import verify
+from govern.people.installation.queries import list_signs
 from govern.services.audit.actions import seal as seal_log
 from govern.services.audit.signals import checks
 from govern.services.documents.actions.signatures import ask_for_seals
@@ -25,6 +27,7 @@ from govern.services.jobs.actions.queue import run_chains
 from govern.services.jobs.models import Job
 from tests.support import pages, signing
 from tests.support.approved import BUDGET, BUDGET_NUMBER, STATUTES_NUMBER, Approved
+from tests.support.full_export import export, pdfs_as_html
 from tests.support.moving_in import faults_of_check
 from tests.support.readback import pdf_text
 from tests.support.signing import AUTHORITY, PASSWORD, card, pdfsig, place_in_area, sign
@@ -259,6 +262,7 @@ def test_a_time_stamp_service_that_fails_delays_the_seal_and_nothing_else(hall, 
     stamps.state = state
     work(hall)
     assert stamps.address in pages.text_in(hall.get("/settings/seal", admin), "failure")
+    assert any(stamps.address in str(one.text) for one in list_signs(current_app.config["GOVERN"]))
     assert db.session.scalars(select(Job.last_error).where(Job.last_error != "")).all() == []
     assert upload(hall, sign(hall.get(MINUTES).data, "Irene Sol")).status_code == 303
 
@@ -406,3 +410,11 @@ def test_whatever_happens_the_pdf_has_every_addition_and_only_valid_signatures(h
         pdf = hall.get(MINUTES).data
         assert pdfsig(pdf, tmp_path) == [(name, VALID) for name in life.signers]
         assert all(words in pdf_text(pdf) for words in (BUDGET, *life.notes))
+
+
+def test_the_full_export_has_the_file_that_was_signed(hall):
+    signed = sign(hall.get(MINUTES).data, "Irene Sol")
+    assert upload(hall, signed).status_code == 303
+    with hall.at(), pdfs_as_html():
+        files = export(hall.staff)
+    assert [content for path, content in files.items() if path.endswith("(Signed).pdf")] == [signed]
