@@ -356,3 +356,18 @@ def test_a_candidate_without_an_account_is_chosen_and_not_retyped(hall):
     confirm(hall.chair, hall.key)
     assert hall.holders()[3] == "Ada"
     assert "ada@example.org" in [user.email for user in stored(User)]
+
+
+def test_an_undone_election_gives_its_days_back_to_a_term_that_has_run_out_since(hall):
+    last_day = today_here()
+    irene = [held for held in stored(Appointment) if held.seat_id == hall.seat_ids[0]]
+    assert len(irene) == 2, "as earlier releases stored a chair"
+    for held in irene:
+        held.valid_to = last_day
+    hall.enter("grace")
+    confirm(hall.chair, hall.key)
+    assert hall.holders(last_day)[0] == "Grace"
+    new_chair = hall.app.test_client().as_user(hall.house.people["grace"], f"seat:{hall.seat_ids[0]}")
+    with hall.at(24 * 60):
+        assert undo(hall.staff, new_chair, "/votes/on-paper/1") == ""
+        assert (hall.holders(last_day)[0], hall.holders()[0]) == ("Irene", None)

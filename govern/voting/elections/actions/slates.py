@@ -19,6 +19,7 @@ from govern.people.accounts.actions.people import appoint, ask_or_tell, check_se
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import get_appointment_label, get_user, list_held
 from govern.people.accounts.queries.term_dates import dates_of_term
+from govern.people.accounts.queries.terms import list_terms
 from govern.people.accounts.rules.appointments import Awaits, Ending
 from govern.people.accounts.signals import past_corrected
 from govern.people.bodies.actions.seats import check_sitter
@@ -197,6 +198,7 @@ def unseat_slate(actor: Actor, began: Sequence[Appointment], *, document: str, b
 def _restore_holders(actor: Actor, gave_way: Sequence[Earlier], *, by_mistake: bool) -> list[str]:
     """Let the terms go on that gave way to a slate, and return a sentence for each."""
     sentences = []
+    past_terms = defaultdict(list)
     for earlier in gave_way:
         held = earlier.appointment
         has_run_out = earlier.valid_to is not None and earlier.valid_to < today_here()
@@ -204,20 +206,27 @@ def _restore_holders(actor: Actor, gave_way: Sequence[Earlier], *, by_mistake: b
         if not has_run_out and not was_ended_by_others:
             sentences += restore_terms(actor, get_seat(held.seat_id or 0).body_id, [earlier], unbroken=by_mistake)
         elif by_mistake:
-            # Somebody else may have been given those days since.
-            with suppress(RuleBrokenError), db.session.begin_nested():
-                _give_days_back(actor, earlier)
+            # A chair of earlier releases holds the seat by two appointments, which are one term.
+            past_terms[held.seat_id, held.user_id, held.valid_from].append(earlier)
+    for term in past_terms.values():
+        # Somebody else may have been given those days since.
+        with suppress(RuleBrokenError), db.session.begin_nested():
+            _give_days_back(actor, term)
     return list(dict.fromkeys(sentences))
 
 
-def _give_days_back(actor: Actor, earlier: Earlier) -> None:
-    """Put the end of a term that is over by now back to where it was."""
-    held = earlier.appointment
-    held.valid_to = earlier.valid_to
-    if earlier.ended:
-        held.ended_at = None
-        held.ending = None
+def _give_days_back(actor: Actor, term: Sequence[Earlier]) -> None:
+    """Put the end of a term that is over by now back to where it was, in each of its appointments."""
+    appointments = [earlier.appointment for earlier in term]
+    for held, earlier in zip(appointments, term, strict=True):
+        held.valid_to = earlier.valid_to
+        if earlier.ended:
+            held.ended_at = None
+            held.ending = None
     db.session.flush()
-    check_sole_holder(held, dates_of_term(held))
-    record(actor, "appointment.resumed", "appointment", held.id, after={"last_day": held.valid_to})
-    past_corrected.send(held)
+    for listed in list_terms(seat_id=appointments[0].seat_id):
+        if listed.appointment in appointments:
+            check_sole_holder(listed.appointment, dates_of_term(listed.appointment))
+    for held in appointments:
+        record(actor, "appointment.resumed", "appointment", held.id, after={"last_day": held.valid_to})
+        past_corrected.send(held)
