@@ -9,14 +9,15 @@ from lxml import html
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
-from govern.meetings.models import Correction
+from govern.meetings.models import ActionItem, Correction, ItemDecision, MinutesDocument
 from govern.meetings.queries.approval import revision_mark
 from govern.meetings.queries.attendance import list_attendance
-from govern.meetings.queries.meetings import get_meeting
+from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.rules.appointments import Awaits
 from govern.services.notifications.models import Mail
+from govern.tasks.actions.giving import give_task
 from govern.voting.bylaws.actions.versions import store_version
 from tests.support import factories as make
 from tests.support.decided import confirm, rule_draft
@@ -277,3 +278,14 @@ def test_a_changed_outcome_is_noticed_although_another_motion_has_the_old_one(ho
     assert has(facts.page(), "touched")
     post_seen(petra, "/meetings/decided/1/edit", {"text": "We rent the hall.", "outcome": "rejected"})
     assert not has(facts.page(), "touched")
+
+
+def test_a_task_of_an_earlier_release_is_named_when_its_paragraph_changes(house, sent):
+    item = list_items(1)[0]
+    task = give_task(house["staff"], title="Ask Vine", due_on=NEXT.date(), member_id=house.members["M01"])
+    make.add(
+        ActionItem(item_id=item.id, task_id=task.id, title=task.title, paragraphs=stored(ItemDecision)[0].paragraphs)
+    )
+    upload(sent.client, 1, CORRECTED)
+    sent.send()
+    assert stored(MinutesDocument)[-1].touched == "Task: Ask Vine"

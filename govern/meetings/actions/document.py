@@ -19,7 +19,7 @@ from govern.meetings.actions.locks import lock_unapproved
 from govern.meetings.actions.minutes import forget_upload
 from govern.meetings.actions.paragraph_ties import tie_to_document
 from govern.meetings.actions.recording import list_body_for_ticks
-from govern.meetings.actions.revisions import announce_change, erase_announcement, name_entry
+from govern.meetings.actions.revisions import announce_change, erase_announcement, name_task
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting, MinutesDocument, MinutesNotes, MinutesPage
 from govern.meetings.queries.document import (
     get_notes,
@@ -159,8 +159,8 @@ def send_documents(actor: Actor, meeting: Meeting) -> None:
         if meeting.minutes_state is MinutesState.CIRCULATED:
             named = [entry for entry in own if document.item_id or entry.item_id not in guarded]
             # A decision follows its paragraph.
-            named = [entry for entry in named if not isinstance(entry, ItemDecision)]
-            document.touched = "\n".join(name_entry(entry) for entry in named)
+            tasks = [entry for entry in named if not isinstance(entry, ItemDecision)]
+            document.touched = "\n".join(name_task(task) for task in tasks)
             announce_change(actor, meeting, document)
         after = {"item": document.item_id, "sha256": document.file.sha256}
         record(actor, "minutes.document_sent", "meeting", meeting.id, after=after)

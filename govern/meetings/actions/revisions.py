@@ -1,7 +1,6 @@
 """Changes to circulated minutes wait until the secretariat sends them together, which starts the ten days again."""
 
 from collections.abc import Collection, Sequence
-from textwrap import shorten
 
 from govern.extensions import db
 from govern.kernel import clock
@@ -190,10 +189,8 @@ def _list_unchanged(meeting: Meeting, guarded: Collection[int]) -> list[Item]:
     minutes = read_whole(meeting)
     entries = list_marked_entries(line for line in minutes.lines if line.item.id not in guarded)
     touched = list_touched_entries(entries, latest_by_item(minutes.documents).values())
-    return [Item(name_entry(entry)) for entry in touched if isinstance(entry, ActionItem)]
+    return [Item(name_task(entry)) for entry in touched if isinstance(entry, ActionItem)]
 
 
-def name_entry(entry: ItemDecision | ActionItem) -> str:
-    if isinstance(entry, ActionItem):
-        return f"{in_cluster_language(_('Task'))}: {entry.title}"
-    return f"{in_cluster_language(_('Decision'))}: {shorten(entry.text, 300, placeholder=' …')}"
+def name_task(line: ActionItem) -> str:
+    return f"{in_cluster_language(_('Task'))}: {line.title}"
