@@ -161,3 +161,11 @@ def test_a_shared_task_that_repeats_is_one_line_of_the_minutes_which_no_edit_cha
     assert check_minutes().faults == ()
     assert "Send all figures" in petra.get(f"/tasks/?meeting={key}").text
     assert "Send all figures" not in petra.get(f"/tasks/?meeting={key + 1}").text
+
+
+def test_a_removed_task_gives_back_the_paragraph_that_an_earlier_release_took_for_it(house, petra):
+    meeting, line, _task = order_brochures(house)
+    minute(house, get_meeting(meeting))
+    db.session.get_one(ActionItem, line).source = "Hana orders brochures."
+    petra.post(f"/meetings/agreed/{line}/remove")
+    assert list_items(meeting)[0].minute == "Minutes of Room for the secretariat.\n\nHana orders brochures."

@@ -13,6 +13,7 @@ from pypdf.annotations import Text
 
 from govern.kernel import clock
 from govern.meetings.actions.approval import approve
+from govern.meetings.actions.minutes import circulate
 from govern.meetings.models import ItemDecision, MinutesDocument
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import get_meeting, list_items
@@ -33,10 +34,11 @@ from tests.support.decided import confirm, rule_draft
 from tests.support.documents import BLACK_BAR, pdf, with_annotation
 from tests.support.facts_page import Facts, upload, written_up
 from tests.support.mailbox import Mailbox
-from tests.support.meetings import START, found, hold
+from tests.support.meetings import START, found, hold, minute
 from tests.support.minutes_files import MINUTES, TITLES, minutes_as_odt, odt
 from tests.support.moving_in import faults_of_check, stored
-from tests.support.pages import refusal, text_in
+from tests.support.pages import has, refusal, text_in
+from tests.support.seats import press
 from tests.support.votes import simple
 from tests.support.word_files import drawing, line, run, saved, word_with_pictures
 
@@ -309,3 +311,41 @@ def test_a_member_without_a_delegate_attends_an_assembly(house, petra):
     make.member(stored(Category)[0], "M04", "Clinic M04")
     written_up(petra, hold(house, body=house.assembly).id, "We met.").send()
     assert "Of 4 entitled to vote, 4 were" in text_in(petra.get("/meetings/1/minutes"), "quorum")
+
+
+def test_guests_are_added_to_the_list_once(petra, meeting):
+    facts = written_up(petra, meeting, MINUTES)
+    facts.press("guests", guests="Gil Mor, Port Authority")
+    assert [line.name for line in list_attendance(meeting)] == ["Irene", "Hana", "Owen", "Gil Mor"]
+    assert not html.fromstring(facts.page().text).xpath("string(//textarea[@name='guests'])").strip()
+
+
+@pytest.mark.parametrize("is_circulated", [False, True])
+def test_text_that_was_typed_before_the_document_came_is_left_out(house, petra, meeting, is_circulated):
+    minute(house, get_meeting(meeting))
+    if is_circulated:
+        circulate(house["staff"], get_meeting(meeting))
+    first = list_items(meeting)[0].id
+    upload(petra, meeting, MINUTES)
+
+    Facts(petra, meeting).press(f"untype {first}")
+
+    assert [item.id for item in list_items(meeting) if not item.minute] == [first]
+    assert f"Minutes of {TITLES[0]}." in petra.get(f"/meetings/items/{first}/versions").text
+
+
+def test_a_task_whose_paragraph_has_gone_is_asked_about_until_she_edits_it(petra, meeting):
+    facts = written_up(petra, meeting, MINUTES)
+    facts.mark("Task", "Irene to update", heading="Members")
+    facts.send()
+    [task_id] = [task.id for task in stored(Task)]
+    without_task = "\n".join(words for words in MINUTES.splitlines() if "Irene to update" not in words)
+
+    with clock.frozen_at(clock.now() + timedelta(minutes=1)):
+        upload(petra, meeting, without_task)
+        assert "no longer in the document" in text_in(facts.page(), "tasks-to-check")
+        facts.send()
+        press(petra, petra.get(f"/tasks/{task_id}/edit"), "form-card", title="Update the list")
+    with clock.frozen_at(clock.now() + timedelta(minutes=2)):
+        upload(petra, meeting, without_task + "\n\nThe meeting closed.")
+        assert not has(facts.page(), "tasks-to-check")

@@ -26,11 +26,12 @@ from govern.voting.elections.queries.contests import find_further, get_contest, 
 from govern.voting.elections.queries.seats import plan_seats
 from govern.voting.elections.rules.contests import ContestDraft, Method, OptionDraft, OptionKind, Standing
 from govern.voting.votes.actions.closing import end_complete_votes
-from govern.voting.votes.actions.declaring import declare_due
+from govern.voting.votes.actions.declaring import declare, declare_due
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.queries.counting import count_bytes
 from govern.voting.votes.queries.votes import get_vote, get_vote_detail
+from govern.voting.votes.rules.ballots import read_fields
 from tests.support import factories as make
 from tests.support import secrecy
 from tests.support.assembly import NAMES, Assembly
@@ -285,3 +286,17 @@ def test_a_term_without_an_end_does_not_begin_again_with_a_re_election(hall):
     hall.press(hall.block(3), "Put to the vote", "Show of hands", "Close with these totals", **totals)
     for address in ("~/minutes", "/decisions/2026-001/certificate"):
         assert "Tess has held the seat since Mon 1 Jun 2026 and stays in office." in hall.read(address)
+
+
+def test_the_meeting_shows_a_ranked_election_as_duels(hall):
+    vote = prepare(hall, ["Ada", "Bo"], Terms("election"), Method.SCHULZE)
+    meet(hall, vote)
+    with hall.at():
+        open_vote(hall.house["staff"], get_vote(vote), closes_at=hall.now + timedelta(days=14))
+        for name, order in zip(HERE, [("1", "2")] * 5 + [("2", "1")] * 2, strict=True):
+            marks = {"rank-1": [order[0]], "rank-2": [order[1]]}
+            cast_content(hall.house[name], vote, read_fields(get_contest(vote).paper, marks))
+    with hall.at(15 * 24 * 60):
+        declare(hall.house["staff"], get_vote(vote))
+    assert "Ada: 5 : 2 (Bo)" in hall.read("~")
+    assert "Bo: 2 : 5 (Ada)" in hall.read("~")

@@ -224,3 +224,11 @@ def test_the_notice_names_the_office_that_an_election_fills(app, at_d):
     attach_vote(staff, hall.item(3), vote.id)
     hall.call()
     assert any("Office to fill: Treasurer (Council)." in mail.text for mail in stored(Mail))
+
+
+def test_without_scripts_an_answer_leads_back_to_the_vote(hall):
+    address = f"/meetings/items/{hall.items[2]}/floor"
+    [dora] = list_options(hall.election)
+    answer = hall.post(f"{address}/answer", hall.client("dora"), vote=hall.election, answer=f"{dora.id} accepted")
+    assert (answer.status_code, answer.location) == (303, f"{address}?vote={hall.election}")
+    assert standings(hall) == {"Dora": "accepted"}

@@ -1,5 +1,6 @@
 """An election under an agenda item: preparing it, whom it would leave out, and what is said of a tie."""
 
+from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
@@ -11,6 +12,7 @@ from govern.finance.dues.rules.opening import OpenItem
 from govern.kernel import clock
 from govern.meetings.queries import seal as sealing
 from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.queries.meetings import list_items
 from govern.meetings.rules.lifecycle import Answer, Mode
 from govern.meetings.rules.seal import describe_extract, extract_of
 from govern.people.accounts.models import Appointment
@@ -18,6 +20,7 @@ from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.members.models import Member
 from govern.people.members.rules.status import MemberStatus
+from govern.voting.bylaws.actions.versions import store_version
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.elections.actions.nominations import answer_nomination
 from govern.voting.elections.queries.contests import get_contest, list_options
@@ -26,11 +29,13 @@ from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.votes import get_vote_detail
 from govern.voting.votes.rules.ties import describe_ties
 from tests.support.assembly import NAMES, Assembly
+from tests.support.decided import rule_draft
 from tests.support.mailbox import Mailbox
-from tests.support.meetings import START
+from tests.support.meetings import START, found, plan
 from tests.support.moving_in import stored
 from tests.support.pages import has, leads_to, text_in
 from tests.support.seats import press
+from tests.support.votes import simple
 
 pytestmark = pytest.mark.ci
 
@@ -156,3 +161,18 @@ def test_minutes_that_were_sealed_without_the_tie_keep_their_words(hall, monkeyp
     assert BY_LOT not in hall.read("~/minutes")
     assert BY_LOT not in read_extract(hall)
     assert sealing.check_minutes().faults == ()
+
+
+def test_a_secret_election_of_a_board_names_the_seat_holders_who_have_not_accepted(app, at_d):
+    house = found()
+    meeting = plan(house)
+    meeting.mode = Mode.HYBRID
+    rule = replace(rule_draft(house.board, "election", simple()), terms=Terms("election", secrecy="secret"))
+    store_version(house["staff"], rule)
+    db.session.scalar(select(Appointment).filter_by(seat_id=house.seats["owen_seat"])).awaits = Awaits.PERSON
+    address, item_id = f"/meetings/{meeting.id}", list_items(meeting.id)[0].id
+    petra = app.test_client().as_user(house.people["petra"])
+    press(petra, petra.get(f"/meetings/items/{item_id}/election"), "contest-form", **CANDIDATES)
+
+    said = text_in(petra.get(address), f"unable-to-vote-{stored(Vote)[0].id}")
+    assert ("Owen" in said, "Hana" in said) == (True, False)

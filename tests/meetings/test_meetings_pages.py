@@ -23,7 +23,7 @@ from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support.competition import post_call
 from tests.support.edits import opened, post_seen, save
-from tests.support.meetings import START, circulated, found, hold, plan, vote_on
+from tests.support.meetings import START, circulated, found, hold, plan, pressed, vote_on
 from tests.support.pages import figures_in, has, is_empty, leads_to, refusal, text_in, wrong_fields
 from tests.support.votes import cast_ballot
 
@@ -428,3 +428,17 @@ def test_pages_cost_the_same_at_any_size(lite_app, at_d):
                 assert client.get(f"/meetings/{page}").status_code == 200
                 seen.setdefault(page, set()).add(len(client.statements))
     assert {page: len(counts) for page, counts in seen.items()} == dict.fromkeys(seen, 1)
+
+
+def test_an_earlier_text_is_restored_and_the_later_one_is_kept(house, sign_in):
+    with clock.frozen_at(AFTER):
+        item = list_items(hold(house).id)[0]
+        key = item.id
+        write_minute(house["staff"], item, "A spoke.")
+    with clock.frozen_at(AFTER + timedelta(hours=1)):
+        write_minute(house["staff"], item, "Nobody spoke.")
+        petra = sign_in("petra")
+        address = f"/meetings/items/{key}/versions"
+        pressed(petra, petra.get(address).text, "Restore this text")
+        assert get_item(key).minute == "A spoke."
+        assert "Nobody spoke." in petra.get(address).text

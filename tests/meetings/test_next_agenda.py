@@ -33,10 +33,12 @@ from govern.services.attachments.queries import find_place, papers_of
 from govern.services.cluster.queries import get_cluster
 from govern.services.notifications.models import Mail
 from govern.tasks.queries.tasks import get_task
+from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.votes.actions.closing import withdraw_vote
 from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.opening import open_vote
-from govern.voting.votes.actions.preparing import announce_vote, set_confidential
+from govern.voting.votes.actions.preparing import announce_vote, prepare_vote, set_confidential
 from govern.voting.votes.queries.votes import get_vote
 from tests.support.edits import opened, post_seen, save
 from tests.support.meetings import START, found, hold, minute, plan, pressed, vote_on
@@ -431,3 +433,48 @@ def test_the_proposed_day_keeps_to_the_usual_week_of_the_month(house, sign_in, b
         ahead = date.fromisoformat(f"2027-{day}") - START.date()
         key = plan(house, getattr(house, body), start=START + ahead).id
     assert form_after(sign_in("petra"), key)["day"] == proposed
+
+
+@pytest.mark.parametrize("has_opened", [False, True])
+def test_a_vote_is_taken_off_its_item_only_before_it_opens(house, sign_in, has_opened):
+    with clock.frozen_at(AFTER):
+        first, second = (item.id for item in list_items(hold(house).id))
+        vote_id = vote_on(house, opened=has_opened).id
+        attach_vote(house["staff"], get_item(first), vote_id)
+        petra = sign_in("petra")
+
+        assert petra.post(f"/meetings/items/{second}/vote/remove", data={"vote": vote_id}).status_code == 409
+        petra.post(f"/meetings/items/{first}/vote/remove", data={"vote": vote_id})
+
+        assert [vote.id for vote in list_votes(get_item(first))] == ([vote_id] if has_opened else [])
+
+
+def test_a_new_vote_on_a_continued_matter_follows_the_earlier_one_but_never_in_a_circle(house):
+    item = list_items(plan(house).id)[0]
+    earlier = vote_on(house, opened=False)
+    motion = draft_motion(house["staff"], title="Admit X after all", text="X is admitted.", mover="", subjects=[])
+    later = prepare_vote(house["staff"], motion, get_profile(earlier.profile_id))
+
+    item.earlier_vote_id = earlier.id
+    attach_vote(house["staff"], item, later.id)
+    item.earlier_vote_id = later.id
+    attach_vote(house["staff"], item, earlier.id)
+
+    assert (later.follows_id, earlier.follows_id) == (earlier.id, None)
+
+
+@pytest.mark.parametrize("holds", ["nothing", "text", "task"])
+def test_a_late_item_is_deleted_only_while_it_is_empty(house, sign_in, holds):
+    with clock.frozen_at(AFTER):
+        meeting = hold(house).id
+        item = list_items(meeting)[1]
+        key = item.id
+        item.unannounced = True
+        if holds == "text":
+            write_minute(house["staff"], item, "Noted.")
+        elif holds == "task":
+            assign_task(
+                house["staff"], item, title="Send the dates", due_on=date(2026, 12, 10), member_id=house.members["M03"]
+            )
+        sign_in("petra").post(f"/meetings/items/{key}/remove")
+        assert len(list_items(meeting)) == (1 if holds == "nothing" else 2)

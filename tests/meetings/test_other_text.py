@@ -10,6 +10,7 @@ from govern.kernel.actor import Capacity, Role
 from govern.meetings.actions.approval import approve
 from govern.meetings.actions.decided import close_item
 from govern.meetings.actions.minutes import circulate
+from govern.meetings.models import Correction
 from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.minutes import get_minutes
 from govern.meetings.queries.seal import is_altered, read_whole
@@ -18,8 +19,9 @@ from govern.meetings.rules.document import MINUTES_FILE
 from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
 from tests.support import factories as make
+from tests.support.edits import post_seen
 from tests.support.meetings import START, found, hold, minute
-from tests.support.moving_in import faults_of_check, mails_after_work
+from tests.support.moving_in import faults_of_check, mails_after_work, stored
 
 pytestmark = pytest.mark.ci
 
@@ -57,3 +59,20 @@ def test_other_text_and_original_are_only_for_those_who_read_every_item(app, hou
     assert faults_of_check() == []
     get_meeting(key).other_text = "Held ashore."
     assert is_altered(read_whole(get_meeting(key)))
+
+
+def test_a_change_to_the_other_text_is_dated_once_the_minutes_are_circulated(app, house):
+    meeting = hold(house)
+    key = meeting.id
+    minute(house, meeting)
+    meeting.other_text = OTHER_TEXT
+    petra = app.test_client().as_user(house.people["petra"])
+    address = f"/meetings/{key}/minutes/other"
+
+    post_seen(petra, address, {"other_text": "Held ashore."})
+    assert get_meeting(key).other_text == "Held ashore."
+
+    circulate(house["staff"], get_meeting(key))
+    post_seen(petra, address, {"other_text": "Held aboard."})
+    assert get_meeting(key).other_text == "Held aboard.\n\nThis text was corrected on Tue 1 Dec 2026."
+    assert [each.text for each in stored(Correction)] == ["The secretariat has corrected the text."]

@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 
 from govern.meetings.actions.recording import record_planned
+from govern.meetings.models import Correction
 from govern.meetings.queries.seal import facts_of, read_whole
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.votes.rules.minuted import Shortfall
@@ -12,6 +13,7 @@ from tests.support.assembly import ORDINARY
 from tests.support.edits import seen
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START
+from tests.support.moving_in import stored
 from tests.support.pages import figures_in, has, text_in
 from tests.support.paper_assembly import PaperAssembly
 
@@ -150,3 +152,16 @@ def test_a_vote_that_govern_counted_keeps_its_call(hall):
 
     assert hall.tick_second_call(second_call="").status_code == 422
     assert hall.meeting.second_call_at is not None
+
+
+def test_a_tick_in_circulated_minutes_is_listed_as_a_correction(hall):
+    hall.call()
+    write_up(hall)
+    hall.circulate()
+
+    hall.tick_second_call()
+    hall.tick_second_call(second_call="")
+
+    ticked, unticked = (each.text for each in stored(Correction))
+    assert "14:30" in ticked
+    assert unticked == "The meeting was not on second call."

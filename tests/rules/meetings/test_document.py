@@ -5,7 +5,7 @@ from datetime import date
 
 import pytest
 
-from govern.meetings.rules.document_cues import read_task, suggest_decision, suggest_due_day
+from govern.meetings.rules.document_cues import decision_words, read_task, suggest_decision, suggest_due_day
 from govern.texts.files import read_file
 from govern.texts.layout import Piece
 from tests.support.minutes_files import odt
@@ -67,3 +67,14 @@ def test_only_a_plainly_stated_owner_is_proposed(words, owners):
 def test_a_deadline_below_a_task_is_asked_about():
     task = read_task(Piece(0, "Reservar el puesto"), {}, date(2026, 11, 30), ["Responsable: Eva", "Plazo: 30/01/2027"])
     assert (task.due_on, task.when) == (None, "Plazo: 30/01/2027")
+
+
+@pytest.mark.parametrize(
+    ("subject", "proposed"),
+    [("Rent", "Rent\n\nWe move in May."), ("", "We move in May."), ("Long talk. " * 12, "We move in May.")],
+    ids=["short", "none", "long"],
+)
+def test_a_row_proposes_its_decision_with_a_short_subject(subject, proposed):
+    cells = ("4.", subject, "We move in May.", "Irene")
+    row = Piece(0, " ".join(cells), cells, columns=("No.", "Subject", "Decision", "Who"))
+    assert decision_words(row) == proposed
