@@ -105,3 +105,17 @@ def test_points_below_a_split_keep_their_ban(lead):
     text = read_standard(f"{lead}\n\na) sell:\n\n    - records;\n\nb) steal.").text
     [line] = [line for line in all_lines(read_blocks(text)) if line.words == "- records;"]
     assert read_blocks(corrected(text, Action.SPLIT, line))[-1].lead == lead
+
+
+def test_a_nested_line_that_was_left_out_returns_to_its_point_after_a_split():
+    source = "1. Members must not:\n\na) lie;\n\nb) pay:\n\ni) doctors;\n\nii) drivers;\n\niii) guides."
+
+    def at_line(text, action, words):
+        return corrected(text, action, next(each for each in all_lines(read_blocks(text)) if each.words == words))
+
+    whole = read_standard(source).text
+    split = at_line(at_line(whole, Action.LEAVE_OUT, "ii) drivers;"), Action.SPLIT, "a) lie;")
+    [number] = [at for at, done in enumerate(read_corrections(split)) if done.action is Action.LEAVE_OUT]
+
+    assert "drivers" not in read_blocks(split)[-1].text
+    assert read_blocks(undone(split, number))[-1].text == "b) pay:\n    i) doctors;\n    ii) drivers;\n    iii) guides."

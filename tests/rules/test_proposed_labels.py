@@ -2,8 +2,10 @@
 
 import pytest
 
-from govern.standards.rules.clauses import read_clauses
+from govern.standards.rules.clauses import Clause, read_clauses
+from govern.standards.rules.levels import Level
 from govern.standards.rules.reading import read_standard
+from govern.standards.rules.rewording import needs_level
 from tests.support.standards import confirmed
 
 
@@ -65,3 +67,9 @@ def test_a_definition_is_no_advice(heading, words, levels):
 def test_a_reading_tells_whether_the_text_names_its_version(top, stated, edition):
     reading = read_standard(f"{top}\n\nMembers must pay.")
     assert (reading.stated_edition, reading.edition) == (stated, edition)
+
+
+@pytest.mark.parametrize(("words", "is_asked"), [("Gifts above 80 euros.", False), ("Gifts below 50 euros.", True)])
+def test_a_label_that_a_person_chose_is_asked_about_unless_only_figures_change(words, is_asked):
+    before = Clause("1", Level.MUST_NOT, "Gifts above 50 euros.")
+    assert needs_level(before, Clause("1", Level.MUST_NOT, words)) is is_asked

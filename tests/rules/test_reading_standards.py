@@ -291,3 +291,16 @@ def test_a_date_stays_with_the_word_that_leads_to_it(text):
 def test_a_point_that_begins_with_may_is_not_a_date():
     reading = read_standard("Members\n1. may vote\n2. shall pay")
     assert [passage["level"] for passage in reading.passages] == ["MAY", "MUST"]
+
+
+def test_a_title_with_a_line_below_it_is_a_heading():
+    underlined = "Care code\n=========\n\nRooms\n-----\n\nEvery room must have a bell."
+    assert (
+        read_standard(underlined).text == read_standard("# Care code\n\n## Rooms\n\nEvery room must have a bell.").text
+    )
+
+
+def test_lines_with_tabs_are_a_pasted_table():
+    pasted = "Members must keep these times:\n\nCase\tHours\nUrgent\t2\nOther\t48"
+    table = "Members must keep these times:\n\n| Case | Hours |\n| --- | --- |\n| Urgent | 2 |\n| Other | 48 |"
+    assert read_standard(pasted).text == read_standard(table).text

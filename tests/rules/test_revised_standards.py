@@ -146,3 +146,11 @@ def test_a_rewritten_section_is_proposed_to_bind_whom_it_bound():
     later = f"## Rooms\n\n{LINEN}\n\n## Credits\n\nAdapted from an older code.\n\n{LOG}"
     _rooms, linen, _credits, adapted, log = read_standard(later).following(earlier).blocks
     assert (linen.pending.binds, adapted.kind, log.kind) == (("HOS",), "explanation", "open")
+
+
+@pytest.mark.parametrize(("years", "is_undone"), [("3", False), ("9", True)])
+def test_an_overruled_amendment_is_undone_only_by_a_revision_that_changes_its_clause(years, is_undone):
+    amendment = Amended(text_of(BELL, LOG), text_of(BELL, LOG.replace("5", "2")))
+    overruled = blocks_of(BELL, LOG.replace("5", "3"))
+    revised = blocks_of(BELL, LOG.replace("5", years), LINEN)
+    assert amendment.is_undone_by(revised, overruled) is is_undone

@@ -266,3 +266,11 @@ def test_a_new_clause_is_not_taken_for_the_one_whose_number_it_gets():
     earlier = "2 BINDS\n> A nurse is on call at night."
     later = "2 BINDS\n> Every room has a bell.\n\n3 BINDS\n> A nurse is always on call at night."
     assert {code: clause.code for code, clause in follow_clauses(later, earlier).items()} == {"3": "2"}
+
+
+def test_an_ambiguous_word_agrees_only_with_a_heading_that_has_it():
+    names = CategoryNames({"CLI": "Clinics", "DEN": "Dental clinics", "HOS": "Hospitals"})
+    said = names.read_paragraph("A clinic must call.")
+    assert [names.agrees(said, only(code)) for code in ("DEN", "HOS")] == [True, False]
+    in_doubt = [names.read_phrase(heading) for heading in ("Private clinics", "Private hospitals")]
+    assert [names.agrees(said, given) for given in in_doubt] == [True, False]

@@ -19,9 +19,10 @@ from govern.public.models import Publication
 from govern.public.rules import Published
 from govern.services.attachments.models import Attachment
 from govern.services.cluster.queries import today_here
-from govern.standards.queries.editions import list_reviewer_ids
+from govern.standards.queries.editions import get_draft, list_reviewer_ids
 from govern.standards.rules.clauses import read_clauses
 from govern.standards.rules.reading import read_standard
+from govern.voting.votes.rules.main_document import document_of
 from tests.support.bills import fill, submit
 from tests.support.documents import (
     as_upload,
@@ -398,3 +399,15 @@ def test_ballot_and_call_of_a_typed_standard_name_an_accepted_amendment(story, i
         story.announce()
     call_of(story).says("EUR 250,000")
     assert list(rows_of(story.member.get(story.vote), "since-draft")) == ["2.1", "2.2"][not is_revised :]
+
+
+def test_a_typed_text_replaces_the_document_only_until_members_are_given_it(begin):
+    story = begin()
+    story.upload(FIRST)
+    assert document_of(get_draft(story.course.edition.id).text) is None
+
+    story.bring(CODE)
+    story.save()
+    story.announce()
+    _action, data = fill(story.page(), "edition-form")
+    assert "Upload a file to replace it" in refusal(story.office.post(story.draft, data=data | {"text": FIRST}))

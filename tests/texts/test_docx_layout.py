@@ -215,3 +215,13 @@ def test_a_list_of_an_unknown_format_is_not_counted_in_digits(form, fourth):
     numbering += '<num numId="1"><abstractNumId val="1"/></num>'
     layout = read_layout(word(line("Hotels", '<numPr><numId val="1"/></numPr>') * 4, numbering=numbering))
     assert (layout.blocks[3].marker, layout.has_unknown) == (fourth, UNKNOWN in fourth)
+
+
+@pytest.mark.parametrize(
+    ("switches", "shown"),
+    [('firstRow="1"', ["Fair"]), ('val="0020"', ["Fair"]), ('val="0020" firstRow="0"', ["Fees", "Fair"])],
+)
+def test_the_style_of_a_first_row_counts_only_where_the_table_turns_it_on(switches, shown):
+    styles = f'<style type="table" styleId="t"><tblStylePr type="firstRow">{HIDDEN}</tblStylePr></style>'
+    table = f'<tbl><tblPr><tblStyle val="t"/><tblLook {switches}/></tblPr>{row(line("Fees"))}{row(line("Fair"))}</tbl>'
+    assert [piece.words for piece in read_layout(word(table, styles=styles)).pieces] == shown

@@ -1,12 +1,14 @@
 """A PDF gives paragraphs to mark, and pictures of its pages."""
 
 import io
+from dataclasses import replace
 
 import pytest
 from PIL import Image
 
 from govern.kernel.errors import InputError
 from govern.texts.files import read_layout
+from govern.texts.pdf_lines import Line, with_raised_signs
 from govern.texts.pdf_pages import draw_pages
 from tests.support.documents import pdf
 
@@ -41,3 +43,19 @@ def test_pictures_are_bounded(size, pixels):
 def test_a_missing_page_is_refused(number):
     with pytest.raises(InputError):
         draw_pages(pdf([]), [number])
+
+
+@pytest.mark.parametrize(
+    ("sign", "rest", "joined"),
+    [
+        ("2", "each", "Rooms of 9 m² each"),
+        ("1", ", or more", "Rooms of 9 m [1], or more"),
+        ("º", ".", "Rooms of 9 mº."),
+    ],
+)
+def test_a_raised_sign_stays_in_its_line(sign, rest, joined):
+    first = Line("Rooms of 9 m", top=700, bottom=700, size=11, is_bold=False, block=0, role="", depth=0)
+    raised = replace(first, words=sign, top=704, bottom=704, size=7)
+    below = replace(first, words="Fees", top=686, bottom=686)
+    lines = with_raised_signs([first, raised, replace(first, words=rest), below], {"1": "Without the bath."})
+    assert lines == [replace(first, words=joined), below]
