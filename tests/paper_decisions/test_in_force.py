@@ -201,3 +201,14 @@ def test_a_budget_is_offered_to_a_meeting_until_it_is_adopted(app, clerk, second
     record(clerk, second, **draft)
     with app.test_request_context():
         assert list_waiting_drafts() == []
+
+
+def test_an_earlier_tariff_never_replaces_a_later_decision(clerk, second):
+    document = {"format": "govern-tariff/1", "name": "Dues", "currency": "EUR"}
+    document["rules"] = [{"name": "Members", "components": [1200]}]
+    record(clerk, second, kind="tariff", draft=tariffs.save_draft(SYSTEM, json.dumps(document), from_year=2026).id)
+    other = {"kind": "tariff", "draft": tariffs.save_draft(SYSTEM, json.dumps(document), from_year=2026).id}
+
+    assert "Decision 7/2019" in refusal(enter(clerk, number="6/2019", decided_on="2019-05-13", **other))
+    record(clerk, second, number="8/2019", decided_on="2019-05-14", **other)
+    assert [tariff.adopted_by for tariff in stored(Tariff)] == ["8/2019"]

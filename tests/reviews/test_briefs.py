@@ -10,7 +10,7 @@ from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.preparing import announce_vote
-from govern.web.pdf import Document, render
+from govern.web.pdf import Document, Printer, render
 from tests.support import factories as make
 from tests.support import votes as story
 from tests.support.budgets import line
@@ -66,3 +66,14 @@ def test_it_stays_behind_if_the_motion_is_closed_before_the_email_leaves(prepare
     announce_vote(house.staff, vote)
     vote.confidential = True
     assert [mail.files for mail in Mailbox().take(to=liaison.email)] == [{}]
+
+
+def test_a_server_that_makes_no_pdf_gives_a_page_to_print(lite_app, prepared, monkeypatch):
+    house, vote, liaison = prepared
+    add_papers(house.staff, find_place("motion", vote.motion_id), [Upload("costs.csv", b"Stand,700")])
+    announce_vote(house.staff, vote)
+    monkeypatch.setattr(Printer, "_ask", lambda *_given: b"M")
+    address = f"/reviews/votes/{vote.id}/departments/1/pdf"
+    page = lite_app.test_client().as_user(liaison.id).get(address).text
+    for words in ("Print this page instead.", "We go to three fairs.", "costs"):
+        assert words in page

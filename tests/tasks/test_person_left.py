@@ -21,7 +21,7 @@ from govern.tasks.queries.tasks import get_task, read_task
 from govern.tasks.rules import Owner, Share, TaskState, Terms, readable_notes
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import bring_in
-from tests.support.pages import has, leads_to
+from tests.support.pages import flashed, has, leads_to
 from tests.support.seats import leave, press
 from tests.support.todo import waiting_for
 
@@ -143,3 +143,11 @@ def test_the_board_is_not_sent_the_task_of_somebody_who_is_not_invited_yet(small
     get_appointment(small_cluster.chair.appointment_id).awaits = Awaits.INVITATION
     give(small_cluster, small_cluster.chair, body_id=small_cluster.board_id)
     assert mailbox.take() == []
+
+
+def test_whoever_gives_a_task_to_somebody_who_is_not_invited_yet_is_told(small_cluster):
+    get_appointment(small_cluster.treasurer.appointment_id).awaits = Awaits.INVITATION
+    sent = {"title": "Call the bank", "owner": to_treasurer(small_cluster), "due_on": today_here() + 9 * DAY}
+    page = small_cluster.secretary.client().post("/tasks/new", data=sent, follow_redirects=True)
+    assert small_cluster.treasurer.name in flashed(page, "warn")
+    assert get_task(1).person_id == small_cluster.treasurer.id

@@ -13,7 +13,7 @@ from govern.people.members.actions.restrictions import lift_restriction, restric
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.elections.actions.casting import cast_content
-from govern.voting.elections.queries.contests import list_options
+from govern.voting.elections.queries.contests import get_contest, list_options
 from govern.voting.elections.rules.contests import ContestDraft, Method, OptionDraft, OptionKind, Standing
 from govern.voting.votes.models import OptionBallot, Vote
 from govern.voting.votes.queries.decisions import list_decisions
@@ -279,3 +279,19 @@ def test_an_election_with_a_quorum_is_shown_in_portuguese(lite_app, house):
     with after_closing:
         certify(clerk, address)
         assert clerk.get(address).status_code == 200
+
+
+def test_the_form_reads_the_budget_and_the_cost_of_each_project(lite_app, house):
+    story.adopt(house, story.simple(), code="projects")
+    client = staff(lite_app, house)
+    sent = {"title": "Projects", "text": "We choose.", "profile": "projects", "asked": "projects", "order": "fixed"}
+    sent |= {"method": Method.EQUAL_SHARES, "budget": "1,200", "options-0-label": "Signs", "options-0-cost": "400"}
+    sent |= {"options-1-label": "Shuttle", "options-1-cost": "700.50", "seats": "1", "top": "5"}
+    sent |= {"electorate": "", "body": "", "options-0-college": "", "options-1-college": ""}
+
+    refused = refusal(client.post("/votes/options/new", data=sent | {"budget": "much", "options-1-cost": "little"}))
+    assert re.findall(r"(Budget|Option \d):", refused) == ["Option 2", "Budget"], refused
+
+    vote_id = int(client.post("/votes/options/new", data=sent).location.rsplit("/", 1)[1])
+    assert get_contest(vote_id).contest.budget_minor == 1200_00
+    assert [option.cost_minor for option in list_options(vote_id)] == [400_00, 700_50]

@@ -10,6 +10,8 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.kernel.errors import RuleBrokenError
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.rules.appointments import Awaits
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from govern.voting.elections.actions.preparing import revise_contest
 from govern.voting.elections.queries.contests import get_contest
@@ -18,7 +20,7 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.queries.calls import find_call_after, list_mandates
 from govern.voting.votes.queries.counting import turnout_of
 from govern.voting.votes.queries.votes import get_vote
-from tests.support import contests, factories
+from tests.support import contests, factories, meetings
 from tests.support import secrecy as material
 from tests.support import votes as story
 from tests.support.motions import attached, opened, sign_in
@@ -262,3 +264,13 @@ def test_ballots_of_every_kind_name_the_resolution_they_stand_on(lite_app, monke
     assert client.post(f"{address}/{steps[-1]}", data=named).status_code == 303
     assert client.post(f"{address}/{steps[-1]}", data=sent).status_code == 303  # replacing keeps the number
     assert [row.number for row in list_mandates(key)] == ["2026/118"]
+
+
+def test_the_check_before_opening_names_seat_holders_who_have_not_accepted(app, at_d):
+    board = meetings.found()
+    db.session.scalar(db.select(Appointment).filter_by(seat_id=board.seats["owen_seat"])).awaits = Awaits.PERSON
+    address = f"/votes/{meetings.vote_on(board, opened=False).id}/check"
+    petra = app.test_client().as_user(board.people["petra"])
+    said = text_in(petra.post(address, data={"closes_on": "2026-12-10"}), "main")
+    assert "1 seat holder has not accepted yet" in said
+    assert "once they have accepted: Owen." in said

@@ -80,3 +80,18 @@ def test_accepted_exactly_if_every_way_of_voting_adopts(rule):
         assert is_accepted(rule, voters, "adopted", (6 - against, against, 0)) is always
         seen.add(always)
     assert seen == {True, False}
+
+
+@pytest.mark.parametrize(
+    ("rule", "outcome", "figures", "accepted"),
+    [
+        (simple(), "adopted", (3, 2, 0), True),
+        (simple(), "adopted", (2, 3, 0), False),
+        (simple(), "rejected", (3, 2, 0), False),
+        (simple(), "adopted", (2, 2, 0), False),
+        (simple(tie="casting_vote"), "adopted", (2, 2, 0), True),
+    ],
+)
+def test_figures_must_fit_a_simple_majority_although_nobody_knows_who_attended(rule, outcome, figures, accepted):
+    voters = [voter()._replace(present=False)] * 5
+    assert is_accepted(rule, voters, outcome, figures) is accepted
