@@ -12,10 +12,12 @@ from govern.config import Settings
 from govern.database.deferred import watch_commits
 from govern.extensions import Migrations, babel, csrf, db, htmx, login_manager
 from govern.features import FEATURES, Package
+from govern.finance.invoices.queries.wording import sends_notices
 from govern.kernel.catalogues import SOURCE
 from govern.kernel.clock import zone_of
 from govern.kernel.local_country import country_found_by
 from govern.kernel.local_time import zone_found_by, zone_here
+from govern.kernel.payment_notices import notices_known_by
 from govern.kernel.writing import MEGABYTE
 from govern.people.accounts.rules.sign_in import SESSION_LIFETIME
 from govern.services.audit.handlers import watch_session
@@ -57,6 +59,7 @@ def create_app(settings: Settings | None = None, *, features: Sequence[Package] 
     babel.init_app(app, locale_selector=choose_locale, timezone_selector=zone_here)
     zone_found_by(_find_zone)
     country_found_by(_find_country)
+    notices_known_by(_sends_notices)
     with app.app_context():
         database.prepare(db.engine)
     watch_commits()  # first, so that the log sees what deferred calls change
@@ -126,6 +129,10 @@ def _has_database() -> bool:
 
 def _find_country() -> str:
     return find_chosen_country() if _has_database() else ""
+
+
+def _sends_notices() -> bool:
+    return _has_database() and sends_notices()
 
 
 def _find_zone() -> tzinfo | None:

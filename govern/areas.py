@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 
 from flask import Flask
 
-from govern import config
+from govern import config, navigation
 from govern.circulars import wiring as circulars
 from govern.conduct import wiring as conduct
 from govern.conduct.actions.telling import follow_case_mails
@@ -17,7 +17,6 @@ from govern.finance.ledger import wiring as ledger
 from govern.full_export import wiring as full_export
 from govern.meetings import wiring as meetings
 from govern.moving_in import wiring as moving_in
-from govern.navigation import NAVIGATION, PLACES, SETTINGS
 from govern.overview import wiring as overview
 from govern.overview.handlers.exclusions import end_exclusions
 from govern.overview.mails import tell_results
@@ -121,7 +120,8 @@ LINKS = {
 }
 """What the frame of every page links to: the layout's name of it -> endpoint."""
 UNDER = {
-    "overview.decisions": "votes.index",
+    "overview.numbering": "cluster",
+    "audit": "cluster",
     "overview.decision": "votes",
     "bylaws": "votes",
     "paper_votes": "votes",
@@ -131,7 +131,6 @@ UNDER = {
     "discussion": "votes",
     "proxies": "votes",
     "invoices": "dues",
-    "dunning": "dues",
     "corrections": "dues",
     "corrections.line": "banking",
     "direct_debits": "dues",
@@ -185,12 +184,12 @@ def init_app(app: Flask, features: Sequence[Package]) -> None:
         package.register(app)
     app.register_blueprint(styleguide.bp)
     with app.app_context():
-        nav = (*NAVIGATION, *nav_entries.all().values(), SETTINGS)
+        nav = (*navigation.BEFORE_FEATURES, *nav_entries.all().values(), *navigation.AFTER_FEATURES)
         under = UNDER | dict(nav_parents.all())
     app.extensions["govern_frame"] = Frame(
         nav=nav,
         under=under,
-        place_labels=PLACES,
+        sections=navigation.SECTIONS,
         uses=uses,
         page_roles=PAGE_ROLES,
         counter=count_pending,

@@ -12,7 +12,7 @@ from sqlalchemy import MetaData
 from sqlalchemy.orm import DeclarativeBase
 lazy from flask_migrate import Migrate
 
-from govern.kernel.catalogues import catalogue
+from govern.kernel.payment_notices import cluster_words
 
 
 class Model(DeclarativeBase):
@@ -47,7 +47,7 @@ class PoDomain(Domain):
     """Translations from the ``.po`` files themselves, so that nothing has to be compiled."""
 
     def get_translations(self) -> NullTranslations:
-        return catalogue(str(get_locale()))
+        return cluster_words(str(get_locale()))
 
 
 class PoBabel(Babel):

@@ -23,7 +23,6 @@ from govern.budgets.routes.spending import PROOF_HOLDER, list_warnings
 from govern.budgets.routes.wording import NOTATION, describe_limits, find_objection_editor
 from govern.budgets.rules.access import may_manage_budgets, may_read_budgets
 from govern.finance.ledger.signals import Uses, cost_uses, entry_replaced, shared_grants
-from govern.kernel.actor import Capacity
 from govern.overview.signals import budget_costs, budget_lines, budget_spending, grant_figures, grant_summary
 from govern.paper_decisions.signals import draft_kinds
 from govern.pending import pending_items, rare_items
@@ -68,11 +67,10 @@ def register(app: Flask) -> None:
         "coins",
         "budgets.index",
         may_read_budgets,
-        "money",
+        "finance",
         count_key="budgets",
         extra=Extra.BUDGETS,
-        apart_for=frozenset(Capacity) - {Capacity.MEMBER},
-        has_content=lambda actor: may_manage_budgets(actor) or has_data(Extra.BUDGETS),
+        is_listed=lambda actor: may_manage_budgets(actor) or has_data(Extra.BUDGETS),
     )
     nav_entries.fill(app, {"budgets": entry})
     before_settling.connect(app, check_subjects)

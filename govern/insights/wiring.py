@@ -10,7 +10,7 @@ from govern.insights.queries.money import sum_promotion
 from govern.insights.routes.blueprint import bp
 from govern.insights.routes.promotion import warn_of_promotion
 from govern.insights.routes.proofs import PROOFS
-from govern.insights.rules.access import may_open_insights
+from govern.insights.rules.access import may_open_insights, may_read_figures
 from govern.overview.signals import promotion_spending
 from govern.pending import pending_items
 from govern.services.attachments.signals import holders
@@ -23,7 +23,14 @@ from govern.web.signals import nav_entries
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
-    entry = NavEntry(lambda: _("How we stand"), "chart-column", "insights.index", may_open_insights, "home")
+    entry = NavEntry(
+        lambda: _("Self-assessment"),
+        "chart-column",
+        "insights.index",
+        may_open_insights,
+        "home",
+        is_listed=may_read_figures,
+    )
     nav_entries.fill(app, {"insights": entry})
     daily_jobs.fill(app, {"insights.count_figures": plan_count})
     slow_jobs.fill(app, {"insights.count": read_figures})

@@ -16,6 +16,8 @@ FOLDER = Path(__file__).parent.parent / "translations"
 FILE = "LC_MESSAGES/messages.po"
 SOURCE = "en"
 """The language that the texts are written in."""
+STORED = "stored.po"
+"""How readers see those English texts that records hold, which can therefore not be reworded in the code."""
 REGIONS = {"es_MX": "es"}
 """Locales that use the texts of another, but write numbers in their own way: 1,250.00 in Mexico, 1.250,00 in Spain."""
 _reading = Lock()
@@ -46,9 +48,16 @@ def catalogue(language: str, folder: Path = FOLDER) -> NullTranslations:
 
 @cache
 def read_catalogue(language: str, folder: Path) -> NullTranslations:
+    english = _compile(FOLDER / STORED, SOURCE) if language == SOURCE else read_catalogue(SOURCE, folder)
     path = folder / language / FILE
     if not path.is_file():
-        return NullTranslations()
+        return english
+    translations = _compile(path, language)
+    translations.add_fallback(english)
+    return translations
+
+
+def _compile(path: Path, language: str) -> Translations:
     compiled = BytesIO()
     with path.open("rb") as file:
         write_mo(compiled, read_po(file, locale=language))

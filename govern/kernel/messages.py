@@ -85,9 +85,9 @@ def gettext(text: str, /, **values: Any) -> Message:
     return Message(text, "", values)
 
 
-def pgettext(context: str, text: str, /) -> Message:
-    """A short label that has several meanings: ``pgettext("task", "Open")``. Only translators see the context."""
-    return Message(text, "", {}, context)
+def pgettext(context: str, text: str, /, **values: Any) -> Message:
+    """A text that has several meanings: ``pgettext("task", "Open")``. Only translators see the context."""
+    return Message(text, "", values, context)
 
 
 def shown(value: Any) -> str:

@@ -23,14 +23,14 @@ from govern.web.signals import nav_entries
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
     entry = NavEntry(
-        lambda: _("Patients"),
+        lambda: _("Patient figures"),
         "activity",
         "patients.index",
         may_read_patient_results,
         "home",
         count_key="patients",
         extra=Extra.PATIENTS,
-        has_content=lambda actor: actor.is_staff or has_data(Extra.PATIENTS),
+        is_listed=lambda actor: actor.is_staff or has_data(Extra.PATIENTS),
     )
     nav_entries.fill(app, {"patients": entry})
     extra_data.fill(app, {Extra.PATIENTS: exists(PatientRound.year)})

@@ -108,7 +108,7 @@ def register(app: Flask) -> None:
         "standards",
         count_key="standards",
         extra=Extra.STANDARDS,
-        has_content=lambda actor: may_manage_standards(actor) or has_data(Extra.STANDARDS),
+        is_listed=lambda actor: may_manage_standards(actor) or has_data(Extra.STANDARDS),
     )
     nav_entries.fill(app, {"standards": entry})
     daily_jobs.fill(

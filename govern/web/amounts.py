@@ -1,5 +1,6 @@
 """Amounts as people write them in their language."""
 
+import re
 from collections.abc import Hashable, Mapping
 from contextlib import suppress
 
@@ -8,13 +9,25 @@ from flask_babel import gettext as _
 
 from govern.bankfiles.cells import GROUP, decimal_of, digits_of, figure_of, minor_of
 from govern.bankfiles.currencies import same_currency
-from govern.kernel.currency import exponent
+from govern.kernel.currency import exponent, major_text
 from govern.kernel.errors import InputError
 from govern.web import formats
+
+DECIMAL = re.compile(r"-?[0-9]+\.[0-9]+%?")
 
 
 def readers_decimal_sign() -> str:
     return "," if get_decimal_symbol(formats.current().style.locale) == "," else "."
+
+
+def number_for_form(text: str) -> str:
+    """Return a number of a file or a formula with the reader's decimal sign; anything else stays as it is."""
+    return text.replace(".", readers_decimal_sign()) if DECIMAL.fullmatch(text) else text
+
+
+def amount_for_form(minor: int, currency: str) -> str:
+    """Return an amount as the reader would type it: "1020,50" in Portuguese."""
+    return number_for_form(major_text(minor, currency))
 
 
 def read_amounts[K: Hashable](

@@ -9,10 +9,19 @@ from flask import flash, request, url_for
 from flask_babel import get_locale
 from flask_babel import gettext as _
 from flask_babel.speaklater import LazyString
-from wtforms import BooleanField, Field, FieldList, FileField, HiddenField, SelectField, SelectMultipleField
+from wtforms import (
+    BooleanField,
+    Field,
+    FieldList,
+    FileField,
+    HiddenField,
+    IntegerField,
+    SelectField,
+    SelectMultipleField,
+)
 from wtforms.form import BaseForm
 from wtforms.validators import InputRequired, StopValidation, ValidationError
-from wtforms.widgets import CheckboxInput, ListWidget
+from wtforms.widgets import CheckboxInput, ListWidget, TextInput
 
 from govern.kernel.canonical import digest
 from govern.kernel.countries import country_names
@@ -148,6 +157,15 @@ def _in_words(stored: Field, shown: Field) -> str:
         keys = stored.data if isinstance(stored.data, list) else [_value(stored)]
         return ", ".join(names.get(str(key), str(key)) for key in keys)
     return _value(stored)
+
+
+class PercentField(IntegerField):
+    """A whole percentage, with or without its sign. Turkish writes that first."""
+
+    widget = TextInput()
+
+    def process_formdata(self, valuelist: list[Any]) -> None:
+        super().process_formdata([text.strip().strip("%").strip() for text in valuelist])
 
 
 class CheckboxList(SelectMultipleField):

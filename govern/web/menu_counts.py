@@ -28,6 +28,8 @@ class RememberedCounts:
     """Counts that are at most a few minutes old. ``has_acted``: the person has changed something since."""
 
     counts: dict[str, int]
+    filled: list[str]
+    """The entries that held something for the person (``navigation.list_filled``)."""
     has_acted: bool
 
 
@@ -35,7 +37,7 @@ def recall(actor: Actor) -> RememberedCounts | None:
     """Return what was last counted for this person; None if nothing was, or too long ago."""
     value = request.cookies.get(_cookie_name(), "")
     try:
-        owner, counted_at, counts = _signer().loads(value.removeprefix(HAS_ACTED))
+        owner, counted_at, counts, filled = _signer().loads(value.removeprefix(HAS_ACTED))
     except BadSignature:
         return None
     if owner != _owner(actor):
@@ -43,13 +45,13 @@ def recall(actor: Actor) -> RememberedCounts | None:
     age = timedelta(seconds=int(clock.now().timestamp()) - counted_at)
     if not timedelta() <= age < FRESH_FOR:
         return None
-    return RememberedCounts(counts, has_acted=value.startswith(HAS_ACTED))
+    return RememberedCounts(counts, filled, has_acted=value.startswith(HAS_ACTED))
 
 
-def remember(actor: Actor, counts: dict[str, int]) -> None:
+def remember(actor: Actor, counts: dict[str, int], filled: list[str]) -> None:
     """Send these counts to the browser with the answer to this request."""
     counted_at = int(clock.now().timestamp())
-    g.menu_counts_cookie = _signer().dumps([_owner(actor), counted_at, counts])
+    g.menu_counts_cookie = _signer().dumps([_owner(actor), counted_at, counts, filled])
 
 
 def _owner(actor: Actor) -> str:
@@ -62,7 +64,7 @@ def _cookie_name() -> str:
 
 
 def _signer() -> URLSafeSerializer:
-    return URLSafeSerializer(config.secret(), salt="menu-counts")
+    return URLSafeSerializer(config.secret(), salt="menu")
 
 
 def _store_counts(response: Response) -> Response:

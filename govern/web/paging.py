@@ -57,9 +57,13 @@ def keyset(statement: Select[Any], column: InstrumentedAttribute[int]) -> tuple[
 
 
 def keyset_by_time(
-    statement: Select[Any], time: InstrumentedAttribute[datetime], key: InstrumentedAttribute[int]
+    statement: Select[Any],
+    time: InstrumentedAttribute[datetime] | InstrumentedAttribute[datetime | None],
+    key: InstrumentedAttribute[int],
+    *,
+    soonest_first: bool = False,
 ) -> tuple[Select[Any], bool]:
-    """Do as ``keyset`` for a list in the order of ``time``. The cursor is still the key of a row."""
+    """Do as ``keyset`` for a list in the order of ``time``, latest or soonest first. The cursor is still a key."""
 
     def place_of(cursor: int) -> Tuple:
         its_time = select(time).where(key == cursor).correlate(None).scalar_subquery()
@@ -68,11 +72,16 @@ def keyset_by_time(
     before = request.args.get("before", type=_cursor)
     after = request.args.get("after", type=_cursor)
     statement = statement.order_by(None).limit(PAGE_SIZE + 1)
-    if after is not None:
-        return statement.where(tuple_(time, key) > place_of(after)).order_by(time, key), True
-    if before is not None:
-        statement = statement.where(tuple_(time, key) < place_of(before))
-    return statement.order_by(time.desc(), key.desc()), False
+    backwards = after is not None
+    cursor = after if backwards else before
+    place = tuple_(time, key)
+    if backwards != soonest_first:
+        if cursor is not None:
+            statement = statement.where(place > place_of(cursor))
+        return statement.order_by(time, key), backwards
+    if cursor is not None:
+        statement = statement.where(place < place_of(cursor))
+    return statement.order_by(time.desc(), key.desc()), backwards
 
 
 def cut(rows: Sequence[Any], *, backwards: bool = False, key: str | Callable[[Any], str] = "id") -> Page:

@@ -12,10 +12,11 @@ from flask_babel import gettext as _
 from flask_login import current_user
 
 from govern.extensions import htmx
+from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity
 from govern.kernel.writing import city_of
 from govern.web import menu_counts, roles
-from govern.web.navigation import Frame, MailWarning, NavItem, build_menu
+from govern.web.navigation import Frame, MailWarning, Menu, build_menu, list_filled
 from govern.web.transaction import SAFE
 
 RIGHT_TO_LEFT = frozenset({"ar", "fa", "he", "ur"})
@@ -42,8 +43,7 @@ class Shell:
     capacity_label: str | None = None
     role_labels: Sequence[str] = ()
     role_choices: Sequence[roles.RoleChoice] = ()
-    nav: Sequence[NavItem] = ()
-    beside: Sequence[NavItem] = ()
+    menu: Menu = field(default_factory=Menu)
     theme: str = "auto"
     lang: str = "en"
     dir: str = "ltr"
@@ -93,10 +93,10 @@ def build_shell(errors: Sequence[tuple[str, str]] = (), counts: dict[str, int] |
 
     actor: Actor = current_user.actor
     if counts is None:
-        counts = _counts_for(frame, actor, was_refused=bool(errors))
+        counts, filled = _counts_for(frame, actor, was_refused=bool(errors))
     else:
-        menu_counts.remember(actor, counts)
-    menu = build_menu(frame, current_user.roles, counts)
+        filled = _remember(frame, actor, counts)
+    menu = build_menu(frame, current_user.roles, counts, filled)
     links = shell.links
     if all(role.capacity is Capacity.NONE for role in current_user.roles):
         # Somebody without a role can open nothing that a search would find.
@@ -113,8 +113,7 @@ def build_shell(errors: Sequence[tuple[str, str]] = (), counts: dict[str, int] |
         role_labels=[capacity.label for capacity in current_user.capacities],
         role_choices=roles.list_choices(),
         theme=current_user.theme,
-        nav=menu.lines,
-        beside=menu.beside,
+        menu=menu,
         links=links,
     )
 
@@ -149,26 +148,33 @@ def _name_zone(zone: str, locale: Locale) -> str:
     return str(_("Times shown in %(zone)s", zone=city_of(zone, locale)))
 
 
-def _counts_for(frame: Frame, actor: Actor, *, was_refused: bool) -> dict[str, int]:
-    """Return the remembered counts of the menu, and count again only where they are stale and the page can wait."""
+def _counts_for(frame: Frame, actor: Actor, *, was_refused: bool) -> tuple[dict[str, int], list[str] | None]:
+    """Return the menu's counts and filled entries as remembered. Ask again only if they are stale and there is time."""
     remembered = menu_counts.recall(actor)
     is_acting_now = request.method not in SAFE and not was_refused
     if remembered is not None and not remembered.has_acted and not is_acting_now:
-        return remembered.counts
+        return remembered.counts, remembered.filled
+    filled = remembered.filled if remembered else None
     if wants_fragment():
         # htmx picks its part out of the page and throws the menu away.
-        return {}
+        return {}, filled
     if g.get("skips_menu_counts"):
-        return {}
+        return {}, filled
     count_at_stake = frame.ballot_pages.get(request.endpoint or "")
     if count_at_stake is not None:
         # A whole assembly opens these pages within seconds. A count that may be wrong is left out, not worked out.
         if remembered is None:
-            return {}
-        return remembered.counts | {count_at_stake: 0}
+            return {}, filled
+        return remembered.counts | {count_at_stake: 0}, filled
     counts = frame.counter(current_user.roles)
-    menu_counts.remember(actor, counts)
-    return counts
+    return counts, _remember(frame, actor, counts)
+
+
+def _remember(frame: Frame, actor: Actor, counts: dict[str, int]) -> list[str]:
+    """Remember fresh counts together with the entries that are filled now, and return those."""
+    filled = list_filled(frame, current_user.roles, clock.today(current_user.cluster.zone))
+    menu_counts.remember(actor, counts, filled)
+    return filled
 
 
 def _initials_of(name: str) -> str:

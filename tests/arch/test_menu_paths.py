@@ -74,7 +74,7 @@ def test_every_menu_path_of_the_manual_can_be_followed(house, personas):
 
 
 def test_words_that_exist_on_other_pages_are_no_path(personas):
-    assert can_follow(personas["secretariat"], "/", ["Money", "Books", "Periods"])
-    assert not can_follow(personas["secretariat"], "/", ["Books", "Periods"])
-    assert not can_follow(personas["secretariat"], "/", ["Money", "Bank", "Periods"])
-    assert not can_follow(personas["secretariat"], "/", ["Money", "Budget"])
+    assert can_follow(personas["secretariat"], "/", ["Finance", "Accounts", "Periods"])
+    assert not can_follow(personas["secretariat"], "/", ["Accounts", "Periods"])
+    assert not can_follow(personas["secretariat"], "/", ["Dues", "Payments", "Periods"])
+    assert not can_follow(personas["secretariat"], "/", ["Dues", "Budget"])

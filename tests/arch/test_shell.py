@@ -19,7 +19,7 @@ from jinja2 import meta, nodes
 
 from govern.web import assets, formats, markdown, pages, shell, styleguide
 from govern.web.formats import Formats
-from govern.web.navigation import NavItem
+from govern.web.navigation import Menu, NavItem
 from govern.web.shell import Shell
 from tests.support.client import check_html
 from tests.support.pages import has
@@ -97,7 +97,7 @@ def test_every_icon_is_in_the_sprite(trees):
 
 
 def test_every_icon_of_the_navigation_is_in_the_sprite():
-    found = re.compile(r'(?:icon=|NavEntry\(\s*lambda: _\("[^"]+"\),\s*)"([a-z0-9-]+)"')
+    found = re.compile(r'(?:icon=|(?:NavEntry|Section)\(\s*lambda: \w+\([^)]+\),\s*)"([a-z0-9-]+)"')
     named = {icon for file in GOVERN.rglob("*.py") for icon in found.findall(file.read_text())}
     assert "house" in named
     assert named <= SYMBOLS
@@ -174,7 +174,7 @@ def shell_with(**changes):
         "person_name": "Leila Haddad",
         "initials": "LH",
         "capacity_label": "Al Noor Hospital",
-        "nav": [item, item],
+        "menu": Menu([item, item]),
         "links": {"home": "/", "search": "/search", "help": "/help", "sign_out": "/out", "sign_in": "/sign-in"},
     }
     return Shell(**{**values, **changes})

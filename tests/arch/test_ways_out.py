@@ -248,8 +248,11 @@ SEVERAL_ROLES = [
 """What somebody holds besides being the delegate of a member that has conflicts of interest."""
 
 
-NAVIGATION = re.compile(r"|/|/dues/totals|/tasks/goals|secretariat@example.org")
-"""Links that tell nothing. Whoever may read the ledger is led there instead of to its totals."""
+NAVIGATION = re.compile(r"|/|/decisions|/how-we-stand/|/dues/totals|/tasks/goals|secretariat@example.org")
+"""Links that tell nothing. Whoever may read the ledger is led there instead of to its totals.
+
+What is only under More for one role may be a tab for the person.
+"""
 WHOLE_LISTS = {
     "/tasks/": "/tasks/?owner=mine",
     "/tasks/export": "/tasks/export?owner=all",

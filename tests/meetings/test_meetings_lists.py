@@ -14,7 +14,7 @@ from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.corrections import answer_correction, ask_correction
 from govern.meetings.actions.minutes import circulate
 from govern.meetings.models import AgendaItem, Meeting
-from govern.meetings.queries.lists import PAGE_SIZE, MeetingFilter, count_views, find_next_meeting, list_meetings
+from govern.meetings.queries.lists import PAGE_SIZE, MeetingFilter, View, find_next_meeting, list_meetings
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.rules.access import may_read_meeting
 from govern.meetings.rules.lifecycle import ItemKind
@@ -95,9 +95,10 @@ def test_lists_show_what_may_be_read(house, at_d):
     assert listed(make.actor_of(make.user())) == set()
     assert listed(house["staff"], chosen=MeetingFilter(q="standards")) == {closed.title}
     assert listed(house["staff"], chosen=MeetingFilter(q="100%")) == {assembly.title}
-    assert count_views(house["staff"]) == {"coming": 4, "past": 0}
+    past = MeetingFilter(View.PAST)
+    assert listed(house["staff"], chosen=past) == set()
     with clock.frozen_at(START + timedelta(hours=2)):
-        assert count_views(house["staff"]) == {"coming": 0, "past": 4}
+        assert len(list_meetings(house["staff"], chosen=past)) == 4
 
 
 def test_past_meetings_are_cut_by_the_year_of_the_cluster(app, house, at_d):

@@ -35,7 +35,7 @@ def keys(app, at_d):
 
 def test_the_secretariat_starts_its_daily_work_and_sees_how_the_cluster_does(app, keys):
     page = app.test_client().as_user(keys["staff"], "staff").get("/").text
-    for place in ("/dues/payments/new", "/votes/new", "/meetings/new", "/dues/?year=2026", OVERDUE):
+    for place in ("/dues/payments/new", "/dues/?year=2026", OVERDUE):
         assert f'href="{place}"' in page
     assert "EUR\u00a03,120.00 of EUR\u00a06,240.00 paid, EUR\u00a03,120.00 overdue" in page
     assert text_in(page, "late-tasks").endswith(": 1")

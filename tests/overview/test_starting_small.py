@@ -10,12 +10,11 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Role
-from govern.people.accounts.models import Appointment
-from govern.people.accounts.queries.signed_in import capacity_of
 from govern.voting.votes.models import Vote
 from tests.support import factories, votes
 from tests.support.competition import ticked_for
 from tests.support.edits import post_seen
+from tests.support.menus import holder
 from tests.support.pages import leads_to, text_in
 
 pytestmark = pytest.mark.ci
@@ -33,19 +32,6 @@ def seen(client, path):
     """The words of a page, with its menu, that are not hidden."""
     tree = lxml.html.fromstring(client.get(path).text)
     return " ".join(tree.xpath("//body//text()[not(ancestor::*[@hidden or @id='setup' or @id='past'])]"))
-
-
-def holder(app, role):
-    post = db.session.scalars(select(Appointment).where(Appointment.role == role).order_by(Appointment.id)).first()
-    return app.test_client().as_user(post.user_id, capacity_of(post)).in_one_role()
-
-
-def test_who_uses_everything_has_nine_entries_at_most_and_a_delegate_six(demo_app):
-    for role in (Role.SECRETARIAT, Role.TREASURER, Role.AUDITOR, Role.CHAIR, Role.LIAISON, Role.DELEGATE):
-        assert 5 <= len(links(holder(demo_app, role), "/", "menu")) <= (7 if role is Role.DELEGATE else 9), role
-    staff = holder(demo_app, Role.SECRETARIAT)
-    assert links(staff, "/bank/", "beside") == ["/dues/", "/bank/", "/ledger/"]
-    assert {"/people", "/bodies/"} < set(links(staff, "/members/", "beside"))
 
 
 @pytest.mark.usefixtures("menu_counts")
@@ -73,13 +59,13 @@ def small(lite_app):
 def test_a_new_cluster_meets_no_word_of_what_it_does_not_use(small):
     pages = ["/", "/members/", "/members/1", "/members/categories", "/votes/", "/decisions", "/dues/", "/bodies/"]
     assert {path: UNUSED.findall(seen(small, path)) for path in pages} == {path: [] for path in pages}
-    assert links(small, "/", "menu") == ["/", "/votes/", "/meetings/", "/tasks/", "/dues/", "/members/", "/settings/"]
+    assert links(small, "/", "menu") == ["/", "/members/", "/dues/", "/votes/", "/meetings/", "/tasks/", "/settings/"]
     post_seen(small, "/settings/extras", {"extras": ["colleges", "standards", "budgets"]})
     assert {"Colleg", "Standard"} <= set(UNUSED.findall(seen(small, "/members/categories")))
-    assert links(small, "/dues/", "beside") == ["/dues/", "/bank/", "/ledger/"]
+    assert links(small, "/ledger/", "beside") == ["/budgets/", "/ledger/"]
     assert {"/standards/", "/budgets/"} < set(links(small, "/", "menu"))
     post_seen(small, "/settings/extras", {})
-    assert links(small, "/dues/", "beside") == ["/dues/", "/bank/"]
+    assert {"/standards/", "/budgets/", "/ledger/"}.isdisjoint(links(small, "/", "menu"))
 
 
 def test_new_vote_offers_a_standard_and_a_budget_where_they_are_used(small):
@@ -89,39 +75,11 @@ def test_new_vote_offers_a_standard_and_a_budget_where_they_are_used(small):
     assert set(offered) == {"/standards/new", "/budgets/"}
 
 
-def places(client):
-    """The addresses in a person's menu, in the tabs of its pages, and at the foot of Home."""
-    found = set(links(client, "/", "menu"))
-    for path in tuple(found):
-        tree = lxml.html.fromstring(client.get(path).text)
-        found.update(tree.xpath("//*[@id='beside' or @id='more-pages']//a/@href"))
-    return found
-
-
-def test_in_a_new_cluster_a_delegate_has_ten_places_at_most_and_a_liaison_eight(small, lite_app):
-    post_seen(small, "/settings/extras", {"extras": ["standards", "budgets", "patients"]})
-    liaison = lite_app.test_client().as_user(factories.liaison(factories.department()))
-    delegate = holder(lite_app, Role.DELEGATE)
-    assert {"/votes/", "/meetings/", "/tasks/", "/dues/mine"} < places(delegate)
-    assert len(places(delegate)) <= 10
-    assert "/reviews/" in places(liaison)
-    assert len(places(liaison)) <= 8
-    hidden = ["/standards/", "/budgets/", "/reviews/", "/interests/", "/messages/", "/statutes"]
-    assert places(delegate).isdisjoint(hidden)
-    assert {delegate.get(path).status_code for path in hidden} == {200}
-    assert leads_to(delegate.get("/members/"), "/interests/")
-
-
-def test_a_place_appears_once_there_is_something_in_it(demo_app):
-    assert {"/standards/", "/budgets/", "/reviews/", "/interests/"} < places(holder(demo_app, Role.DELEGATE))
-    assert "/tasks/" in places(holder(demo_app, Role.LIAISON))
-
-
 def test_what_has_data_shows_and_cannot_be_switched_off(small):
     assert 'value="ministries"' in small.get("/settings/extras").text
     factories.department()
     post_seen(small, "/settings/extras", {})
-    assert links(small, "/reviews/", "beside") == ["/votes/", "/reviews/"]
+    assert links(small, "/reviews/", "beside")[-1] == "/reviews/"
     assert 'value="ministries"' not in small.get("/settings/extras").text
 
 

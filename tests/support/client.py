@@ -25,6 +25,7 @@ from govern.overview.queries.todo import list_pending
 from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import SignInSession, User
 from govern.people.accounts.routes.session import ONLY
+from govern.web.navigation import list_filled
 
 PAGE_STATEMENTS = 25
 PER_PREPARED_VOTE = 35
@@ -35,7 +36,7 @@ COUNTED = re.compile(r"\s*(SELECT|INSERT|UPDATE|DELETE|WITH)", re.IGNORECASE)
 
 def _asks_for_todo():
     frame = sys._getframe()
-    while frame is not None and frame.f_code is not list_pending.__code__:
+    while frame is not None and frame.f_code not in {list_pending.__code__, list_filled.__code__}:
         frame = frame.f_back
     return frame is not None
 
@@ -44,7 +45,7 @@ def _asks_for_todo():
 def counted_statements(*, with_todo=False):
     """Collect the SELECT, INSERT, UPDATE and DELETE statements sent inside the block.
 
-    Those for the to-do list are left out: any page may have to count it, and test_todo.py holds their number.
+    Those for the to-do list and the menu are left out: any page may have to ask, and test_todo.py holds their number.
     """
     seen = []
 

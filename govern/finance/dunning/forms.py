@@ -8,10 +8,9 @@ from wtforms import BooleanField, IntegerField, StringField, TextAreaField
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from govern.finance.dunning.rules.schedule import Level, Terms
-from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.services.cluster.forms import DayToCome
-from govern.web.amounts import minor_typed
+from govern.web.amounts import amount_for_form, minor_typed
 from govern.web.base_form import FlaskForm
 from govern.web.forms import EditForm, Required, text_value
 
@@ -26,10 +25,10 @@ class TermsForm(EditForm):
 
     def show(self, terms: Terms, currency: str) -> TermsForm:
         self.levels.data = "\n".join(
-            f"{level.days} {major_text(level.fee_minor, currency)}" if level.fee_minor else str(level.days)
+            f"{level.days} {amount_for_form(level.fee_minor, currency)}" if level.fee_minor else str(level.days)
             for level in terms.levels
         )
-        self.tolerance.data = major_text(terms.tolerance_minor, currency)
+        self.tolerance.data = amount_for_form(terms.tolerance_minor, currency)
         self.bank_days.data = terms.bank_days
         self.gap_days.data = terms.gap_days
         return self

@@ -11,6 +11,7 @@ from wtforms.validators import InputRequired, Length, Optional, Regexp
 
 from govern.finance.invoices.rules.sender import INVOICES, NOTICES, Sender
 from govern.finance.invoices.rules.tax import EXEMPT, OUTSIDE, TAXED, rate_text
+from govern.web.amounts import number_for_form
 from govern.web.base_form import FlaskForm
 from govern.web.choices import SelectChoice
 from govern.web.forms import EditForm, Required, countries, text_value
@@ -64,7 +65,7 @@ class SenderForm(FlaskForm):
     vat_id = StringField(_l("Tax number"), [Length(max=LONG)])
 
     def fill(self, sender: Sender) -> None:
-        rate = rate_text(sender.tax_rate) if sender.tax_rate else ""
+        rate = number_for_form(rate_text(sender.tax_rate)) if sender.tax_rate else ""
         shown = asdict(sender) | {"iban": sender.iban or sender.account, "tax_rate": rate}
         if not sender.address:
             # A new cluster is offered notices. One that bills already must not change over by saving something else.

@@ -50,7 +50,7 @@ AREAS: Sequence[tuple[Message, Sequence[Indicator]]] = (
         ),
     ),
     (
-        _("Money"),
+        _("Finance"),
         (
             Indicator("3.1", _("Funding prospects"), "next-budget"),
             Indicator("3.2", _("Share of private funding"), "own-money"),

@@ -76,16 +76,10 @@ def list_meetings(
     return db.session.execute(statement.limit(limit)).all()
 
 
-def count_views(actor: Actor) -> dict[View, int]:
-    """Count the coming and the past meetings that the actor may read."""
-    is_coming = and_(*_in_view(View.COMING))
-    statement = (
-        select(func.coalesce(func.sum(case((is_coming, 1), else_=0)), 0), func.count(Meeting.id))
-        .join(Body, Body.id == Meeting.body_id)
-        .where(may_read_meeting_sql(actor))
-    )
-    coming, total = db.session.execute(statement).one()
-    return {View.COMING: int(coming), View.PAST: int(total) - int(coming)}
+def has_meetings(actor: Actor, view: View = View.ALL) -> ColumnElement[bool]:
+    """Return the condition that this view lists a meeting for the actor."""
+    meetings = select(Meeting.id).join(Body, Body.id == Meeting.body_id)
+    return meetings.where(may_read_meeting_sql(actor), *_in_view(view)).exists()
 
 
 def find_next_meeting(actor: Actor) -> Meeting | None:
@@ -156,9 +150,9 @@ def _in_view(view: View) -> Sequence[ColumnElement[bool]]:
     A cancelled meeting is past, a running one still coming.
     """
     if view is View.COMING:
-        return (Meeting.cancelled_at.is_(None), _ends > clock.now())
+        return (Meeting.cancelled_at.is_(None), _ends > at_this_instant())
     if view is View.PAST:
-        return (or_(Meeting.cancelled_at.is_not(None), _ends <= clock.now()),)
+        return (or_(Meeting.cancelled_at.is_not(None), _ends <= at_this_instant()),)
     return ()
 
 

@@ -14,7 +14,7 @@ from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.attendance import list_attendance, list_own_lines
 from govern.meetings.queries.glance import get_glance
 from govern.meetings.queries.item_lines import ItemLine, list_given_tasks, list_item_lines
-from govern.meetings.queries.lists import count_views, list_meetings
+from govern.meetings.queries.lists import list_meetings
 from govern.meetings.queries.meetings import get_meeting, get_source_item
 from govern.meetings.queries.member_rows import list_member_rows
 from govern.meetings.queries.objections import objections_of
@@ -69,7 +69,6 @@ def index() -> Response:
         fragment="list",
         rows=found.rows,
         chosen=chosen,
-        counts=count_views(reader()),
         old_count=count_old_minutes(reader()),
         cursor=found.older,
         labels=labels,

@@ -11,7 +11,6 @@ from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response
 
-from govern.finance.banking.rules.access import may_manage_bank
 from govern.finance.dues.queries.totals import YearTotals
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger
 from govern.kernel import clock
@@ -23,7 +22,7 @@ from govern.overview.queries.todo import TodoLine, count_by_menu_entry, list_tod
 from govern.overview.routes.blueprint import bp
 from govern.overview.routes.decision_rows import decision_rows
 from govern.overview.routes.setup import setup_cards
-from govern.overview.routes.todo import describe_deadline, todo_row
+from govern.overview.routes.todo import describe_closing, todo_row
 from govern.overview.rules.access import may_open_home
 from govern.people.accounts.queries.invited import list_invitations_of
 from govern.people.accounts.queries.people import list_held
@@ -34,7 +33,6 @@ from govern.services.cluster.rules.settings import Extra
 from govern.voting.votes.pending import BALLOT
 from govern.voting.votes.queries.counting import Turnout
 from govern.voting.votes.queries.lists import count_prepared
-from govern.voting.votes.rules.access import may_manage_votes
 from govern.web import formats
 from govern.web.access import actor, allow, any_role, reader
 from govern.web.pages import page
@@ -44,7 +42,7 @@ EVENING = 18
 
 
 class Shortcut(NamedTuple):
-    """A button for a page that an office opens most days."""
+    """The button on Home for what an office does most."""
 
     label: Callable[[], str]
     endpoint: str
@@ -79,12 +77,7 @@ def _keeps_books(actor: Actor) -> bool:
 
 SHORTCUTS = (
     Shortcut(lambda: _("Record a payment"), "dues.new_payment", "banknote", may_manage_dues),
-    Shortcut(lambda: _("Bank"), "banking.index", "upload", may_manage_bank),
-    Shortcut(lambda: _("New vote"), "votes.new", "vote", may_manage_votes),
-    Shortcut(lambda: _("New meeting"), "meetings.new", "calendar", may_manage_meetings),
     Shortcut(lambda: _("Record a cost"), "ledger.new_cost", "receipt-text", _keeps_books),
-    Shortcut(lambda: _("Income and expense"), "ledger.income", "chart-column", _keeps_books),
-    Shortcut(lambda: _("Audit log"), "audit.index", "scroll-text", lambda actor: actor.has(Role.AUDITOR)),
     Shortcut(lambda: _("Propose an item"), "meetings.proposals", "message-square", lambda actor: actor.has(Role.CHAIR)),
 )
 
@@ -114,7 +107,7 @@ def home() -> Response:
         menu_counts=menu_counts,
         greeting=_greeting(),
         no_role=_explain_missing_role(current),
-        shortcuts=[shortcut for shortcut in SHORTCUTS if any_role(shortcut.rule)],
+        shortcut=next((shortcut for shortcut in SHORTCUTS if any_role(shortcut.rule)), None),
         votes=votes,
         more_votes=cards.open_votes[0].open_votes - len(votes) if votes else 0,
         prepared=count_prepared(current),
@@ -149,7 +142,7 @@ def _open_vote(vote: Any, turnout: Turnout, ballot: TodoLine | None) -> OpenVote
     # A dues contact acts for a member too, but has no part in its ballots.
     is_voter = any(role.has(*VOTING_ROLES) for role in current_user.roles)
     href = url_for("votes.show", vote_id=vote.id)
-    sub = describe_deadline(vote.closes_at)
+    sub = describe_closing(vote.closes_at)
     if ballot is not None and len(current_user.roles) > 1:
         row = todo_row(ballot)
         sub = row.sub

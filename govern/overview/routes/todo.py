@@ -77,8 +77,8 @@ def todo_row(line: TodoLine) -> TodoRow:
         link_values = dict(item.link.values)
         small_print = [_describe_date(item)]
         action = line.kind.action
-        repeats_role = names_role and item.detail == line.role.label
-        if not repeats_role:
+        # The reader's own organisation is named below, and only if she acts for several.
+        if item.detail != line.role.label:
             small_print.append(str(item.detail))
 
     if names_role:
@@ -111,7 +111,7 @@ def _describe_date(item: PendingItem) -> str:
         if item.timing is Timing.BEGINS:
             distance = writer.until(item.due_at, clock.now())
             return str(_("begins %(moment)s, %(distance)s", moment=writer.moment_text(item.due_at), distance=distance))
-        return describe_deadline(item.due_at)
+        return _describe_deadline(item.due_at)
     if item.due_on is not None:
         day = writer.day(item.due_on)
         distance = writer.until(item.due_on, clock.now())
@@ -123,7 +123,13 @@ def _describe_date(item: PendingItem) -> str:
     return ""
 
 
-def describe_deadline(due_at: datetime) -> str:
+def describe_closing(closes_at: datetime) -> str:
+    writer = formats.current()
+    distance = writer.until(closes_at, clock.now())
+    return str(_("Voting closes %(moment)s, %(distance)s", moment=writer.closing_text(closes_at), distance=distance))
+
+
+def _describe_deadline(due_at: datetime) -> str:
     writer = formats.current()
     distance = writer.until(due_at, clock.now())
     return str(_("until %(moment)s, %(distance)s", moment=writer.closing_text(due_at), distance=distance))

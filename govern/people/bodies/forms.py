@@ -10,7 +10,7 @@ from govern.people.bodies.rules import SEAT_KINDS, BodyKind
 from govern.web.base_form import FlaskForm
 from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
-from govern.web.forms import CheckboxList, EditForm, Required
+from govern.web.forms import CheckboxList, EditForm, PercentField, Required
 
 LONGEST = 200
 MOST_SEATS = 1000
@@ -46,7 +46,7 @@ class RulesForm(EditForm):
 
 class CallingForm(EditForm):
     notice_days = IntegerField(_l("Days' notice"), validators=[NumberRange(0, 366, _l("Enter 0 to 366 days."))])
-    demand_percent = IntegerField(
+    demand_percent = PercentField(
         _l("Percentage of members needed to demand an assembly"),
         validators=[NumberRange(0, 100, _l("Enter a number from 0 to 100."))],
     )

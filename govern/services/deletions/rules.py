@@ -7,7 +7,7 @@ from govern.kernel.messages import pgettext
 
 UNNAMED = ""
 """Stands for every use without a name. Cases, closed votes and patient figures must never get one."""
-VOTES = pgettext("questions put to the members", "Votes")
+VOTES = pgettext("questions", "Votes")
 MEETINGS = _("Meetings")
 DOCUMENTS = _("Documents")
 USES = {

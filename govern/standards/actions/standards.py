@@ -126,7 +126,7 @@ def deletion_of_edition(edition: Edition) -> Deletion:
         edition,
         f"{edition.standard.title} {edition.label}",
         parts=["standard_undo"],
-        uses=[(pgettext("questions put to the members", "Votes"), is_moved)],
+        uses=[(pgettext("questions", "Votes"), is_moved)],
     )
 
 

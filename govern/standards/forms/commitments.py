@@ -85,7 +85,7 @@ class CheckerForm(EditForm):
 class EvidenceForm(FlaskForm):
     """``source``: "papers", "licence-3" or "member-9"; ``clauses``: standards and codes, such as "2-C-07"."""
 
-    source = SelectField(_l("Proof"), validators=[Required()])
+    source = SelectField(_l("Evidence"), validators=[Required()])
     title = StringField(_l("What it is"), [Required(), Length(max=LONGEST_TITLE)])
     covers_from = DateField(_l("Valid from"), [Required()])
     covers_to = DateField(_l("Last day"), [Optional()])

@@ -137,7 +137,7 @@ class ParagraphForm(EditForm, PassageForm):
     binds = CheckboxList(_l("Applies to"), description=_l("If you select none, it applies to every member."))
     why = TextAreaField(_l("Why"), [Length(max=LONGEST)])
     judged = TextAreaField(_l("Judged by"), [Length(max=LONGEST)])
-    proof = StringField(_l("Proof"), [Length(max=LONGEST)])
+    proof = StringField(_l("Evidence"), [Length(max=LONGEST)])
     partner_categories = CheckboxList(
         _l("Needs an agreement with"), description=_l("One partner from any of the categories you select is enough.")
     )

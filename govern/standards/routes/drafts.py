@@ -380,5 +380,5 @@ def record_adoption(draft: Draft) -> Response:
 def delete_draft(draft: Draft) -> Response:
     back = url_for(".show", standard_id=draft.standard.code)
     deletion = deletion_of_edition(draft.edition)
-    ways_on = [(pgettext("questions put to the members", "Votes"), url_for("votes.index"))]
+    ways_on = [(pgettext("questions", "Votes"), url_for("votes.index"))]
     return deletion_page(deletion, lambda: delete_edition(actor(), draft.edition), back=back, ways_on=ways_on)

@@ -23,7 +23,7 @@ def list_tabs(in_force: Sequence[AdoptedEdition]) -> list[dict[str, str]]:
     if may_compare_members(actor()):
         tabs.append({"label": _("Who complies"), "href": url_for("standards.matrix")})
     if may_see_checks(actor()):
-        tabs.append({"label": _("To check"), "href": url_for("standards.checks")})
+        tabs.append({"label": _("Evidence"), "href": url_for("standards.checks")})
     needs_partners = any(clause.partner for adopted in in_force for clause in adopted.clauses)
     if needs_partners and may_compare_members(actor()):
         tabs.append({"label": _("Agreements"), "href": url_for("standards.network")})

@@ -19,7 +19,6 @@ from wtforms import (
 )
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
-from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.voting.bylaws.rules.choices import ELECTIONS
 from govern.voting.elections.queries.contests import ContestDetail
@@ -27,7 +26,7 @@ from govern.voting.elections.rules.contests import ContestDraft, Method, OptionD
 from govern.voting.elections.rules.room_counts import RoomCount
 from govern.voting.votes.forms.motions import LONGEST_TEXT, LONGEST_TITLE
 from govern.voting.votes.rules.ballots import ContentKind
-from govern.web.amounts import minor_typed
+from govern.web.amounts import amount_for_form, minor_typed
 from govern.web.base_form import FlaskForm
 from govern.web.choices import SelectChoice
 from govern.web.forms import EditForm, Required, choices_to_pick, sent_or
@@ -261,7 +260,7 @@ def seats_key(body_id: int | None, office_id: int | None = None) -> str:
 
 
 def _amount_or_blank(minor: int, currency: str) -> str:
-    return major_text(minor, currency) if minor else ""
+    return amount_for_form(minor, currency) if minor else ""
 
 
 def count_field(label: Any) -> IntegerField:

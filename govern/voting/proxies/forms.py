@@ -30,7 +30,7 @@ class CarriedForm(FlaskForm):
     """A member's answer to a motion, given by whoever carries its proxy."""
 
     choice = RadioField(
-        _l("Its vote"),
+        _l("The member's vote"),
         choices=[SelectChoice(c.value, text) for c, text in CHOICES.items()],
         validators=[InputRequired(_l("Choose For, Against or Abstain."))],
     )

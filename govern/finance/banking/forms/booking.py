@@ -37,7 +37,6 @@ from govern.finance.ledger.queries.costs import account_for, offer_uses
 from govern.finance.ledger.rules.chart import BANK_CHARGES, DUES_FUND, DUES_INCOME
 from govern.finance.ledger.rules.entries import Use
 from govern.kernel import messages
-from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.people.members.queries.register import list_names
 from govern.people.members.rules.lookup import index_by_code_and_name
@@ -45,7 +44,7 @@ from govern.services.cluster.queries import get_cluster
 from govern.tables.headings import key_of
 from govern.web import formats
 from govern.web.access import actor
-from govern.web.amounts import minor_typed, read_amount
+from govern.web.amounts import amount_for_form, minor_typed, read_amount
 from govern.web.base_form import FlaskForm
 from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
@@ -139,16 +138,16 @@ class BookingForm(FlaskForm):
         for part in parts:
             is_deducted = isinstance(part, AccountPart) and part.is_charge and part.minor < 0 < total_minor
             if isinstance(part, WithheldPart):
-                self.withheld.data = major_text(part.tax_minor, currency)
+                self.withheld.data = amount_for_form(part.tax_minor, currency)
             elif is_deducted and not self.kept.data:
-                self.kept.data = major_text(-part.minor, currency)
+                self.kept.data = amount_for_form(-part.minor, currency)
             elif isinstance(part, MemberPart | AccountPart):
                 rows.append(part)
         names = _name_members() if rows else {}
         for part in rows[:MOST_PARTS]:
             values = _values_of(part, names)
             if with_amounts or len(rows) > 1:
-                values["amount"] = major_text(part.minor if total_minor > 0 else -part.minor, currency)
+                values["amount"] = amount_for_form(part.minor if total_minor > 0 else -part.minor, currency)
             self.rows.append_entry(values)
 
     def add_row(self) -> None:

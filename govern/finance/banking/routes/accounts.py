@@ -33,12 +33,11 @@ from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.rules.check_digits import check_account_digits
 from govern.finance.ledger.routes.spans import day_of
 from govern.finance.ledger.rules.access import may_manage_books
-from govern.kernel.currency import major_text
 from govern.services.cluster.queries import country_here, get_cluster, today_here
 from govern.services.deletions.queries import Deletion
 from govern.services.deletions.routes import deletion_page
 from govern.web.access import actor, allow
-from govern.web.amounts import balance_typed
+from govern.web.amounts import amount_for_form, balance_typed
 from govern.web.forms import PlainForm, attempt, date_value, editing, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first
@@ -147,7 +146,7 @@ def split_account(account: BankAccount) -> Response:
     stated = {}
     for row in list_account_rows():
         if row.account == account and row.balance_minor is not None:
-            stated = {"on": row.balance_on, "balance": major_text(row.balance_minor, account.currency)}
+            stated = {"on": row.balance_on, "balance": amount_for_form(row.balance_minor, account.currency)}
     form = prefilled(SplitForm, **stated)
 
     def act() -> None:

@@ -38,12 +38,12 @@ from govern.finance.ledger.queries.entries import find_voucher, get_entry
 from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.rules import costs
 from govern.finance.ledger.rules.access import may_manage_books
-from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.people.members.queries.register import get_card, get_member
 from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web.access import actor, allow
+from govern.web.amounts import amount_for_form
 from govern.web.forms import date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 
@@ -186,7 +186,7 @@ def typed(entry: Entry) -> Response:
     if not form.is_submitted():
         form.fill([found.part], found.part.minor, with_amounts=True)
         if isinstance(found.part, ReturnPart) and found.part.charges_minor:
-            form.charges.data = major_text(found.part.charges_minor, get_cluster().currency)
+            form.charges.data = amount_for_form(found.part.charges_minor, get_cluster().currency)
     elif _saved(form, lambda: form.read_typed(found), save, text_value(form.reference)):
         return redirect(back, code=303)
     return _correction_page(

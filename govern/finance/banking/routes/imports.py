@@ -132,7 +132,7 @@ def _columns_page(run: BankImport, unclear: Sequence[str], form: PlainForm | Non
         choices=choices,
         fields=BANK_FIELDS,
         file_name=run.file_name,
-        crumbs=[(_("Bank"), url_for("banking.index"))],
+        crumbs=[(_("Payments"), url_for("banking.index"))],
         action=url_for("banking.columns", run_id=run.id),
         back=url_for("banking.index"),
         unclear=unclear,

@@ -105,7 +105,7 @@ def _past_columns_page(run: PastImport, unclear: Sequence[str], form: PlainForm 
         given,
         fields=PAST_FIELDS,
         file_name=run.file_name,
-        crumbs=[(_("Bank"), url_for("banking.index")), (_("Past payments"), url_for("banking.past_imports"))],
+        crumbs=[(_("Payments"), url_for("banking.index")), (_("Past payments"), url_for("banking.past_imports"))],
         action=url_for("banking.past_columns", run_id=run.id),
         back=url_for("banking.past_imports"),
         unclear=unclear,

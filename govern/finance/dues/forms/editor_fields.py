@@ -21,6 +21,7 @@ from govern.tariffs.parts import PERCENT
 from govern.tariffs.places import Faults, read_formula
 from govern.tariffs.rounding import plain
 from govern.tariffs.years import IN_A_YEAR
+from govern.web.amounts import number_for_form
 from govern.web.choices import SelectChoice
 
 MOST_ROWS = 200
@@ -146,7 +147,7 @@ class Walk:
             holder[key] = self.read_day(typed)
         elif key in TEXTS or not typed:
             holder[key] = typed
-        elif holder.get(key) == typed:
+        elif number_for_form(str(holder.get(key))) == typed:
             # What nobody touched is a number already.
             return
         elif name in self.plain:
@@ -213,6 +214,8 @@ class Walk:
             value = self.months()
         if spot.kind == "day" and value:
             value = day_in_words(str(value))
+        elif value and name.rpartition("-")[2] not in TEXTS:
+            value = number_for_form(str(value))
         # The browser suggests the known names of units and attributes from the page's list "names".
         offers = {"list": "names"} if spot.kind == "names" else {}
         return StringField(

@@ -23,6 +23,7 @@ from govern.finance.dues.forms.shapes import ASKED_MODE, RULE, UNIT
 from govern.tariffs import editing, key_of_label
 from govern.tariffs.model import YEAR
 from govern.tariffs.parts import MOST_STEPS
+from govern.web.amounts import number_for_form
 from govern.web.choices import SelectChoice
 
 JOINING = "joining_fee-amount"
@@ -121,9 +122,9 @@ def _add_bands(walk: Walk, row: FeeRow) -> None:
     for number, step in enumerate(steps, 1):
         place = f"{row.bands}-steps-{number}"
         walk.fields[f"{place}-limit"] = _cell(_l("Up to and including"), limit_text(step))
-        walk.fields[f"{place}-amount"] = _cell(_l("Amount"), step.get("amount", ""))
+        walk.fields[f"{place}-amount"] = _cell(_l("Amount"), number_for_form(step.get("amount", "")))
         if row.has_rates:
-            walk.fields[f"{place}-rate"] = _cell(_l("Amount for each"), step.get("rate", ""))
+            walk.fields[f"{place}-rate"] = _cell(_l("Amount for each"), number_for_form(step.get("rate", "")))
     walk.fields[f"{row.bands}-pasted"] = TextAreaField(
         _l("Or paste the table"),
         description=_l("One band on each line, with its amount last. This replaces the rows."),

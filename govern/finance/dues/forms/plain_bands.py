@@ -13,6 +13,7 @@ from govern.services.cluster.queries import get_cluster
 from govern.tariffs import editing
 from govern.tariffs.places import Faults, read_formula
 from govern.tariffs.rounding import plain
+from govern.web.amounts import number_for_form
 
 CELLS = ("limit", "amount", "rate")
 LEAST_ROWS = 5
@@ -55,7 +56,7 @@ def add_spare_rows(steps: list[editing.Node]) -> None:
 
 def limit_text(step: editing.Node) -> str:
     """Return a band's limit as its cell shows it: "< 10" where 10 is not included."""
-    limit: str = step.get("limit", "")
+    limit = number_for_form(step.get("limit", ""))
     return f"< {limit}" if limit and step.get("end") == "below" else limit
 
 
@@ -78,7 +79,7 @@ def _take_rows(steps: list[editing.Node], path: str, sent: Mapping[str, str]) ->
     rows: dict[int, dict[str, Any]] = {}
     changed_amounts = {}
     for number, step in enumerate(steps, 1):
-        shown = {"limit": limit_text(step), "amount": step.get("amount", ""), "rate": step.get("rate", "")}
+        shown = {cell: number_for_form(step.get(cell, "")) for cell in CELLS} | {"limit": limit_text(step)}
         typed = {cell: sent.get(f"{path}-{number}-{cell}", shown[cell]).strip() for cell in CELLS}
         if not any(typed.values()):
             continue
@@ -132,8 +133,11 @@ def _read_cell(cell: str, typed: Mapping[str, str], step: editing.Node) -> Limit
         return _read_limit(text, step)
     if cell == "amount" and not text and not typed["rate"]:
         raise InputError(_("Enter the amount."))
-    if not text or text == step.get(cell):
-        return text
+    stored: str = step.get(cell, "")
+    if text == number_for_form(stored):
+        return stored
+    if not text:
+        return ""
     return read_plain_amount(text, may_be_percentage=cell == "rate")
 
 

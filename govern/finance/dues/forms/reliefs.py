@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from wtforms import IntegerField, RadioField, SelectField, StringField, TextAreaField
+from wtforms import RadioField, SelectField, StringField, TextAreaField
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from govern.finance.dues.forms.fields import LONG
@@ -15,7 +15,7 @@ from govern.web import formats
 from govern.web.base_form import FlaskForm
 from govern.web.choices import SelectChoice
 from govern.web.dates import DateField
-from govern.web.forms import Required
+from govern.web.forms import PercentField, Required
 
 RELIEF_KINDS = {
     ReliefKind.REDUCTION: _l("Reduced dues"),
@@ -33,7 +33,7 @@ PROPOSED = tuple(kind for kind in RELIEF_KINDS if kind not in (ReliefKind.PLAN, 
 class ReliefForm(FlaskForm):
     member = StringField(_l("Member"), [InputRequired(_l("Enter the member's name or code."))])
     kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, RELIEF_KINDS[kind]) for kind in PROPOSED])
-    percent = IntegerField(_l("Percentage"), [Optional(), NumberRange(0, 100)])
+    percent = PercentField(_l("Percentage"), [Optional(), NumberRange(0, 100)])
     amount = StringField(_l("Amount"))
     valid_from = DateField(_l("From"), [Required()])
     valid_to = DateField(_l("Until"), [InputRequired(_l("Choose the end date; a relief ends automatically."))])

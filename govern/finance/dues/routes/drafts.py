@@ -39,7 +39,6 @@ from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger
 from govern.finance.dues.rules.assessment import Assessed, assess_all
 from govern.finance.dues.rules.scenarios import Shock, apply_shock, named_in, unknown_in
 from govern.finance.dues.rules.small_amount import usual_small_amount
-from govern.kernel.currency import major_text
 from govern.people.members.queries.categories import is_no_category, list_categories
 from govern.people.members.queries.imports import list_imported_fees
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
@@ -48,7 +47,7 @@ from govern.tariffs import FORMAT, key_of_label, over_the_cap, slug
 from govern.tariffs.aliases import SAME
 from govern.tariffs.editing import changed
 from govern.web.access import actor, allow
-from govern.web.amounts import read_amount
+from govern.web.amounts import amount_for_form, read_amount
 from govern.web.forms import attempt, editing, flash_message, int_value, text_value
 from govern.web.pages import page
 from govern.web.paging import PAGE_SIZE
@@ -223,7 +222,9 @@ def _offer_small_amount(form: DraftForm | EditorForm, draft: TariffDraft | None)
     if not form.small_amount.raw_data:
         currency = get_cluster().currency
         drafted = find_drafted_amount(draft) if draft else None
-        form.small_amount.data = major_text(drafted.amount_minor if drafted else usual_small_amount(currency), currency)
+        form.small_amount.data = amount_for_form(
+            drafted.amount_minor if drafted else usual_small_amount(currency), currency
+        )
     return True
 
 

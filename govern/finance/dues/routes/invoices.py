@@ -31,11 +31,11 @@ from govern.finance.invoices.rules.claims import NOTES, OPENING, lines_of
 from govern.finance.invoices.rules.einvoice import has_e_invoice
 from govern.finance.invoices.rules.references import reference_of
 from govern.finance.ledger.rules.access import may_read_books
-from govern.kernel.currency import major_text
 from govern.people.members.queries.register import get_card
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.notifications.queries import list_undelivered_addresses
 from govern.web.access import actor, allow
+from govern.web.amounts import amount_for_form
 from govern.web.forms import PlainForm, attempt, flash_message, submitted, text_value
 from govern.web.pages import page
 from govern.web.pdf import list_unprintable
@@ -120,7 +120,7 @@ def plan(invoice: Invoice) -> Response:
     if not form.is_submitted():
         parts = list_instalments(invoice, today_here())
         form.parts.data = "\n".join(
-            f"{part.due_on.isoformat()} {major_text(part.amount_minor, invoice.currency)}" for part in parts
+            f"{part.due_on.isoformat()} {amount_for_form(part.amount_minor, invoice.currency)}" for part in parts
         )
 
     def act() -> None:

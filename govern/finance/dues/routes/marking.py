@@ -201,7 +201,7 @@ def named_invoice(payment: Payment) -> Response:
         form=form,
         title=_("Which bill does %(amount)s pay?", amount=amount),
         lead=_("The member will be told by email. It can lose its vote if an older bill becomes unpaid."),
-        crumbs=[(_("Dues ledger"), url_for("dues.index")), (payment.member.name, back)],
+        crumbs=[(_("Invoices"), url_for("dues.index")), (payment.member.name, back)],
         submit=_("Save"),
         back=back,
     )

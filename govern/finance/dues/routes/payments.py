@@ -38,7 +38,6 @@ from govern.finance.invoices.queries.invoices import get_invoice
 from govern.finance.invoices.queries.payers import get_payer
 from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.routes.spans import day_of
-from govern.kernel.currency import major_text
 from govern.people.members.models import Member
 from govern.people.members.queries.mergers import list_heirs
 from govern.people.members.queries.register import Card, get_card, get_member, list_names
@@ -47,7 +46,7 @@ from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.services.jobs.actions.submissions import find_made
 from govern.web import formats
 from govern.web.access import actor, allow
-from govern.web.amounts import minor_typed
+from govern.web.amounts import amount_for_form, minor_typed
 from govern.web.forms import attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 from govern.web.pdf import Document, render_document, render_print
@@ -63,7 +62,7 @@ def new_payment() -> Response:
     if not form.is_submitted() and (row := _row_of(request.args.get("invoice", ""))):
         # The field for the payer also takes the number of an invoice.
         form.member.data = form.reference.data = row.number
-        form.amount.data = major_text(row.expected_minor, row.currency)
+        form.amount.data = amount_for_form(row.expected_minor, row.currency)
 
     def act() -> Payment:
         member = get_payer(text_value(form.member))
@@ -127,7 +126,7 @@ def refund(member: Member) -> Response:
     """Record that a member's credit was paid back. The form proposes all of it."""
     today = today_here()
     currency = get_cluster().currency
-    form = prefilled(RefundForm, on=today, amount=major_text(standing_of(member.id, today).credit_minor, currency))
+    form = prefilled(RefundForm, on=today, amount=amount_for_form(standing_of(member.id, today).credit_minor, currency))
 
     def act() -> None:
         minor = minor_typed(text_value(form.amount), currency)

@@ -17,6 +17,7 @@ from govern.kernel.messages import shown
 from govern.people.accounts.routes.stand_in import Question
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.notifications.rules.shape import Fact
+from govern.web import formats
 
 
 def ask_about_relief(relief_id: int) -> Question:
@@ -47,7 +48,7 @@ def _list_facts(relief: Relief, plan: InvoicePlan | None) -> list[Fact]:
         ]
     facts = [Fact(_("Relief"), str(RELIEF_KINDS[relief.kind]))]
     if relief.percent:
-        facts.append(Fact(_("Amount"), f"{relief.percent} %"))
+        facts.append(Fact(_("Amount"), formats.current().percent(relief.percent, 100)))
     if relief.amount_minor:
         facts.append(Fact(_("Amount"), Money(relief.amount_minor, currency)))
     facts.append(Fact(_("First day"), relief.valid_from))

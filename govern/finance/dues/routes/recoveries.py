@@ -12,11 +12,10 @@ from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.dues.queries.recoveries import find_debtor, list_recoverable, list_recoveries_of
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.rules.access import may_manage_dues
-from govern.kernel.currency import major_text
 from govern.services.cluster.queries import today_here
 from govern.web import formats
 from govern.web.access import actor, allow
-from govern.web.amounts import minor_typed
+from govern.web.amounts import amount_for_form, minor_typed
 from govern.web.forms import flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 
@@ -27,7 +26,7 @@ def recovery(payment: Payment) -> Response:
     """Count a recorded payment, or a part of it, towards a debt that was written off."""
     debtor = find_debtor(payment.member_id)
     most = list_recoverable(payment.member_id, debtor)[payment.id]
-    form = prefilled(RecoveryForm, amount=major_text(most, payment.currency))
+    form = prefilled(RecoveryForm, amount=amount_for_form(most, payment.currency))
 
     def act() -> None:
         minor = minor_typed(text_value(form.amount), payment.currency)

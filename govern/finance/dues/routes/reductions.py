@@ -23,13 +23,12 @@ from govern.finance.dues.rules.standing import sum_up
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import get_invoice, list_related, remainder_of
 from govern.finance.invoices.rules.claims import NOTES
-from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError, NotFoundError
 from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web.access import actor, allow
-from govern.web.amounts import minor_typed
+from govern.web.amounts import amount_for_form, minor_typed
 from govern.web.forms import attempt, flash_message, run_and_flash, text_value
 from govern.web.pages import page
 
@@ -111,7 +110,7 @@ def _reduction_page(form: ReduceForm, member: Member, invoice: Invoice | None) -
     if not form.is_submitted():
         # Of a bill in instalments, only the late ones are proposed.
         minor = sum_up(items, today).overdue_minor
-        form.amount.data = major_text(minor, currency) if minor else ""
+        form.amount.data = amount_for_form(minor, currency) if minor else ""
     form.offer_bills(bills)
     form.offer_causes(is_unpaid=bool(items), has_payment=payment is not None)
     leeway = get_leeway(actor(), payer_id, family)

@@ -11,13 +11,13 @@ from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.rules.declarations import may_approve_relief
 from govern.finance.dues.rules.small_amount import usual_small_amount
 from govern.finance.dues.second_person import describe_small_amount
-from govern.kernel.currency import Money, major_text
+from govern.kernel.currency import Money
 from govern.people.accounts.routes.stand_in import Question
 from govern.second_person import describe_ending
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.notifications.rules.shape import Fact
 from govern.web.access import actor, allow
-from govern.web.amounts import minor_typed
+from govern.web.amounts import amount_for_form, minor_typed
 from govern.web.forms import prefilled, run_and_flash, submitted, text_value
 from govern.web.pages import page
 
@@ -27,7 +27,7 @@ from govern.web.pages import page
 def small_amount() -> Response:
     currency = get_cluster().currency
     in_force = find_small_amount(today_here())
-    form = prefilled(SmallAmountForm, amount=major_text(in_force or usual_small_amount(currency), currency))
+    form = prefilled(SmallAmountForm, amount=amount_for_form(in_force or usual_small_amount(currency), currency))
 
     def act() -> None:
         actions.ask_small_amount(actor(), minor_typed(text_value(form.amount), currency))

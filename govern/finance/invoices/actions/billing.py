@@ -8,6 +8,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.finance.invoices.models import Billing
 from govern.finance.invoices.queries.papers import sender_on
+from govern.finance.invoices.queries.wording import forget_notices
 from govern.finance.invoices.rules.check_digits import check_account_digits
 from govern.finance.invoices.rules.claims import DOCUMENT
 from govern.finance.invoices.rules.sender import Sender, check_sender, checked_bic, compact, split_account
@@ -52,6 +53,7 @@ def _store(actor: Actor, clean: Sender, from_day: date) -> Billing:
     row.recorded_at = clock.now()
     db.session.add(row)
     db.session.flush()
+    forget_notices()
     record(actor, "billing.set", "billing", row.id, after={**asdict(clean), "from": from_day})
     if is_first:
         # Imported invoices have waited for their sender.

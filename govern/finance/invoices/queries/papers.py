@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, fields, replace
 from datetime import date
+from typing import Any
 
 from sqlalchemy import select
 
@@ -52,13 +53,18 @@ def letterhead_on(on: date) -> Sender:
     return replace(sender_on(on), iban="", account="")
 
 
+def billing_on(rows: Sequence[Any], on: date) -> Any:
+    """Return the row of a day from rows of ``Billing``, which come newest first."""
+    # A document from before anybody filled in who bills takes the first that was filled in.
+    oldest = rows[-1]
+    return next((row for row in rows if row.valid_from <= on), oldest)
+
+
 def sender_of(rows: Sequence[Billing], on: date) -> Sender:
     """Return the sender on a day from the rows of ``list_billings``, which come newest first."""
     if not rows:
         return Sender(seller=get_cluster().name, address="", country="", exemption="")
-    # A document from before anybody filled in who bills takes the first that was filled in.
-    oldest = rows[-1]
-    billing = next((row for row in rows if row.valid_from <= on), oldest)
+    billing = billing_on(rows, on)
     return Sender(**{field.name: getattr(billing, field.name) for field in fields(Sender)})
 
 

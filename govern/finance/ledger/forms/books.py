@@ -13,7 +13,7 @@ from wtforms import BooleanField, FieldList, Form, FormField, HiddenField, Selec
 from wtforms.validators import InputRequired, Length
 
 from govern.finance.ledger import signals
-from govern.finance.ledger.queries.chart import account_label, list_money_accounts, usual_money_account
+from govern.finance.ledger.queries.chart import list_money_accounts, usual_money_account
 from govern.finance.ledger.rules.booking_texts import read_text
 from govern.finance.ledger.rules.chart import AccountKind, FundKind
 from govern.finance.ledger.rules.entries import LegDraft, Use
@@ -70,9 +70,7 @@ class MoneyAccountField(SelectField):
 
     def __init__(self, label: LazyString, **options: Any) -> None:
         usual = usual_money_account(today_here())
-        choices = [
-            SelectChoice(account.code, account_label(account.code, account.name)) for account in list_money_accounts()
-        ]
+        choices = [SelectChoice(account.code, account.name) for account in list_money_accounts()]
         super().__init__(label, choices=choices, default=usual, **options)
 
 

@@ -24,13 +24,13 @@ from govern.finance.ledger.rules.access import may_manage_books
 from govern.finance.ledger.rules.bills import Words, are_other_numbers
 from govern.finance.ledger.rules.costs import Same, TypedCost, find_same, list_without_bill
 from govern.finance.ledger.rules.debts import Debt, Fit, fit_payment, share_out
-from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError, NotFoundError
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.rules.uploads import CheckedUpload, check_upload
 from govern.services.jobs.actions.submissions import find_made, note_made
 from govern.web import formats
 from govern.web.access import actor, allow
+from govern.web.amounts import amount_for_form
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
 from govern.web.shell import wants_fragment
@@ -155,8 +155,8 @@ def _filled(cost: TypedCost) -> CostForm:
         refund="1" if cost.minor < 0 else "",
         on=cost.on,
         supplier=cost.supplier,
-        amount=major_text(abs(cost.minor), get_cluster().currency),
-        deposit=major_text(abs(cost.deposit_minor), get_cluster().currency),
+        amount=amount_for_form(abs(cost.minor), get_cluster().currency),
+        deposit=amount_for_form(abs(cost.deposit_minor), get_cluster().currency),
         invoice=cost.invoice,
         line=cost.line,
         account=cost.account,

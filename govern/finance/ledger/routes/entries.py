@@ -26,7 +26,6 @@ from govern.finance.ledger.rules.access import may_manage_books, may_read_books
 from govern.finance.ledger.rules.chart import KEPT_BY_DUES, NO_PAYABLES, OPENING_BALANCES, AccountKind
 from govern.finance.ledger.rules.entries import LegDraft, Use, source_of
 from govern.kernel import messages
-from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError, NotFoundError
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.services.files.actions.storage import put_file
@@ -35,6 +34,7 @@ from govern.services.files.routes import send_file
 from govern.services.files.rules.uploads import check_upload
 from govern.services.jobs.actions.submissions import find_made
 from govern.web.access import actor, allow
+from govern.web.amounts import amount_for_form
 from govern.web.forms import attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first
@@ -144,7 +144,7 @@ def correct(entry: Entry) -> Response:
 
 def _line_of(leg: LegDraft) -> dict[str, str]:
     side = "debit" if leg.minor > 0 else "credit"
-    amount = major_text(abs(leg.minor), get_cluster().currency)
+    amount = amount_for_form(abs(leg.minor), get_cluster().currency)
     return {"account": leg.account, "fund": leg.fund, "use": leg.use.key if leg.use else "", side: amount}
 
 

@@ -2,16 +2,39 @@
 
 from govern.kernel.messages import gettext as _
 
+LABELS = {
+    "amount_minor": _("Amount in minor units"),
+    "at": _("Time"),
+    "booked_on": _("Entry date"),
+    "cost": _("Expense"),
+    "costs": _("Expenses"),
+    "day": _("Date"),
+    "elector": _("Voter"),
+    "first_day": _("Start date"),
+    "hat": _("Role"),
+    "kind": _("Type"),
+    "least": _("Minimum"),
+    "legs": _("Postings"),
+    "levels": _("Reminder levels"),
+    "minor": _("Amount in minor units"),
+    "relief": _("Concession"),
+    "small_amount": _("Write-off limit"),
+    "total_minor": _("Total in minor units"),
+    "what": _("Description"),
+    "why": _("Reason"),
+    "words": _("Wording"),
+}
+"""For keys that are not the word that pages use."""
+
 
 def field_name(key: str) -> str:
     """Turn ``closes_at`` into "Closes at", in the reader's language where there is a translation."""
-    return str(_(key.replace("_", " ").capitalize()))
+    return str(LABELS.get(key) or _(key.replace("_", " ").capitalize()))
 
 
 FIELDS = (
     _("Act"),
     _("Agreed"),
-    _("Amount minor"),
     _("Asked"),
     _("Asked at"),
     _("Asked by"),
@@ -26,7 +49,6 @@ FIELDS = (
     _("Disposition"),
     _("Distance"),
     _("Effective on"),
-    _("Elector"),
     _("Email"),
     _("Ends on"),
     _("Faults"),
@@ -34,17 +56,13 @@ FIELDS = (
     _("Fiscal year"),
     _("Given by"),
     _("Ground"),
-    _("Hat"),
     _("Holders"),
     _("Instalment id"),
     _("Items"),
     _("Label"),
-    _("Least"),
-    _("Legs"),
     _("Mapping"),
     _("Measure"),
     _("Member id"),
-    _("Minor"),
     _("Minute"),
     _("Minutes hash"),
     _("Most seats"),
@@ -70,7 +88,6 @@ FIELDS = (
     _("Taken back"),
     _("Term months"),
     _("Text hash"),
-    _("Total minor"),
     _("User"),
     _("With"),
     _("With cases"),

@@ -13,6 +13,7 @@ from werkzeug.wrappers import Response
 from govern import database
 from govern.counting.rule import parse_rule
 from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.messages import pgettext
 from govern.people.bodies.models import Body
 from govern.people.bodies.queries import get_body_by_id, list_bodies
 from govern.people.bodies.rules import BodyKind
@@ -176,7 +177,10 @@ def retire(profile: RuleProfile) -> Response:
         form=form,
         title=_("Retire the rule “%(name)s”", name=profile.shown_name),
         lead=_("It will no longer be offered. Votes that are open or announced will keep it."),
-        crumbs=[(_("Voting"), url_for("votes.index")), (_("Rules"), url_for("bylaws.index"))],
+        crumbs=[
+            (pgettext("questions", "Votes"), url_for("votes.index")),
+            (_("Voting rules"), url_for("bylaws.index")),
+        ],
         submit=_("Retire the rule"),
         back=url_for("bylaws.show", profile_id=profile.id),
     )

@@ -20,12 +20,11 @@ from wtforms import (
 from wtforms.validators import Length, Optional
 from wtforms.widgets import CheckboxInput, ListWidget
 
-from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.services.cluster.forms import DayToCome
 from govern.voting.votes.rules.main_document import MainDocument
 from govern.voting.votes.rules.subjects import SubjectDraft
-from govern.web.amounts import minor_typed
+from govern.web.amounts import amount_for_form, minor_typed
 from govern.web.base_form import FlaskForm
 from govern.web.choices import SelectChoice
 from govern.web.forms import EditForm, Required, choices_to_pick, sent_or, text_value
@@ -201,8 +200,8 @@ def subject_data(drafts: Sequence[SubjectDraft], currency: str) -> list[dict[str
             "title": draft.title,
             "reviewers": list(draft.shares),
         }
-        | {"own": major_text(draft.own_minor, currency) if draft.own_minor else ""}
-        | {f"share_{key}": major_text(minor, currency) for key, minor in draft.shares.items() if minor}
+        | {"own": amount_for_form(draft.own_minor, currency) if draft.own_minor else ""}
+        | {f"share_{key}": amount_for_form(minor, currency) for key, minor in draft.shares.items() if minor}
         for draft in drafts
     ]
 

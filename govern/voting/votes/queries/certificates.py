@@ -97,14 +97,13 @@ def certificate_document(decision: Decision, *, declared_as: str) -> dict[str, o
 def translate_sentences(detail: VoteDetail, stored: Sequence[str]) -> list[str]:
     """Turn stored English sentences about the rule and the count into messages in the reader's language.
 
-    It counts the ballots again, except for English. A sentence that rule and ballots no longer give stays English.
+    It counts the ballots again, except for English. A sentence that rule and ballots no longer give stays as it is.
     """
-    if str(get_locale()).startswith("en"):
-        return list(stored)
     bylaw = bylaw_of_vote(detail)
     if kind := signals.vote_kinds.find(detail.vote.kind):
         bylaw = kind.explain(kind.get(detail.vote), bylaw)
-    steps = steps_of(verdict_of(detail.vote, detail.count).to_dict())
+    is_english = str(get_locale()).startswith("en")
+    steps = () if is_english else steps_of(verdict_of(detail.vote, detail.count).to_dict())
     # A message equals its English text, so looking up the stored text finds the translatable message.
     messages = {message: message for message in (*sentences(bylaw), *steps)}
     return [messages.get(sentence, sentence) for sentence in stored]

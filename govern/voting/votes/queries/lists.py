@@ -121,7 +121,10 @@ def is_listed_elector(reader: Actor) -> ColumnElement[bool]:
 
 
 def votes_statement(actor: Actor, chosen: VoteFilter) -> Select[*tuple[Any, ...]]:
-    """Votes the actor may see, newest first: Vote, key, title, body_name, outcome, number, elector, ballot_at."""
+    """Select the votes that the actor may see: the open ones as they close, any others newest first.
+
+    A row has Vote, key, title, body_name, outcome, number, elector and ballot_at.
+    """
     statement = (
         select(
             Vote,
@@ -148,7 +151,7 @@ def votes_statement(actor: Actor, chosen: VoteFilter) -> Select[*tuple[Any, ...]
     if chosen.text:
         statement = statement.where(holds_text(chosen.text, Motion.title, Motion.shown_title))
     if chosen.view == "open":
-        statement = statement.where(in_state(VoteState.OPEN))
+        statement = statement.where(in_state(VoteState.OPEN)).order_by(None).order_by(Vote.closes_at, Vote.id)
     elif chosen.view == "prepared":
         statement = statement.where(in_state(VoteState.PREPARED))
     elif chosen.view == "closed":
@@ -202,6 +205,12 @@ def count_prepared(actor: Actor) -> int:
         return 0
     votes = select(func.count(Vote.id)).join(Body, Body.id == Vote.body_id)
     return db.session.scalar(votes.where(visible_to(actor), in_state(VoteState.PREPARED))) or 0
+
+
+def has_votes(actor: Actor, state: VoteState | None = None) -> ColumnElement[bool]:
+    """Return the condition that the actor may see a vote, in this state or in any."""
+    votes = select(Vote.id).join(Body, Body.id == Vote.body_id).where(visible_to(actor), ~Vote.recorded)
+    return (votes.where(in_state(state)) if state else votes).exists()
 
 
 def is_vote_ahead() -> bool:

@@ -16,12 +16,7 @@ from govern.people.bodies.queries import get_body_by_id
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Application
 from govern.voting.bylaws.models import RuleDraft, RuleProfile
-from govern.voting.bylaws.queries.profiles import (
-    find_draft,
-    find_profile_for,
-    find_profile_in_force,
-    sentences_of_version,
-)
+from govern.voting.bylaws.queries.profiles import find_draft, find_profile_for, find_profile_in_force
 from govern.voting.bylaws.rules.choices import ProfileStatus
 from govern.voting.votes import signals
 from govern.voting.votes.models import Decision, Motion, Subject, Vote
@@ -95,7 +90,11 @@ def check_free_words(motion: Motion) -> None:
 
 def is_reworded(motion: Motion) -> bool:
     """Return whether a motion with fixed words no longer says what Govern wrote, which earlier releases allowed."""
-    return count_versions(motion) > 1
+    if count_versions(motion) > 1:
+        return True
+    # A repeated motion has its words from the earlier one.
+    earlier = db.session.get(Motion, motion.follows_id) if motion.follows_id else None
+    return earlier is not None and earlier.text == motion.text and is_reworded(earlier)
 
 
 def rule_for_bylaws(code: str, day: date) -> RuleProfile:
@@ -113,12 +112,7 @@ def check_proposal(vote: Vote, motion: Motion, subjects: Sequence[SubjectDraft],
     proposed = find_proposed(motion, subjects)
     if proposed is None and not _has_own_effect([vote], subjects):
         return
-    has_drifted = is_reworded(motion)
-    if isinstance(proposed, RuleProfile):
-        # The first day is not compared: a miscounted adoption has moved it, and the vote is repeated on the same words.
-        _first_day, _gap, says = motion.text.partition("\n\n")
-        has_drifted |= says != sentences_of_version(proposed)
-    if has_drifted:
+    if is_reworded(motion):
         raise RuleBrokenError(
             _(
                 "The text does not match what would come into force. Withdraw this vote and put the "

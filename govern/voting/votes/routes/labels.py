@@ -391,8 +391,10 @@ def cast_words(elector: Elector, ballot: object, *, named: object) -> str:
         if named:
             return str(_("Change the vote on behalf of %(name)s", name=elector.label))
         return str(_("Change my vote"))
-    wording = _("Cast %(votes)s on behalf of %(name)s") if named else _("Cast %(votes)s")
-    return str(wording) % {"votes": votes_words(elector.weight), "name": elector.label}
+    submit = _("Submit vote for %(name)s", name=elector.label) if named else _("Submit vote")
+    if elector.weight == 1:
+        return str(submit)
+    return str(_("%(submit)s (counts as %(weight)s)", submit=submit, weight=elector.weight))
 
 
 def seal_words(elector: Elector, ballot: object, *, named: object) -> str:

@@ -30,7 +30,11 @@ from govern.web.sheets import Cell
 def index() -> Response:
     """List the votes that the reader may see, page by page, each with whether they have voted."""
     chosen = _read_filter()
-    statement, backwards = paging.keyset(votes_statement(reader(), chosen), Vote.id)
+    votes = votes_statement(reader(), chosen)
+    if chosen.view == "open":
+        statement, backwards = paging.keyset_by_time(votes, Vote.closes_at, Vote.id, soonest_first=True)
+    else:
+        statement, backwards = paging.keyset(votes, Vote.id)
     rows = paging.cut(db.session.execute(statement).all(), backwards=backwards, key="key")
     open_votes = [row.Vote for row in rows.rows if state_of(row.Vote, clock.now()) is VoteState.OPEN]
     return page(
