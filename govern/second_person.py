@@ -22,8 +22,8 @@ from govern.kernel.messages import gettext as _
 from govern.pending import PendingItem, PendingKind, RareItems, rare_items
 
 STAND_IN_ROLES = frozenset({Role.CHAIR, Role.AUDITOR})
-REQUEST_CHANGED = _("The request has changed. Read it, then send this form again.")
-NOTHING_WAITS = _("No request is waiting. It may have been answered or withdrawn.")
+REQUEST_CHANGED = _("The request has changed. Read it, then submit this form again.")
+NOTHING_WAITS = _("There is no pending request. It may have been answered or withdrawn.")
 ANOTHER_IN_SECRETARIAT = _("Appoint another person to the secretariat under People.")
 SECRETARIAT_OR_TREASURER = _("Appoint a treasurer, or another person to the secretariat, under People.")
 SECRETARIAT_OR_CHAIR = _("Appoint a chair, or another person to the secretariat, under People.")
@@ -109,7 +109,7 @@ def check_second_person(user_id: int, asked_by_id: int | None) -> None:
     """Refuse to let somebody agree to their own request, or to one that is gone."""
     check_asked(asked_by_id)
     if user_id == asked_by_id:
-        raise RuleBrokenError(_("You made this request, so a second person must agree to it."))
+        raise RuleBrokenError(_("You made this request, so a second person must approve it."))
 
 
 def check_asked(asked_by_id: int | None) -> None:

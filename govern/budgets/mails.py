@@ -28,7 +28,11 @@ def tell_paid_on_hold(line: BudgetLine, leg_id: int, amount: Money) -> None:
         facts = [Fact(_("Budget line"), name, wraps=True), Fact(_("Paid"), amount)]
         return Words(
             subject=_("Paid during a review or objection: %(line)s", line=name),
-            text=[_("Money was paid during a review or objection."), Facts(facts), explain_hold(line).reason],
+            text=[
+                _("A payment was made while the budget line was under review or subject to an objection."),
+                Facts(facts),
+                explain_hold(line).reason,
+            ],
             button=(_("See the payment"), f"/budgets/held/{leg_id}"),
         )
 
@@ -49,12 +53,12 @@ def tell_overspent(  # noqa: PLR0913 - two of them only say who is told
         facts = [
             Fact(_("Budget line"), name, wraps=True),
             Fact(_("Planned"), Money(usage.planned, currency)),
-            Fact(_("Spent or ordered"), Money(usage.used, currency)),
+            Fact(_("Spent or committed"), Money(usage.used, currency)),
             Fact(_("Over budget"), Money(usage.over, currency)),
         ]
         return Words(
             subject=_("Over budget: %(title)s", title=name),
-            text=[_("This line is over its budget. No payer is charged more than its share."), Facts(facts)],
+            text=[_("This line is over budget. No funder is charged more than its share."), Facts(facts)],
             button=(_("See the budget"), f"/budgets/{year}"),
         )
 
@@ -63,9 +67,9 @@ def tell_overspent(  # noqa: PLR0913 - two of them only say who is told
 
 
 def write_statement_mail(statement: Statement, department: str, _reader: Reader) -> Words:
-    facts = [Fact(_("Department"), department, wraps=True), Fact(_("Costs up to"), statement.to_on)]
+    facts = [Fact(_("Department"), department, wraps=True), Fact(_("Expenses up to and including"), statement.to_on)]
     return Words(
         subject=_("How your department's money was used"),
-        text=[_("A new statement lists each cost with your share and the supporting documents."), Facts(facts)],
+        text=[_("A new statement lists each expense with your share and the supporting documents."), Facts(facts)],
         button=(_("See the statement"), f"/budgets/statements/{statement.id}"),
     )

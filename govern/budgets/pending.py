@@ -28,7 +28,9 @@ PAID_WHILE_ON_HOLD = PendingKind(
     icon="triangle-alert",
     action=_("See the payment"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s payment was made while on hold", "%(num)s payments were made while on hold", num
+        "%(num)s payment was made from a budget line on hold",
+        "%(num)s payments were made from budget lines on hold",
+        num,
     ),
 )
 OVER_BUDGET = PendingKind(name="overspent", menu_entry="budgets", icon="triangle-alert", action=_("See the budget"))

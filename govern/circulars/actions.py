@@ -43,7 +43,10 @@ def send_circular(  # noqa: PLR0913 - the fields of the form
     sensitive = sensitive_words(subject, text)
     if sensitive and not release_reason.strip():
         raise InputError(
-            _("It mentions: %(words)s. Change the text, or say why competitors may read it.", words=sensitive)
+            _(
+                "This text mentions: %(words)s. Change it, or explain why it can be shared with competitors.",
+                words=sensitive,
+            )
         )
     circular = Circular(
         body_id=body.id,
@@ -62,7 +65,7 @@ def send_circular(  # noqa: PLR0913 - the fields of the form
     recipients = list_recipients(circular)
     has_readers = recipients.people.accepted or recipients.people.invited
     if not has_readers and not any(member.addresses for member in recipients.others):
-        raise RuleBrokenError(_("Nobody would get this message. Appoint people first."))
+        raise RuleBrokenError(_("This message has no recipients. Appoint people first."))
     after: dict[str, object] = {"body": body.id, "subject": circular.subject}
     if categories:
         after["categories"] = [category.id for category in categories]

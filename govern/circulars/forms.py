@@ -19,4 +19,4 @@ class CircularForm(FlaskForm):
     subject = StringField(_l("Title"), [Required(), Length(max=LONGEST_SUBJECT)])
     text = TextAreaField(_l("Text"), [Required(), Length(max=LONGEST_TEXT)])
     files = MultipleFileField(_l("Files"), [ask_about_unseen])
-    reason = TextAreaField(_l("Why competitors may read it"), [Length(max=LONGEST_TEXT)])
+    reason = TextAreaField(_l("Reason for sharing this with competitors"), [Length(max=LONGEST_TEXT)])

@@ -123,7 +123,10 @@ def _tell_who_is_reached(sent: Circular) -> None:
     flash_message(_("The message is being sent."))
     recipients = queries.list_recipients(sent)
     if uninvited := ", ".join(person.name for person in recipients.people.uninvited):
-        flash_message(_("Not invited yet, so they get no email: %(names)s.", names=uninvited), kind="warn")
+        flash_message(
+            _("These people have not been invited yet, so they will not get an email: %(names)s.", names=uninvited),
+            kind="warn",
+        )
     if unreached := recipients.unreached:
         flash_message(_("There is no email address for: %(names)s.", names=", ".join(unreached)), kind="warn")
     without_account = ", ".join(member.name for member in recipients.others if member.addresses)

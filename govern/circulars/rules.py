@@ -41,7 +41,10 @@ def check_categories(body_kind: BodyKind, categories: int) -> None:
     """Refuse categories together with a body, whose seats belong to none."""
     if categories and body_kind is not BodyKind.ASSEMBLY:
         raise InputError(
-            _("A message goes to a body or to categories. Choose “All members”, or untick the categories.")
+            _(
+                "You can send a message to a governing body or to categories, but not both. Choose “All "
+                "members”, or untick the categories."
+            )
         )
 
 

@@ -108,7 +108,9 @@ class SeenForm(StepForm):
 class ComplaintForm(StepForm):
     """What happened. ``once`` tells a second press from a second complaint."""
 
-    member_id = SelectField(_l("Who is it about?"), [InputRequired(_l("Choose the organisation."))])
+    member_id = SelectField(
+        _l("Organisation you are complaining about"), [InputRequired(_l("Choose the organisation."))]
+    )
     happened_on = DateField(
         _l("When did it happen?"), [_DAY], description=_l("If you are not sure, give an approximate date.")
     )
@@ -159,13 +161,13 @@ class ComplaintByLetterForm(PublicComplaintForm, EnteredLetterForm):
     name = StringField(_l("Name of the complainant"), [_LINE], [_stripped])
     name_shown = BooleanField(
         _l("The letter says that the name can be shared with the organisation and the panel"),
-        description=_l("Otherwise they will not get the scan either, unless you release it."),
+        description=_l("Otherwise the organisation and the panel will not see the scan unless you release it."),
     )
     email = EmailField(
         _l("Email address"),
         [Optional(), _LINE, an_email],
         [_stripped],
-        description=_l("Without one, Govern will ask you to write to the complainant."),
+        description=_l("If there is no email address, Govern will ask you to send the complainant a letter."),
     )
     postal_address = _postal_address()
 
@@ -190,7 +192,9 @@ class MessageForm(PapersForm):
     """The page says who reads a private one."""
 
     private = BooleanField()
-    arrangement = BooleanField(_l("This is only about arrangements, so the member needs no time to respond"))
+    arrangement = BooleanField(
+        _l("This message is only about practical arrangements, so the member does not need time to respond")
+    )
 
 
 class AnswerForm(PapersForm, SeenForm):
@@ -201,10 +205,12 @@ class LetterForm(StepForm, EnteredLetterForm):
     """``what`` is a party and a kind, as "member:appeal"."""
 
     order = ("what", "dated_on", "files", "text")
-    what = RadioField(_l("What is the letter?"), [Optional()], validate_choice=False)
+    what = RadioField(_l("Type of letter"), [Optional()], validate_choice=False)
     files = MultipleFileField(_l("Scan of the letter"), description=_FILES)
     text = _text(
-        _l("Text"), required=False, hint=_l("Only the writer's own words. With a scan you can leave this out.")
+        _l("Text"),
+        required=False,
+        hint=_l("Enter only the sender's own words. You can leave this empty if you add a scan."),
     )
 
     def values(self) -> dict[str, Any]:
@@ -212,7 +218,7 @@ class LetterForm(StepForm, EnteredLetterForm):
         what = values.pop("what")
         party, _colon, kind = (what or "").partition(":")
         if party not in PARTIES or kind not in list(LetterKind):
-            raise InputError(_("Choose what the letter is."))
+            raise InputError(_("Choose the type of letter."))
         if self.dated_on.data is None:
             raise InputError(_("Enter the date on the letter."))
         return values | {"party": party, "kind": LetterKind(kind)}
@@ -245,14 +251,14 @@ class AdmitForm(ClausesForm, SeenForm):
 
 
 class LinkForm(StepForm):
-    other_id = SelectField(_l("Case about the same matter"), [_CHOSEN])
+    other_id = SelectField(_l("Related case"), [_CHOSEN])
 
     def values(self) -> dict[str, Any]:
         return {"other_id": int(self.other_id.data)}
 
 
 class CorrectForm(StepForm):
-    member_id = SelectField(_l("Who is it about?"), [_CHOSEN], coerce=int)
+    member_id = SelectField(_l("Organisation you are complaining about"), [_CHOSEN], coerce=int)
     happened_on = DateField(_l("When did it happen?"), [_DAY])
 
 
@@ -263,7 +269,7 @@ class ExtendForm(ReasonForm):
 class SeatForm(StepForm):
     """Holders of seats who are free."""
 
-    people = CheckboxList(_l("Who sits on the panel"), coerce=int)
+    people = CheckboxList(_l("Panel members"), coerce=int)
 
 
 class StandInForm(StepForm):
@@ -279,7 +285,7 @@ class ReplaceForm(ReasonForm):
 
 class CoverForm(StepForm):
     words = _text(
-        _l("Words"),
+        _l("Wording"),
         required=False,
         hint=_l("One word or passage on each line. Words inside files will not be changed."),
     )
@@ -339,17 +345,19 @@ class RulingForm(VerdictForm):
     )
     claimed = BooleanField(_l("The member claimed to comply with the clause"))
     remedy = _text(
-        _l("Undertaking: what the member must do, and how it must prove it"),
+        _l("Undertaking: what the member must do, and what evidence it must provide"),
         required=False,
-        hint=_l("No fine, no compensation, and no order to stop dealing with somebody."),
+        hint=_l(
+            "The panel cannot impose a fine, award compensation or order the member to stop dealing with somebody."
+        ),
     )
     remedy_by = DateField(_l("Deadline for the undertaking"), [Optional()])
-    months = IntegerField(_l("Months the vote is suspended for"), [Optional()])
+    months = IntegerField(_l("Suspension of voting rights (months)"), [Optional()])
     departure = _text(_l("Reason for choosing a different measure"), required=False)
     stop = _text(
-        _l("What must stop now because it is dangerous"),
+        _l("Dangerous practice that must stop immediately"),
         required=False,
-        hint=_l("Only this applies at once, even during an appeal."),
+        hint=_l("This is the only part that applies immediately, even during an appeal."),
     )
 
 
@@ -373,7 +381,7 @@ class ByLawsForm(EditForm):
     """``rules.ByLaws``."""
 
     complain_months = _days(_l("Months allowed for making a complaint"))
-    admit_days = _days(_l("Days to admit a complaint"))
+    admit_days = _days(_l("Days to accept or refuse a complaint"))
     talks_days = _days(_l("Days for two members to reach agreement (0 skips this step)"), 0)
     patient_days = _days(_l("Days for a patient and a member to reach agreement (0 skips this step)"), 0)
     answer_days = _days(_l("Days for the member to respond"))
@@ -382,4 +390,4 @@ class ByLawsForm(EditForm):
     hearing_days = _days(_l("Days for the appeal panel to rule"))
     report_days = _days(_l("Days to write the report"))
     preview_days = _days(_l("Days for the parties to read the report"))
-    highest_rung = SelectField(_l("Most severe measure"), [_CHOSEN], coerce=int)
+    highest_rung = SelectField(_l("Most severe measure allowed"), [_CHOSEN], coerce=int)

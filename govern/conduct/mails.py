@@ -86,7 +86,9 @@ def _for_side(case: Case, side: Side, news: News) -> News:
         # For a stand-in this may be the first mail from the cluster.
         return replace(news, lead=_("You are on the panel for this case.") + " " + news.lead)
     if side is Side.OFFICE and case.list_untold() and position_of(case).to_write:
-        return replace(news, lead=news.lead + " " + _("No email has reached one of the parties. Send it a letter."))
+        return replace(
+            news, lead=news.lead + " " + _("One of the parties could not be reached by email. Send them a letter.")
+        )
     return news
 
 
@@ -96,7 +98,9 @@ def send_link(case: Case, key: str) -> None:
         return
     with translated_for(case):
         subject = _("Case %(number)s: your new private link", number=case.number)
-        news = News(subject, _("Keep this email: its link opens your case. Earlier links no longer work."))
+        news = News(
+            subject, _("Keep this email: you need the link in it to open your case. Earlier links no longer work.")
+        )
         _queue_by_link(case, key, news)
 
 
@@ -110,7 +114,9 @@ def _role(case: Case, side: Side) -> str:
 
 def _arrived(case: Case) -> News:
     subject = _("Case %(number)s: we have received your complaint", number=case.number)
-    return News(subject, _("We have received your complaint. Keep this email: its link opens your case."))
+    return News(
+        subject, _("We have received your complaint. Keep this email: you need the link in it to open your case.")
+    )
 
 
 def _news(case: Case, steps: Collection[Step], last_day: date | None, *, waits: bool) -> News:

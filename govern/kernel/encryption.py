@@ -66,8 +66,8 @@ def decrypt_backup(source: Path, target: Path, recovery_key: str) -> None:
             if "No matching keys" in str(error):
                 raise InputError(
                     _(
-                        "This recovery key does not open this backup. Use the key that was valid when the backup "
-                        "was created."
+                        "This is the wrong recovery key for this backup. Use the key that was valid when the "
+                        "backup was created."
                     )
                 ) from None
             raise InputError(_("This backup is damaged or incomplete. Use another copy of it.")) from None

@@ -154,7 +154,7 @@ def _unfinished_minutes(today: date) -> Iterator[PendingItem]:
         elif meeting.is_withheld:
             yield PendingItem(
                 MINUTES_TO_READ,
-                headline=_("Check who may read the minutes: %(title)s", title=meeting.title),
+                headline=_("Check who can read the minutes: %(title)s", title=meeting.title),
                 link=link_to("meetings.preview_minutes", meeting_id=meeting.id),
                 detail=meeting.body_name,
             )
@@ -361,7 +361,7 @@ def _notices_held_up(_actor: Actor, _today: date) -> Iterator[PendingItem]:
         if any(telling.mails for telling in reach.missed) and not was_posted_in_time(meeting):
             yield PendingItem(
                 NOTICE_HELD_UP,
-                headline=_("Not everybody was told in time: %(title)s", title=meeting.shown_title),
+                headline=_("Not everybody was notified in time: %(title)s", title=meeting.shown_title),
                 link=link_to("meetings.show", meeting_id=meeting.id),
                 due_at=meeting.starts_at,
                 timing=Timing.BEGINS,
@@ -389,7 +389,7 @@ def _minuted_elections(_actor: Actor, _today: date) -> Iterator[PendingItem]:
         if decision := decided.decision:
             yield PendingItem(
                 SEATS_TO_CHECK,
-                headline=_("Does decision %(number)s change any seats?", number=decision.number),
+                headline=_("Does decision %(number)s change who holds any seat?", number=decision.number),
                 link=link_to("meetings.check_seats", decided_id=decided.id),
                 detail=decision.shown_title,
             )

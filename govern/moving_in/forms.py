@@ -24,7 +24,7 @@ class ImportForm(FlaskForm):
 class MinutesForm(FlaskForm):
     """``minutes_form`` adds a day and a body for each file, named after its number."""
 
-    body = SelectField(_l("Body that met, if the list does not say"), default="")
+    body = SelectField(_l("Governing body, if the list does not name one"), default="")
     readers = readers_field()
 
 
@@ -35,7 +35,7 @@ def minutes_form(file_names: Sequence[str], bodies: Sequence[Body]) -> MinutesFo
     proposed: dict[str, object] = {}
     for number, name in enumerate(file_names):
         fields[f"day_{number}"] = DateField(_("Date of %(name)s", name=name), [Required(), a_past_day])
-        fields[f"body_{number}"] = SelectField(_("Body that met in %(name)s", name=name), [_a_body], choices=choices)
+        fields[f"body_{number}"] = SelectField(_("Governing body for %(name)s", name=name), [_a_body], choices=choices)
         proposed[f"day_{number}"] = propose_day(name)
         proposed[f"body_{number}"] = str(propose_body(name, bodies) or "")
     form: MinutesForm = prefilled(type("FilesForm", (MinutesForm,), fields), **proposed)

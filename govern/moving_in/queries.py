@@ -149,7 +149,7 @@ def _check_columns_are_clear(upload: Upload, sheet: Sheet) -> None:
     for key, names in _find_rivals(upload, sheet).items():
         label = upload.kind.labels[key]
         questions.append(
-            _("The columns %(names)s could each contain “%(label)s”. Choose one.", names=names, label=label)
+            _("“%(label)s” could be in any of these columns: %(names)s. Choose one.", names=names, label=label)
         )
     if upload.kind.unread_advice and (unread := _list_unread(upload, sheet)):
         questions.append(_("Govern does not read these columns: %(names)s. Can they be left out?", names=unread))

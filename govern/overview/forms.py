@@ -35,7 +35,7 @@ class ActForm(FlaskForm):
 
 class ConfirmationForm(FlaskForm):
     reason = TextAreaField(
-        _l("Who confirmed it, when and why"),
+        _l("Details of the confirmation (who, when and why)"),
         validators=[InputRequired(_l("Enter who confirmed the result, when and why.")), Length(max=LONGEST_REASON)],
     )
 
@@ -49,9 +49,9 @@ WAYS = [
 
 
 class LeavingForm(FlaskForm):
-    how = RadioField(_l("How it is leaving"), choices=WAYS, validators=[Required()])
+    how = RadioField(_l("Type of departure"), choices=WAYS, validators=[Required()])
     into = SelectField(_l("Successor"), default="")
-    on = DateField(_l("First day as a non-member"), validators=[Required()])
+    on = DateField(_l("First day after membership ends"), validators=[Required()])
     notice_on = DateField(_l("Date of notice"), validators=[Optional()])
     reason = TextAreaField(_l("Reason"), validators=[Required(), Length(max=LONGEST_REASON)])
     document = StringField(_l("Document"), validators=[Optional(), Length(max=LONGEST_DOCUMENT)])
@@ -86,7 +86,7 @@ class EndForm(FlaskForm):
 
 
 class NumberingForm(EditForm):
-    invoice = IntegerField(_l("Last bill number"), [InputRequired(), NumberRange(0, HIGHEST_NUMBER)])
+    invoice = IntegerField(_l("Last invoice number"), [InputRequired(), NumberRange(0, HIGHEST_NUMBER)])
     decision = IntegerField(_l("Last decision number"), [InputRequired(), NumberRange(0, HIGHEST_NUMBER)])
 
 

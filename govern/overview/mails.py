@@ -74,7 +74,7 @@ GOOD = {"ok": True, "bad": False}
 """Whether an outcome with a tag of this kind is drawn as good news."""
 FOLLOWS = {
     DecisionState.IN_FORCE: _("The decision is in force."),
-    DecisionState.UNDER_REVIEW: _("The departments will review it first. Until then it is not fully in force."),
+    DecisionState.UNDER_REVIEW: _("Government departments will review it first. Until then it is not fully in force."),
     DecisionState.OBJECTED: _("A department has objected. The decision is not fully in force."),
     DecisionState.ADVICE: ONLY_ADVICE,
     DecisionState.ANNULLED: _("The decision has since been annulled."),
@@ -280,7 +280,7 @@ def _describe(user: User, result: Result, most_characters: int) -> tuple[Outcome
     """Return the outcome of one decision, whose text can serve as a subject, and the parts below it."""
     decision = result.decision
     if _is_kept_from(user, result):
-        taken = str(_("Result %(number)s is in the register", number=decision.number))
+        taken = str(_("Result %(number)s has been added to the register", number=decision.number))
         if result.corrects:
             taken = str(_("Decision %(number)s has been corrected", number=result.corrects))
         return Outcome(as_advice(taken) if decision.advisory else taken), []
@@ -315,7 +315,7 @@ def _quote_words(result: Result, most_characters: int) -> list[Part]:
     stated = result.decision.stated
     is_adopted = stated.is_adopted if stated else result.decision.outcome == ADOPTED
     is_decided = is_adopted and not result.decision.advisory
-    heading = _("What was decided") if is_decided else _("What was put to the vote")
+    heading = _("Text of the decision") if is_decided else _("Text put to the vote")
     if len(result.words) <= most_characters:
         return [Quote(result.words, heading)]
     pointer = _("The full text is on the decision's page.")
@@ -358,8 +358,8 @@ def _queue_results(user: User, results: Sequence[Result], checkpoint: str) -> No
         text.append(link_accepts(invitation))
         button = accepting_button(invitation, f"/decisions/{first.number}")
     keep = _(
-        "Keep this email. The code below is a fingerprint of the record, and you do not need to read it. "
-        "To check that nobody has changed the record, paste this email at %(link)s",
+        "Keep this email. The code below is a digital fingerprint of the records, and you do not need to read "
+        "it. To check that nobody has changed the records, paste this email at %(link)s",
         link=config.address("/check"),
     )
     queue_mail(

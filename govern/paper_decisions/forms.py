@@ -36,9 +36,9 @@ class AdoptionForm(CompetitionForm):
 
 class DecisionForm(AdoptionForm):
     title = StringField(_l("Title"), [Required(), Length(max=LONGEST_TITLE)])
-    text = TextAreaField(_l("What was decided"), [Optional(), Length(max=LONGEST_TEXT)])
+    text = TextAreaField(_l("Text of the decision"), [Optional(), Length(max=LONGEST_TEXT)])
     rejected = BooleanField(_l("The proposal was rejected"))
-    confidential = BooleanField(_l("Closed to others"))
+    confidential = BooleanField(_l("Confidential"))
 
     def __init__(self) -> None:
         super().__init__()

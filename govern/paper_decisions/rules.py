@@ -37,7 +37,7 @@ def check_decision(decision: NewDecision, today: date) -> None:
     if not FIRST_DAY <= decision.decided_on <= today:
         faults.append(_("The date of the decision must be between 1900 and today."))
     if decision.ended_on and decision.ended_on < decision.decided_on:
-        faults.append(_("A decision cannot end before it was taken. Check both dates."))
+        faults.append(_("A decision cannot expire before the date it was taken. Check both dates."))
     if not decision.title or len(decision.title) > LONGEST_TITLE:
         faults.append(_("Enter a title of up to %(most)s characters.", most=LONGEST_TITLE))
     if len(decision.text) > LONGEST_TEXT:
@@ -151,8 +151,8 @@ def _belong_together(new: NewDecision, old: NewDecision) -> bool:
     if words.confidential or words.outcome not in TAKES_EFFECT:
         raise InputError(
             _(
-                "Decision %(number)s cannot bring something into force if it is closed to others or was "
-                "not adopted. Check the number.",
+                "Decision %(number)s cannot bring something into force if it is confidential or was not adopted. "
+                "Check the number.",
                 number=old.number,
             )
         )

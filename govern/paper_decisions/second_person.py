@@ -46,7 +46,7 @@ def describe_paper_request(paper_vote: PaperVote, *, open_to_all: bool = False, 
     return replace(
         request,
         kind=PAPER_UNDO,
-        headline=_("Agree to undo a record: %(title)s", title=paper_vote.title),
+        headline=_("Approve the request to undo a record: %(title)s", title=paper_vote.title),
         asked_by_id=paper_vote.undo_asked_by_id,
         asked_by=paper_vote.undo_asked_by or "",
         reason=paper_vote.undo_reason or "",

@@ -189,7 +189,7 @@ def add_note(actor: Actor, patient_round: PatientRound, text: str, *, strikes: b
     check_note(text, year, today)
     db.session.refresh(patient_round, with_for_update=True)
     if strikes and year in list_strikes():
-        raise RuleBrokenError(_("%(year)s has been struck out.", year=str(year)))
+        raise RuleBrokenError(_("The result for %(year)s has been struck out.", year=str(year)))
     if not strikes and db.session.scalar(select(PatientNote.id).filter_by(year=year, text=text, undone_on=None)):
         raise RuleBrokenError(_("The result already has this note."))
     note = PatientNote(year=year, text=text, written_on=today, strikes=strikes)

@@ -20,8 +20,8 @@ from govern.web.forms import CheckboxList, EditForm, Required, date_value, text_
 
 
 class QuestionForm(EditForm):
-    patient_categories = CheckboxList(_l("Who counts patients"), coerce=int)
-    night_categories = CheckboxList(_l("Who counts nights (optional)"), coerce=int)
+    patient_categories = CheckboxList(_l("Categories that report patients"), coerce=int)
+    night_categories = CheckboxList(_l("Categories that report nights (optional)"), coerce=int)
     markets = TextAreaField(_l("Main markets"), validators=[Length(max=2000)])
     closes_on = DateField(_l("Deadline for responses"), validators=[Required()])
     anyway = BooleanField(_l("Ask them anyway"))

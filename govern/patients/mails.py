@@ -50,7 +50,7 @@ def ask_members(patient_round: PatientRound, today: date) -> None:
         with translated_for(reader.user):
             text: list[Part] = [
                 _(
-                    "Please submit the %(year)s figures for %(member)s by %(day)s. It takes about two minutes.",
+                    "Submit the %(year)s figures for %(member)s by %(day)s. It takes about two minutes.",
                     member=member.name,
                     year=year,
                     day=question.closes_on,
@@ -90,7 +90,7 @@ def _link_to_answer(patient_round: PatientRound, reader: Reader) -> str:
 
 def tell_result(patient_round: PatientRound, today: date) -> None:
     year = str(patient_round.year)
-    subject = _("Patients from abroad in %(year)s: the result", year=year)
+    subject = _("Results for patients from abroad in %(year)s", year=year)
     text = _(
         "The result for %(year)s is ready. It shows every total that does not reveal a member's figures.", year=year
     )
@@ -107,7 +107,7 @@ def tell_strike(patient_round: PatientRound, note: PatientNote, today: date) -> 
         )
         _tell_readers(patient_round, today, f"patients-struck:{note.id}", subject, text)
     else:
-        subject = _("Patients from abroad in %(year)s: shown again", year=year)
+        subject = _("Patients from abroad in %(year)s: result reinstated", year=year)
         text = _("The result for %(year)s is no longer struck out. Its totals have not changed.", year=year)
         _tell_readers(patient_round, today, f"patients-restored:{note.id}", subject, text)
 

@@ -18,7 +18,7 @@ from govern.pending import PendingItem, PendingKind
 from govern.people.members.models import Member
 
 ANSWER = PendingKind(name="patient_figures", menu_entry="patients", icon="activity", action=_("Submit your figures"))
-RESULT = PendingKind(name="patient_result", menu_entry="patients", icon="activity", action=_("Add up the answers"))
+RESULT = PendingKind(name="patient_result", menu_entry="patients", icon="activity", action=_("Calculate the totals"))
 
 
 def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:

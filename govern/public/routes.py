@@ -234,8 +234,8 @@ def switch_consent(member: Member) -> Response:
         member.id,
         title=_("Show our standards publicly"),
         lead=_(
-            "The public register lists each standard that you meet in full and for which your "
-            "evidence has been accepted. It does not show gaps, reasons or files."
+            "The public register lists each standard that you comply with in full and for which your evidence "
+            "has been accepted. It does not show gaps, reasons or files."
         ),
         back=url_for("members.show", member_id=member.id),
         seen=url_for("public.row", kind="members", key=member.code),

@@ -23,9 +23,9 @@ ABOUT_ONE = frozenset({"admission", "sanction"})
 def why_not_public(*, closed: bool, held: bool, personal: bool, members: Sequence[str], people: Sequence[str]) -> str:
     """Why a decision cannot be published; "" where it can. ``members``, ``people``: those that its words name."""
     if closed:
-        return _("Access to this decision is restricted, so it cannot be published.")
+        return _("This decision is confidential, so it cannot be published.")
     if held:
-        return _("This decision is on hold, or a department has not cleared it. It cannot be published now.")
+        return _("You cannot publish this decision yet, because it is on hold or a department has not cleared it.")
     if personal or len(members) == 1:
         return _("A motion can be published only if it does not concern an individual member.")
     return _("This decision names %(names)s, so it cannot be published.", names=people) if people else ""

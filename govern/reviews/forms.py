@@ -40,7 +40,7 @@ class LetterForm(EnteredLetterForm):
         validators=[InputRequired(_l("Choose what the letter says."))],
     )
     lines = CheckboxList(_l("Which lines is it about?"))
-    leaves_others = BooleanField(_l("The letter does not agree to the other lines: leave them as they are"))
+    leaves_others = BooleanField(_l("The letter does not approve the other lines: leave them unchanged"))
     text = TextAreaField(_l("Text"), [Length(max=LONGEST)])
     ground = SelectField(_l("Legal ground"), default="", choices=GROUND_CHOICES)
     reference = StringField(_l("Reference"), [Length(max=LONGEST_REFERENCE)])
@@ -66,7 +66,7 @@ class LetterForm(EnteredLetterForm):
 
 
 class ExtensionForm(FlaskForm):
-    last_day = DateField(_l("New last day"), [Required()])
+    last_day = DateField(_l("New review deadline"), [Required()])
 
 
 def review_filter(args: MultiDict[str, str], actor: Actor) -> ReviewFilter:
@@ -88,5 +88,5 @@ class DeputyForm(WhoseForm):
     name = StringField(_l("Full name"), [Required(), Length(max=LONGEST_NAME)])
     email = StringField(_l("Email address"), [Required(), a_usable_address])
     document = StringField(_l("Appointment document"), [Required(), Length(max=300)])
-    valid_from = DayToCome(_l("First day"), [Required()])
+    valid_from = DayToCome(_l("Start date"), [Required()])
     valid_to = DayToCome(_l("Last day"), [Optional()])

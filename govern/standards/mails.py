@@ -56,7 +56,7 @@ def mail_member(  # noqa: PLR0913 - a mail, and who gets it in which words
 def _ask_to_pass_on(name: str, words: Callable[[], MailText]) -> MailText:
     # The words address the member, so the secretariat must learn for whom it stands in.
     subject, text, label = words()
-    request = gettext("Nobody acts for %(name)s in Govern. Please pass this on.", name=name)
+    request = gettext("Nobody represents %(name)s in Govern. Forward this email to them.", name=name)
     return f"{name}: {subject}", [request, *parts_of(text)], label
 
 

@@ -54,7 +54,9 @@ EVIDENCE_RETURNED = PendingKind(
     icon="undo-2",
     action=_("See why"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s piece of your evidence has been returned", "%(num)s pieces of your evidence have been returned", num
+        "%(num)s piece of evidence has been returned to you",
+        "%(num)s pieces of evidence have been returned to you",
+        num,
     ),
 )
 LAW_CHANGES = PendingKind(

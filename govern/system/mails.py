@@ -45,16 +45,16 @@ def tell_new_key(actor: Actor, earlier: RecoveryKey | None) -> None:
         last_keeper = get_user(earlier.user_id)
         if last_keeper.active and last_keeper not in readers:
             readers.append(last_keeper)
-    _tell(readers, f"key-made:{clock.now().isoformat()}", _("There is a new recovery key"), text)
+    _tell(readers, f"key-made:{clock.now().isoformat()}", _("A new recovery key has been created"), text)
 
 
 def tell_answer(actor: Actor, faults: Collection[str], reason: str, *, accepted: bool) -> None:
     if accepted:
-        subject = _("Errors in the record accepted")
-        text = _("%(name)s has agreed to accept these errors in the record.", name=actor.signature)
+        subject = _("Errors in the records accepted")
+        text = _("%(name)s has agreed to accept these errors in the records.", name=actor.signature)
     else:
-        subject = _("Errors in the record not accepted")
-        text = _("%(name)s has refused to accept these errors in the record.", name=actor.signature)
+        subject = _("Errors in the records not accepted")
+        text = _("%(name)s has refused to accept these errors in the records.", name=actor.signature)
     readers = _holders((*OVERSEERS, Role.ADMIN))
     _tell(
         readers,

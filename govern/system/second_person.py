@@ -16,7 +16,7 @@ def describe_acceptance(proposal: Proposal) -> OpenRequest:
     staff = list_staff()
     return OpenRequest(
         ACCEPTANCE,
-        headline=_("Accept errors in the record"),
+        headline=_("Accept errors in the records"),
         link=link_to("system.index"),
         asked_by_id=proposal.proposer_id,
         asked_by=proposal.proposed_by,

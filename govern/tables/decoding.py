@@ -50,7 +50,7 @@ def decode(content: bytes, *, encoding: str = "", country: str = "", errors: str
     except UnicodeDecodeError as error:
         line = content.count(b"\n", 0, error.start) + 1
         raise InputError(
-            _("Line %(line)s has letters that cannot be read. Save the file in UTF-8 and try again.", line=line)
+            _("Line %(line)s contains characters that cannot be read. Save the file in UTF-8 and try again.", line=line)
         ) from None
 
 

@@ -48,7 +48,7 @@ def read_values(content: bytes, largest: int, most_rows: int, most_cells: int) -
     if done.returncode == LOCKED:
         raise InputError(_("The spreadsheet is password-protected. Save it without a password."))
     if done.returncode and _NO_ROOM.search(done.stderr):
-        raise InputError(_("The spreadsheet has too many cells. Delete anything far below or beside the table."))
+        raise InputError(_("The spreadsheet has too many cells. Delete any stray cells below or beside the table."))
     if done.returncode:
         raise _unreadable()
     sheets: dict[str, Values] = json.loads(done.stdout)

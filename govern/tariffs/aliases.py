@@ -286,8 +286,10 @@ def _named(value: Mapping[str, Any], kind: str, place: str, faults: Faults) -> N
 def _unknown(key: str, kind: str) -> str:
     near = get_close_matches(slug(key), SAME[kind], 1, 0.6)
     if near:
-        return _("%(key)s is not known; did you mean %(near)s?", key=repr(key), near=repr(near[0]))
-    return _("%(key)s is not known; the options are: %(names)s", key=repr(key), names=", ".join(sorted(KEYS[kind])))
+        return _("%(key)s is not recognised; did you mean %(near)s?", key=repr(key), near=repr(near[0]))
+    return _(
+        "%(key)s is not recognised; the options are: %(names)s", key=repr(key), names=", ".join(sorted(KEYS[kind]))
+    )
 
 
 def _word(value: Any, kind: str) -> Any:

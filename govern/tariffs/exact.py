@@ -83,7 +83,7 @@ def _result(value: Fraction, at: int, *of: Number) -> Number:
         # Further digits mean nothing, and would grow with every operation.
         value = Fraction(round(value * WORKED), WORKED)
     if max(value.numerator.bit_length(), value.denominator.bit_length()) > LONGEST_NUMBER:
-        raise FormulaError(_("The calculation produces numbers that are too long"), at)
+        raise FormulaError(_("The calculation produces numbers with too many digits"), at)
     return Number(value, rooted)
 
 
@@ -183,7 +183,7 @@ class _Evaluation:
 
 def _inverse(number: Number, at: int) -> Fraction:
     if number.sure == 0:
-        raise FormulaError(_("A number cannot be divided by 0"), at)
+        raise FormulaError(_("You cannot divide by 0"), at)
     return 1 / number.value
 
 
@@ -206,10 +206,12 @@ def _power(base: Number, exponent: Fraction, at: int) -> Number:
     power = abs(exponent.numerator)
     degree = exponent.denominator
     if max(power, degree) > LARGEST_POWER:
-        raise FormulaError(_("An exponent must be a fraction of numbers up to %(most)s", most=LARGEST_POWER), at)
+        raise FormulaError(
+            _("The numerator and denominator of an exponent must each be %(most)s or less", most=LARGEST_POWER), at
+        )
     # The length is estimated first, because working out a number that is too long is what takes minutes.
     if max(base.value.numerator.bit_length(), base.value.denominator.bit_length()) * power > LONGEST_NUMBER:
-        raise FormulaError(_("The calculation produces numbers that are too long"), at)
+        raise FormulaError(_("The calculation produces numbers with too many digits"), at)
     if degree > 1 and base.value < 0:
         raise FormulaError(_("A negative number cannot be raised to that power"), at)
     root = _root(base.value**power, degree)

@@ -105,7 +105,7 @@ def _tokens(text: str) -> list[Token]:
     while at < len(text):
         match = TOKEN.match(text, at)
         if match is None:
-            raise FormulaError(_("%(text)s means nothing here", text=repr(text[at])), at)
+            raise FormulaError(_("%(text)s is not recognised here", text=repr(text[at])), at)
         kind = match.lastgroup or ""
         word = match.group()
         if kind == "name" and word.lower() in WORDS:
@@ -245,7 +245,7 @@ class _Parser:
     def atom(self) -> Node:
         """Read a number, a text, a truth, a name, a call, or a formula in brackets."""
         if self.here >= len(self.tokens):
-            raise FormulaError(_("The formula ends too early"), self.end)
+            raise FormulaError(_("The formula is incomplete"), self.end)
         token = self.tokens[self.here]
         self.here += 1
         if token.kind == "number":

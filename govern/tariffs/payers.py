@@ -165,7 +165,7 @@ class Facts:
         if key in self.tariff.attributes:
             sentence = _("no %(what)s for %(year)s", what=key.replace("_", " "), year=self.year)
         else:
-            sentence = _("no count of %(units)s for %(year)s", units=self.unit(key).plural, year=self.year)
+            sentence = _("no number of %(units)s for %(year)s", units=self.unit(key).plural, year=self.year)
         if text.startswith("-9"):
             sentence = _("%(fault)s (%(text)s means unknown)", fault=sentence, text=text)
         return _("%(happened)s. %(todo)s", happened=sentence, todo=WHERE)
@@ -248,7 +248,7 @@ class Facts:
             return Fraction(full_years(payer.joined_on, self.on))
         if key in ("nth", "annual_fee"):
             return Fraction(self.year - joined + 1)
-        raise InputError(_("%(key)s is not known here. %(remedy)s", key=key, remedy=WHERE))
+        raise InputError(_("%(key)s is not recognised here. %(remedy)s", key=key, remedy=WHERE))
 
     def matches(self, match: Match) -> bool:
         """Return whether every attribute of ``match`` has one of its values. Its condition is not looked at."""

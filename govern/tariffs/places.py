@@ -39,7 +39,7 @@ def slug(text: str) -> str:
 def load(text: str) -> Any:
     """Return a JSON document with its decimals as exact fractions. Refuse repeated names, and name a faulty line."""
     if len(text) > LONGEST_FILE:
-        raise InputError(_("A tariff file can have at most %(longest_file)s characters.", longest_file=LONGEST_FILE))
+        raise InputError(_("A fee scale file can have at most %(longest_file)s characters.", longest_file=LONGEST_FILE))
     try:
         return json.loads(text, parse_float=_decimal, parse_constant=_no_number, object_pairs_hook=_once)
     except json.JSONDecodeError as fault:

@@ -191,7 +191,7 @@ def _wanted(kind: str) -> str:
 
 
 WANTED = {
-    "text": _("a text"),
+    "text": _("some text"),
     "flag": _("true or false"),
     "share": _('a share from 0 to 1, such as "1/2"'),
     "number": _("a number"),

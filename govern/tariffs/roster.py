@@ -81,7 +81,7 @@ def _payer(by_field: Mapping[str, Cell], order: str, row: int) -> Payer:
     texts = {name: str(cell) for name, cell in by_field.items()}
     code, name, category = (texts.get(field, "") for field in ("code", "name", "category"))
     if not code and not name:
-        raise InputError(_("Line %(row)s: the member has neither code nor name.", row=row))
+        raise InputError(_("Line %(row)s: the member has no code or name.", row=row))
     joined, left, founded = (_day(by_field.get(field, ""), order, f"Line {row}, {field}") for field in DAYS)
     return Payer(
         code=code or name,

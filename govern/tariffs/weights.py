@@ -45,7 +45,7 @@ def _whole(formula: Formula, facts: Facts) -> int:
     if number.denominator != 1 or not 0 <= number <= MOST_VOTES:
         raise InputError(
             _(
-                "%(who)s: %(number)s is not a valid number of votes. Put ceil, floor or round around the formula.",
+                "%(who)s: %(number)s is not a valid number of votes. Wrap the formula in ceil, floor or round.",
                 who=facts.payer.who,
                 number=number,
             )

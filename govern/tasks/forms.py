@@ -52,7 +52,7 @@ def allow_no_date(field: Field) -> None:
     """Let the due date stay empty, which means "by the next meeting"."""
     field.validators = [Optional()]
     field.flags.required = False
-    field.description = _("Leave it empty for “by the next meeting”.")
+    field.description = _("Leave it empty if the task is due by the next meeting.")
 
 
 class NoteForm(FlaskForm):
@@ -64,7 +64,7 @@ class NoteForm(FlaskForm):
 class CancelForm(NoteForm):
     """Why nobody has to do it; what was given by mistake needs no other reason."""
 
-    mistake = BooleanField(_l("The task was a mistake"))
+    mistake = BooleanField(_l("The task was created by mistake"))
 
 
 def share_named(text: str) -> Share:
@@ -110,7 +110,7 @@ class TaskForm(FlaskForm):
 
     owner = SelectField(_l("Owner"))
     due_on = DayToCome(_l("Due"), validators=[Required()], may_pass=True)
-    title = StringField(_l("What has to be done"), validators=[Required(), Length(max=LONGEST_TITLE)])
+    title = StringField(_l("Task description"), validators=[Required(), Length(max=LONGEST_TITLE)])
     detail = TextAreaField(_l("Details"), validators=[Length(max=LONGEST)])
 
     @property
@@ -204,7 +204,7 @@ def _list_to_tick(people: Sequence[Person], body: Body) -> list[Person]:
 class GivingForm(TaskForm):
     """A new task, which may be for a whole circle, name people, and repeat."""
 
-    people = SelectMultipleField(_l("Who does it"), coerce=int)
+    people = SelectMultipleField(_l("Person responsible"), coerce=int)
     outsider = StringField(_l("Somebody who is not in Govern"), validators=[Length(max=LONGEST_TITLE)])
     months = SelectField(
         _l("Repeat"), choices=[SelectChoice(str(key), name) for key, name in REPEATS.items()], default="0"
@@ -266,14 +266,14 @@ class GivingForm(TaskForm):
 class EditTaskForm(EditForm):
     """What can be changed in a task. The page leaves out the fields that do not apply to it."""
 
-    title = StringField(_l("What has to be done"), validators=[Required(), Length(max=LONGEST_TITLE)])
+    title = StringField(_l("Task description"), validators=[Required(), Length(max=LONGEST_TITLE)])
     detail = TextAreaField(_l("Details"), validators=[Length(max=LONGEST)])
     due_on = DayToCome(_l("Due"), validators=[Required()], may_pass=True)
     owner = SelectField(_l("Owner"))
     minutes = BooleanField(_l("Correct the minutes too"))
     months = SelectField(_l("Repeat"), choices=[SelectChoice(str(key), name) for key, name in REPEATS.items()])
     reach = RadioField(
-        _l("What to change"),
+        _l("Apply changes to"),
         choices=[SelectChoice("one", _l("Only this task")), SelectChoice("onward", _l("This task and all later ones"))],
         default="one",
     )
@@ -285,7 +285,7 @@ class AimFields(FlaskForm):
     title = StringField(_l("Goal"), validators=[Required(), Length(max=LONGEST_TITLE)])
     measure = StringField(_l("Measured by"), validators=[Required(), Length(max=LONGEST)])
     target = StringField(_l("Target"), validators=[Length(max=LONGEST_TITLE)])
-    judge = SelectField(_l("Judge"), validators=[Required()])
+    judge = SelectField(_l("Assessor"), validators=[Required()])
     budget_line = SelectField(_l("Budget line"), default="")
 
     def offer_lines(self, named: str = "") -> None:
@@ -308,7 +308,7 @@ class GoalForm(AimFields, TaskForm):
         """Fill the lists; nobody is chosen beforehand."""
         self.owner.choices = [SelectChoice("", _("Choose the owner")), *list_choices(offer._replace(circles=()))]
         judges = [SelectChoice(str(key), name) for key, name in offer.owners]
-        self.judge.choices = [SelectChoice("", _l("Choose the judge")), *judges]
+        self.judge.choices = [SelectChoice("", _l("Choose the assessor")), *judges]
         self.offer_lines()
 
 

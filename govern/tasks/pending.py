@@ -46,13 +46,13 @@ PERSON_LEFT = PendingKind(
     menu_entry="tasks",
     icon="list-checks",
     action=_("Choose somebody"),
-    headline_for_many=lambda num: ngettext("%(num)s task needs somebody else", "%(num)s tasks need somebody else", num),
+    headline_for_many=lambda num: ngettext("%(num)s task needs reassigning", "%(num)s tasks need reassigning", num),
 )
 GOAL = PendingKind(
     name="goal",
     menu_entry="tasks",
     icon="target",
-    action=_("Assess it"),
+    action=_("Assess the goal"),
     headline_for_many=lambda num: ngettext("%(num)s goal to assess", "%(num)s goals to assess", num),
 )
 

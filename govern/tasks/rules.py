@@ -485,14 +485,14 @@ def check_request_for_time(state: TaskState, due_on: date | None, until: date, t
     if state not in TO_DO:
         raise RuleBrokenError(_("This task has ended, so no extension is needed."))
     if until <= max(due_on or today, today):
-        raise RuleBrokenError(_("Choose a future date that is after the due date."))
+        raise RuleBrokenError(_("Choose a future date that is later than the current due date."))
     if not reason.strip():
         raise RuleBrokenError(_("Say why you need more time."))
 
 
 def check_comment(text: str) -> None:
     if not text.strip():
-        raise RuleBrokenError(_("Write your comment."))
+        raise RuleBrokenError(_("Enter your comment."))
 
 
 def is_near(due_on: date | None, today: date) -> bool:
@@ -588,7 +588,7 @@ def is_goal_fixed(state: TaskState, due_on: date | None, today: date) -> bool:
 
 def check_goal_editable(state: TaskState, due_on: date | None, today: date) -> None:
     if is_goal_fixed(state, due_on, today):
-        raise RuleBrokenError(_("A goal cannot be edited once it has been reported, or after its due date."))
+        raise RuleBrokenError(_("A goal cannot be edited once its result has been reported, or after its due date."))
 
 
 def check_goal(measure: str, owner: Owner, judge: Owner) -> None:

@@ -47,7 +47,7 @@ def _name_kind(name: str, finding: Unseen) -> str:
     page = finding.page
     sentences = {
         Kind.COMMENT: _("%(name)s has a comment on page %(page)s.", name=name, page=page),
-        Kind.TEXT_BOX: _("%(name)s has text that was typed over page %(page)s.", name=name, page=page),
+        Kind.TEXT_BOX: _("%(name)s has text added on top of page %(page)s.", name=name, page=page),
         Kind.REDACTION: _("%(name)s has a redaction on page %(page)s that was not applied.", name=name, page=page),
         Kind.COVERED: _("%(name)s has hidden words on page %(page)s that can still be copied.", name=name, page=page),
         Kind.DELETED: _("%(name)s has deleted words that can still be recovered.", name=name),

@@ -120,7 +120,9 @@ def _check_role(me: Actor) -> None:
         return
     role_of_form = request.form.get(AS, me.capacity_key)
     if role_of_form != me.capacity_key:
-        raise RuleBrokenError(_("This page was for a role that you no longer have. Ask the secretariat why."))
+        raise RuleBrokenError(
+            _("This page was for a role that you no longer have. If you think this is wrong, contact the secretariat.")
+        )
 
 
 def public(right: str) -> Callable[[View], View]:

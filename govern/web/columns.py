@@ -17,10 +17,10 @@ from govern.web.pages import page
 DAYS = frozenset({"date", "value_date", "due_on", "joined_on", "left_on"})
 AMOUNTS = frozenset({"amount", "debit", "credit", "balance", "units"})
 """Fields whose cells tell how days and numbers are written."""
-ORDERS = {"": _l("as in the file"), "dmy": _l("day first: 31/12/2026"), "mdy": _l("month first: 12/31/2026")}
-DECIMALS = {"": _l("as in the file"), ",": _l("comma: 1.234,50"), ".": _l("point: 1,234.50")}
+ORDERS = {"": _l("detect automatically"), "dmy": _l("day first: 31/12/2026"), "mdy": _l("month first: 12/31/2026")}
+DECIMALS = {"": _l("detect automatically"), ",": _l("comma: 1.234,50"), ".": _l("point: 1,234.50")}
 ENCODINGS = {
-    "": _l("as in the file"),
+    "": _l("detect automatically"),
     "utf-8": "UTF-8",
     "cp1252": _l("Western European"),
     "cp1250": _l("Central European"),

@@ -74,7 +74,9 @@ class DateField(wtforms.DateField):  # noqa: TID251 - the one use of it
             )
         likely = years.guess_year(year, this_year)
         if likely is None:
-            raise StopValidation(_("The year %(typed)s is unlikely. Check the date.", typed=match[1]))
+            raise StopValidation(_("The year %(typed)s does not look right. Check the date.", typed=match[1]))
         with suppress(ValueError):  # that year may have no such day
             self.proposed = date(likely, month, day)
-        raise StopValidation(_("The year %(typed)s is unlikely. Did you mean %(year)s?", typed=match[1], year=likely))
+        raise StopValidation(
+            _("The year %(typed)s does not look right. Did you mean %(year)s?", typed=match[1], year=likely)
+        )

@@ -79,9 +79,12 @@ def _not_found(_error: Exception) -> Response:
 
 
 def _not_allowed(error: Exception) -> Response:
-    reason = _("None of your roles allows this. Ask the secretariat.")
+    reason = _("You do not have a role that allows this. Ask the secretariat.")
     if request.method == "POST":
-        reason = _("The role in which you sent this form does not allow it. Reload the page, or ask the secretariat.")
+        reason = _(
+            "The role you were using when you sent this form does not allow this action. Reload the page, or ask "
+            "the secretariat."
+        )
     elif (me := find_actor()) and (invitation := waiting_invitation.get()(me.user_id, request.path)):
         reason = _("You have an invitation that you have not accepted yet. You may need that role for this page.")
         return _answer(403, _("Answer your invitation first"), reason, invitation=invitation)
@@ -98,7 +101,7 @@ def _rule_broken(error: Exception) -> Response:
 
 def _conflict(error: Exception) -> Response:
     log.warning("constraint", path=request.path, error=str(error))
-    return _answer(409, _("This record was changed by someone else"), _("Go back, reload the page and try again."))
+    return _answer(409, _("Somebody else has changed this record"), _("Go back, reload the page and try again."))
 
 
 def _too_many(error: TooManyError) -> Response:
@@ -109,7 +112,7 @@ def _too_many(error: TooManyError) -> Response:
 
 
 def _bad_input(error: Exception) -> Response:
-    return _answer(422, _("Please correct the errors below"), str(error))
+    return _answer(422, _("Correct the errors below"), str(error))
 
 
 def _malformed(error: Exception) -> Response:
@@ -118,13 +121,15 @@ def _malformed(error: Exception) -> Response:
 
 def _cut_off(_error: Exception) -> Response:
     title = _("Your vote was not counted") if _holds_ballot() else _("This request could not be read")
-    return _answer(400, title, _("Only part of the form arrived, so nothing was saved. Go back and send it again."))
+    return _answer(
+        400, title, _("Only part of the form was received, so nothing was saved. Go back and submit it again.")
+    )
 
 
 def _unstorable(_error: Exception) -> Response:
     return _answer(
         422,
-        _("Please correct the errors below"),
+        _("Correct the errors below"),
         _("A number is too large, a date is out of range, or some text contains a character that cannot be saved."),
     )
 

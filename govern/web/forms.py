@@ -46,7 +46,7 @@ class Required(InputRequired):
         label = field.label.text
         if isinstance(field, SelectField):
             raise StopValidation(_("%(label)s: choose one.", label=label))
-        raise StopValidation(_("%(label)s: fill this in.", label=label))
+        raise StopValidation(_("%(label)s: fill in this field.", label=label))
 
 
 def an_email(form: BaseForm, field: Field) -> None:
@@ -113,7 +113,7 @@ class EditForm(FlaskForm):
         """Raise InputError where the form would replace such a value."""
         if self.meanwhile:
             raise InputError(
-                _("Someone else changed this text after you opened it. Save again to replace it with yours.")
+                _("Somebody else changed this text after you opened it. Save again to replace it with yours.")
             )
 
     def validate(self, extra_validators: Mapping[str, Sequence[Any]] | None = None) -> bool:

@@ -57,7 +57,7 @@ def styleguide() -> Response:
     """Every component; sending the form shows a refusal (422) or a flash."""
     form = SampleForm()
     if form.validate_on_submit():
-        flash_message(_("The form has no errors."), href=url_for("web.styleguide"), href_text=_("See it again"))
+        flash_message(_("The form has no errors."), href=url_for("web.styleguide"), href_text=_("View again"))
         return redirect(url_for("web.styleguide"), 303)
     now = clock.now()
     return page("styleguide/index.html", form=form, refused=refused_sample(), now=now, today=time_here(now).date())

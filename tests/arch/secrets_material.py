@@ -113,7 +113,7 @@ def _owner(member_id):
     roles = frozenset({Role.DELEGATE})
     return Actor(
         db.session.scalar(held.limit(1)),
-        "Its delegate",
+        "Its voting representative",
         Capacity.MEMBER,
         f"member:{member_id}",
         "",

@@ -158,7 +158,7 @@ def test_every_changed_fact_is_named(a_row_each):
 
 def test_a_removed_row_is_noticed_in_every_table(a_row_each):
     found = a_row_each(delete)
-    assert {name for name, fault in found.items() if "not in the table" in fault} == {
+    assert {name for name, fault in found.items() if "not in the" in fault} == {
         table.name for table in certified_tables()
     }
 

@@ -256,7 +256,7 @@ def test_a_right_to_left_page_says_so(render):
 
 def test_timeline_states_are_words_too(macro):
     html = macro('{{ ui.timeline([("done", "Proposed", ""), ("now", "Open", ""), ("next", "In force", "")]) }}')
-    assert [word in html for word in ("Done", "Now", "Still to come")] == [True] * 3
+    assert [word in html for word in ("Done", "Now", "Not reached yet")] == [True] * 3
 
 
 @pytest.mark.parametrize(

@@ -47,7 +47,7 @@ WHEN_NEEDED = {
     "/bank/comparison": "when more entries are unconfirmed than Bank lists",
     "/ledger/costs/known": "the form of a cost, while it is typed",
     "/dues/billing/tell": "after the bank account has changed",
-    "/dues/unsent": "Home, while a bill has not been sent",
+    "/dues/unsent": "Home, while a invoice has not been sent",
     "/dues/restore": "to a member that has lost its vote",
     "/dues/totals": "to those who may not read the ledger, which shows the same sums",
     "/interests/confirmation": "when a confirmation is due",

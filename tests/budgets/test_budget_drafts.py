@@ -205,7 +205,7 @@ def test_what_cannot_be_read_is_named_and_nothing_typed_is_lost(house):
     said = seen(page)
     assert page.status_code == 422
     assert "Row 3: Own share: many is not an amount in EUR." in said
-    assert "Row 4: Say who pays how much." in said
+    assert "Row 4: Enter how much each funder pays." in said
     assert 'value="1 250,50"' in page.text
     assert find_draft(2027) is None
 
@@ -234,7 +234,7 @@ def test_a_portuguese_cluster_drafts_its_budget_with_the_headings_that_its_page_
     db.session.get_one(Cluster, 1).locale = "pt_PT"
     db.session.commit()
     page = house.client.get("/budgets/2027/draft").text
-    assert "Parte própria" in page
+    assert "Comparticipação própria" in page
     cells = "Código\tTítulo\tTipo de despesa\tParte própria\r\n"
     cells += "L2\tCampanha\tpromoção\t18.000,00\r\n\tTotal\t\t18.000,00\r\n"
     take(house, cells=cells)

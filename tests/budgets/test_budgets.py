@@ -74,7 +74,7 @@ def test_a_line_that_was_objected_to_and_voted_again_is_that_of_the_second_vote(
             answer=Answer.OBJECTED,
             ground=Ground.EQUAL_ACCESS,
             remark="Two supply it",
-            remedy="Open it",
+            remedy="View",
         )
         objected, free = list_lines(2027, budget.declared_at.date())
         assert (objected.effect.state, free.effect.state) == (EffectState.OBJECTED, EffectState.EFFECTIVE)

@@ -180,7 +180,7 @@ def test_closing_leaves_a_grant_for_no_share_alone_and_asks_about_one_without_a_
     move("1000", "4200", 900_00, fund="running")
     move("1000", "4200", 50_00, fund="dues")
     assert close(treasurer, END) == []
-    assert "without a payer" in newest_closing().remarks
+    assert "that has no funder" in newest_closing().remarks
     close(treasurer, date(2027, 12, 31))
     assert newest_closing().remarks == ""
 

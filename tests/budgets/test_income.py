@@ -144,16 +144,16 @@ def test_the_liaisons_total_is_the_budget_in_force(app, house, client, seed):
     address = f"/reviews/years/2026/departments/{tourism}"
     assert leads_to(reader.get("/reviews/years"), f"{address}/export")
     rows = read_sheet(reader, f"{address}/export")
-    assert sorted(columns(rows, "Decision", "Budget year", "Code", "Share decided", "Share replaced")) == sorted(
+    assert sorted(columns(rows, "Decision", "Budget year", "Code", "Share adopted", "Previous share")) == sorted(
         expected
     )
-    assert {row["Stands today"] for row in rows} == {"0.00"}, "all is still under review"
+    assert {row["Current share"] for row in rows} == {"0.00"}, "all is still under review"
     with on_day(60):
         reader = app.test_client().as_user(liaison, f"liaison:{tourism}")
         rows = read_sheet(reader, f"{address}/export")
         for year, shares in standing.items():
             in_force = sum(each.shares.get(tourism, 0) for each in list_planned(year, today_here())) // 100
-            in_sheet = sum(Decimal(row["Stands today"]) for row in rows if row["Budget year"] == str(year))
+            in_sheet = sum(Decimal(row["Current share"]) for row in rows if row["Budget year"] == str(year))
             assert in_force == in_sheet == sum(shares.values())
             assert figures_in(reader.get(address), f"total-{year}") == [f"{in_force}.00", "0.00"]
 

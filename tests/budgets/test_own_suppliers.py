@@ -26,5 +26,7 @@ def test_the_treasurer_matches_no_cost_that_she_supplied(app):
         assert treasurer.get("/bank/queue").status_code == 200
         assert "entry-1" not in treasurer.get("/bank/lines/1").text
         cost = {"rows-0-account": "6200", "rows-0-use": "line:2026-L1"}
-        assert "you or your member" in refusal(treasurer.post("/bank/lines/1", data=cost | {"rows-0-supplier": name}))
+        assert "you or your organisation" in refusal(
+            treasurer.post("/bank/lines/1", data=cost | {"rows-0-supplier": name})
+        )
         assert treasurer.post("/bank/lines/1", data=cost).status_code == 303

@@ -96,7 +96,7 @@ def test_a_ballot_does_not_call_a_line_new_that_may_be_a_dropped_one_under_anoth
     assert rows_of(card, "changes") == [
         "Line L1 \N{MINUS SIGN}10.00",
         "New or renamed: Line L3 +660.00",
-        "Dropped or renamed: Line L2 \N{MINUS SIGN}600.00",
+        "Removed or renamed: Line L2 \N{MINUS SIGN}600.00",
     ]
 
 

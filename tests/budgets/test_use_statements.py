@@ -96,7 +96,7 @@ def test_a_doubtful_cost_waits_for_a_later_statement(app, house):
         prove(client, key)
     page = client.get(f"/budgets/departments/{tourism}/next")
     assert ticked(page) == ([first], [second])
-    assert "Missing: The advert itself" in page.text
+    assert "Missing: Copy of the advert" in page.text
     assert client.post(f"/budgets/departments/{tourism}/next", data={}).status_code == 422
     assert client.post(f"/budgets/departments/{tourism}/next", data={"cost": first}).status_code == 303
     assert ticked(client.get(f"/budgets/departments/{tourism}/next")) == ([], [second])
@@ -218,7 +218,7 @@ def test_the_same_invoice_booked_twice_is_noticed(app, house):
     booked(client, "12.00", "line:2026-L2", supplier="FAROL PRINTERS, Lda", invoice="FT 04711")
     refund = {"lines-0-debit": "", "lines-0-credit": "4", "lines-1-credit": "", "lines-1-debit": "4"}
     assert booked(client, "", "line:2026-L2", **refund).status_code == 303
-    assert client.get("/budgets/lines/2026-L2").text.count("Invoice booked twice") == 2
+    assert client.get("/budgets/lines/2026-L2").text.count("Invoice recorded twice") == 2
     assert ticked(client.get(f"/budgets/departments/{tourism}/next"))[0] == []
 
 
@@ -321,7 +321,7 @@ def test_a_rise_changes_nothing_that_a_department_owes_until_it_is_agreed(app, h
     account = get_account(tourism)
     assert (account.claimed, account.corrections, account.agreed) == (5_000_00, [], {2026: 26_000_00})
     rows = read_sheet(client, f"/reviews/years/2026/departments/{tourism}/export")
-    assert [(row["Decision"], row["Stands today"], row["Spent"]) for row in rows if row["Code"] == "L2"] == [
+    assert [(row["Decision"], row["Current share"], row["Spent"]) for row in rows if row["Code"] == "L2"] == [
         ("2026-001", "18000.00", "5000.00"),
         ("2026-002", "0.00", "0.00"),
     ]
@@ -397,7 +397,7 @@ def test_a_statement_of_an_earlier_version_prints_as_it_was_sent(app, house):
     assert figures_in(page, "grant-years")[-4:] == ["0.00", "300.00", "0.00", "300.00"]
 
 
-@pytest.mark.parametrize("way", ["by hand", "at the bank", "split at the bank"])
+@pytest.mark.parametrize("way", ["manual entry", "at the bank", "split at the bank"])
 def test_a_corrected_cost_keeps_its_proofs_and_goes_with_its_reversal(app, house, way):
     client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
     page = f"/budgets/departments/{tourism}/next"
@@ -407,7 +407,7 @@ def test_a_corrected_cost_keeps_its_proofs_and_goes_with_its_reversal(app, house
     prove(client, "10")
     client.post(page, data={"cost": "1"})
     first = client.get("/budgets/statements/1").text
-    if way == "by hand":
+    if way == "manual entry":
         second = correct_by_hand(SYSTEM, get_entry(1), lambda: enter(cost_legs(1_500_00, "6900")))
         correct_by_hand(SYSTEM, second, lambda: enter(cost_legs(1_500_00, "6300")))
     else:

@@ -130,7 +130,7 @@ def test_an_encrypted_backup_is_restored_with_its_key_and_the_link_signs_in_once
     )
     assert "Enter its recovery key" in refusal(browser.submit(form, file=upload(encrypted)))
     other_key = browser.submit(form, file=upload(encrypted), recovery_key=make_recovery_key())
-    assert "does not open this backup" in refusal(other_key)
+    assert "for this backup" in refusal(other_key)
     assert list((machine / "instance").iterdir()) == []
 
     assert "Ada Keller" in text_in(browser.submit(form, file=upload(encrypted), recovery_key=key), "who")
@@ -166,8 +166,8 @@ def test_a_backup_has_a_limit_of_its_own(start, monkeypatch):
 def test_a_cluster_founded_meanwhile_by_a_command_is_not_replaced(start, backup, machine):
     browser, link = start()
     run(machine / "instance", *SETUP)
-    assert "a cluster here already" in refusal(browser.submit(f"{link}/restore", file=upload(backup)))
-    assert "a cluster here already" in refusal(browser.submit(link, **LAKE))
+    assert "A cluster has already" in refusal(browser.submit(f"{link}/restore", file=upload(backup)))
+    assert "A cluster has already" in refusal(browser.submit(link, **LAKE))
 
 
 @pytest.mark.parametrize("engine_name", ["postgresql"])

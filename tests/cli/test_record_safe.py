@@ -176,7 +176,7 @@ def test_a_failure_reaches_the_administrator_until_it_is_mended(live, machine):
     damage(machine / "govern.db", "UPDATE audit_entry SET actor_name = 'Nobody' WHERE id = 2")
     run(live, "check", status=1)
     mails, home, _page, watched = told()
-    assert mails[1:] == ["The check found errors in the record"]
+    assert mails[1:] == ["The check found errors in the records"]
     assert to_do(home)["/settings/system"] == mails[1]
     assert watched.text == "Not in order: check\n"
     run(live, "backup", machine / "nightly.zip", status=1)

@@ -512,7 +512,7 @@ def test_its_objection_can_be_lifted_and_its_certificates_stay(rimu):
     )
     assert get_line(3).state == "no_objection"
     assert liaison.get("/reviews/1/certificate").text == issued
-    assert "How the department was told was not recorded" in liaison.get("/reviews/3/certificate").text
+    assert "There is no record of how the department was notified" in liaison.get("/reviews/3/certificate").text
     assert check_record().faults == []
 
 

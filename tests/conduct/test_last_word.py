@@ -132,7 +132,7 @@ def test_a_delegate_gets_few_emails_and_each_says_why(cluster):
         "The panel has been appointed",
         "needs your attention: The panel has ruled",
         "The panel has been appointed",
-        "needs your attention: Something has been added, and the member can respond",
+        "needs your attention: New material has been added, and the member can respond",
         "The ruling is final",
         "needs your attention: The report is ready to read",
         "Report published",

@@ -86,7 +86,7 @@ def test_a_broken_undertaking_adds_to_the_report_and_each_ruling_is_named_for_it
         assert [each["published"] for each in told["rulings"]] == ["2026-11-20", "2026-12-28"]
         [entry] = feedparser.parse(visitor.get("/public/reports.atom").data).entries
         for text in (entry.content[0].value, visitor.get(f"/public/reports/{FIRST}").text):
-            assert text.index(ADVERT) < text.rindex("Undertaking broken: vote suspended") < text.index(AGAIN)
+            assert text.index(ADVERT) < text.rindex("Undertaking broken: voting rights suspended") < text.index(AGAIN)
     with on(2028, 11, 19):
         assert (case.row.rulings, public(visitor)) == ([], {FIRST: ["Clinic House", first, second]})
     with on(2028, 11, 20):
@@ -225,7 +225,7 @@ def test_an_appeal_ruling_sets_no_deadline_that_has_passed(cluster):
 def test_a_late_appeal_sets_none_either_unless_the_undertaking_was_fulfilled(cluster):
     case = appeal_late(published(cluster, 3))
     with on(2026, 12, 21):
-        assert "Its deadline was Sun 20 Dec 2026" in pages.text_in(case.page("professor", "draft"), "step")
+        assert "The deadline was Sun 20 Dec 2026" in pages.text_in(case.page("professor", "draft"), "step")
         assert case.refuses("professor", "draft", **as_offered(case) | {"reasons": "It was right."})
 
 
@@ -245,14 +245,15 @@ def test_a_correction_stands_beside_its_own_ruling_and_replaces_no_measure_with_
         break_undertaking(case, 4, months=1).publish(AGAIN)
         [entry] = feedparser.parse(visitor.get("/public/reports.atom").data).entries
     assert entry.summary == (
-        "Breach: public reprimand (Corrected on Fri 20 Nov 2026); Undertaking broken: vote suspended · Clinic House"
+        "Breach: public reprimand (Corrected on Fri 20 Nov 2026); Undertaking broken: voting rights suspended · "
+        "Clinic House"
     )
 
 
 def test_an_undertaking_that_was_sent_back_by_mistake_is_withdrawn_from_the_panel(cluster, visitor):
     case = published(cluster, 3).do("office", "back", text="Not done.").do("office", "drop_back", text="Wrong case.")
     assert (case.row.state, case.row.due_on, case.row.round) == ("remedy", date(2026, 12, 20), 0)
-    assert cluster.mails("judge")[-1].subject.endswith("Question about the undertaking withdrawn")
+    assert cluster.mails("judge")[-1].subject.endswith("Referral of the undertaking withdrawn")
     assert "set no new undertaking" not in case.page("office", "back").text
 
     break_undertaking(case, 4, months=1).publish(AGAIN)

@@ -46,8 +46,8 @@ def test_a_member_that_never_signs_in_answers_appeals_and_wins(cluster):
 
 def test_a_wrong_entry_cannot_shut_a_member_out(cluster):
     case = cluster.complain().admit().enter("member:response", text="We admit it all.").seat()
-    assert "entered your letter" in cluster.mails("clinic")[1].subject
-    assert "response to read" not in cluster.mails("clinic")[1].subject
+    assert "recorded your letter" in cluster.mails("clinic")[1].subject
+    assert "response" not in cluster.mails("clinic")[1].subject
     case.do("clinic", "answer", text="We wrote no such letter.")
     assert "draft" in case.offered("judge")
 
@@ -255,7 +255,7 @@ def test_a_copy_gives_the_ruling_and_the_last_day_that_sending_it_today_would(cl
     with on(2027, 2, 1):
         text = " ".join(pdf_text(case.copy("member").data).split())
     assert "We read the advert." in text
-    assert "You can appeal. Say what is wrong. Last day: Mon 15 Feb 2027" in text
+    assert "You can appeal. Explain what is wrong with the decision. Last day: Mon 15 Feb 2027" in text
     assert "28 Dec 2026" not in text
 
 

@@ -60,7 +60,7 @@ def test_the_days_to_answer_wait_for_a_letter_when_the_address_is_refused(cluste
     cluster.refuse("clinic")
     case = cluster.complain().admit()
     assert (reaches(case), case.waits_on_home("office")) == (["unreached"], True)
-    assert "Send it a letter" in cluster.mails("office")[-1].text
+    assert "Send them a letter" in cluster.mails("office")[-1].text
 
     with on(2027, 2, 1):
         assert has(case.page("office"), "write-to-member")

@@ -45,7 +45,7 @@ def bring_in_saying(content, given=None, **directions):
 
 
 def test_nothing_is_imported_while_a_question_is_open():
-    with pytest.raises(RuleBrokenError, match="First say"):
+    with pytest.raises(RuleBrokenError, match="First choose"):
         bring_in(SEPTEMBER)
     assert stored() == []
 

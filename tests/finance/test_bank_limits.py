@@ -30,7 +30,7 @@ from tests.support.pages import has, leads_to, refusal, text_in
 pytestmark = pytest.mark.ci
 
 AURORAS_ACCOUNT = "NL91ABNA0417164300"
-OWN, MEMBERS = "you or your member", "a member's money"
+OWN, MEMBERS = "you or your organisation", "a payment from a member"
 
 
 @pytest.fixture
@@ -163,7 +163,7 @@ def test_the_auditor_follows_an_entry_to_its_transaction_and_finds_both_in_the_e
     for number, address, is_by_hand in ((entry_id, made, False), (typed_id, confirming, True)):
         page = auditor.get(f"/ledger/entries/{number}")
         assert leads_to(page, address)
-        assert ("by hand" in text_in(page, "facts")) is is_by_hand
+        assert ("manual entry" in text_in(page, "facts")) is is_by_hand
     assert leads_to(auditor.get("/bank/"), "/bank/booked")
     assert leads_to(auditor.get("/bank/booked"), made)
     assert leads_to(auditor.get("/bank/queue"), still_open)

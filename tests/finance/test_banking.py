@@ -149,7 +149,7 @@ def test_too_much_stays_as_credit_and_parts_must_sum(app, at_d):
     with pytest.raises(RuleBrokenError, match="The parts add up to"):
         book_members(row.line, [(members[0].id, 1560_00)])
     book_members(row.line, [(members[0].id, 2000_00)])
-    with pytest.raises(RuleBrokenError, match="already been booked"):
+    with pytest.raises(RuleBrokenError, match="already been matched"):
         book_members(row.line, [(members[0].id, 2000_00)])
     assert standing_of(members[0].id, TODAY).owed_minor == 0
     reopen(row.line)
@@ -316,7 +316,7 @@ def test_an_import_is_undone_while_nothing_builds_on_it(app, at_d):
     undo_import(SYSTEM, second)
     (row,) = list_open()
     book_members(row.line, [(members[0].id, 1560_00)])
-    with pytest.raises(RuleBrokenError, match="Booked transactions"):
+    with pytest.raises(RuleBrokenError, match="Matched transactions"):
         undo_import(SYSTEM, first)
     reopen(row.line)
     undo_import(SYSTEM, first)

@@ -69,7 +69,7 @@ def test_a_file_is_previewed_imported_and_undone(app, keys):
     run = db.session.scalars(select(BankImport.id)).one()
     assert client.post(f"/bank/imports/{run}/confirm").location == "/bank/queue"
     queue = client.get("/bank/queue").text
-    assert "Book as proposed" in queue
+    assert "Match as suggested" in queue
     assert "the payment reference matches 2026-0001" in queue
     assert client.get(f"/bank/imports/{run}").status_code == 200
     assert client.get(f"/bank/imports/{run}/undo").status_code == 200

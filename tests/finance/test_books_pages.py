@@ -110,10 +110,10 @@ def test_the_treasurer_posts_an_entry_of_many_legs_without_a_script(app, keys):
             line(0, "6200", debit="10") | line(1, BANK, credit="10", fund="g1"),
             "Debits and credits must be equal in each fund",
         ),
-        (line(0, "6200", debit="10", credit="10"), "Line 1: choose an account and type one amount"),
+        (line(0, "6200", debit="10", credit="10"), "Line 1: choose an account and enter one amount"),
         (line(0, "6200", debit="ten"), "Line 1:"),
-        (line(0, "6200"), "Line 1: type an amount"),
-        (line(0, "1100", debit="5") | line(1, BANK, credit="5"), "Bills and payments are booked to account"),
+        (line(0, "6200"), "Line 1: enter an amount"),
+        (line(0, "1100", debit="5") | line(1, BANK, credit="5"), "Invoices and payments are posted to account"),
     ],
 )
 def test_an_entry_that_cannot_be_posted_keeps_what_was_typed(app, keys, legs, sentence):
@@ -160,7 +160,7 @@ def test_what_is_kept_is_in_the_language_of_the_cluster_whoever_books_it(app, ke
 
 def test_a_reversal_by_hand(app, keys):
     client, where = browse(app, keys["treasurer"]), f"/ledger/entries/{keys['entry']}/reverse"
-    assert "opposite amounts" in client.get(where).text
+    assert "will be posted" in client.get(where).text
     assert client.post(where, data={"on": "2026-11-19"}).status_code == 422
     assert client.post(where, data={"on": "2026-11-19", "reason": "Wrong fund"}).status_code == 303
     assert (
@@ -216,7 +216,7 @@ def test_a_period_is_closed_by_one_and_reopened_by_two(app, keys):
 def test_the_day_that_was_typed_is_checked_before_it_is_closed(app, keys):
     """An entry of 2026 does not make 2025 right; what is missing is said first, once for each day."""
     client = browse(app, keys["treasurer"])
-    missing = "No opening balances have been booked"
+    missing = "No opening balances have been recorded"
     assert missing in client.get("/ledger/closings").text
     legs = [LegDraft(BANK, 500_00)]
     book_opening(SYSTEM, booked_on=date(2026, 1, 1), document="Accounts of 2025", legs=legs)

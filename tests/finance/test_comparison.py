@@ -82,7 +82,7 @@ def test_rent_that_was_typed_again_is_named_although_the_accounts_end_on_differe
     assert staff.post("/ledger/closings", data={"last_on": march(29), "balance_1001": "0"}).status_code == 422
     finding = check_clearings()
     assert not finding.faults
-    assert finding.notes == ("Main account: 2 entries, together EUR\xa0-14,408.00, are not yet on a statement.",)
+    assert finding.notes == ("Main account: 2 entries totalling EUR\xa0-14,408.00 are not yet on a statement.",)
 
 
 def test_an_account_that_cannot_be_compared_says_why_and_still_lists_its_entries(staff):
@@ -91,8 +91,8 @@ def test_an_account_that_cannot_be_compared_says_why_and_still_lists_its_entries
     entries = [type_cost(march(2), minor).id for minor in range(1, 12)]
     db.session.commit()
     bank = staff.get("/bank/")
-    assert "Not compared The statements of Main account give no balance." in text_in(bank, "compared-1000")
-    assert "Savings has no statements." in text_in(bank, "compared-1001")
+    assert "Not compared The statements for Main account do not show a balance." in text_in(bank, "compared-1000")
+    assert "There are no statements for Savings." in text_in(bank, "compared-1001")
     assert leads_to(bank, f"/ledger/entries/{entries[9]}")
     assert not leads_to(bank, f"/ledger/entries/{entries[10]}")
     assert leads_to(staff.get("/bank/comparison"), f"/ledger/entries/{entries[10]}")

@@ -216,7 +216,10 @@ def test_an_account_in_another_currency_is_not_compared(main):
     bring_statement(march(1))
     main.currency = "USD"
     [comparison] = list_comparisons()
-    assert (comparison.on, comparison.obstacle) == (None, "The account is in USD, but the books are in EUR.")
+    assert (comparison.on, comparison.obstacle) == (
+        None,
+        "The bank account is in USD, but the cluster's accounts are in EUR.",
+    )
 
 
 def test_a_closed_account_without_a_balance_has_ended_at_0_and_holds_no_other_back(sharing):
@@ -241,15 +244,15 @@ def test_the_checklist_counts_statements_and_open_lines_up_to_its_last_day():
     bring_statement(march(1))
     bring_statement(march(5), (march(5), 3_00, "Tea"))
     assert [point.text for point in closing_points(march(4))] == [
-        "Main account: the books agree with the bank on Wed 4 Mar 2026.",
+        "Main account: the accounts agree with the bank on Wed 4 Mar 2026.",
         "You have bank statements up to Thu 5 Mar 2026.",
-        "Every bank transaction has been booked.",
+        "Every bank transaction has been matched.",
     ]
     add_savings()
     bring_statement(march(9), iban=SAVINGS)
     _main, _savings, reach, lines = closing_points(march(5))
     assert (reach.holds, reach.text) == (True, "You have bank statements up to Thu 5 Mar 2026.")
-    assert (lines.holds, lines.text) == (False, "1 bank transaction in this period has not been booked.")
+    assert (lines.holds, lines.text) == (False, "1 bank transaction in this period has not been matched.")
 
 
 def test_a_real_balance_does_not_stand_in_for_entries_that_await_a_line():
@@ -287,7 +290,7 @@ def test_an_account_can_be_split_from_the_day_of_its_last_booked_line(sharing):
 def test_an_account_that_was_split_off_is_not_compared_until_its_statements_reach_that_day(sharing):
     bring_statement(march(1), iban=SAVINGS)
     accounts.split_account(SYSTEM, sharing, on=march(2), balance_minor=0)
-    assert list_comparisons()[1].obstacle == "Savings has had no statement since it was separated."
+    assert list_comparisons()[1].obstacle == "There are no statements for Savings since it got its own ledger account."
 
 
 @pytest.mark.parametrize(("first_day", "awaited"), [(2, [BANK]), (3, [])])

@@ -34,8 +34,8 @@ def test_the_member_has_it_on_paper_and_others_have_not(demo_app, member):
         return db.session.scalars(chosen.where(Appointment.kind == Capacity.MEMBER).limit(1)).one()
 
     own, path = browse(demo_app, delegate(member), f"member:{member}"), f"/members/{member}/contribution"
-    assert "Taking part" in own.get(path).text
-    assert "Contribution and benefit" in pdf_text(own.get(f"{path}/pdf").data)
+    assert "Participation" in own.get(path).text
+    assert "Contributions and benefits in" in pdf_text(own.get(f"{path}/pdf").data)
     other = db.session.scalars(select(Member.id).where(Member.code == "M05")).one()
     strange = browse(demo_app, delegate(other), f"member:{other}")
     assert strange.get(path).status_code == strange.get(f"{path}/pdf").status_code == 403

@@ -177,7 +177,7 @@ def test_a_stored_reference_that_banks_refuse_stops_nobody_else_and_is_mended(ap
     key, client = bad.id, browse(app, keys["staff"])
     day = {"scheme": "CORE", "collect_on": str(COLLECT), "version": VERSIONS[0]}
     preview = client.get("/dues/debits/new", query_string=day).text
-    assert "Banks do not accept its mandate reference, M_002/1." in preview
+    assert "Banks do not accept the mandate reference M_002/1." in preview
     batch = client.post("/dues/debits/new", data=day)
     assert "M001-1" in (sent := client.get(f"{batch.location}/file").text)
     assert "M_002" not in sent
@@ -219,7 +219,7 @@ def test_each_is_told_in_the_own_language(keys):
 def test_an_instalment_is_in_one_running_batch(keys):
     batch = prepared(keys)
     assert not list_collectable(Scheme.CORE, COLLECT, TODAY)
-    with pytest.raises(RuleBrokenError, match="There is nothing to collect"):
+    with pytest.raises(RuleBrokenError, match="Nothing is due for collection"):
         prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=COLLECT)
     first = only_debit()
     twin = {
@@ -264,13 +264,15 @@ def test_a_batch_that_is_booked_late_proposes_its_day_of_collection(app, keys, g
 def test_booked_paid_returned_owed_again_with_charges(keys, go_to):
     batch = prepared(keys)
     go_to(COLLECT + timedelta(days=10))
-    with pytest.raises(RuleBrokenError, match="Only a batch that has been sent"):
+    with pytest.raises(
+        RuleBrokenError, match="You can record a batch as paid only once, and only after it has been sent"
+    ):
         book_batch(SYSTEM, batch, on=COLLECT)
     send_batch(SYSTEM, batch, on=TODAY)
     with pytest.raises(RuleBrokenError, match="already been sent or withdrawn"):
         send_batch(SYSTEM, batch, on=TODAY)
     book_batch(SYSTEM, batch, on=COLLECT)
-    with pytest.raises(RuleBrokenError, match="already been booked or withdrawn"):
+    with pytest.raises(RuleBrokenError, match="already been recorded as paid or withdrawn"):
         withdraw_batch(SYSTEM, batch, on=TODAY)
     assert standing_of(keys["late"], COLLECT).owed_minor == 0
     before = balance_of(BANK)
@@ -284,7 +286,7 @@ def test_booked_paid_returned_owed_again_with_charges(keys, go_to):
     assert isinstance(charge.title, Message), "everybody reads it in their own language"
     assert get_paper(charge).items[0].minor == 3_50
     assert [fault for check in (*INVOICE_CHECKS, *CHECKS) for fault in check().faults] == []
-    with pytest.raises(RuleBrokenError, match="Only a booked debit can be returned"):
+    with pytest.raises(RuleBrokenError, match="Only a debit recorded as paid can be returned"):
         return_debit(SYSTEM, only_debit(), on=back, reason="again")
     assert len(list_collectable(Scheme.CORE, back + timedelta(days=20), back)) == 1, "it may be collected again"
 

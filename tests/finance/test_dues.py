@@ -58,7 +58,7 @@ def test_a_missing_unit_count_stops_the_opening_and_names_the_member(cluster):
     )
     db.session.delete(report)
     db.session.flush()
-    with pytest.raises(InputError, match="M07 Member M07: no count of licensed rooms or chairs for 2027"):
+    with pytest.raises(InputError, match="M07 Member M07: no number of licensed rooms or chairs for 2027"):
         open_year(STAFF, 2027)
     assert db.session.scalar(select(func.count()).select_from(Assessment)) == 0
 
@@ -138,11 +138,12 @@ def test_standing_of_the_story(billed, at_d):
     late = found["M19"]
     assert (late.days_overdue, late.owed_minor, late.overdue_minor) == (150, 22500, 22500)
     assert late.reason == (
-        f"The second 2026 instalment of {OWED} is 150 days late, and the vote is suspended after more than 90 days."
+        f"The second 2026 instalment of {OWED} is 150 days overdue, and voting rights are suspended after more "
+        "than 90 days."
     )
     assert late.way_out == (
-        f"Pay {OWED} or ask for instalments or relief; the right to vote will be restored "
-        "on the day the payment is recorded or the request is agreed. When you pay, quote bill 2026-0019."
+        f"Pay {OWED}, or ask for instalments or a concession. Voting rights will be restored on the day the "
+        "payment is recorded or the request is approved. When you pay, quote invoice 2026-0019."
     )
     assert (found["M11"].good, found["M11"].days_overdue) == (True, 65)
     assert (found["M12"].good, found["M12"].overdue_minor, found["M12"].owed_minor) == (True, 0, 40000)

@@ -48,7 +48,7 @@ def test_the_ledger_shows_figures_ages_and_states(app, keys):
     assert "3,120.00" in text
     assert "50.0% of the amount" in text
     assert "265 days late" in text
-    assert "vote suspended" in text
+    assert "voting rights suspended" in text
     assert "Clinic 001" in text
     overdue = browse(app, keys["staff"]).get("/dues/?show=overdue").text
     assert "Clinic 002" in overdue
@@ -232,7 +232,7 @@ def test_a_payment_plan_is_typed_line_by_line(app, keys):
     assert has(client.get(f"/dues/invoices/{keys['invoice']}"), "plan-waits")
     relief = db.session.scalars(select(InvoicePlan.relief_id)).one()
     client.post(f"/dues/reliefs/{relief}/approve")
-    assert not standing_of(keys["late"], TODAY).good, "one person alone restores no vote"
+    assert not standing_of(keys["late"], TODAY).good, "without a second approval restores no vote"
     other = browse(app, factories.staff("Second Person").id)
     assert "31 Jan 2027 780.00" in other.get("/dues/reliefs").text
     assert other.post(f"/dues/reliefs/{relief}/approve").status_code == 303
@@ -291,7 +291,7 @@ def test_a_tariff_that_lets_one_category_dominate_is_refused_with_its_figures(ap
     assert client.post("/dues/tariffs/drafts/new/text", data=typed).status_code == 303
     adopt_decided(1, number="2026-014")
     shown = client.get("/dues/tariffs").text
-    assert "after more than 60 days late" in shown
+    assert "when more than 60 days overdue" in shown
     assert "Clinics (CLI)" in shown
 
 

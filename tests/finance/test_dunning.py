@@ -114,9 +114,9 @@ def test_levels_follow_each_other_and_none_is_sent_twice(late):
     assert mail.button.endswith(f"\nhttp://127.0.0.1:8000/dues/mine?as=member:{notice.member_id}")
     send_in_worker({"run": run.id})
     assert db.session.scalar(select(func.count()).select_from(DunningNotice)) == 1
-    assert "Next reminder from" in why(TODAY + timedelta(days=3))
+    assert "The next can be sent from" in why(TODAY + timedelta(days=3))
     assert due(TODAY + timedelta(days=14)) == [("M001", 2)]
-    with pytest.raises(RuleBrokenError, match="Nobody is due a reminder today"):
+    with pytest.raises(RuleBrokenError, match="No reminders are due today"):
         ask_sending(SYSTEM)
     item = db.session.scalars(select(DunningItem)).one()
     with pytest.raises(IntegrityError):
@@ -219,7 +219,7 @@ def test_a_late_second_reminder_asks_for_nothing_before_a_day_that_has_passed(la
         db.session.execute(db.update(BankStatement).values(last_day=TODAY + timedelta(days=13)))
         send()
     notice = db.session.scalars(select(DunningNotice).order_by(DunningNotice.id.desc())).first()
-    assert (notice.level, "Your vote is suspended until you have paid" in notice.body) == (2, True)
+    assert (notice.level, "Your voting rights are suspended until you pay" in notice.body) == (2, True)
     assert "29 May" not in notice.body
 
 
@@ -235,7 +235,7 @@ def test_nobody_is_asked_to_pay_what_is_being_collected(late):
 
 
 def test_a_slip_in_the_language_of_one_member_stops_no_reminder(late):
-    with pytest.raises(InputError, match="klingon is not the code of a language"):
+    with pytest.raises(InputError, match="klingon is not a language"):
         set_override(SYSTEM, late, extra_days=0, language="klingon", no_fee=False)
     db.session.add(DunningOverride(member_id=late.id, extra_days=0, language="klingon"))  # of an earlier version
     assert send().notices == 1

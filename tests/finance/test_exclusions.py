@@ -49,7 +49,7 @@ def test_nobody_is_proposed_while_the_bank_is_not_up_to_date(late):
     assert tasks() == []
     up_to_date()
     propose_exclusions()
-    assert tasks() == [("Put before the board: exclusion of Clinic Aurora", "open")]
+    assert tasks() == [("Refer to the board: exclusion of Clinic Aurora", "open")]
 
 
 def test_who_has_left_is_not_excluded_and_its_debt_is_not_forgotten(late):
@@ -62,8 +62,8 @@ def test_who_has_left_is_not_excluded_and_its_debt_is_not_forgotten(late):
 @pytest.mark.parametrize(
     ("left", "title"),
     [
-        (1, "Put before the board: 2 members in arrears"),
-        (2, "Put before the board: exclusion of {last}"),
+        (1, "Refer to the board: 2 members in arrears"),
+        (2, "Refer to the board: exclusion of {last}"),
         (3, "Decide what to do about the debts of 3 former members"),
     ],
 )
@@ -97,7 +97,7 @@ def test_many_are_one_task_that_names_only_those_who_still_owe(app, at_d):
     members, _invoices, _account = billed(3)
     up_to_date()
     propose_exclusions()
-    assert tasks() == [("Put before the board: 3 members in arrears", "open")]
+    assert tasks() == [("Refer to the board: 3 members in arrears", "open")]
     assert "Clinic Aurora (EUR\xa01,560.00, 265 days)" in db.session.scalars(db.select(Task.detail)).one()
     for number, member in enumerate(members, 1):
         record_payment(SYSTEM, member, received_on=TODAY, amount_minor=1560_00)

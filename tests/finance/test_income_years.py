@@ -80,10 +80,10 @@ def holds():
 def test_dues_billed_in_december_are_income_of_the_next_year_by_themselves(member):
     bill(2027, ADVENT)
     assert income(2026, 2027) == [0, 6000]
-    assert on_the_last_day(2026) == {"Receivables from members": 6000, "Dues of later years": -6000}
+    assert on_the_last_day(2026) == {"Receivables from members": 6000, "Dues for future years": -6000}
     with on_day(date(2026, 12, 21)):
         record_payment(SYSTEM, member, received_on=date(2026, 12, 21), amount_minor=5700_00)
-    assert on_the_last_day(2026) == {"Bank": 5700, "Dues of later years": -5700}
+    assert on_the_last_day(2026) == {"Bank": 5700, "Dues for future years": -5700}
     assert income(2026, 2027) == [0, 5700]
     assert standing_of(member.id, date(2026, 12, 22)).owed_minor == 0
     assert holds()
@@ -202,7 +202,7 @@ def test_the_entries_of_an_invoice_lead_to_each_other(app, member):
 def test_the_self_check_names_dues_that_would_never_be_income(member):
     legs = [LegDraft(RECEIVABLES, 5_00, member.id), LegDraft(LATER_DUES, -5_00, member.id)]
     post_entry(SYSTEM, booked_on=ADVENT, text="Dues 2027", source="2026-0009", currency="EUR", legs=legs)
-    assert "Dues of later years never become income: 500 in EUR." in check_books().faults
+    assert "Dues for future years never become income: 500 in EUR." in check_books().faults
 
 
 def test_costs_passed_on_are_income_of_the_day(member):

@@ -154,7 +154,7 @@ def test_home_lists_a_bill_until_it_has_gone_by_email_or_by_post(clerk):
     admit(email="")
     bill_joiner(get_member(13), APRIL)
     db.session.commit()
-    assert to_do(clerk.get("/"))["/dues/unsent"] == "14 bills have not been sent"
+    assert to_do(clerk.get("/"))["/dues/unsent"] == "14 invoices have not been sent"
     submit(clerk, "/dues/unsent", "unsent")
     assert len(Mailbox().take("invoice-sending")) == 12
     assert to_do(clerk.get("/"))["/dues/unsent"].startswith("2 ")

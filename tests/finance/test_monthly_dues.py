@@ -211,7 +211,7 @@ def test_a_cluster_that_moves_in_during_july_bills_from_july(cluster, answers_fi
         # Saving the page again forgets nothing about those who have their bills.
         submit(clerk, before_govern, "earlier")
         assert list_differences(2027) == []
-        with pytest.raises(RuleBrokenError, match="a period has to begin"):
+        with pytest.raises(RuleBrokenError, match="a billing period must begin"):
             adopt_document(SYSTEM, scale(), from_year=2027, adopted_by="A vote")
         leave(2, date(2027, 10, 1))
         correct(clerk, 2)

@@ -57,9 +57,9 @@ def asked(keys):
 def test_the_coming_year_waits_on_home_from_december_on(keys):
     assert asked(keys) == []
     with clock.frozen_at(datetime(2026, 12, 1, 9, tzinfo=UTC)):
-        assert asked(keys) == ["Send the bills for 2027"]
+        assert asked(keys) == ["Send the invoices for 2027"]
         open_year(SYSTEM, 2027)
-        assert asked(keys) == ["Send the bills for 2027"], "dues that no invoice asks for are not billed"
+        assert asked(keys) == ["Send the invoices for 2027"], "dues that no invoice asks for are not billed"
         issue_invoices(SYSTEM, 2027, issued_on=date(2026, 12, 1))
         assert asked(keys) == []
 
@@ -67,7 +67,7 @@ def test_the_coming_year_waits_on_home_from_december_on(keys):
 def test_in_january_the_year_that_began_comes_first(keys):
     with clock.frozen_at(JANUARY):
         assert first_unbilled(date(2027, 1, 5)) == 2027
-        assert asked(keys) == ["Send the bills for 2027"]
+        assert asked(keys) == ["Send the invoices for 2027"]
         open_year(SYSTEM, 2027)
         issue_invoices(SYSTEM, 2027, issued_on=date(2027, 1, 5))
         assert first_unbilled(date(2027, 1, 5)) == 2028
@@ -82,7 +82,7 @@ def admitted(keys):
 
 def test_who_was_admitted_is_asked_for_first_dues_and_active_once_they_are_paid(keys):
     studio = admitted(keys)
-    assert asked(keys) == ["First bill for Bright Arch"]
+    assert asked(keys) == ["First invoice for Bright Arch"]
     first, *others = bill_joiner(studio, date(2026, 11, 20))
     assert asked(keys) == []
     record_payment(SYSTEM, studio, received_on=date(2026, 11, 20), amount_minor=first.amount_minor - 1)
@@ -226,10 +226,10 @@ def test_a_year_without_dues_still_gives_votes(app, keys):
         free.approved_by_id, free.approved_by, free.approved_at = 1, "Board", clock.now()
     staff = app.test_client().as_user(keys["staff"], "staff")
     page = staff.get("/dues/years/2027").text
-    assert "Calculate votes" in page
+    assert "Calculate voting weights" in page
     assert "Issue and send" not in page
     assert staff.post("/dues/years/2027/open").status_code == 303
-    assert "Calculate votes" not in staff.get("/dues/years/2027").text
+    assert "Calculate voting weights" not in staff.get("/dues/years/2027").text
 
 
 def test_a_relief_lowers_dues_that_are_computed_and_not_billed(app, keys):

@@ -115,7 +115,7 @@ def test_a_number_that_fits_two_invoices_is_never_sure(clinics):
     assert (invoice.number, invoice.old_number) == ("2026-0003", "2026-0002")
     proposal = proposal_for("2026-0002", "Clinic Aurora")
     assert (proposal.first_member_id, proposal.certain) == (clinics[0].id, False)
-    assert "the number matches two bills" in map(str, proposal.reasons)
+    assert "the number matches two invoices" in map(str, proposal.reasons)
     past = plan_of(b"invoice,date,amount\n2026-0002,2026-11-01,1500.00\n", {}, today=TODAY)
     assert "two members" in str(past.refused[0])
 

@@ -81,9 +81,9 @@ def test_a_relief_is_heeded_wherever_the_page_says_what_is_late(at_d, cluster):
     held, spared = cluster[0]["M02"], cluster[0]["M03"]
     approve_relief(OTHER, propose_relief(STAFF, held, kind=ReliefKind.HOLD, **days))
     approve_relief(OTHER, propose_relief(STAFF, spared, kind=ReliefKind.WAIVER, percent=100, **days))
-    assert "vote suspended" in ours(cluster[0]["M01"])
+    assert "voting rights suspended" in ours(cluster[0]["M01"])
     page = ours(held)
     assert "In good standing" in page
-    assert "vote suspended" not in page
+    assert "voting rights suspended" not in page
     assert (has(ours(cluster[0]["M01"]), "locked"), has(page, "locked")) == (True, False)
     assert 'id="pay"' not in ours(spared), "nothing is asked for while the relief lasts"

@@ -124,7 +124,7 @@ def test_any_refused_row_writes_nothing(app, at_d):
     assert refused.value.faults == [
         "row 3, member: no member has the code 'M009'",
         "row 3, date: Fri 1 Jan 2027 is in the future",
-        "row 3, amount: the books are in EUR, but the row is in USD",
+        "row 3, amount: the accounts are in EUR, but the row is in USD",
         "row 4, member: neither a member nor an invoice is named",
         "row 4, date: '03/04/2026' could be read as two different dates. Write it as 2026-05-31.",
         "row 4, amount: 'x' is not an amount",
@@ -185,7 +185,7 @@ def test_a_payment_that_came_back_and_a_sum_are_left_out_and_told(app, at_d):
     plan = plan_of(text.encode(), {}, today=TODAY)
     assert [(one.row, one.member) for one in plan.created] == [(3, "M002"), (5, "M001")]
     assert [line["why"] for line in plan.left_out] == [
-        "'Summe' is left out: it is a total",
+        "'Summe' is left out: the row is a total",
         "it reverses row 2; both are left out",
     ]
     assert [(fault["row"], fault["why"]) for fault in plan.refused] == [

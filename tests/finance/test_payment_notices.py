@@ -64,8 +64,8 @@ def ticked(page):
     ("language", "title", "disclaimer"),
     [
         ("en", "Payment notice", "not an invoice"),
-        ("pt_PT", "Aviso de pagamento", "não serve de fatura"),
-        ("es", "Aviso de pago", "no es una factura"),
+        ("pt_PT", "Nota de cobrança", "não serve de fatura"),
+        ("es", "Nota de cobro", "no es una factura"),
         ("tr", "Ödeme bildirimi", "fatura veya başka bir mali belge yerine geçmez"),
     ],
 )

@@ -58,9 +58,9 @@ def test_the_books_say_what_came_and_for_how_many_days_nothing_covered_it(house)
     assert [(one.uncovered, one.paid) for one in list_promises(SYSTEM, TODAY)] == [(20, 36_800_00), (0, 36_800_00)]
     pay(date(2026, 9, 22), -1)  # a repayment uncovers nothing
     assert [one.came_on for one in list_promises(SYSTEM, TODAY)] == [date(2026, 9, 21), None]
-    with pytest.raises(RuleBrokenError, match="Book this money"):
+    with pytest.raises(RuleBrokenError, match="Record this money"):
         note_delivery(SYSTEM, first, on=TODAY, proof="", today=TODAY)
-    with pytest.raises(InputError, match="fund that belongs to this payer"):
+    with pytest.raises(InputError, match="fund that belongs to this funder"):
         promised(house, fund="dues")
 
 
@@ -108,7 +108,7 @@ def test_board_and_liaison_see_it_and_another_department_does_not(app, house):
 def test_a_fund_stays_open_while_money_is_promised_for_it(house):
     fund = get_fund("grant")
     promised(house, PARTS[:1])
-    with pytest.raises(RuleBrokenError, match="promised to this fund is still outstanding"):
+    with pytest.raises(RuleBrokenError, match="A grant for this fund is still outstanding"):
         close_fund(SYSTEM, fund, on=TODAY)
     pay(date(2026, 9, 1), 16_800_00, account="6200")
     close_fund(SYSTEM, fund, on=TODAY)

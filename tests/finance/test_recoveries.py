@@ -107,7 +107,7 @@ def test_by_hand_it_is_a_recovery_up_to_the_loss_and_the_pages_say_so(app, lost)
     assert "600.00 from Clinic Aurora goes towards a debt that was written off" in flashed(answer, "info")
     assert books(member) == (0, 0, 960_00)
     statement = staff.get(f"/dues/statements/{key}")
-    assert f"Recovery of written-off bill {number}" in text_in(statement, "moved")
+    assert f"Recovery of written-off invoice {number}" in text_in(statement, "moved")
     assert not leads_to(statement, f"/dues/statements/{key}/refund")
     receipt = staff.get("/dues/payments/1/receipt/print").text
     assert re.search(rf"600\.00 [a-z ]+ {number}", receipt)

@@ -166,7 +166,7 @@ def test_charges_on_a_line_s_own_page_follow_the_rule(app, office):
     address = office.line("1525.00")
     office.save(address, {"member": "M001"}, kept="35")
     appoint(app)
-    assert "press Reduce" in refusal(office.send(office.line("1524.00"), {"member": "M002"}, kept="36"))
+    assert "select Reduce" in refusal(office.send(office.line("1524.00"), {"member": "M002"}, kept="36"))
     office.save(f"{address}/correct")
     forgiven = db.session.execute(select(ForgivenAlone.__table__)).one()
     assert (forgiven.member_id, forgiven.amount_minor, forgiven.restored_vote) == (1, 35_00, True)
@@ -204,7 +204,7 @@ def test_the_check_before_a_vote_names_a_suspended_member_whose_reduction_waits(
     address = f"/votes/{story.prepare(house, story.adopt(house, story.simple())).id}/check"
     staff = lite_app.test_client().as_user(house.staff_user.id, "staff")
     reduce = f"/dues/statements/{late.id}/reduce"
-    warning = f"waiting for a second person: {late.name}"
+    warning = f"waiting for a second person's approval: {late.name}"
     assert warning not in staff.post(address, data={"closes_on": "2026-12-04"}).text
     save(staff, staff.get(reduce), cause="credit", reason="Not theirs")
     assert warning in notices(staff.post(address, data={"closes_on": "2026-12-04"}), "warn")
@@ -216,7 +216,7 @@ def test_she_finishes_a_request_whose_answerer_has_left(app, office):
     office.save(REDUCE, cause="bank_fee", reason="From abroad")
     db.session.get(User, user_id).active = False
     db.session.commit()
-    assert "Nobody can agree to your reduction" in office.get("/").text
+    assert "Nobody is available to approve your reduction" in office.get("/").text
     assert 'action="/dues/reliefs/1/alone"' in office.get("/dues/reliefs").text
     for _twice in range(2):
         office.client.post("/dues/reliefs/1/alone")

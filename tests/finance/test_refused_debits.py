@@ -118,7 +118,7 @@ def test_the_member_is_told_of_the_refusal_and_of_a_mistake(members):
     for _again in range(2):
         refuse_debit(SYSTEM, debit, on=TODAY, reason="AC04 account closed")
         mail = mailbox.one("account-notice", to=address)
-        mail.says("EUR 1,560.00", "2026-0001", "AC04 account closed", "Clinic Aurora has had its vote suspended")
+        mail.says("EUR 1,560.00", "2026-0001", "AC04 account closed", "Voting rights suspended for Clinic Aurora")
         undo_refusal(SYSTEM, debit)
         mailbox.one("account-notice", to=address).says(
             "by mistake", "Do not pay it yourself.", "Clinic Aurora can vote again"

@@ -173,7 +173,7 @@ def test_a_plan_whose_arrears_were_paid_meanwhile_is_not_approved(late):
 @pytest.mark.slow
 def test_one_button_leads_from_the_lock_to_the_answer(late):
     member, asker = late
-    need = f"Relief or write-off for {member.name}"
+    need = f"Concession or write-off for {member.name}"
     contact = current_app.test_client().as_user(asker.user_id, f"member:{member.id}")
     staff = current_app.test_client().as_user(factories.staff(), "staff")
     second = current_app.test_client().as_user(factories.staff(), "staff")
@@ -201,7 +201,7 @@ def test_one_button_leads_from_the_lock_to_the_answer(late):
     waiver = {"percent": "50", "valid_to": "2027-03-31", "reason": "x"}
     refused = contact.post("/dues/restore/relief", data=waiver)
     assert refused.status_code == 422
-    assert "Nothing is overdue, so there is nothing to request." in refused.text
+    assert "You cannot make this request, because nothing is overdue." in refused.text
     assert contact.post("/dues/restore/withdraw").status_code == 303
 
 

@@ -143,7 +143,7 @@ def test_reminders_carry_the_way_out_and_notices_do_not(house, vote):
     with clock.frozen_at(morning_before(vote, 3)):
         remind_due()
         messages = [mail.message for mail in calls + send_all()]
-    with_out = [message for message in messages if "Please vote by" in message["Subject"]]
+    with_out = [message for message in messages if "Vote by" in message["Subject"]]
     assert with_out
     for message in messages:
         assert (message["List-Unsubscribe"] is not None) is (message in with_out)

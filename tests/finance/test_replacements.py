@@ -223,7 +223,7 @@ def test_a_debtor_is_told_what_the_discount_on_its_bill_depends_on(cluster):
     with on_day(JANUARY):
         charge_costs(SYSTEM, get_member(SMALL), amount_minor=5_00, text="Fair", issued_on=JANUARY - timedelta(days=1))
         send_invoice(SYSTEM, get_invoice(SMALL), on=JANUARY)
-        Mailbox().one("invoice-sending").says("only if earlier bills")
+        Mailbox().one("invoice-sending").says("only if earlier invoices")
 
 
 @pytest.mark.parametrize("cluster", [{"sender": replace(SENDER, issues="notices")}], indirect=True)

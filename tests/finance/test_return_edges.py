@@ -49,7 +49,7 @@ def test_a_typed_return_is_ticked_unless_something_else_fits_too():
     [offer] = offers(row)
     assert offer.is_ticked
     assert offer.parts == (EntryPart(payment.reversal_entry_id, -100_00),)
-    assert "The return is already in the books" in offer.notes[1]
+    assert "The return was already recorded" in offer.notes[1]
     assert boxes(row, MemberPart(1, -100_00)) == [(1, True, False)]
     paid_at_bank(2, 100_00, account=SENDER)
     assert boxes(row) == [(1, True, False), (2, True, False)]

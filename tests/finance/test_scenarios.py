@@ -31,7 +31,7 @@ def test_shocks_on_the_dues_show_what_is_missing(at_d, cluster):
 
     nothing = shown()
     assert "53,042.00" in nothing
-    assert "Nothing yet" in nothing
+    assert "No forecast yet" in nothing
     # M01 pays 7,040; the three travel operators 3,450.
     leaves = shown(gone="m01, TOU")
     assert "10,490.00" in leaves

@@ -105,7 +105,7 @@ def test_the_secretariat_sends_a_year_and_one_invoice(app, keys):
     assert staff.post("/dues/years/2026/bill", data={"issued_on": "2026-11-20"}).status_code == 303
     run_chains()
     text = staff.get("/dues/years/2026").text
-    assert "Send the bills" not in text
+    assert "Send the invoices" not in text
     assert has(text, "post")
     url = f"/dues/invoices/{keys['invoice']}"
     assert staff.post(f"{url}/send").status_code == 303

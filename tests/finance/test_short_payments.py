@@ -77,7 +77,7 @@ def test_a_larger_fee_waits_for_a_second_person(office, pay):
     assert "second person" in flashed(office.get("/dues/reliefs"), "warn")
     approve_relief(OTHER, get_relief(1))
     assert outcome(office) == (0, 21, 0)
-    office.mailbox.one("account-notice").says("A bank kept EUR 21.00")
+    office.mailbox.one("account-notice").says("A bank deducted a fee of EUR 21.00")
 
 
 def test_a_post_that_lacks_the_question_is_asked_it(office):

@@ -44,7 +44,7 @@ def test_the_whole_overdue_sum_decides_everywhere_and_only_from_its_day(office, 
     propose_exclusions()
     assert standing_of(1, today).good is not counts
     assert not standing_of(1, today - timedelta(days=1)).good
-    assert ("vote suspended" in text_in(office.get("/dues/?q=M001"), "list")) is counts
+    assert ("voting rights suspended" in text_in(office.get("/dues/?q=M001"), "list")) is counts
     assert open_figures(today).suspended_members == 3 + counts
     assert len(preview(today, "EUR").due) == 3 + counts
     assert len(db.session.scalars(select(ExclusionProposal)).all()) == 3 + counts
@@ -58,7 +58,7 @@ def test_old_small_change_does_not_make_a_new_debt_very_late(office):
     office.save("/reminders/")  # nothing since
     propose_exclusions()
     assert [standing_of(1, today + timedelta(days=days)).good for days in (0, 89, 90)] == [True, True, False]
-    assert "vote suspended" not in text_in(office.get("/dues/?q=M001"), "list")
+    assert "voting rights suspended" not in text_in(office.get("/dues/?q=M001"), "list")
     assert open_figures(today).suspended_members == 3
     assert 1 not in db.session.scalars(select(ExclusionProposal.member_id)).all()
     assert len(preview(today, "EUR").due) == 3

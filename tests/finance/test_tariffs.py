@@ -232,7 +232,9 @@ def test_a_relief_needs_a_second_person_and_lowers_the_assessment(at_d, cluster)
         propose_relief(STAFF, member, kind=ReliefKind.WAIVER, reason="x", **days)
     open_year(STAFF, 2027)
     assert find_assessment(member.id, 2027).amount_minor == 600_00
-    assert "Relief of 25 %: Lost its ward, approved by Second Person" in (find_assessment(member.id, 2027).computation)
+    assert "Concession of 25 %: Lost its ward, approved by Second Person" in (
+        find_assessment(member.id, 2027).computation
+    )
     assert find_assessment(cluster[0]["M23"].id, 2027).amount_minor == 0
 
 
@@ -282,7 +284,7 @@ def test_the_pages(at_d, cluster):
     assert delegate.post("/dues/units", data=figure).status_code == 303
     assert delegate.post("/dues/units", data=figure | {"value": "-999"}).status_code == 422
     made = db.session.scalar(select(UnitDeclaration.id))
-    for said in ("Declared figure approved", "This figure has already been dealt with"):
+    for said in ("Billing units approved", "This figure has already been dealt with"):
         assert staff.post(f"/dues/units/{made}/approve").status_code == 303
         assert said in staff.get("/dues/units").text
     assert staff.post("/dues/reliefs/1/approve").status_code == 303

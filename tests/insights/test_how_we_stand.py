@@ -70,7 +70,7 @@ def recounted(page, measure):
 def test_the_demo_is_a_cluster_with_one_weak_point(demo_app):
     client = client_of(demo_app, Role.CHAIR)
     page = client.get("/how-we-stand/")
-    assert "This is a cluster." in page.text
+    assert "You meet all five cluster criteria." in page.text
     assert re.findall(r'Weak point: <a href="#balance">(\w+)<', page.text) == ["Segmentation"]
 
 
@@ -123,7 +123,7 @@ def test_twelve_dental_clinics_that_advertise_are_told_that_they_are_no_cluster(
     with clock.frozen_at(at_d + timedelta(days=20)):  # the vote is over
         client.post("/how-we-stand/count")
         said = text(tree_of(client.get("/how-we-stand/")))
-    assert "This is a portal or an association, not a cluster." in said
+    assert "At present you are a portal or an association, not a cluster." in said
     for why in (
         "All members are in the same category.",
         "No department or public body takes part.",
@@ -166,11 +166,11 @@ def test_a_member_that_falls_back_is_named_to_the_secretariat_until_somebody_tal
     """In the demo M19, which pays late and does not vote."""
     staff = client_of(demo_app, Role.SECRETARIAT)
     assert figures(to_do(staff.get("/"))["/how-we-stand/members"]) == ["1"]
-    assert "less involved" not in client_of(demo_app, Role.CHAIR).get("/").text
+    assert "Less active members" not in client_of(demo_app, Role.CHAIR).get("/").text
     assert db.session.get(Member, 19).name in staff.get("/how-we-stand/members").text
     assert staff.post("/how-we-stand/members/15").status_code == 404  # nobody reads the points of others
     staff.post("/how-we-stand/members/19")
-    assert "less involved" not in staff.get("/").text
+    assert "Less active members" not in staff.get("/").text
     db.session.get(Engagement, 19).talked_on = clock.today("Europe/Lisbon") - timedelta(days=181)
     db.session.commit()
     assert figures(to_do(staff.get("/"))["/how-we-stand/members"]) == ["1"]
@@ -299,7 +299,7 @@ def test_a_list_names_no_task_that_its_reader_may_not_open(demo_app):
     closed = [title for key, title in titles.items() if client.get(f"/tasks/{key}").status_code != 200]
     said = client.get("/how-we-stand/figures/tasks-other").text
     assert closed
-    assert "A task" in said
+    assert "Task" in said
     assert [title for title in closed if title in said] == []
 
 

@@ -77,7 +77,7 @@ def bill(ada):
     ada.press("Save and test")
     ada.page.get_by_label("Adopted by", exact=True).first.fill("General assembly")
     ada.press("Adopt the fee scale")
-    ada.press("Send bills", role="link")
+    ada.press("Send invoices", role="link")
     for label, text in (("Address", "Quay 1"), ("Registration number", "CH-77")):
         ada.page.get_by_label(label).first.fill(text)
     ada.page.get_by_label("Account", exact=True).fill("CH9300762011623852957")

@@ -36,7 +36,7 @@ def add_people(house):
 
 def adopt_standard(house, ada):
     page = ada.goto("/standards/new")
-    page.get_by_text("I have no file").click()
+    page.get_by_text("I do not have a file").click()
     page.locator("main [name=text]").fill(STANDARD)
     ada.press("Continue")
     page.get_by_label("Applies to: A hospital").select_option(label="Hospitals")
@@ -66,7 +66,7 @@ def test_an_agreement_closes_a_gap_until_it_ends(founded, windows):
     hospital.sign_in("Hana Brandt").press(GAP, role="link")
     hospital.press("Add an agreement", role="link")
     hospital.page.get_by_label("Proof").select_option(label="Agreement with Villa Quieta")
-    hospital.page.get_by_label("What it is").fill("Nights after surgery")
+    hospital.page.get_by_label("Description").fill("Nights after surgery")
     hospital.press("Add evidence")
     hotel.follow_mailed_link(house, "rui@example.org")
     hotel.press("Confirm an agreement", role="link")
@@ -84,8 +84,8 @@ def test_an_agreement_closes_a_gap_until_it_ends(founded, windows):
     hospital.goto("/")
     assert GAP not in said(hospital)
 
-    hotel.page.locator("summary", has_text="End it").click()
-    hotel.press("End it")
+    hotel.page.locator("summary", has_text="End the agreement").click()
+    hotel.press("End the agreement")
     for who, path, words in (
         (hospital, "/", GAP),
         (ada, "/", "Heart Institute needs an agreement"),

@@ -97,7 +97,7 @@ def test_a_proxy_holder_casts_two_ballots_and_loses_no_mark(house, visitor, widt
         petra.goto(f"/votes/{vote}")
         petra.press("Enter a proxy given on paper", role="link")
         petra.page.get_by_label("Member", exact=True).select_option(label=member)
-        petra.page.get_by_label("Who votes on its behalf").select_option(label="Miguel Sarmento, Sorriso Dental Centre")
+        petra.page.get_by_label("Proxy holder").select_option(label="Miguel Sarmento, Sorriso Dental Centre")
         petra.page.get_by_label("Document").fill("Letter of 18 November")
         petra.press("Give the proxy")
     miguel.sign_in(MEMBER)
@@ -111,13 +111,13 @@ def test_a_proxy_holder_casts_two_ballots_and_loses_no_mark(house, visitor, widt
     own.get_by_text("Give a reason").click()
     own.get_by_label("Reason").fill(REASON)
     carried.get_by_role("radio", name="For").check()
-    miguel.press("Cast 1 vote on behalf of Lumen Eye Clinic")
+    miguel.press("Submit vote for Lumen Eye Clinic (counts as 1 vote)")
     assert page.locator("#uncast li").count() == 2
-    assert "You voted For" in carried.inner_text()
+    assert "You voted in favour" in carried.inner_text()
     assert own.get_by_role("radio", name="Against").is_checked()
     assert own.get_by_label("Reason").input_value() == REASON
     assert own.get_by_label("Reason").is_visible()
-    miguel.press("Cast 1 vote on behalf of Sorriso Dental Centre")
+    miguel.press("Submit vote for Sorriso Dental Centre (counts as 1 vote)")
     assert page.locator("#uncast li").count() == 1
     with house.app.app_context():
         cast = db.session.execute(db.select(Elector.label, Ballot.choice).join(Ballot).where(Elector.vote_id == vote))

@@ -16,11 +16,11 @@ def test_the_direction_of_money_is_asked_before_anything_is_shown_as_read(visito
     assert "Dues Aurora" in page.inner_text("#question-1")
     staff.check_on_a_phone()
 
-    page.locator("#question-1").get_by_label("It came in").check()
+    page.locator("#question-1").get_by_label("Money in").check()
     staff.press("Continue")
     assert page.locator("#question-2 .invalid").count() == 1
     assert page.locator("#question-1 input:checked").count() == 1
-    page.locator("#question-2").get_by_label("It went out").check()
+    page.locator("#question-2").get_by_label("Money out").check()
     staff.press("Continue")
     assert "-350.00" in page.inner_text("#account-1")
     staff.press("Add 2 transactions")

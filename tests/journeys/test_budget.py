@@ -32,7 +32,7 @@ def test_from_a_sheet_to_an_open_vote_in_seven_clicks(house, visitor):
 
     page = petra.goto("/")
     petra.press("Orçamento", role="link", exact=True)
-    petra.press("Fazer o rascunho do orçamento", role="link")
+    petra.press("Elaborar o orçamento", role="link")
     assert not page.locator("#sums .gap").count(), "last year's income covers last year's lines"
     page.get_by_label("Um ficheiro CSV, Excel ou ODS").set_input_files(
         {"name": "orçamento.csv", "mimeType": "text/csv", "buffer": SHEET.encode("cp1252")}

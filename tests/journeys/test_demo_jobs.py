@@ -13,9 +13,9 @@ from govern.reviews.models import Review
 from govern.tasks.models import Task
 from govern.voting.votes.models import Ballot
 
-DELEGATE = "Vote as a delegate"
+DELEGATE = "Vote as a voting representative"
 SECRETARIAT = "Run the secretariat"
-MINISTRY = "Review as a ministry"
+MINISTRY = "Review as a government department"
 
 
 @pytest.fixture
@@ -113,7 +113,7 @@ def circulate_minutes(petra, house):
     petra.press("button", "Decision: The board decided")
     petra.choose("Agenda item", 2)
     petra.press("button", "Task: Action")
-    petra.press("checkbox", "All of these readers may read it")
+    petra.press("checkbox", "All of these people are allowed to read it")
     petra.press("button", "Circulate the minutes")
     assert count(house, Meeting, minutes_state="circulated") == 1
     assert count(house, Task) == tasks_before + 1

@@ -96,7 +96,7 @@ def enter_fee_scale(ada):
     for kind, amount in DUES.items():
         if kind != "Hospitals":
             ada.page.get_by_label(f"Fixed amount, {kind}").fill(str(amount))
-    ada.page.get_by_label("What is counted, Hospitals").fill("beds")
+    ada.page.get_by_label("Billing unit, Hospitals").fill("beds")
     ada.choices += 1
     ada.page.get_by_role("button", name="Use bands, Hospitals").click()
     ada.page.get_by_label("Or paste the table").fill(f"Up to 49\t100\n50 or more\t{DUES['Hospitals']}")
@@ -119,7 +119,7 @@ def begin_to_govern(ada):
     ada.press("Voting", role="link")
     ada.press("New vote", role="link")
     ada.type_in(title="Shall we rent a hall?", text="We rent the hall.", closes_on="2026-12-20")
-    ada.press("Prepare the vote")
+    ada.press("Save the draft vote")
     confirm_and(ada, "Open the vote now")
 
     ada.press("Meetings", role="link")
@@ -173,7 +173,7 @@ def test_from_a_spreadsheet_to_the_first_year_on_paper(founded, ada):
     ada.upload(("february.csv", february), ("march.sta", march))
     ada.press("Check the file")
     ada.press("Add 37 transactions")
-    ada.press("Book as proposed")
+    ada.press("Match as suggested")
     ada.press("Money", role="link")
     ada.press("Reminders", role="link")
     ada.press("Send 3 reminders")

@@ -39,11 +39,11 @@ def test_a_bank_line_is_refused_and_booked_in_its_card(visitor):
     page = who.goto("/bank/queue")
     who.press("HOLDING ATLANTICO", role="link")
     stay_on(page)
-    page.get_by_role("button", name="Book the payment").click()
+    page.get_by_role("button", name="Record the payment").click()
     assert_answered_in_place(who, within="#booking", announced="Enter a member")
     page.locator("#book [name=rows-0-member]").fill("M11")
-    page.get_by_role("button", name="Book the payment").click()
-    assert_answered_in_place(who, within="#booked", announced="Bank transaction booked")
+    page.get_by_role("button", name="Record the payment").click()
+    assert_answered_in_place(who, within="#booked", announced="Bank transaction matched")
 
 
 def test_evidence_is_checked_in_its_card(visitor):

@@ -20,7 +20,7 @@ def draft(petra):
     page = petra.goto("/budgets/")
     petra.press("Change the 20", role="link")
     page.get_by_label("Question").fill(TITLE)
-    page.get_by_label("Text above the lines").fill("The cluster pays a night nurse from line L6.")
+    page.get_by_label("Introductory text").fill("The cluster pays a night nurse from line L6.")
     page.get_by_label("Row 6, Own share").fill("8000.00")
     page.get_by_label("Row 6, Department of Health").fill("")
     petra.press("Put to the vote")

@@ -52,7 +52,7 @@ def elect(petra, miguel, house, meeting, ballots):
     miguel.page.locator("#live").filter(has_text="item 4").wait_for(state="attached")
     miguel.page.evaluate("window.scrollTo(0, 0)")  # axe takes a button that is half under the header for too small
     miguel.check()
-    for press in ("Check your ballot", re.compile("^Cast the ballot")):
+    for press in ("Check your ballot", re.compile("^Submit the ballot")):
         miguel.page.get_by_role("button", name=press).click()
     miguel.page.get_by_role("link", name="Your receipt").wait_for()
     assert miguel.page.url.endswith(f"/meetings/{meeting}")
@@ -94,7 +94,7 @@ def write(petra, due):
     text.fill(MINUTE)
     item(petra, 1).get_by_text(re.compile(r"^Saved \d\d:\d\d")).wait_for()
     item(petra, 1).get_by_text("Add a task").click()
-    item(petra, 1).get_by_label("What has to be done").fill(TASK)
+    item(petra, 1).get_by_label("Task description").fill(TASK)
     item(petra, 1).get_by_text("Another owner").click()
     item(petra, 1).get_by_label("Owner").select_option(label="Sorriso Dental Centre")
     item(petra, 1).get_by_label("Due").fill(due.isoformat())
@@ -143,13 +143,13 @@ def circulate_and_correct(petra, miguel, meeting):
     assert MINUTE in main(petra)
     petra.press("Circulate the minutes")
     miguel.goto(f"/meetings/{meeting}/minutes")
-    miguel.page.get_by_label("Which part").select_option(label="1. Accounts")
-    miguel.page.get_by_label("What should be corrected").fill(WISH)
+    miguel.page.get_by_label("Part of the minutes").select_option(label="1. Accounts")
+    miguel.page.get_by_label("Requested correction").fill(WISH)
     miguel.press("Ask for a correction")
     petra.goto(f"/meetings/{meeting}/minutes")
     petra.press("Answer", role="link")
     petra.page.get_by_role("radio", name=re.compile("^Accept")).check()
-    petra.page.get_by_label("The item as corrected").fill(CORRECTED)
+    petra.page.get_by_label("Corrected text of the item").fill(CORRECTED)
     petra.press("Send the answer")
     petra.press("Send the corrections")
 
@@ -163,8 +163,8 @@ def approve(petra, irene, house, meeting, day):
     irene.press("Approve the minutes")
     petra.sign_in("Petra Lund")
     petra.goto(f"/meetings/{meeting}/minutes")
-    petra.page.get_by_text("Add something").click()
-    petra.page.get_by_label("What should be added").fill(ADDENDUM)
+    petra.page.get_by_text("Add an addendum").click()
+    petra.page.get_by_label("Text to add").fill(ADDENDUM)
     petra.press("Add")
     shown = main(petra)
     assert CORRECTED in shown

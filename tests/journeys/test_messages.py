@@ -10,7 +10,7 @@ def test_a_refused_message_keeps_its_files(visitor):
     page.get_by_label("Text").fill("Nobody may agree on minimum prices.")
     page.get_by_label("Files").set_input_files({"name": "Guide.txt", "mimeType": "text/plain", "buffer": b"Read me"})
     page.get_by_role("button", name="Send the message").click()
-    page.get_by_label("Why competitors may read it").fill("It warns against this.")
+    page.get_by_label("Reason for sharing this with competitors").fill("It warns against this.")
     page.get_by_role("button", name="Send the message").click()
     page.locator("#readers").wait_for()
     assert "Guide" in page.locator("#text").inner_text()

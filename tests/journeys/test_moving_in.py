@@ -156,11 +156,11 @@ def bring_tables(ada):
     ada.import_table("Opening balances", BALANCES)
     ada.import_table("mandates", MANDATES)
     ada.import_table("Earlier decisions", decisions())
-    ada.follow("Continue moving in")
+    ada.follow("Continue importing records")
     ada.follow("Old minutes")
     ada.preview(minutes())
     ada.clicks += 1
-    ada.page.get_by_label("As for other minutes").check()
+    ada.page.get_by_label("Same as for other minutes").check()
     ada.press("Import 50 files")
 
 
@@ -172,11 +172,11 @@ def bring_what_is_in_force(ada):
         ada.press("Continue")
         ada.press("adopted on paper")
         ada.name_decision(number, "2019-05-14")
-        ada.follow("Continue moving in")
+        ada.follow("Continue importing records")
     ada.follow("Budget 2026")
     ada.upload({"budget.csv": BUDGET})
     ada.page.locator("#sheet-totals").wait_for()
-    ada.press("It was adopted on paper")
+    ada.press("Already adopted on paper")
     ada.name_decision("20/2025", "2025-05-14")
 
 
@@ -185,7 +185,7 @@ def pay_with_an_old_number(ada):
     ada.upload({"november.sta": STATEMENT})
     ada.press("Check the file")
     ada.press("Add 1 transaction")
-    ada.press("Book as proposed")
+    ada.press("Match as suggested")
 
 
 def complain_under_the_old_standard(app, secretary):
@@ -274,16 +274,16 @@ def bring_the_past(ada):
     ada.import_table("Offices and seats", OFFICES)
     ada.press("Invite people")
     ada.import_table("Earlier decisions", decisions())
-    ada.follow("Continue moving in")
+    ada.follow("Continue importing records")
     ada.follow("Old minutes")
     ada.preview({"Board 2025-05-14.txt": "The board met."})
     ada.press("Import 1 file")
-    ada.follow("Invite delegates")
+    ada.follow("Invite voting representatives")
     ada.press("Invite 24 people")
 
 
 def send_invoices(ada, house):
-    ada.follow("Choose dues")
+    ada.follow("Set the dues")
     ada.page.locator("#rules-1-fixed").fill("900")
     ada.press("Save and test on all members")
     ada.page.get_by_label("Adopted by", exact=True).fill("General assembly")

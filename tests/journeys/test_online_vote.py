@@ -107,13 +107,13 @@ def test_an_outage_a_typo_low_turnout_an_extension_a_late_link_and_an_early_end(
         )
         open_until(cluster, vote_id, 15)
         calls = provider.arrivals()
-        assert summary(calls) == {("Please vote again", planned): 12}
+        assert summary(calls) == {("Vote again", planned): 12}
         calls[0].says("Two digits were swapped", f"Before: “{TEXT}”", "51,000 pesos")
         vote_yes(delegates[:3], vote_id)
     with on(6):
         assert provider.arrivals() == []
     with on(12):
-        assert summary(provider.arrivals()) == {("Please vote by", planned): 9, ("Too few have", planned): 1}
+        assert summary(provider.arrivals()) == {("Vote by", planned): 9, ("Quorum not reached yet", planned): 1}
     with on(13):
         extend_until(cluster, vote_id, 22)
         assert summary(provider.arrivals()) == {("Vote extended", extended): 12}
@@ -122,7 +122,7 @@ def test_an_outage_a_typo_low_turnout_an_extension_a_late_link_and_an_early_end(
     with on(15, 23):
         vote_by_link(lite_app, calls[-2], vote_id, "yes")
         [receipt] = provider.arrivals()
-        assert (receipt.to, receipt.subject) == (calls[-2].to, f"Your ballot was cast: {TITLE}")
+        assert (receipt.to, receipt.subject) == (calls[-2].to, f"Your ballot was submitted: {TITLE}")
     with on(16):
         vote_by_link(lite_app, calls[-1], vote_id, "no")
         others = [mail for mail in provider.arrivals() if mail.subject != receipt.subject]

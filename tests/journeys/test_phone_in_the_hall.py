@@ -187,7 +187,7 @@ def test_the_holder_of_a_proxy_elects_without_leaving_the_meeting(house, visitor
         candidate = now.get_by_role("checkbox", name=assembly.CANDIDATES[0])
         expect(candidate).not_to_be_checked()
         candidate.check()
-        for press in ("Check this ballot", "Edit", "Check this ballot", "Cast the ballot"):
+        for press in ("Check this ballot", "Edit", "Check this ballot", "Submit the ballot"):
             now.get_by_role("button", name=press).click()
         expect(card.locator(".note.ok")).to_be_visible()
     assert phone.url.endswith(f"/meetings/{meeting}")

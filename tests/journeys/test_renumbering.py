@@ -18,7 +18,7 @@ def announce(petra):
     page = petra.goto("/budgets/")
     petra.press("Change the 20", role="link")
     page.get_by_label("Question").fill(TITLE)
-    page.get_by_label("Text above the lines").fill(numbered(CONSENT, RECORD, LOG))
+    page.get_by_label("Introductory text").fill(numbered(CONSENT, RECORD, LOG))
     page.get_by_label("Row 5, Own share").fill("9000")
     petra.press("Put to the vote")
     petra.press("Cancel", role="link")
@@ -41,7 +41,7 @@ def propose(member, vote, place, old, new):
     page.get_by_label("Reason").fill("Our insurer asks for it.")
     member.press("Propose an amendment")
     if place == LINE:
-        page.get_by_label("Should the own share make up for it?").select_option(
+        page.get_by_label("Should the cluster's contribution be adjusted to keep the total the same?").select_option(
             label="No: the total becomes EUR 19,000.00"
         )
         page.get_by_label("Yes, lower these shares").check()
@@ -65,7 +65,7 @@ def test_an_amendment_survives_renumbering(house, visitor):
     page = petra.goto(f"{vote}/edit")
     words = [CONSENT, "Staff are trained every year.", RECORD, LOG]
     petra.press("Edit the text", role="link")
-    page.get_by_label("Text above the lines").fill(numbered(*words))
+    page.get_by_label("Introductory text").fill(numbered(*words))
     petra.press("Save", exact=True)
     assert "Give notice again" in page.locator(".messages").inner_text()
     give_notice(petra)

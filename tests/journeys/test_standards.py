@@ -30,7 +30,7 @@ def test_from_a_word_file_of_forty_clauses_to_a_vote_on_its_checklist_in_eleven_
         page.get_by_label("Ficheiro").click()
     chooser.value.set_files(WORD)
     petra.press("Continuar")
-    petra.press("Responder cláusula a cláusula")
+    petra.press("Pedir uma resposta a cada cláusula")
     assert page.locator("[data-open]").count() == 40
     assert BAN in page.locator("[data-open]").nth(1).inner_text()
     petra.check_on_a_phone()

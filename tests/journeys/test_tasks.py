@@ -18,7 +18,7 @@ def test_a_task_for_all_members_takes_six_clicks_to_give_and_follow_up(house, vi
     petra.press("Tasks", role="link")  # 1
     expect(page.locator("tr[id^=task-row]").nth(1)).to_be_in_viewport(ratio=1)
     petra.press("New task", role="link")  # 2
-    page.get_by_label("What has to be done").fill(TITLE)
+    page.get_by_label("Task description").fill(TITLE)
     page.get_by_label("Owner", exact=True).select_option("all")  # 3
     page.get_by_label("Due").fill(str(clock.today("Europe/Lisbon")))
     petra.press("Assign the task")  # 4
@@ -49,5 +49,5 @@ def test_a_task_for_all_members_takes_six_clicks_to_give_and_follow_up(house, vi
     petra.sign_in("Petra Lund").goto(address)  # 5, for coming back to it
     expect(page.locator("#parts .tag.bad")).to_have_count(owners - 1)
     expect(page.locator("#parts-h")).to_have_text(f"1 of {owners} done")
-    petra.press("Remind the rest")  # 6
+    petra.press("Remind those who have not finished")  # 6
     expect(page.locator(".messages")).to_contain_text(f"{owners - 1} owners")

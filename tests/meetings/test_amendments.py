@@ -92,7 +92,9 @@ def test_an_amendment_whose_words_were_amended_again_is_not_counted_again(hall):
     for amount in ("40,000", "50,000"):
         hall.amend(hall.move, 1, f"The move may cost {amount}.")
         hall.count(3, AMEND, 6, 1)
-    assert "same clause has been changed" in hall.press(hall.block(3), "Miscounted?", "Show of hands", miscount="Oh")
+    assert "same clause has since been changed" in hall.press(
+        hall.block(3), "Miscounted?", "Show of hands", miscount="Oh"
+    )
     assert not any(vote.annulled_at for vote in hall.votes(3))
 
 
@@ -119,7 +121,7 @@ def test_an_amendment_that_an_earlier_release_numbered_is_in_the_register_but_no
     get_vote_detail(hall.other).vote.amends_id = hall.move  # as the upgrade does
     db.session.commit()
     assert "2026-001" not in hall.read("/decisions?state=effective")
-    assert "Adopted Step of a motion" in hall.read("/decisions?state=amendment")
+    assert "Adopted Procedural step" in hall.read("/decisions?state=amendment")
 
 
 @pytest.mark.parametrize("mover", ["", "Clinic M04"])

@@ -36,7 +36,7 @@ def test_a_closed_decision_is_proposed_once_and_by_its_number_alone(app, at_d, d
         assert "2026-001" not in staff.get(f"/meetings/new?after={key + 1}").text
 
 
-@pytest.mark.parametrize(("advisory", "title"), [(False, NOTED[0]), (True, "Advice given online: 2026-001")])
+@pytest.mark.parametrize(("advisory", "title"), [(False, NOTED[0]), (True, "Advisory votes held online: 2026-001")])
 def test_a_first_meeting_is_offered_what_its_agenda_lacks(app, at_d, advisory, title):
     house = found()
     key = plan(house).id

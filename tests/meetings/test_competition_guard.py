@@ -137,7 +137,7 @@ def test_nobody_is_invited_to_fix_prices(house, sign_in):
     assert add(staff, meeting_id).status_code == 303
     page = staff.get(f"/meetings/{meeting_id}").text
     assert FIXING["title"] in page, "the item stays as it was typed"
-    assert "Needs to be" in page
+    assert "Needs competition clearance" in page
     refused = post_call(staff, f"/meetings/{meeting_id}")
     assert refused.status_code == 422
     assert "Item 3 mentions “discount”" in refused.text
@@ -150,7 +150,7 @@ def test_nobody_is_invited_to_fix_prices(house, sign_in):
     assert auditor.get(release).status_code == 200
     bare = auditor.post(release)
     assert bare.status_code == 422
-    assert "Say why competitors may discuss it" in bare.text
+    assert "Say why competitors may discuss this item" in bare.text
     assert sign_in("hana", f"seat:{house.seats['hana_seat']}").post(release).status_code == 403
     assert auditor.post(release, data={"reason": "Law 12 asks for published prices."}).status_code == 303
     assert f'href="{release}' not in auditor.get("/").text
@@ -179,7 +179,7 @@ def test_own_purchases_are_released_by_one_press(house, sign_in):
     assert f'action="{release}"' in staff.get(f"/meetings/{meeting_id}").text
     assert "the cluster's own purchase" in staff.get(release).text
     assert staff.post(release).status_code == 303
-    assert list_items(meeting_id)[2].release_reason == "The cluster's own purchase"
+    assert list_items(meeting_id)[2].release_reason == "A purchase by the cluster itself"
 
 
 def test_no_vote_opens_on_an_item_that_waits(house):
@@ -203,7 +203,7 @@ def test_no_hand_is_raised_on_a_late_item_that_waits(house):
         given = {"title": "Room rates of the season", "kind": ItemKind.DECISION, "purpose": "Fix them."}
         item = add_item(house["staff"], meeting, **given, agreed_by="All present")
         proposal = FloorMotion(item.title, "Rates are 90.", profile)
-        with pytest.raises(RuleBrokenError, match="must be allowed"):
+        with pytest.raises(RuleBrokenError, match="needs competition clearance"):
             put_to_vote(house["staff"], item, Room.HANDS, proposal)
 
 

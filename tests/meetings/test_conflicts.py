@@ -112,7 +112,7 @@ def test_an_item_without_a_decision_is_closed_to_the_ministry(house, client_of):
     assert name in text_in(facts.page(), "readers")
     assert "Staff (closed)" in text_in(facts.page(), "doubts")
     key = facts.mark("Decision", "we pay", heading="Staff (closed)")
-    assert "without its closed matter" in facts.why_refused()
+    assert "without the confidential content" in facts.why_refused()
     assert name in facts.why_refused(not_secret="y")
 
     facts.press(f"unmark {key}")
@@ -225,12 +225,12 @@ def test_minutes_with_a_kept_item_do_not_go_out_on_the_usual_tick(house, client_
     words = "The lawyer fears that a court would award a whole quokka."
     facts = written_up(client_of("petra"), hold(house).id, f"We met.\n\n{words}")
     facts.keep_from(1, conflicts=hana_of(house))
-    assert "without its closed matter" in facts.why_refused()
+    assert "without the confidential content" in facts.why_refused()
     facts.keep_from(1, text=words)
-    assert "without its closed matter" in facts.why_refused()
+    assert "without the confidential content" in facts.why_refused()
     upload(facts.client, 1, "The same, in other words.")
     assert facts.press("enter", may_read="y").status_code == 303
-    assert "without its closed matter" in facts.why_refused()
+    assert "without the confidential content" in facts.why_refused()
 
 
 @pytest.mark.parametrize("outsider", ["hana", "lia"])

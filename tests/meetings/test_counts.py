@@ -64,7 +64,7 @@ def test_totals_are_corrected_only_within_their_outcome_and_the_email_has_the_la
         "add up to 7": {"yes": 7},
         "have not changed": {},
         "just corrected": {"yes": 5, "no": 2, "seen": "1"},
-        "What went wrong": {"yes": 5, "no": 2, "reason": " "},
+        "Description of the problem": {"yes": 5, "no": 2, "reason": " "},
         "A hand was missed": {"yes": 8, "no": -1},
     }
     for words, typed in refusals.items():

@@ -125,7 +125,7 @@ def test_from_draft_to_register_email_and_extract(house, people):
     assert people.grace.get(f"/meetings/{meeting}/minutes").status_code == 403
     told = results()
     assert set(told) == {"irene", "hana", "owen"}
-    told["hana"].says(WORDS, "2 for, 1 against", "not counted by Govern", "in force")
+    told["hana"].says(WORDS, "2 for, 1 against", "not counted in Govern", "in force")
 
     approve_later(house, meeting)
     extract = seal.extract_of(parts_of(read_whole(get_meeting(meeting))), [1])
@@ -259,7 +259,7 @@ def test_an_item_can_be_closed_after_its_decision_is_confirmed(house, people):
     assert all("Dismissal" in people.grace.get(address).text for address in addresses)
     Facts(people.petra, meeting).keep_from(item, closed="y")
     assert not any("Dismissal" in people.grace.get(address).text for address in addresses)
-    assert "Closed to others" in people.petra.get(f"/meetings/{meeting}/minutes").text
+    assert "Confidential" in people.petra.get(f"/meetings/{meeting}/minutes").text
 
 
 def test_a_meeting_without_a_quorum_approves_no_minutes(house):
@@ -520,5 +520,5 @@ def test_the_summary_of_a_meeting_marks_what_is_closed_to_others(house, people):
     circulate(house["staff"], get_meeting(meeting))
     confirm(people.irene, meeting)
     closed, _, open_to_all = text_in(people.petra.get(f"/meetings/{meeting}"), "agreed").partition(WORDS)
-    assert ["Closed to others" in part for part in (closed, open_to_all)] == [True, False]
+    assert ["Confidential" in part for part in (closed, open_to_all)] == [True, False]
     assert "We meet in May." in open_to_all

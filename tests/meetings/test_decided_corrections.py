@@ -74,7 +74,7 @@ def sent(house, client_of):
     facts = written_up(client_of("petra"), hold(house).id, WRONG)
     facts.mark("Decision", "stand", item=1)
     facts.send()
-    facts.client.post("/meetings/items/1/tasks", data={"task1-title": "Book it", "task1-owner": "0"})
+    facts.client.post("/meetings/items/1/tasks", data={"task1-title": "Record it", "task1-owner": "0"})
     facts.client.post("/meetings/1/corrections/sending")
     confirm(client_of("irene"), 1)
     take_mails()
@@ -129,7 +129,7 @@ def test_one_confirmation_corrects_the_decision_with_one_email_for_each_reader(c
         assert mail.subject.startswith("Corrected: ")
         mail.says("48,000", "84,000", "2026-001")
     assert leads_to(petra.get("/decisions/2026-001"), "/decisions/2026-002", "replacement")
-    assert "Book it" in text_in(petra.get("/decisions/2026-002"), "after")
+    assert "Record it" in text_in(petra.get("/decisions/2026-002"), "after")
 
     assert approve_by_silence(client_of).status_code == 303
     copies = [
@@ -240,7 +240,7 @@ def test_minutes_that_an_earlier_release_sealed_with_other_words_keep_their_cave
         assert approve_by_silence(client_of).status_code == 303
     minutes = sent.client.get("/meetings/1/minutes")
     assert not has(minutes, "altered")
-    assert "may say something else" in text_in(minutes, "decided-1")
+    assert "may now say something different" in text_in(minutes, "decided-1")
     assert notices(sent.client.get("/decisions/2026-001"), "warn")
 
 
@@ -260,7 +260,7 @@ def test_an_outcome_that_is_no_longer_plain_is_chosen_by_the_secretary(client_of
     press(petra, petra.get("/meetings/decided/2/edit"), "form-card", outcome="rejected")
     confirm(irene, 1)
     assert [decision.outcome for decision in stored(Decision)] == ["adopted", "rejected"]
-    assert "Book it" in text_in(petra.get("/decisions/2026-001"), "acts")
+    assert "Record it" in text_in(petra.get("/decisions/2026-001"), "acts")
 
 
 @pytest.mark.parametrize("first", ["text", "decision"])
@@ -295,7 +295,7 @@ def test_a_figure_is_followed_outside_the_marked_paragraph_and_in_any_spelling(h
     send_version(petra, APART.replace("4,800", "8,400"))
     assert "confirmed first" in refusal(approve_by_silence(client_of))
     same = send_form(irene, "/meetings/1/decisions", "confirm-decisions", same="2026-001")
-    assert "another amount" in refusal(same)
+    assert "a different amount" in refusal(same)
     confirm(irene, 1)
     assert standing() == {"2026-002": "We rent a stand for EUR 8,400."}
     assert approve_by_silence(client_of).status_code == 303
@@ -365,7 +365,7 @@ def test_words_that_a_department_reviews_never_change(house, client_of):
 
     send_version(petra, RIGHT)
     assert offered(irene, 1) == ""
-    assert "another amount" in petra.get("/meetings/1/decisions").text
+    assert "a different amount" in petra.get("/meetings/1/decisions").text
     send_version(petra, WRONG.replace("rent", "hire"))
     assert confirm(irene, 1).status_code == 422
     assert "confirmed first" in refusal(approve_by_silence(client_of))

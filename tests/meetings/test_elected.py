@@ -44,7 +44,7 @@ from tests.support.seats import listed, press, write_up
 pytestmark = pytest.mark.slow
 OLD_BOARD = ["Irene", "Hana", "Owen", None, None]
 NEW_BOARD = ["Owen", "Hana", "Nuno Reis", "Dora", "Jon"]
-NOT_HELD = "A vote under this item was not held."
+NOT_HELD = "One of the votes under this item was not held."
 
 
 class Hall(Assembly):
@@ -206,7 +206,7 @@ def test_without_a_quorum_it_seats_nobody_and_deleting_it_leaves_nothing(app, at
     hall = Hall(app, here=("irene", *NAMES[:4]))
     with hall.at(0):
         answer = hall.enter_board()
-        assert "Without a quorum, an election seats nobody" in flashed(hall.staff.get(answer.location), "warn")
+        assert "Nobody can be elected without a quorum" in flashed(hall.staff.get(answer.location), "warn")
         assert offered(hall.chair, hall.key) == ""
         hall.staff.post("/meetings/decided/1/delete")
         assert "Nuno Reis" not in [user.name for user in stored(User)]

@@ -264,7 +264,7 @@ def test_a_successor_can_accept_and_reply_before_his_first_day(app, sitting):
         db.session.commit()
         landing = app.test_client().post(urlsplit(notice.button).path, follow_redirects=True)
         assert has(landing, "answers")
-        assert box.one("meeting-called", to=address).subject.startswith("Are you coming?")
+        assert box.one("meeting-called", to=address).subject.startswith("Will you attend?")
 
 
 @pytest.mark.parametrize(("delay", "present"), [(timedelta(minutes=15), 3), (timedelta(days=14), 0)])
@@ -296,4 +296,4 @@ def test_a_refusal_does_not_tell_a_sitting_member_that_his_role_is_yet_to_begin(
     appoint(sitting.staff, holder, Capacity.SEAT, Role.SEAT, seat_id=sitting.board.seats["Treasurer"], valid_from=day)
     client = app.test_client().as_user(holder.id)
     db.session.commit()
-    assert "None of your roles" in text_in(client.get(f"/meetings/{sitting.id}/attendance"), "main")
+    assert "You do not have a role that" in text_in(client.get(f"/meetings/{sitting.id}/attendance"), "main")

@@ -51,7 +51,7 @@ def test_a_second_press_at_the_same_place_never_meets_somebody_else(house, staff
 def test_what_hinders_a_call_is_said_before_the_press(house, staff):
     agenda = [("Prices", ItemKind.INFORMATION, ""), ("Budget", ItemKind.DECISION, "Adopt it.")]
     asked = staff.get(f"/meetings/{plan(house, agenda=agenda).id}/call").text
-    assert "Item 1 needs to be allowed." in asked
+    assert "Item 1 needs competition clearance." in asked
     assert "Item 2 needs" not in asked
     assert "/bodies/" not in asked.partition('id="faults"')[2].partition("</section>")[0], "it has people to invite"
     empty = make.body("AFTER", "Aftercare", BodyKind.COMMITTEE)

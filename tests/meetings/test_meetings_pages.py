@@ -105,7 +105,7 @@ def test_a_short_notice_asks_for_its_reason(house, sign_in, at_d):
     assert 'name="short_notice"' in staff.get(f"/meetings/{meeting}/call").text
     refused = post_call(staff, f"/meetings/{meeting}")
     assert refused.status_code == 422
-    assert "The by-laws require 7 days&#39; notice. This date gives 2" in refused.text
+    assert "The statutes require 7 days&#39; notice. This date gives 2" in refused.text
     assert post_call(staff, f"/meetings/{meeting}", short_notice="All agreed.").status_code == 303
     assert "All agreed." in staff.get(f"/meetings/{meeting}").text
 

@@ -89,7 +89,7 @@ def test_the_next_meeting_is_called_in_five_presses_with_nothing_typed(house, si
         items = list_items(new.id)
         assert [(item.title, item.kind) for item in items] == [
             ("Approval of the minutes of Mon 30 Nov 2026", ItemKind.DECISION),
-            ("What became of the tasks", ItemKind.INFORMATION),
+            ("Progress on tasks", ItemKind.INFORMATION),
             ("Calendar", ItemKind.INFORMATION),
         ]
         assert "Send the dates" in page
@@ -192,8 +192,8 @@ def test_members_propose_and_the_secretariat_takes_over_by_one_press(house, sign
     item = list_items(key)[2]
     assert (item.title, item.purpose) == ("Shared ambulance", "Talk.")
     item_id = item.id
-    assert "<p>On an agenda</p>" in hana.get("/meetings/proposals").text, "which nobody reads before the notice"
-    assert "on the agenda for: Board meeting" in db.session.scalar(
+    assert "<p>Added to an agenda</p>" in hana.get("/meetings/proposals").text, "which nobody reads before the notice"
+    assert "on the agenda for this meeting: Board meeting" in db.session.scalar(
         select(Mail.text).where(Mail.key.startswith("proposal"))
     )
     assert "already been answered" in staff.post("/meetings/proposals/1/take").text
@@ -212,7 +212,7 @@ def test_a_cancelled_meeting_is_planned_anew_with_its_whole_agenda(house, sign_i
     cancel_meeting(house["staff"], meeting, reason="Storm")
     key, staff = meeting.id, sign_in("petra")
     page = staff.get(f"/meetings/{key}").text
-    for button in ("Reschedule it", "Plan a meeting"):
+    for button in ("Reschedule", "Plan a meeting"):
         page = pressed(staff, page, button)
     again = get_meeting(key + 1)
     assert again.starts_at == START + timedelta(weeks=1)
@@ -312,7 +312,7 @@ def test_an_item_that_was_reached_after_all_says_so_although_it_has_minutes(hous
         assert staff.post(f"/meetings/items/{key}/outcome", data={"outcome": "not_reached"}).status_code == 303
         write_minute(house["staff"], db.session.get_one(AgendaItem, key), "The dates are noted.")
         db.session.commit()
-        pressed(staff, staff.get(f"/meetings/{meeting}/minutes/edit").text, "It was discussed after all")
+        pressed(staff, staff.get(f"/meetings/{meeting}/minutes/edit").text, "Mark as discussed")
         assert db.session.get_one(AgendaItem, key).outcome is None
 
 

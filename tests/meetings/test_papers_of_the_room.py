@@ -74,7 +74,7 @@ def test_minutes_and_certificate_give_the_proxy_the_blank_the_term_and_a_decline
     count(hall, hall.press(step, "Show of hands"), "4", "1")
     for address in ("~/minutes", "/decisions/2026-001/certificate"):
         paper = hall.read(address)
-        assert "The term of Dora runs from Mon 30 Nov 2026 to Wed 29 Nov 2028." in paper
+        assert "Dora's term runs from Mon 30 Nov 2026 to Wed 29 Nov 2028." in paper
         assert "Ballots: 5 valid, 1 blank, 0 invalid." in paper
         assert paper.count("Clinic M09") == 1
     assert "totals." not in hall.read(f"/votes/{hall.election}/certificate")
@@ -166,7 +166,7 @@ def test_those_online_and_their_proxies_get_no_paper_and_the_minutes_say_so(hall
     assert "would change the outcome" in hall.correct(3, hall.election, marks1=1, marks2=3).text
     hall.correct(3, hall.election, marks2=0, invalid=1)
     minutes = hall.read("~/minutes")
-    assert "in the room: 4. Online, and so without a ballot paper: Clinic M04; Clinic M09." in minutes
+    assert "in the room: 4. Attending online, without a ballot paper: Clinic M04; Clinic M09." in minutes
     assert "Ballots: 3 valid, 0 blank, 1 invalid." in minutes
     assert "to “Dora: 3; Nora: 0;" in hall.read("/decisions/2026-001/certificate")
 

@@ -197,7 +197,7 @@ def test_the_day_stays_once_a_decision_is_confirmed(app, house, staff):
     confirm(app.test_client().as_user(house.people["irene"]), key)
     assert stored(Decision)[0].stated.warnings == ["Govern has no record of the notice."]
     refused = post_seen(staff, f"/meetings/{key}/times", {"day": "2026-11-18", "opened": "10:00"})
-    assert "Undo that decision, correct the day" in refusal(refused)
+    assert "Undo the decision, correct the date" in refusal(refused)
 
 
 def test_the_day_stays_once_other_minutes_name_it(house, staff):

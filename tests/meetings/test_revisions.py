@@ -245,7 +245,7 @@ def test_a_wrong_version_goes_with_its_differences(client_of, sent):
 def test_minutes_without_their_document_cannot_be_approved(client_of, sent):
     sent.client.post("/meetings/documents/1/remove")
     with clock.frozen_at(NEXT):
-        assert "Upload the right one" in refusal(client_of("petra").post("/meetings/1/approve"))
+        assert "Upload the correct one" in refusal(client_of("petra").post("/meetings/1/approve"))
 
 
 def test_the_meeting_that_approved_corrected_minutes_cannot_be_deleted(client_of, sent):

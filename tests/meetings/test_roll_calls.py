@@ -37,7 +37,7 @@ def hall(app, at_d):
 def figures(hall, address="~/minutes"):
     """(present, of how many) for each moment in the head of the minutes."""
     head = lxml.html.fromstring(hall.get(address).text).get_element_by_id("quorum").text_content()
-    return [(int(here), int(of)) for of, here in re.findall(r"Of (\d+) entitled to vote, (\d+) were", head)]
+    return [(int(here), int(of)) for of, here in re.findall(r"Of (\d+) entitled to vote(\d+) were", head)]
 
 
 def line_of(hall, name):
@@ -96,7 +96,7 @@ def test_a_meeting_that_starts_late_is_counted_when_it_is_opened(hall):
     hall.at(15)
     hall.mark(*NAMES[2:6])
     assert figures(hall) == [(2, 9)]
-    assert "4 voters were ticked off after the opening" in hall.get("~/circulate").text
+    assert "4 voters were marked as present after the opening" in hall.get("~/circulate").text
     hall.post("~/open")
     hall.at(1)
     hall.mark(NAMES[6])
@@ -105,7 +105,7 @@ def test_a_meeting_that_starts_late_is_counted_when_it_is_opened(hall):
     minutes = hall.get("~/minutes").text
     assert f"called for {hour(0)} and opened at {hour(16)}" in minutes
     assert minutes.count("arrived at") == 1
-    assert "ticked off after the opening" not in hall.get("~/circulate").text
+    assert "marked as present after the opening" not in hall.get("~/circulate").text
 
 
 @pytest.mark.slow

@@ -332,7 +332,7 @@ class AnnualAssembly:
 
     def check_minutes(self):
         minutes = lxml.html.fromstring(self.hall.get("~/minutes").text)
-        head = re.findall(r"Of (\d+) entitled to vote, (\d+) were", minutes.get_element_by_id("quorum").text_content())
+        head = re.findall(r"Of (\d+) entitled to vote(\d+) were", minutes.get_element_by_id("quorum").text_content())
         assert [(int(here), int(of)) for of, here in head] == self.moments
         assert [words for words in self.to_print if words not in minutes.text_content()] == []
         for vote_id, (here, of), had_notice in self.at_votes:

@@ -164,4 +164,4 @@ def test_a_tick_in_circulated_minutes_is_listed_as_a_correction(hall):
 
     ticked, unticked = (each.text for each in stored(Correction))
     assert "14:30" in ticked
-    assert unticked == "The meeting was not on second call."
+    assert unticked == "The meeting was not held on second call."

@@ -72,14 +72,14 @@ def test_the_release_of_an_own_purchase(house, petra):
     item = {"title": "Price of the auditor's offer", "purpose": "Choose.", "kind": "discussion", "minutes_planned": "5"}
     petra.post(f"/meetings/{meeting_id}/items/new", data=item)
     assert petra.post(f"/meetings/items/{list_items(meeting_id)[2].id}/release").status_code == 303
-    assert list_items(meeting_id)[2].release_reason == "The cluster's own purchase"
+    assert list_items(meeting_id)[2].release_reason == "A purchase by the cluster itself"
 
 
 def test_the_agenda_that_writes_itself(house):
     last = hold(house)
     with clock.frozen_at(START + timedelta(hours=3)), force_locale("pt_PT"):
         asked = first_items(get_meeting(last.id))[0]
-    assert asked.purpose == "Do they reflect what was said and agreed?"
+    assert asked.purpose == "Do the minutes reflect what was said and agreed?"
 
 
 def test_what_is_put_right_in_circulated_minutes(house):
@@ -109,7 +109,7 @@ def test_a_mail_is_in_the_language_of_its_reader(house, petra):
     db.session.commit()
     assert petra.post("/meetings/proposals/1/take").status_code == 303
     mail = db.session.scalars(select(Mail).where(Mail.key.startswith("proposal:"))).one()
-    assert (mail.language, "It is on the agenda for: Board meeting." in mail.text) == ("en", True)
+    assert (mail.language, "It is on the agenda for this meeting: Board meeting." in mail.text) == ("en", True)
 
 
 def test_the_role_in_an_invitation(house, petra):

@@ -35,8 +35,8 @@ def test_home_follows_a_step_that_was_begun_there(secretary):
 
 def test_a_member_without_a_delegate_does_not_bring_setting_up_back(secretary):
     factories.member(stored(Category)[0])
-    assert "no delegate" in text_in(secretary.get("/"), "setup")
+    assert "no voting representative" in text_in(secretary.get("/"), "setup")
     factories.delegate(stored(Member)[-1])
     mails_after_work()
     factories.member(stored(Category)[0])
-    assert "no delegate" not in text_in(secretary.get("/"), "setup")
+    assert "no voting representative" not in text_in(secretary.get("/"), "setup")

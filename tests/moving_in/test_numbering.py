@@ -77,9 +77,11 @@ def test_the_refusal_leads_to_the_question(secretary):
     unnumbered = upload(secretary, "opening", "member,due,amount\nV01,2026-03-31,1200.00\n")
     from_import = f"{NUMBERING}&upload={unnumbered.rpartition('/')[2]}"
     answer = secretary.post(unnumbered, data={"on": TODAY})
-    assert "last bill number for 2026" in refusal(answer)
+    assert "last invoice number for 2026" in refusal(answer)
     assert leads_to(answer, from_import)
-    assert "Enter your last bill number" in refusal(secretary.post("/dues/years/2026/bill", data={"issued_on": TODAY}))
+    assert "Enter your last invoice number" in refusal(
+        secretary.post("/dues/years/2026/bill", data={"issued_on": TODAY})
+    )
     assert secretary.post(from_import, data={"invoice": 0, "decision": 0}).location == unnumbered
     assert charge() == "2026-0001"
 

@@ -109,7 +109,7 @@ def test_a_new_body_gets_its_seats_once_and_loses_them_by_an_undo(secretary):
 
 
 def test_a_seat_needs_its_document(secretary):
-    assert "Row 3, Nora Quist: Name the document" in pages.refusal(
+    assert "Row 3, Nora Quist: Enter the document" in pages.refusal(
         secretary.post(upload(secretary, "offices", OFFICES))
     )
 
@@ -124,8 +124,8 @@ def test_a_seat_needs_its_document(secretary):
         ("Ana Lind,Vice-president,Board,2020-01-01,,a@example.org", "ended on"),
         ("Ana Lind,President,Board,2026-06-01,,a@example.org", "held by Delegate V01"),
         ("Ana Lind,Vice,Board,2026-06-01,,a@example.org", "has these seats"),
-        ("Ana Lind,Chair,Board of directors,2026-06-01,,a@example.org", "no body called"),
-        ("Ana Lind,admin,,2026-06-01,,a@example.org", "Name the body"),
+        ("Ana Lind,Chair,Board of directors,2026-06-01,,a@example.org", "no governing body called"),
+        ("Ana Lind,admin,,2026-06-01,,a@example.org", "Enter the governing body"),
         ("Ana Lind,Scribe,Old committee,2016-06-01,2017-06-01,", "Nobody currently holds this seat"),
     ],
 )
@@ -141,7 +141,7 @@ def test_a_running_office_is_checked_as_an_invitation_is(secretary, row, words):
 
 def test_the_preview_says_who_does_not_stay_until_followed(secretary):
     preview = secretary.get(upload(secretary, "offices", OFFICES))
-    assert preview.text.count("leaves on the last day") == 1
+    assert preview.text.count("leaves on the end date") == 1
 
 
 def test_a_brazilian_president_chairs_a_new_body(secretary):

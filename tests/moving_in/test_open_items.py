@@ -101,7 +101,7 @@ def test_an_undone_invoice_is_void_wherever_it_appears(secretary):
     assert names == ["void-1-invoice-R-17", "invoice-R-17"]
     void_paper, real_paper = (secretary.get(f"/dues/invoices/{key}/print") for key in (1, 3))
     said = pages.text_in(void_paper, "correction-1")
-    assert said == "Added on Fri 20 Nov 2026: This bill is void: its import was undone. Do not pay it."
+    assert said == "Added on Fri 20 Nov 2026: This invoice is void: its import was undone. Do not pay it."
     assert ("How to pay" in void_paper.text, "How to pay" in real_paper.text) == (False, True)
     for address in ("/dues/?year=all", "/dues/statements/1", "/dues/invoices/1"):
         assert secretary.get(address).text.count("Void") == 1, address
@@ -113,7 +113,7 @@ def test_a_credit_note_stands_above_the_invoice_that_it_answers(secretary):
     cancel_invoice(SYSTEM, invoice, reason="No fair", on=TODAY)
     paper = secretary.get("/dues/invoices/1/print")
     assert "2026-0002 takes EUR 50.00 off" in pages.text_in(paper, "correction-1").replace("\u00a0", " ")
-    assert "cancelled by correction 2026-0003. Do not pay it." in pages.text_in(paper, "correction-2")
+    assert "cancelled by credit note 2026-0003. Do not pay it." in pages.text_in(paper, "correction-2")
 
 
 def test_a_credit_note_stops_the_undo(secretary):

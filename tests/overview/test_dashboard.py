@@ -94,7 +94,7 @@ def test_a_cluster_is_not_late_with_invoices_on_its_first_day(app, at_d):
     secretary = found_cluster(app)
     adopt_document(SYSTEM, TARIFF, from_year=2026, adopted_by="Assembly")
     todo = text_in(secretary.get("/"), "needs")
-    assert "Send the bills for 2026" in todo
+    assert "Send the invoices for 2026" in todo
     assert "months late" not in todo
 
 

@@ -115,7 +115,7 @@ def test_one_bad_file_stops_the_whole_message_and_the_form_keeps_the_rest(house)
 
 
 def test_categories_do_not_go_with_a_body(house):
-    assert "to a body or to categories" in refusal(send(house, "Hotels", body=house.board))
+    assert "to a governing body or to categories" in refusal(send(house, "Hotels", body=house.board))
 
 
 def test_the_same_words_can_go_to_another_category_or_with_a_forgotten_file_but_not_twice(house):

@@ -102,7 +102,9 @@ def test_the_chair_of_the_board_hears_each_result_that_is_not_closed_to_her(lite
         seal_all()
         mails = told()
     assert [mails[chair.id].text.count(number) for number in numbers] == [1, 1, 1, 0]
-    assert f"Result {numbers[2]} is in the register" in mails[chair.id].text, "with a conflict, only the number"
+    assert f"Result {numbers[2]} has been added to the register" in mails[chair.id].text, (
+        "with a conflict, only the number"
+    )
     assert [mails[other_chair.id].text.count(number) for number in numbers] == [0, 1, 0, 1]
 
 

@@ -46,7 +46,7 @@ def test_they_name_the_person_and_never_call_a_missed_goal_done(app, at_d):
         confirm(app.test_client().as_user(house.people["irene"]), 1)
 
         source = {"source_kind": "agenda_item", "source_id": 1}
-        given = {"title": "Book it", "due_on": None, "body_id": board_id, "person_id": house.people["owen"]}
+        given = {"title": "Record it", "due_on": None, "body_id": board_id, "person_id": house.people["owen"]}
         assign_task(staff, **given, **source).state = TaskState.ACCEPTED
         aim = {"title": "More guests", "measure": "500", "owner": Owner(body_id=board_id), "judge": Owner()}
         goal = set_goal(staff, due_on=START.date(), **aim, **source)
@@ -55,8 +55,8 @@ def test_they_name_the_person_and_never_call_a_missed_goal_done(app, at_d):
 
         for address in ("/decisions/2026-001", "/decisions/2026-001/dossier"):
             page = petra.get(address)
-            assert line_of(page, "Book it").text_content().split()[2] == "Owen"
-            assert line_of(page, "Book it").text_content().split()[-1] == "Open"
+            assert line_of(page, "Record it").text_content().split()[2] == "Owen"
+            assert line_of(page, "Record it").text_content().split()[-1] == "Open"
             assert line_of(page, "More guests").text_content().split()[-1] == "Missed"
         page = petra.get("/meetings/1")
         assert "Owen" in text_in(page, "agreed")

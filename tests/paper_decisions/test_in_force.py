@@ -105,7 +105,7 @@ def test_an_earlier_budget_can_be_spent_and_then_stays(clerk, second, ministry):
     page = record(clerk, second, decided_on="2025-11-30", **budget(line("L1", 100, {ministry: 50})))
     assert (planned(), stored(Review)) == ({"L1": 150}, [])
     assert booked(clerk, "40.00", "line:2026-L1").status_code == 303
-    assert "ordered or spent" in undo(clerk, second, page)
+    assert "is committed or spent" in undo(clerk, second, page)
 
 
 def test_an_earlier_budget_never_replaces_a_vote_even_one_held_while_it_waited(clerk, second, vote_on):

@@ -20,7 +20,7 @@ from tests.support.moving_in import bring_in, faults_of_check, mails_after_work,
 from tests.support.pages import leads_to, refusal, text_in
 from tests.support.paper import enter, press, record, undo
 
-MARK = "Recorded, not counted by Govern"
+MARK = "Recorded result, not counted in Govern"
 PAGE = "/decisions/7~2019"
 
 
@@ -58,13 +58,13 @@ def test_a_later_vote_replaces_it_and_then_it_cannot_be_undone(clerk, second, vo
     assert leads_to(clerk.get("/decisions?state=superseded"), PAGE)
     assert "refers to decision 7/2019" in undo(clerk, second, page)
     backwards = act | {"by": "7/2019", "effective_on": "2026-12-24"}
-    assert "older one" in refusal(clerk.post("/decisions/2026-001/acts/new", data=backwards))
+    assert "older than this one" in refusal(clerk.post("/decisions/2026-001/acts/new", data=backwards))
 
 
 @pytest.mark.slow
 def test_undoing_takes_two_people_and_frees_the_number(clerk, second):
     page = record(clerk, second)
-    assert "No request" in press(second, page, "undo")
+    assert "There" in press(second, page, "undo")
     press(clerk, page, "undo-request")
     assert "second person" in press(clerk, page, "undo")
     assert leads_to(second.get("/"), page)
@@ -169,7 +169,7 @@ def test_a_table_keeps_numbers_results_and_ends(clerk, second):
     ("row", "why"),
     [
         ("2,2026-11-20,GA,Today,adopted", "separately"),
-        ("2,2019-05-14,Senate,Logo,adopted", "not one of your bodies"),
+        ("2,2019-05-14,Senate,Logo,adopted", "not one of your governing bodies"),
         ("2,2019-05-14,GA,Logo,suspended", "would be imported as being in force"),
         ("2,2019-05-14,GA,Logo,", "adopted, rejected or elected"),
         ("1,2019-05-14,GA,Other words,adopted", "different details"),

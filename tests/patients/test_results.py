@@ -40,7 +40,7 @@ def test_markets_read_at_least_wherever_they_are_shown(house):
     table = pages.text_in(read_public(house, "?year=2023"), "markets")
     assert "Germany at least 300 at least 20" in table
     assert "not stated 950" in table
-    assert read_sheet(house, 2023)["Germany"][1].startswith("At least this many")
+    assert read_sheet(house, 2023)["Germany"][1].startswith("This is a minimum, because")
     assert read_sheet(house, 2024)["Germany"] == ("500", "The markets are not comparable with 2023.")
     offered = str(list_measurements()["patients:2023:0"])
     assert offered == "Patients from Germany in 2023: at least 300 (not every member said where its patients live)"
@@ -88,7 +88,9 @@ def test_a_struck_year_is_shown_nowhere_until_that_is_undone(house):
     assert struck.keys() == released[1].keys()
     assert (struck["struck"], struck["markets"], struck["patients"]["comparable"]) == (True, [], None)
     assert (after["compared_with"], after["patients"]["comparable"]) == (2023, True)
-    assert read_sheet(house, 2024) == {"Total number of patients": ("", f"2024 has been struck out. {STRIKE['text']}")}
+    assert read_sheet(house, 2024) == {
+        "Total number of patients": ("", f"The result for 2024 has been struck out. {STRIKE['text']}")
+    }
 
     office(house).post("/patients/2024/restoration")
     assert read_public(house).json["items"] == released
@@ -131,11 +133,11 @@ def test_a_goal_no_longer_quotes_or_takes_a_struck_figure(house):
         judge.post("/patients/2024/note", data=STRIKE)
         for address, card in ((f"/tasks/{goal_id}", "goal"), ("/tasks/goals", "goals")):
             shown = pages.text_in(judge.get(address), card)
-            assert "struck out as wrong. Too few." in shown
+            assert "marked as wrong. Too few." in shown
             assert "1,000" not in shown
         assert "no longer shown" in pages.refusal(judge.post(f"/tasks/goals/{goal_id}/finding", data=finding))
         [mail] = Mailbox().take("goal-figure")
-        mail.says("has been struck out as wrong")
+        mail.says("has been marked as wrong")
         assert f"/tasks/{goal_id}" in mail.button
 
 

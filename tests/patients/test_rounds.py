@@ -83,7 +83,7 @@ def test_members_are_asked_and_everybody_reads_the_sums(house):
 
 def test_the_secretariat_is_warned_where_too_few_could_answer(house):
     assert "could never be shown" in pages.refusal(ask(house, night_categories=house.hotels))
-    assert "once it has ended" in pages.refusal(ask(house, 2026))
+    assert "that has ended" in pages.refusal(ask(house, 2026))
     assert ask(house, night_categories=house.hotels, anyway="y").status_code == 303
     assert "already been asked" in pages.refusal(ask(house))
     assert send(delegate(house, 6), Nights="1,200").status_code == 303
@@ -103,7 +103,7 @@ def test_an_answer_is_checked_corrected_and_taken_back(house):
     assert "more than your total of 120" in pages.refusal(send(clinic, Total=120, Germany=60, Spain=61))
 
     doubted = send(clinic, Total=1200, Germany=60, Spain=0)
-    assert "three times larger or smaller than in 2024: Total number of patients." in pages.refusal(doubted)
+    assert "three or more from 2024: Total number of patients." in pages.refusal(doubted)
     (confirmed,) = html.fromstring(doubted.text).xpath("//input[@name='confirmed']/@value")
     assert send(clinic, Total=12000, Germany=60, Spain=0, confirmed=confirmed).status_code == 422
     assert send(clinic, Total=1200, Germany=60, Spain=0, confirmed=confirmed).status_code == 303

@@ -133,7 +133,7 @@ def later(days):
 def test_an_appeal_has_grounds_and_is_in_time_until_the_last_day(refused):
     with pytest.raises(RuleBrokenError, match="should reconsider"):
         appeal(SYSTEM, refused, grounds=" ")
-    with later(31), pytest.raises(RuleBrokenError, match="The time to appeal ended on Sun 20 Dec 2026"):
+    with later(31), pytest.raises(RuleBrokenError, match="The deadline to appeal was Sun 20 Dec 2026"):
         appeal(SYSTEM, refused, grounds="We have one.")
     with later(30):
         appeal(SYSTEM, refused, grounds="We have one.")
@@ -176,11 +176,11 @@ def test_the_assembly_s_no_is_final_and_without_a_quorum_it_is_asked_again(app, 
 def test_an_excluded_member_returns_by_the_decision_on_its_appeal(app, house):
     north = board.member(house, "North")
     on, back = date(2026, 6, 1), date(2026, 9, 1)
-    with pytest.raises(RuleBrokenError, match="Identify the decision"):
+    with pytest.raises(RuleBrokenError, match="Enter the decision"):
         move_member(SYSTEM, north, MemberStatus.EXCLUDED, on=on, reason="Arrears")
     move_member(SYSTEM, north, MemberStatus.EXCLUDED, on=on, reason="Arrears", document="2026-004")
     assert "North" not in board.on_roll(on)
-    with pytest.raises(RuleBrokenError, match="Identify the decision"):
+    with pytest.raises(RuleBrokenError, match="Enter the decision"):
         move_member(SYSTEM, north, MemberStatus.ACTIVE, on=back, reason="Appeal")
     move_member(SYSTEM, north, MemberStatus.ACTIVE, on=back, reason="Appeal upheld", document="2026-008")
     days = (on - timedelta(days=1), on, back - timedelta(days=1), back)

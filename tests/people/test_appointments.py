@@ -143,7 +143,7 @@ def test_an_ended_appointment_is_told_to_whom_it_was_taken(app, house):
     to, texts = mails()
     assert sorted(texts) == sorted(address_of(house[name]) for name in ("ana", "petra", "samir"))
     assert len(to) == len(texts)
-    assert "Conor Hale, St. Brannoc has recorded the end of your appointment" in texts[address_of(house["ana"])]
+    assert "Conor Hale, St. Brannoc has recorded that your appointment" in texts[address_of(house["ana"])]
     assert db.session.get(Member, house["member"]).name in texts[address_of(house["petra"])]
 
 

@@ -171,7 +171,7 @@ def test_who_votes_already_is_not_replaced_by_a_list(client):
     press(client)
     written(client, "Organisation;Delegate\nLake Hospital;Tom Weber <tom@lake.example>\n")
     page = client.get("/members/invitations").text
-    assert "the list names Tom Weber, but the current delegate is Ana Reis." in page
+    assert "the list names Tom Weber, but the current voting representative is Ana Reis." in page
     press(client)
     assert ("Tom Weber", Role.DELEGATE) not in posts()
 

@@ -192,7 +192,7 @@ def test_a_deputy_goes_with_the_delegate(app, house):
         ({"valid_to": "2026-01-01"}, "is before the first"),
         ({"valid_from": "2026-01-01", "valid_to": "2026-01-09"}, "has passed"),
         ({"valid_to": "2029-01-01"}, "If you will be away for longer"),
-        ({"valid_to": ""}, "Last day: fill this in"),
+        ({"valid_to": ""}, "Last day: fill in this field"),
         ({"deputy": ""}, "Choose who will vote on your behalf"),
         ({"email": "rui"}, "Enter an email address"),
         ({"name": ""}, "full name"),

@@ -38,7 +38,7 @@ def test_the_delegate_of_a_member_that_left_can_be_erased_and_leaves_other_peopl
     erase(ada)
     mail = db.session.scalars(select(Mail).where(Mail.key == "k")).one()
     assert (mail.subject, mail.text.splitlines()[0]) == (f"From {ada.name}", f"{ada.name} wrote to Ada Bellamy.")
-    assert ada.name.startswith("Former person")
+    assert ada.name.startswith("Anonymised person")
 
 
 def test_a_namesake_keeps_its_name(app, at_d):
@@ -67,7 +67,7 @@ def test_with_every_name_of_the_demo_erased_all_checks_hold(demo_app, at_d):
                 left = db.session.scalars(select(Model.metadata.tables[table].c[column]))
                 assert [text for text in left if text and text.startswith(tuple(names))] == [], (table, column)
         attendance = db.session.scalars(select(Model.metadata.tables["attendance"].c.name)).all()
-        assert {name.startswith("Former person") for name in attendance} == {True, False}
+        assert {name.startswith("Anonymised person") for name in attendance} == {True, False}
         assert MINUTED_COLUMNS.keys() <= Model.metadata.tables.keys()
 
 

@@ -83,4 +83,4 @@ def test_an_address_changes_when_both_mailboxes_agree(app, house):
 def test_an_address_where_a_namesake_is_known_is_refused(app, house):
     own, taken = app.test_client().as_user(house.person), get_user(house.person).email
     refused = own.post("/account/address", data={"email": taken.upper()})
-    assert (refused.status_code, "already your address" in refused.text) == (422, True)
+    assert (refused.status_code, "already your email address" in refused.text) == (422, True)

@@ -226,7 +226,7 @@ def test_what_builds_on_an_import_keeps_it(cluster):
     run, _plan = put(SMALL)
     member = db.session.scalar(select(Member).where(Member.name == "Beta Hospital"))
     appoint_representative(SYSTEM, member, factories.user(), role=Role.DELEGATE, valid_from=TODAY, document="Letter")
-    with pytest.raises(RuleBrokenError, match=r"came into use after it: Beta Hospital\."):
+    with pytest.raises(RuleBrokenError, match=r"have been used since: Beta Hospital\."):
         undo_import(SYSTEM, run)
     assert count(Member) == 3
 
@@ -236,7 +236,7 @@ def test_what_was_changed_again_is_not_undone(cluster):
     run, _plan = put(SMALL.replace("https://c.example.org", "https://new.example.org"))
     member = db.session.scalar(select(Member).where(Member.name == "Gamma Spa"))
     change_member(SYSTEM, member, website="https://newest.example.org")
-    with pytest.raises(RuleBrokenError, match="Changed again since this import: Gamma Spa"):
+    with pytest.raises(RuleBrokenError, match="These have changed since the import: Gamma Spa"):
         undo_import(SYSTEM, run)
     assert member.website == "https://newest.example.org"
 
@@ -324,7 +324,7 @@ def test_the_command_names_faults_and_ends_with_1(command, tmp_path):
 def test_the_command_names_what_it_leaves_out(command, tmp_path):
     file = tmp_path / "members.csv"
     file.write_text("name,tier,beds\nAlpha,Gold,10\nTotal,,10\n", encoding="utf-8")
-    assert "row 3, name: 'Total' is left out: it is a total" in command("members", file, "--dry-run").stdout
+    assert "row 3, name: 'Total' is left out: the row is a total" in command("members", file, "--dry-run").stdout
 
 
 TIERS = ("Platinum", "Gold", "Silver", "Nonprofit", "Academic", "End User Supporter and Contributor")

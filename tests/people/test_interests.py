@@ -55,7 +55,7 @@ def test_the_next_ballot_waits_for_the_yearly_confirmation():
     cast_ballot(house.delegate("M01"), vote, YES)
     with clock.frozen_at(clock.start_of_day(date(2027, 11, 20), ZONE)):
         later = opened(house)
-        with pytest.raises(NotAllowedError, match="One click"):
+        with pytest.raises(NotAllowedError, match="If"):
             cast_ballot(house.delegate("M01"), later, YES)
 
 
@@ -112,8 +112,8 @@ def test_who_declares_for_whom():
         ({"code": ""}, "Enter the code"),
         ({"counterparty": Counterparty.MEMBER}, "Choose a member"),
         ({"counterparty": Counterparty.DEPARTMENT}, "Choose the department"),
-        ({"counterparty": Counterparty.OTHER, "name": ""}, "Name the counterparty"),
-        ({"until": date(2025, 1, 1)}, "The last day is before the first"),
+        ({"counterparty": Counterparty.OTHER, "name": ""}, "Enter the name of the other party"),
+        ({"until": date(2025, 1, 1)}, "The end date is before the start date"),
         ({"name": "x" * 201}, "at most 200"),
     ],
 )

@@ -94,7 +94,7 @@ def test_the_notice_is_an_invitation_that_moves_and_ends(app, house, called):
 def test_another_day_needs_notice_or_a_reason(house, called, at_d):
     soon = at_d + timedelta(days=2)
     given = {"starts_at": soon, "ends_at": soon + timedelta(hours=1), "place": "", "mode": Mode.ONLINE}
-    with pytest.raises(RuleBrokenError, match=r"The by-laws require 7 days' notice\. This date gives 2"):
+    with pytest.raises(RuleBrokenError, match=r"The statutes require 7 days' notice\. This date gives 2"):
         move_meeting(house["staff"], called, **given)
     move_meeting(house["staff"], called, **given, short_notice="All agreed.")
     assert called.short_notice == "All agreed."
@@ -109,16 +109,16 @@ def test_one_press_answers_without_signing_in(app, house, called):
     letter = db.session.scalars(select(Mail.text).where(Mail.user_id == house.people["hana"])).first()
     assert address in letter
     nobody = app.test_client()
-    assert "I am coming" in nobody.get(address).text
+    assert "I will attend" in nobody.get(address).text
     start = hidden(nobody.get(address), "start_seen")
     nobody.post(address, data={"answer": "yes"})
     assert "Your reply:" not in nobody.get(address).text, "it did not say for which start"
     assert nobody.post(address, data=start | {"answer": "yes"}).status_code == 303
-    assert "Your reply: I am coming" in nobody.get(address).text
+    assert "Your reply: I will attend" in nobody.get(address).text
     assert nobody.get(address[:-2] + "xx").status_code == 404
     irene = app.test_client().as_user(house.people["irene"], f"seat:{house.seats['chair']}")
     page = irene.get(f"/meetings/{key}").text
-    assert "1 of 3 said yes" in page
+    assert "1 of 3 will attend" in page
     own = page.split('action="/meetings/replies/')[1].split('"')[0]
     assert irene.post(f"/meetings/replies/{own}", data=start | {"answer": "no"}).location.endswith(
         f"/meetings/{key}#reply"

@@ -82,11 +82,11 @@ def test_only_our_own_addresses_are_links(cluster):
 
 def test_messages_are_written_in_the_language_of_the_mail(cluster):
     with force_locale("pt_PT"):
-        seen = _("See the bill")
+        seen = _("See the invoice")
         message = sent(subject=seen, text=seen, button=(seen, LINK), more=seen, small=seen)
-    assert message["Subject"] == "Ver a cobrança"
-    assert body(message, "plain").count("Ver a cobrança") == 4
-    assert "See the bill" not in str(message)
+    assert message["Subject"] == "Ver a fatura"
+    assert body(message, "plain").count("Ver a fatura") == 4
+    assert "See the invoice" not in str(message)
 
 
 @pytest.mark.parametrize("title", ["Propor à direção como responder à objeção", "às " * 40 + "três", "Budget " * 20])

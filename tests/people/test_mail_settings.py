@@ -119,7 +119,7 @@ def test_left_empty_the_password_stays_but_never_goes_to_another_server(administ
     [
         ({"password": "wrong"}, "has rejected this user name or password"),
         ({"port": "9"}, "is not responding"),
-        ({"host": "mail example"}, "Type only its name"),
+        ({"host": "mail example"}, "Enter only the server name"),
         ({"sender": "office"}, "Enter an email address like"),
     ],
 )
@@ -165,7 +165,7 @@ def test_only_an_administrator_chooses_where_mails_go(app, administrator):
 
 def test_the_settings_page_says_what_is_missing_on_the_server(administrator):
     page = administrator.get("/settings/").text
-    for told in ("No mail server has been set up", "The worker is not running", "There is no backup"):
+    for told in ("No mail server has been set up", "The background service is not running", "There is no backup"):
         assert told in page
 
 

@@ -83,9 +83,12 @@ def test_own_people_see_what_is_owed_and_others_the_state_alone(app, cluster):
     owing, other = owing.id, other.id
     own = browse(app, contact, f"member:{owing}").get(f"/members/{owing}").text
     assert "2,120.00" in own
-    assert "the right to vote will be restored on the day the payment is recorded or the request is agreed" in own
+    assert (
+        "a concession. Voting rights will be restored on the day the payment is recorded or the request is approved"
+        in own
+    )
     foreign = browse(app, stranger, f"member:{other}").get(f"/members/{owing}").text
-    assert "Vote suspended" in foreign
+    assert "Voting rights suspended" in foreign
     assert "2,120.00" not in foreign
     listed = browse(app, stranger, f"member:{other}").get("/members/?show=suspended").text
     assert "Port Aurel General Hospital" in listed
@@ -237,7 +240,7 @@ def test_a_member_has_one_delegate_and_ordered_alternates(app, cluster):
     assert client.post(address, data=typed | {"email": "one@example.org"}).status_code == 422
     assert client.post(address, data=typed | {"email": "one@example.org", "name": "One"}).status_code == 303
     refused = client.post(address, data=typed | {"email": "two@example.org", "name": "Two"})
-    assert "One is already the delegate" in refused.text
+    assert "One is already the voting representative" in refused.text
     for rank in (2, 1):
         more = typed | {"role": "alternate", "rank": rank, "email": f"alt{rank}@example.org", "name": f"Alt {rank}"}
         assert client.post(address, data=more).status_code == 303

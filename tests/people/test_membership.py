@@ -98,7 +98,7 @@ def test_a_refusal_needs_reasons_and_can_be_appealed_in_time(app, house):
     assert "Refused" not in visitor.get(address).text
     refused = client.post(f"/members/applications/{key}/answer", data={"reasons": " "})
     assert refused.status_code == 422
-    assert "needs reasons in writing" in refused.text
+    assert "You must give written reasons for a refusal. State" in refused.text
     client.post(f"/members/applications/{key}/answer", data={"reasons": "No licence was shown."})
     assert "No licence was shown." in visitor.get(address).text
     send_all()

@@ -87,7 +87,7 @@ def test_nobody_who_still_acts_is_erased(app, house):
     key = db.session.scalar(select(Erasure.id))
     refused = staff(app, house, "second").post(f"/people/erasures/{key}/confirm")
     assert refused.status_code == 422
-    assert "still acts" in refused.text
+    assert "still has active roles" in refused.text
     assert staff(app, house, "second").post(f"/people/erasures/{key}/refuse").status_code == 303
     assert db.session.get(User, house["person"]).name == "Ada Bell"
 

@@ -88,11 +88,11 @@ def test_numbers_that_cannot_be_true_confirm_nothing(lite_app, at_d):
     backed_up()()
     for typed, reason in (
         ({"used": None}, "Say whether"),
-        ({"invoice_2026": ""}, "fill this in"),
+        ({"invoice_2026": ""}, "fill in this field"),
         ({"invoice_2026": "1"}, "already has 2026-0002"),
         ({"invoice_2026": "2025-0009"}, "not a number from 2026"),
         ({"invoice_2026": "20260009"}, "not a number in the format"),
-        ({"used": "no", "invoice_2026": "3"}, "something was done after the backup"),
+        ({"used": "no", "invoice_2026": "3"}, "there was activity after the backup"),
     ):
         assert reason in refusal(ada.post(PAGE, data=LOST | {"invoice_2026": "2"} | typed))
     assert (find_restore() is not None, list_gaps()) == (True, [])
@@ -189,6 +189,6 @@ def test_members_chairs_and_auditors_are_told_unless_somebody_says_that_nothing_
             for address in addresses:
                 mail = box.one("record-gap", to=address)
                 mail.says("missing from the record", *names[-2:])
-                assert "20 Nov 2026" in mail.facts["Missing from"]
-                assert f"{20 + days} Nov 2026" in mail.facts["Missing until"]
+                assert "20 Nov 2026" in mail.facts["Start of the gap"]
+                assert f"{20 + days} Nov 2026" in mail.facts["End of the gap"]
     assert len(set(names)) == 3

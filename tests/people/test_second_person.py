@@ -129,15 +129,15 @@ def test_the_page_says_who_can_agree_or_whom_to_appoint(app, at_d, kind):
 def test_the_emails_name_the_request_and_a_refused_one_can_be_made_again(app, at_d):
     office = Office(app, "reopening")
     ask_reopening(office)
-    office.box.one("second-person-asked").says("Petra Lund", "Reopen the books for 2025", REASON["reason"])
+    office.box.one("second-person-asked").says("Petra Lund", "Reopen the accounts for 2025", REASON["reason"])
     with pytest.raises(RuleBrokenError, match="is waiting"):
         close_period(SYSTEM, name="Q1", last_on=date(2026, 3, 31), today=today_here())
     office.second.post("/ledger/closings/1/keep")
-    office.box.one("second-person-refused", to=office.asker_email).says("Olga Other", "Reopen the books for 2025")
+    office.box.one("second-person-refused", to=office.asker_email).says("Olga Other", "Reopen the accounts for 2025")
     office.send("/ledger/closings/1/ask", reason="The auditor insists.")
     office.box.one("second-person-asked").says("The auditor insists.")
     office.second.post(**find_form(office.second, "/ledger/closings", "Reopen the period"))
-    office.box.one("second-person-agreed", to=office.asker_email).says("Olga Other", "Reopen the books for 2025")
+    office.box.one("second-person-agreed", to=office.asker_email).says("Olga Other", "Reopen the accounts for 2025")
 
 
 def test_an_erasure_leaves_neither_name_nor_reason_in_its_email(app, at_d):

@@ -84,14 +84,14 @@ def test_a_stand_in_answers_and_the_asker_hears(small, kind, agrees):
     agreement = find_form(office.second, page, asked.agree)
     answer = agreement if agrees else find_form(office.second, page, "Refuse")
     assert office.second.post(**answer).status_code == 303
-    assert "No request is waiting" in office.second.post(**agreement).text
+    assert "There is no pending request" in office.second.post(**agreement).text
     assert bool(asked.is_done()) is agrees
     assert not is_on_home(office.second, page)
     told = "second-person-agreed" if agrees else "second-person-refused"
     office.box.one(told, to=small.secretary.email).says(second.name)
 
 
-@pytest.mark.parametrize("why", ["treasurer", "committee", "unaccepted", "own member", "member's seat"])
+@pytest.mark.parametrize("why", ["treasurer", "committee", "unaccepted", "own organisation", "member's seat"])
 def test_a_page_left_open_is_of_no_use_to_a_chair_who_may_no_longer_stand_in(small, why):
     office = Office(small, small.chair)
     asked = requests.ask_relief(office)
@@ -103,7 +103,7 @@ def test_a_page_left_open_is_of_no_use_to_a_chair_who_may_no_longer_stand_in(sma
         db.session.get_one(Body, small.board_id).kind = BodyKind.COMMITTEE
     elif why == "unaccepted":
         unaccept(small.chair)
-    elif why == "own member":
+    elif why == "own organisation":
         tie_to_first_member(small, small.chair)
     else:
         db.session.get_one(Seat, small.chair.seat_id).member_id = small.delegates[0].member_id

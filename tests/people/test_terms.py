@@ -204,11 +204,11 @@ def test_the_same_people_are_given_another_term(app, two_years):
     with on(2028, 12, 1):
         staff, page = app.test_client().as_user(two_years["staff"], "staff"), f"/bodies/{two_years['body']}"
         assert leads_to(home_of(app, two_years["staff"], "staff"), page)
-        assert "Name the decision" in staff.post(f"{page}/terms", data={"document": ""}).text
+        assert "Enter the decision" in staff.post(f"{page}/terms", data={"document": ""}).text
         assert renew(staff, two_years["body"], document="Decision 2028-011").status_code == 303
         assert not leads_to(home_of(app, two_years["staff"], "staff"), page)
         assert "until Thu 9 Jan 2031" in staff.get(f"{page}?on=2029-01-10").text
-        assert "No terms of office are ending soon" in staff.post(f"{page}/terms", data={"document": "Again"}).text
+        assert "No terms of office are due to end soon" in staff.post(f"{page}/terms", data={"document": "Again"}).text
     with on(2029, 1, 10):
         assert sits(app, two_years, "Ada Reis")
         assert sits(app, two_years, "Irene Sol")

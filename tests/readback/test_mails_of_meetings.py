@@ -118,8 +118,8 @@ def test_a_second_notice_says_what_is_new(house):
         hana = db.session.get(User, house.people["hana"])
         ask_whether_coming(hana, db.session.scalars(db.select(Appointment).filter_by(user_id=hana.id)).all())
         second = box.one("meeting-called", to=house.to["hana"])
-        assert second.subject == f"Are you coming? {meeting.title}, {WHEN}"
-        second.says("You have already had the notice. You can now say whether you are coming.")
+        assert second.subject == f"Will you attend? {meeting.title}, {WHEN}"
+        second.says("You have already received the notice. You can now tell us whether you will attend.")
 
 
 @pytest.mark.reads_back(
@@ -166,7 +166,7 @@ def test_proposals_and_messages(house):
     box = Mailbox()
     plan(house)
     take_over(house["staff"], propose("chair", house.board, "Shared ambulance"))
-    box.one("proposal", to=house.to["irene"]).says("Shared ambulance", "on the agenda for: Board meeting")
+    box.one("proposal", to=house.to["irene"]).says("Shared ambulance", "on the agenda for this meeting: Board meeting")
     turn_down(house["staff"], propose("chair", house.board, "A yacht"), reason="No.")
     box.one("proposal", to=house.to["irene"]).says("A yacht", "No.")
 
@@ -221,7 +221,7 @@ def test_tasks(house):
     aim = {"Measured by": "Days", "Target": "Under 14", "Judge": "Clinic M02", "Owner": "Clinic M03"}
     mail = box.one("task-event", to=house.to["owen"])
     assert (mail.subject, list(mail.facts.items())[:4]) == (
-        "You will judge this goal: Halve the waiting",
+        "You will assess this goal: Halve the waiting",
         list(aim.items()),
     )
     with clock.frozen_at(D + timedelta(days=17)):  # a Monday

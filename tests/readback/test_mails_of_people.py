@@ -240,7 +240,7 @@ def test_the_installation(house, monkeypatch):
     seal_all()
     monkeypatch.setattr(witnesses, "_ask", lambda *_arguments: Fault.OTHER_PAST)
     witnesses.send_heads()
-    box.one("witness", to=admin).says("notary.example is refusing to sign", "a different history")
+    box.one("witness", to=admin).says("notary.example is refusing to sign", "a different version of the log")
     witnesses.remove_witness(house.staff, witness)
     box.one("witness-removed", to=admin).says("notary.example has been removed", "Petra Lund")
 

@@ -116,13 +116,13 @@ def test_what_is_spent_of_a_departments_money(lite_app):
         assert box.one("overspent-cost", to=helena).facts == {
             "Budget line": "L2 Line L2",
             "Planned": "EUR 36,000.00",
-            "Spent or ordered": "EUR 39,005.10",
+            "Spent or committed": "EUR 39,005.10",
             "Over budget": "EUR 3,005.10",
         }
 
         treasurer.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"})
         mail = box.one("use", to=helena)
-        assert mail.facts == {"Department": "Department of Tourism", "Costs up to": "Sun 8 Nov 2026"}
+        assert mail.facts == {"Department": "Department of Tourism", "Expenses up to and including": "Sun 8 Nov 2026"}
         assert mail.button.endswith(f"/budgets/statements/1?as=liaison:{tourism}")
 
         spending.change(line("L6", 100, {tourism: 200}))

@@ -135,7 +135,7 @@ def test_a_complaint(lite_app, at_d):
     due_on = case.admit().row.due_on
     facts = {"Case": number, "Last day": f"{due_on:%a} {due_on.day} {due_on:%b %Y}"}
     assert box.one("case", to=clinic).facts == facts
-    assert "Complaint admitted" in box.one("case", to="pat@example.org").subject
+    assert "Complaint accepted" in box.one("case", to="pat@example.org").subject
     with on(*due_on.timetuple()[:3]):
         mail = box.one("case-soon", to=clinic)
     assert (mail.subject, mail.facts) == (f"Case {number} needs your attention", facts)

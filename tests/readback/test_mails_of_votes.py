@@ -119,7 +119,7 @@ def test_before_a_vote_opens(house):
 def test_while_a_vote_is_open(house):
     box = Mailbox()
     vote = story.open_now(house, prepare(house))
-    for day, subject in ((0, "Vote open"), (11, "Please vote by Fri 4 Dec"), (13, "Last reminder")):
+    for day, subject in ((0, "Vote open"), (11, "Vote by Fri 4 Dec"), (13, "Last reminder")):
         with clock.frozen_at(clock.at_local(D.date() + timedelta(days=day), time(9), ZONE)):
             remind_due()
             mail = box.one("vote", to=house.to["M01"])
@@ -170,13 +170,13 @@ def test_a_result_says_what_was_decided_to_those_who_may_read_it(house):
     told = results(box)
     mail = told[house.to["M01"]]
     assert mail.outcomes == [mail.subject] == [f"Adopted: {TITLE} (2026-001)"]
-    mail.says("3 for, 1 against, 0 abstained", "What was decided", WORDS, "12,000.00")
+    mail.says("3 for, 1 against, 0 abstained", "Text of the decision", WORDS, "12,000.00")
     assert mail.button.endswith("/decisions/2026-001")
     head = find_latest_head()
     for part in (mail.text, mail.page.find_class("small")[0].text_content()):
         assert read_checkpoint(part.encode()).root == head.root
     recused = told[house.to["M17"]]
-    assert recused.outcomes == ["Result 2026-001 is in the register"]
+    assert recused.outcomes == ["Result 2026-001 has been added to the register"]
     recused.never_says("164,000", "12,000")
 
     with clock.frozen_at(D + timedelta(days=15)):
@@ -196,10 +196,10 @@ def test_rejected_closed_and_long_words_in_one_mail(house):
     mail = results(Mailbox())[house.to["M01"]]
     assert mail.outcomes == [
         f"Rejected: {TITLE} (2026-001)",
-        "Result 2026-002 is in the register",
+        "Result 2026-002 has been added to the register",
         "Adopted: Long (2026-003)",
     ]
-    mail.says(f"What was put to the vote {WORDS}", "EUR 1,000,000.00. … The full text is on the decision")
+    mail.says(f"Text put to the vote {WORDS}", "EUR 1,000,000.00. … The full text is on the decision")
     mail.never_says("Dismissal", "director", clauses[-1])
 
 

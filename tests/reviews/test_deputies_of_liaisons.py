@@ -46,7 +46,7 @@ def test_a_deputy_is_confirmed_accepts_answers_and_stays_when_the_liaison_leaves
     assert "already been named" in refusal(world["helena"].post(PAGE, data=FORM))
     asked = mailbox.one("liaison-named")
     asked.says("Helena Voss", "Marc Olin", "Department of Tourism")
-    facts = {"First day": "Fri 23 Oct 2026", "Last day": "Wed 30 Jun 2027", "Document": "Order 12/2026"}
+    facts = {"Start date": "Fri 23 Oct 2026", "Last day": "Wed 30 Jun 2027", "Document": "Order 12/2026"}
     assert asked.facts == {"Email address": ADDRESS} | facts
     assert mailbox.take(to=ADDRESS) == []
     question = f"/appointments/{key}"

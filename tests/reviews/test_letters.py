@@ -242,7 +242,9 @@ def test_nobody_is_called_silent_while_their_letter_waits(office):
         assert states() == ["no_objection", "no_objection"]
         row = get_line(L2).review
         assert row.effective_at == row.ends_at
-        assert "blocks nothing" in flashed(office.write("staff", "objects", L2, dated=16, text="No"), "warn")
+        assert "does not block the decision" in flashed(
+            office.write("staff", "objects", L2, dated=16, text="No"), "warn"
+        )
 
 
 def test_silence_on_some_lines_is_not_reported_as_silence_on_the_decision(office):
@@ -250,7 +252,10 @@ def test_silence_on_some_lines_is_not_reported_as_silence_on_the_decision(office
     with on_day(20):
         record_deemings()
         mails = Mailbox().take("review-deemed", to=get_user(office.people["staff"][0]).email)
-    assert [mail.subject.partition(":")[0] for mail in mails] == ["No answer on some lines", "No answer in time"]
+    assert [mail.subject.partition(":")[0] for mail in mails] == [
+        "No answer on some lines",
+        "No answer by the deadline",
+    ]
     mails[0].says("This counts as no objection to those lines only.")
     assert mails[0].items == ["- L6 Line L6"]
 

@@ -144,11 +144,11 @@ def test_a_corrected_address_gets_the_notice_and_the_days_again(world):
 def test_only_a_running_review_is_extended_and_never_shortened(world):
     deliver()
     key = review(world, "health", "L7").id
-    with pytest.raises(InputError, match="Choose a day from Sun 8 Nov"):
+    with pytest.raises(InputError, match="Choose a date between Sun 8 Nov"):
         extend_review(world["staff"], key, DAY_0 + timedelta(15))
     extend_review(world["staff"], key, DAY_0 + timedelta(16))
     assert last_day(world) == 16
-    with on_day(17), pytest.raises(RuleBrokenError, match="Only a running"):
+    with on_day(17), pytest.raises(RuleBrokenError, match="You can only extend a"):
         extend_review(world["staff"], key, DAY_0 + timedelta(30))
 
 
@@ -162,7 +162,10 @@ def test_a_review_copies_the_choice_to_wait_for_an_answer(world, app):
         [item] = waiting_for(world["staff"], "write_to_department")
         assert item.headline.startswith("Ask the department for its answer")
         page = app.test_client().as_user(world["tomas"]).get(f"/reviews/{key}")
-        assert "was due by Sat 7 Nov 2026. Its part takes effect only when it agrees" in text_in(page, "until-when")
+        assert (
+            "was due by Sat 7 Nov 2026. The part under review takes effect only once the department agrees"
+            in text_in(page, "until-when")
+        )
 
 
 def test_the_check_before_a_vote_names_the_departments_that_no_email_reaches(app, at_d):

@@ -68,23 +68,31 @@ def test_the_sheet_has_each_decision_line_amount_answer_and_date(year):
         "Code",
         "Amount",
         "Last day",
-        "Answer of the department",
-        "Day of the answer",
-        "The decision today",
+        "Department's answer",
+        "Date of answer",
+        "Current status of the decision",
     )
     assert columns(rows, *headings) == [
         ("2026-001", "L2", "18000.00", "2026-11-07", "No objection", "2026-10-25", ""),
         ("2026-001", "L3", "12000.00", "2026-11-07", "Objected", "2026-10-25", ""),
-        ("2026-001", "L4", "5000.00", "2026-11-10", "No answer in time", "2026-11-10", ""),
-        ("2026-001", "L6", "8000.00", "2026-11-07", "No answer in time", "2026-11-07", ""),
-        ("2026-002", "L2", "18000.00", "2026-11-12", "No answer in time", "2026-11-12", "Annulled on Wed 2 Dec 2026"),
+        ("2026-001", "L4", "5000.00", "2026-11-10", "No answer by the deadline", "2026-11-10", ""),
+        ("2026-001", "L6", "8000.00", "2026-11-07", "No answer by the deadline", "2026-11-07", ""),
+        (
+            "2026-002",
+            "L2",
+            "18000.00",
+            "2026-11-12",
+            "No answer by the deadline",
+            "2026-11-12",
+            "Annulled on Wed 2 Dec 2026",
+        ),
     ]
     objection = rows[1]
     assert (objection["Decided"], objection["Answered by"]) == ("2026-10-23", "Helena Voss, Department of Tourism")
     assert objection["Legal ground"] == "Eligibility for public funding"
-    assert objection["What would remove the objection"] == "Put it out to tender"
+    assert objection["What would resolve the objection"] == "Put it out to tender"
     assert "Three agencies." in rows[2]["Questions and late answers"]
-    assert "which blocks nothing" in rows[3]["Questions and late answers"]
+    assert "so it does not block the decision" in rows[3]["Questions and late answers"]
     assert read_sheet(client, address.replace("2026", "2025") + "/export") == []
 
 
@@ -99,7 +107,7 @@ def test_the_pdf_says_the_same(year):
         "Last day: Sat 7 Nov 2026 18,000.00 No objection, Sun 25 Oct 2026",
         "12,000.00 Objected, Sun 25 Oct 2026",
         "Legal ground: Eligibility for public funding “Put it out to tender” Written by Helena Voss",
-        "5,000.00 No answer in time, Tue 10 Nov 2026",
+        "5,000.00 No answer by the deadline, Tue 10 Nov 2026",
         "Question from the department, dated Sun 25 Oct 2026 “Who bids?”",
         "Emailed to Helena Voss on Fri 23 Oct 2026.",
         "Decided on Wed 28 Oct 2026 · Annulled",

@@ -49,7 +49,7 @@ def test_an_encoding_that_is_named_holds_or_is_refused():
 
 
 def test_what_cannot_be_read_is_refused_with_its_cause():
-    with pytest.raises(InputError, match="Line 2 has letters that cannot be read"):
+    with pytest.raises(InputError, match="Line 2 contains characters that cannot be read"):
         decode("Name\nBiałystok\n".encode("cp852"), country="PL")
     with pytest.raises(InputError, match="not text"):
         decode(bytes(range(256)))

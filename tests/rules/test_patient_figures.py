@@ -210,5 +210,5 @@ def test_a_note_may_name_years_and_epidemics_but_no_figure():
 def test_a_note_cannot_use_the_word_that_tells_one_member_from_the_others():
     members = ["Clínica Sorriso, Lda.", "Clínica do Tejo", "Total Care"]
     check_names_nobody("Clínica errada: the total is wrong.", members)
-    with pytest.raises(InputError, match="“Sorriso” is part of one member's name"):
+    with pytest.raises(InputError, match="“Sorriso” is part of a member's name"):
         check_names_nobody("Sorriso made a mistake", members)

@@ -47,9 +47,9 @@ def ask(tmp_path, here, packaged):
 @pytest.mark.parametrize(
     ("here", "packaged", "told"),
     [
-        (("2025b", OLD), ("2026f", NEW), "The time-zone rules are version 2026f."),
-        (("2027a", NEW), ("2026f", OLD), "The time-zone rules are version 2027a."),
-        (("", OLD), ("2026f", NEW), "The time-zone rules are version 2026f."),
+        (("2025b", OLD), ("2026f", NEW), "The time zone data is version 2026f."),
+        (("2027a", NEW), ("2026f", OLD), "The time zone data is version 2027a."),
+        (("", OLD), ("2026f", NEW), "The time zone data is version 2026f."),
     ],
 )
 def test_a_closing_follows_the_newer_rules(tmp_path, here, packaged, told):

@@ -203,7 +203,7 @@ def test_a_copy_of_a_log_that_was_tampered_with_is_not_put_in_place(installation
     db.engine.dispose()
     result = run(restore, file, "--force")
     assert result.exit_code == 1
-    assert "Entry 3 was altered. These fields are not as recorded: actor_name" in said(result)
+    assert "Entry 3 was altered. These fields differ from what was recorded: actor_name" in said(result)
     assert db.session.query(AuditEntry).where(DONE).count() == 8
     assert (installation / "audit.key").exists()
 

@@ -176,7 +176,7 @@ def test_verification_says_what_it_found(people):
     db.session.commit()
     text = client.get("/audit/verification").text
     assert (bool(notices(text, "bad")), notices(text, "ok")) == (True, "")
-    assert "Entry 2 was altered. These fields are not as recorded: hat." in text
+    assert "Entry 2 was altered. These fields differ from what was recorded: hat." in text
 
 
 def test_the_head_is_a_witness_file(people):

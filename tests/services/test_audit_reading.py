@@ -69,7 +69,7 @@ def test_whoever_competes_reads_nothing_of_what_its_pages_hide(app, house):
     for name, client in clients.items():
         keeps = name in {"staff", "auditor"}
         names = [what for what, _ in shown(client, action="all")]
-        assert ("Payment recorded" in names) is ("Reminders stopped for a member" in names) is keeps, name
+        assert ("Payment recorded" in names) is ("Reminders paused for a member" in names) is keeps, name
         assert hidden.isdisjoint(names) is keeps, name
         for action, (_kind, _key, after) in SECRETS.items():
             page = client.get(f"/audit/{entry(action)}").text

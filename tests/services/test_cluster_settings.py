@@ -87,7 +87,7 @@ def test_the_currency_is_fixed_once_there_are_amounts(app):
     )
     kept = ("name", "legal_form", "territory", "founded_on", "zone", "country")
     given = {name: getattr(cluster, name) for name in kept}
-    with pytest.raises(RuleBrokenError, match="The books are in EUR"):
+    with pytest.raises(RuleBrokenError, match="The accounts are in EUR"):
         change_profile(actor, cluster, **given, currency="CHF", locale="en", help_email="")
     client = app.test_client().as_user(person)
     assert "cannot be changed: the fee scale" in client.get("/settings/profile").text

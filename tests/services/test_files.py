@@ -109,7 +109,7 @@ def makers():
     def write(step):
         if step.done == 4 and step.arguments.get("refuse"):
             written.append("half")
-            raise RuleBrokenError(_("There is nothing to do."))
+            raise RuleBrokenError(_("There is nothing to process."))
         written.append(step.done)
         return 2
 

@@ -144,7 +144,7 @@ def test_pages_that_send_bills_say_beforehand_that_pango_is_missing(bills, monke
     assert ("can be created" in sign.text) is is_installed
     office = secretariat()
     assert ("with the PDF" in office.get("/dues/years/2026").text) is is_installed
-    assert ("All as PDF" in office.get("/dues/years/2026").text) is is_installed
+    assert ("Download all as PDF" in office.get("/dues/years/2026").text) is is_installed
     for path in ("", "years/2026", "unsent", "invoices/1", "statements/1/reduce?invoice=1", "invoices/1/correct"):
         page = office.get(f"/dues/{path}")
         assert page.status_code == 200, path

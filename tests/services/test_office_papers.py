@@ -114,7 +114,7 @@ def test_what_cannot_be_taken_is_named_and_the_rest_is_kept(staff, item):
         "page.html": (b"<script>alert(1)</script>", "not a type of file"),
         "letter.doc": (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", "Save it as DOCX"),
         "IMG_1.heic": (b"\x00\x00\x00\x18ftypheic\x00", "as JPEG"),
-        "again.jpg": (PHOTO, "is already here"),
+        "again.jpg": (PHOTO, "has already been added"),
     }
     files = [(name, content) for name, (content, _told) in faulty.items()]
     page = send(staff, item, ("table.jpg", PHOTO), *files).text

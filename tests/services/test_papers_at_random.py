@@ -57,7 +57,12 @@ def enter(house, whose, kind, to):
 
 
 def lift(vote, proposal):
-    said = {"reason": "It ended", "contested_at": clock.now(), "contested_by": "Its delegate", "lifted": True}
+    said = {
+        "reason": "It ended",
+        "contested_at": clock.now(),
+        "contested_by": "Its voting representative",
+        "lifted": True,
+    }
     named = {"code": proposal.code, "label": proposal.label, "ground": proposal.ground}
     db.session.add(RecusalContest(vote_id=vote.id, **named, **said))
     db.session.flush()

@@ -39,7 +39,7 @@ def today():
 
 
 def test_exploring_offers_only_a_consultative_poll():
-    with pytest.raises(RuleBrokenError, match="consultative votes"):
+    with pytest.raises(RuleBrokenError, match="advisory votes"):
         check_binding(Stage.EXPLORING, binding=True)
     check_binding(Stage.EXPLORING, binding=False)
     for stage in (None, Stage.FORMING, Stage.OPERATING, Stage.BLOCKED, Stage.RELAUNCHING):
@@ -74,7 +74,7 @@ def test_a_stage_is_set_on_its_page_and_keeps_what_was_typed(petra):
     assert has(petra.get("/settings/stage"), "no-stage")
     wrong = petra.post("/settings/stage", data=FORM | {"stage": "blocked", "obstacle": "No licence law"})
     assert wrong.status_code == 422
-    assert "Say who is responsible" in wrong.text
+    assert "Enter the person responsible" in wrong.text
     assert "No licence law" in wrong.text
     assert petra.post("/settings/stage", data=FORM | {"valid_from": today().isoformat()}).status_code == 303
     assert "consultative" in text_in(petra.get("/settings/stage"), "now")
@@ -103,7 +103,7 @@ def test_a_binding_vote_opens_once_statutes_are_recorded(app, at_d):
     house = story.found()
     record_stage(SYSTEM, StageDraft(Stage.EXPLORING, today()))
     binding = story.prepare(house, story.adopt(house, story.STATUTES, code="binding"), title="Which model?")
-    with pytest.raises(RuleBrokenError, match="consultative votes"):
+    with pytest.raises(RuleBrokenError, match="advisory votes"):
         story.open_now(house, binding)
     poll = story.adopt(house, story.STATUTES, code="poll", terms=replace(Terms(), binding=False))
     story.open_now(house, story.prepare(house, poll, title="Which model would you like?"))

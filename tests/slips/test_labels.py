@@ -124,4 +124,4 @@ def test_a_task_for_each_person_in_a_body_follows_its_name(lite_app, at_d):
     house = meetings.found()
     task = tasks.share(house, circle=f"seats:{house.board.id}")
     rename_body(house["staff"], house.board, name="Council")
-    assert task.circle_name == "Each person in: Council"
+    assert task.circle_name == "Everybody in Council"

@@ -97,7 +97,7 @@ def minute(story, chosen):
     facts = write_up(story)
     facts.press("present")
     key = facts.mark("Decision", "The code", heading="The code")
-    assert "prepared motion" in facts.why_refused()
+    assert "draft motion" in facts.why_refused()
     facts.send(**{f"{key}-vote": chosen})
     return facts.meeting
 

@@ -62,7 +62,7 @@ def test_a_new_edition_asks_again_for_changed_words_only(world):
     client = client_of(world, "lumen")
     for code in ("C-01", "C-05", "C-09", "A-01"):
         assert say(client, world, "lumen", code).status_code == 303
-    text = CARE.replace("every quarter", "every month").replace("## Care", "## What we promise")
+    text = CARE.replace("every quarter", "every month").replace("## Care", "## Our commitment")
     adopt(db.session.get_one(Standard, world["care"]), "1.1", text, TODAY)
     page = client.get(f"/standards/commitments/{world['lumen']}").text
     assert waiting(page) == ["C-05"]
@@ -93,7 +93,7 @@ def test_answers_are_only_added_to(world):
     say(client, world, "lumen", "C-01")
     say(client, world, "lumen", "C-01", "dissent", reason="Our entrance is a listed building.")
     page = client.get(f"/standards/commitments/{world['lumen']}/{world['care']}/C-01").text
-    assert page.index("We do not agree", page.index("Answers so far")) < page.rindex("We comply")
+    assert page.index("We do not agree", page.index("Answer history")) < page.rindex("We comply")
     assert db.session.query(Answer).count() == 2
 
 

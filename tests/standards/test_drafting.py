@@ -280,7 +280,7 @@ def test_an_amendment_that_names_other_members_is_asked_about_its_categories(dem
         "Recovery places must have an agreement with a clinic.",
     ):
         asked = _amend(client, vote, "1", text=words, **left)
-        assert "names different members" in refusal(asked)
+        assert "mentions other types of member" in refusal(asked)
         assert re.search(r'name="categories_asked"[^>]*value="yes"', asked.text)
     assert _amend(client, vote, "1", text=words, categories_asked="yes", **left).status_code == 303
 

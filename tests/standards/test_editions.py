@@ -88,7 +88,7 @@ def test_no_review_is_promised_without_a_department(house, staff):
     first_vote(staff)
     warning = notices(check(staff), "warn")
     assert UNREVIEWED in warning
-    assert "Settings > Departments" in warning
+    assert "Settings > Government liaisons" in warning
     vote = open_newest(house)
     factories.department()
     rules = text_in(staff.get(f"/votes/{vote.id}").text, "rules")

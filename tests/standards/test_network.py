@@ -35,7 +35,7 @@ def day(days):
 
 
 def name_hospitals(world):
-    text = CARE.replace("Proof by another member", "Proof") + "Needs an agreement with: HOS"
+    text = CARE.replace("Proof by another member", "Proof") + "Requires an agreement with: HOS"
     adopt(db.session.get(Standard, world["care"]), "2.0", text, TODAY)
     plan_reminders()
     db.session.commit()
@@ -133,7 +133,7 @@ def test_an_edition_that_names_a_category_keeps_the_answers_and_the_agreements_t
     name_hospitals(world)
     assert lumen(world) == COVERED
     assert [state(world, name, "A-01") for name in ("lumen", "sorriso")] == ["shown", "no_partner"]
-    assert "It does not count for Sorriso Dental" in staff_of(world).get(page).text
+    assert "The agreement does not count for Sorriso Dental" in staff_of(world).get(page).text
 
 
 def test_a_partners_public_state_stands_beside_its_name(world):

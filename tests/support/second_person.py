@@ -126,7 +126,7 @@ def ask_findings(office):
     store_check([Finding("invoices", 1, [fault])], clock.now())
     db.session.get_one(LastCheck, 1).log_holds = True
     office.send("/settings/system/findings", findings=[fault.id])
-    return MadeRequest("/settings/system", "Accept errors in the record", lambda: list_proposals()[1])
+    return MadeRequest("/settings/system", "Accept errors in the records", lambda: list_proposals()[1])
 
 
 def ask_term_dates(office):

@@ -39,7 +39,7 @@ def asked_of(browser):
 
 
 def is_in_order(house):
-    return "In order" in text_in(house.admin.get(SYSTEM), "backups")
+    return "OK" in text_in(house.admin.get(SYSTEM), "backups")
 
 
 def test_the_key_and_a_download_each_month_are_asked_for(house):

@@ -95,9 +95,9 @@ def test_everything_that_a_new_goal_lacks_is_said_at_once(app, world):
     db.session.commit()
     page = app.test_client().as_user(world["staff"].user_id, "staff").post("/tasks/goals/new", data={})
     said = (
-        "Goal: fill this in",
-        "Measured by: fill this in",
-        "Due: fill this in",
+        "Goal: fill in this field",
+        "Measured by: fill in this field",
+        "Due: fill in this field",
         "Owner: choose",
         "Judge: choose",
     )
@@ -157,7 +157,7 @@ def test_an_edit_shows_what_the_goal_was_and_tells_both_judges(app, world):
     assert post_seen(staff, address, typed).status_code == 303
     assert aim_of(get_goal(key)) == ("Requests", "400", Owner(member_id=world["chamber"]), "2020-L2")
     told = [mails(user)[-1].partition(":")[0] for user in (world["hana"], world["judge"].user_id, world["sofia"])]
-    assert told == ["Goal changed", "Goal changed", "You will judge this goal"]
+    assert told == ["Goal changed", "Goal changed", "You will assess this goal"]
     assert post_seen(staff, address, typed | {"owner": "0", "due_on": "2026-12-24"}).status_code == 303
     liaison = app.test_client().as_user(make.liaison(make.department()), "liaison:1")
     shown = text_in(liaison.get(f"/tasks/{key}"), "goal")
@@ -182,7 +182,7 @@ def test_a_goal_is_judged_when_it_is_reported(world):
     complete_task(world["owner"], task, note="512 requests")
     assert [need.kind.name for need in list_pending(world["judge"])] == ["goal"]
     assert db.session.scalars(select(Mail.subject).where(Mail.user_id == world["judge"].user_id)).all() == [
-        "You will judge this goal: More patients from abroad find us",
+        "You will assess this goal: More patients from abroad find us",
         "Has this goal been reached? More patients from abroad find us",
     ]
     judge_goal(world["judge"], task, met=True, finding="The page counted 512 requests.")
@@ -217,7 +217,7 @@ def test_what_was_missed_stays_on_the_agenda_until_it_is_closed(world):
     with clock.frozen_at(now + timedelta(days=11)):
         judge_goal(world["judge"], task, met=False, finding="312 requests came.")
         (item,) = list_items(first.id)
-        assert item.title == "Goals that were missed"
+        assert item.title == "Missed goals"
         assert "More patients from abroad find us" in item.purpose
         assert "312 requests came." in item.purpose
         with pytest.raises(RuleBrokenError, match="already been assessed"):
@@ -239,7 +239,7 @@ def test_once_an_assembly_is_called_the_next_one_follows_up_what_was_missed(app,
     judge_goal(house["staff"], task, met=False, finding="312 requests came.")
 
     def told():
-        return [any(item.title == "Goals that were missed" for item in list_items(each.id)) for each in (first, later)]
+        return [any(item.title == "Missed goals" for item in list_items(each.id)) for each in (first, later)]
 
     assert told() == [True, False]
     call_meeting(house["staff"], first)

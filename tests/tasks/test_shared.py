@@ -90,7 +90,7 @@ def test_a_category_gets_it_and_the_giver_hears_whom_no_mail_reaches(world, app)
     hotel, circle = make.member(hotels).id, f"category:{hotels.id}"
     petra = app.test_client().as_user(world["petra"])
     made = petra.post("/tasks/new", data=NEW | {"owner": circle}, follow_redirects=True)
-    assert "Nobody acts for 1 owner" in flashed(made, "warn")
+    assert "Nobody represents 1 owner" in flashed(made, "warn")
     assert list(db.session.scalars(select(Task.member_id).order_by(Task.id))) == [None, hotel]
 
 
@@ -172,7 +172,7 @@ def test_a_named_person_stands_beside_the_owner_and_alone_gets_the_mails(world, 
     make.appointment(deputy, Capacity.MEMBER, Role.ALTERNATE, member_id=world["lumen"])
     dora, given = deputy.id, NEW | {"owner": str(world["lumen"])}
     petra = app.test_client().as_user(world["petra"])
-    assert "does not act for the owner" in str(
+    assert "does not represent the task's owner" in str(
         refusal(petra.post("/tasks/new", data=given | {"people": world["sofia"]}))
     )
     assert "cannot be assigned to a named person" in str(

@@ -55,7 +55,7 @@ from tests.support.votes import NO, YES
 pytestmark = pytest.mark.ci
 
 LATER = date(2027, 6, 1)
-ADVICE = "The result is advice and not binding."
+ADVICE = "The result is advisory and not binding."
 ONLINE_ADVICE = Terms(outside_meeting="advice")
 
 
@@ -165,7 +165,7 @@ def test_advice_does_not_choose_who_is_in_a_binding_run_off(house):
     contests.mark(house, vote, "M17", "Jonas Feld")
     with story.after_closing(vote):
         declare(house.staff, vote)
-        with pytest.raises(RuleBrokenError, match="only advice"):
+        with pytest.raises(RuleBrokenError, match="advisory"):
             open_in_room(house.staff, get_vote(2), InMeeting(Room.PHONES), called_at=None)
 
 
@@ -197,10 +197,12 @@ def test_every_record_says_that_it_is_advice(house, clerk):
     tell_results()
     mail = Mailbox().take("results")[0]
     mail.says("Adopted (advice only)", ADVICE)
-    mail.never_says("in force", "What was decided")
+    mail.never_says("in force", "Text of the decision")
     for address in ("/votes/1", "/votes/1/certificate", "/decisions/2026-001"):
         page = clerk.get(address).text
-        assert [words for words in (ADVICE, "In force", "What was decided", "to review") if words in page] == [ADVICE]
+        assert [words for words in (ADVICE, "In force", "Text of the decision", "to review") if words in page] == [
+            ADVICE
+        ]
     states = ("advice", "effective", "none")
     assert [state for state in states if "2026-001" in clerk.get(f"/decisions?state={state}").text] == ["advice"]
     report = verify(clerk.get("/decisions/2026-001/bundle.zip").data)
@@ -221,7 +223,7 @@ def test_the_last_look_before_opening_gives_the_way_to_a_binding_vote(house, cle
     story.prepare(house, story.adopt(house, story.simple(), terms=terms))
     db.session.commit()
     page = clerk.get("/votes/1/opening?closes_on=2026-12-20").text
-    assert "will settle nothing" in page
+    assert "not binding" in page
     assert way_on in page
 
 

@@ -144,7 +144,7 @@ def test_what_it_superseded_stands_again(house):
     day = clock.local_day(later.declared_at, ZONE)
     enter_act(house.staff, earlier, ActKind.SUPERSEDED, reason="New words", effective_on=day, by=later.number)
     assert states_on([earlier], day)[earlier.id][0] is DecisionState.SUPERSEDED
-    assert f"Decision {earlier.number} is no longer replaced." in annul(house, later)
+    assert f"The replacement of decision {earlier.number} no longer applies." in annul(house, later)
     assert states_on([earlier], day)[earlier.id][0] is DecisionState.IN_FORCE
 
 

@@ -161,7 +161,9 @@ def register(app):
 def test_two_invitations_at_once_make_one_delegate(app, register):
     actor, first, _second = register
     invited(actor, first, "ana@example.org")
-    assert "is already the delegate" in meanwhile(app, lambda: invited(actor, first, "rui@example.org"))()[0]
+    assert (
+        "is already the voting representative" in meanwhile(app, lambda: invited(actor, first, "rui@example.org"))()[0]
+    )
     assert db.session.scalar(select(func.count()).select_from(Appointment).where(Appointment.member_id == first)) == 1
 
 
@@ -177,7 +179,9 @@ def test_an_invitation_waits_for_an_appointment_of_the_register(app, register):
     member = db.session.get_one(Member, first)
     person = factories.user("Rui", "rui@example.org")
     appoint_representative(actor, member, person, role=Role.DELEGATE, valid_from=TODAY, document="Letter")
-    assert "is already the delegate" in meanwhile(app, lambda: invited(actor, first, "ana@example.org"))()[0]
+    assert (
+        "is already the voting representative" in meanwhile(app, lambda: invited(actor, first, "ana@example.org"))()[0]
+    )
 
 
 @pytest.fixture
@@ -251,7 +255,7 @@ def test_a_ballot_that_comes_between_is_not_overwritten_by_who_ranks_behind(app,
     alternate = factories.actor_of(alternate, Capacity.MEMBER, Role.ALTERNATE, member_id=member.id)
     db.session.commit()
     comes_between(app, monkeypatch, lambda: cast(delegate))
-    with pytest.raises(RuleBrokenError, match="Your delegate has already voted"):
+    with pytest.raises(RuleBrokenError, match="Your voting representative has already voted"):
         cast(alternate)
     db.session.rollback()
     assert db.session.scalars(select(table.user_id)).all() == [delegate.user_id]

@@ -104,7 +104,7 @@ def test_casting_ends_other_links_each_ballot_gets_its_receipt_and_closing_ends_
         run_due()
         receipt = mailbox.one("ballot-receipt", to=email)
         table = {"secret": BallotReceipt.commitment, "election": OptionBallot.receipt}.get(kind, Ballot.receipt)
-        receipt.says("was cast on Sat 21 Nov 2026", db.session.scalars(db.select(table)).one())
+        receipt.says("was submitted on Sat 21 Nov 2026", db.session.scalars(db.select(table)).one())
         receipt.never_says("For", "yes", "ballot-link", *contests.CANDIDATES)
         assert app.test_client().post(second).status_code == 410
         assert app.test_client().get(neighbours).status_code == 200

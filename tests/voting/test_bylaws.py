@@ -108,7 +108,7 @@ def test_a_rule_is_recorded_with_every_parameter(client, house):
     assert parse_terms(terms.to_dict()) == terms
     said = client.get("/votes/rules").text
     assert "at least three quarters of the members voting for or against must be in favour" in said
-    assert "the vote is repeated 14 days after closing, for 12 days" in said
+    assert "the vote is repeated 14 days after it closes and stays open for 12 days" in said
     copy = client.get("/votes/rules/new?code=statutes").text
     assert 'value="3/4"' in copy
 
@@ -119,10 +119,10 @@ def test_what_a_body_cannot_hold_is_refused_and_reserved_seats_are_copied(client
     board = house.board.id
     db.session.commit()
     for change, said in (
-        (HALF | {"tie": "casting_vote"}, "nobody has a casting vote"),
-        ({"body": board, "proxies": "1"}, "nobody votes by proxy"),
-        ({"body": board, "electorate": "category:HOS"}, "Seats have no category"),
-        ({"purpose": "election", "weight_cap": "1/5"}, "Elections do not limit what one member counts for"),
+        (HALF | {"tie": "casting_vote"}, "Nobody has a casting vote"),
+        ({"body": board, "proxies": "1"}, ", such as a board"),
+        ({"body": board, "electorate": "category:HOS"}, "Seats do not have a category"),
+        ({"purpose": "election", "weight_cap": "1/5"}, "You cannot cap a member's share of the votes in an election"),
     ):
         refused = client.post("/votes/rules/new", data=filled(house, **change))
         assert (refused.status_code, said in refused.text) == (422, True)
@@ -155,7 +155,7 @@ def test_the_preview_says_what_it_takes_and_writes_nothing(client, house):
     assert "18 of 23 members" in text_in(part, "simulation")
     assert "Quorum: at least 16 of 23 members." in part.text
     whole = client.post("/votes/rules/preview", data=filled(house))
-    assert "With today's voters" in whole.text
+    assert "Effect with today's voters" in whole.text
     assert db.session.scalars(db.select(RuleProfile)).all() == []
     broken = client.post("/votes/rules/preview", data=filled(house) | {"criteria-0-threshold": "often"}, headers=htmx)
     assert "Condition 1, Majority: Enter a share such as 2/3" in broken.text
@@ -222,7 +222,7 @@ def test_a_quorum_adopted_as_more_than_a_number_keeps_its_meaning_in_the_next_ve
 
 def test_what_it_says_names_a_method_that_cannot_fill_the_seats(client, house):
     typed = filled(house) | {"purpose": "election", "method": "schulze", "seats": "3"}
-    assert "This method fills one seat." in client.post("/votes/rules/preview", data=typed).text
+    assert "This method fills only one seat." in client.post("/votes/rules/preview", data=typed).text
 
 
 def test_a_rounded_share_is_asked_about_once(client, house):
@@ -256,7 +256,7 @@ def test_the_casting_vote_is_offered_only_where_yes_and_no_can_be_equal(client, 
     ):
         part = client.post("/votes/rules/preview", data=offered | change, headers={"HX-Request": "true"}).text
         assert ("data-no-tie" not in part) == ties
-        assert ("On a tie the casting vote decides." in part) == ties
+        assert ("In the event of a tie, the casting vote decides." in part) == ties
     assert saved(client, house, **simple, tie="casting_vote").tie == "casting_vote"
     assert saved(client, house, **simple | {"criteria-0-threshold": "2/3"}, tie="casting_vote").tie == "rejected"
 
@@ -311,15 +311,15 @@ def test_the_preview_of_an_election_tells_its_quorum_and_no_majority(client, hou
             "A vote cannot require more than all the votes.",
         ),
         ({"criteria-0-threshold": "75"}, "75 would be more than the total. Did you mean 75 per cent?"),
-        ({"method": "irv", "seats": "3"}, "This method fills one seat"),
-        ({"method": "stv-scottish", "seats": "3", "reserve_II": "1"}, "Seats can be reserved with plurality"),
+        ({"method": "irv", "seats": "3"}, "This method fills only one seat"),
+        ({"method": "stv-scottish", "seats": "3", "reserve_II": "1"}, "Seats can be reserved only with plurality"),
         ({"criteria-0-threshold": ""}, "Enter the majority required."),
-        ({"least_days": "20", "most_days": "10"}, "at least 20 and at most 10"),
+        ({"least_days": "20", "most_days": "10"}, "at least 20 days) is longer than the maximum (10"),
         ({"source": ""}, "Enter where this rule was adopted"),
-        ({"seats": "3"}, "Choose a method of election"),
-        ({"name": ""}, "Name: fill this in."),
+        ({"seats": "3"}, "Choose an election method"),
+        ({"name": ""}, "Name: fill in this field."),
         ({"criteria-1-threshold": "1/2"}, "Condition 2, Share of: "),
-        ({"in_force_from": ""}, "In force from: fill this in."),
+        ({"in_force_from": ""}, "In force from: fill in this field."),
     ],
 )
 def test_refused_input_is_kept_and_told_where(client, house, change, said):
@@ -388,7 +388,7 @@ def test_a_cap_that_trims_stands_in_the_rule_and_in_the_next_version_of_the_form
     profile = find_newest_profile("statutes")
     # Members with 4 of 58 votes are above a twentieth: member_cap would have refused the rule, and every vote with it.
     assert parse_rule(rule_data(profile)).weight_cap == Fraction(1, 20)
-    assert "Nobody counts for more than 5 % of the votes present" in client.get("/votes/rules").text
+    assert "No voter counts for more than 5 % of the votes present" in client.get("/votes/rules").text
     assert fields_of(client.get("/votes/rules/new?code=statutes"))["weight_cap"] == "5 %"
 
 

@@ -117,7 +117,7 @@ def test_the_secretariat_reminds_once_a_day_and_hears_who_gets_nothing(cluster):
             client = cluster.secretary.client()
             answer = client.post(f"/votes/{vote_id}/remind", follow_redirects=True)
             assert "10 voters" in flashed(answer)
-            assert flashed(answer, "warn").startswith("1 voter gets no reminder")
+            assert flashed(answer, "warn").startswith("1 voter will not get a reminder")
             again = cluster.secretary.client().post(f"/votes/{vote_id}/remind", follow_redirects=True)
             assert "today" in flashed(again, "warn")
             assert [mail.to for mail in send_all()] == [person.email for person in silent]
@@ -135,7 +135,7 @@ def test_a_withdrawal_is_told_after_a_day_if_no_corrected_vote_has_followed(clus
         Mailbox().one("vote-withdrawn", to=voter.email).says("A typo")
         open_until(cluster, copy_id, 15)
         work()
-        Mailbox().one("vote", to=voter.email).says("The wording has not changed.")
+        Mailbox().one("vote", to=voter.email).says("The text has not changed.")
         assert leads_to(voter.client().get(f"/votes/{vote_id}"), f"/votes/{copy_id}")
 
 
@@ -177,8 +177,8 @@ def test_a_vote_after_a_missed_quorum_asks_to_vote_again(cluster):
         vote_id = open_until(cluster, draft_vote(cluster, "own", follows=first_id), 15)
         work()
         mail = Mailbox().one("vote", to=voter.email)
-        assert mail.subject == f"Please vote again: {TITLE}"
-        mail.says("Too few voted last time.")
+        assert mail.subject == f"Vote again: {TITLE}"
+        mail.says("Too few people voted last time.")
         assert has(voter.client().get(f"/votes/{vote_id}"), "held-again")
         assert leads_to(voter.client().get(f"/votes/{first_id}"), f"/votes/{vote_id}")
         assert "held again" in text_in(cluster.secretary.client().get(f"/votes/{vote_id}"), "chat-message")

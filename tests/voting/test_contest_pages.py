@@ -81,7 +81,7 @@ def test_the_form_prepares_an_election_and_the_candidates_answer(lite_app, house
     vote_id = int(answer.location.rsplit("/", 1)[1])
     shown = client.get(answer.location)
     assert "Delegate M13" in shown.text
-    assert "Not answered" in shown.text
+    assert "Unanswered" in shown.text
     assert client.get(f"/votes/{vote_id}/options").status_code == 200
     saved = post_seen(client, f"/votes/{vote_id}/options", sent | {"seats": "3"}, follow_redirects=True)
     assert (saved.status_code, figures(flashed(saved, "warn"))) == (200, ["1"]), "one seat stays vacant"
@@ -199,12 +199,12 @@ def test_the_check_before_opening_says_how_an_election_is_decided(lite_app, hous
     vote = material.prepare(house, material.board_election(house))
     closing = {"closes_on": str(clock.now().date() + timedelta(days=9)), "closes_at": "", "recusals": ""}
     text = staff(lite_app, house).post(f"/votes/{vote.id}/check", data=closing).text
-    assert "Each ballot may have several marks, and those with the most marks win." in text
+    assert "Each voter can choose several candidates, and those with the most votes win." in text
     assert "2 seats are reserved for college II" in text
     facts = {term.text_content(): term.getnext().text_content() for term in lxml.html.fromstring(text).iter("dt")}
     assert "Majority" not in facts
-    assert "most marks" in facts["Method"]
-    for of_a_motion in ("Majority:", "A tie rejects the motion"):
+    assert "most votes" in facts["Method"]
+    for of_a_motion in ("Majority:", "In the event of a tie, the motion"):
         assert of_a_motion not in text
 
 
@@ -266,7 +266,10 @@ def test_who_is_nominated_finds_it_at_home_until_it_has_answered(app, house):
 def test_an_election_says_nothing_of_marks_and_lots_before_there_are_any(app, house):
     vote = material.prepare(house, material.board_election(house), answered=False)
     said = staff(app, house).get(f"/votes/{vote.id}").text
-    assert ("up to 0 options" in said, "by a lot, drawn and published when the vote opens" in said) == (False, True)
+    assert ("up to 0 options" in said, "by lots, which are drawn and published when the vote opens" in said) == (
+        False,
+        True,
+    )
 
 
 def test_an_election_with_a_quorum_is_shown_in_portuguese(lite_app, house):

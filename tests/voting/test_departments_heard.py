@@ -96,6 +96,4 @@ def test_nobody_in_office_is_told_to_the_secretariat(house):
     department = make.department("health", "Department of Health")
     staff = make.staff()
     announced(house, make.actor_of(staff, Capacity.LIAISON, department_id=department.id))
-    assert any(
-        "The department currently has no representative" in mail.text for mail in db.session.scalars(select(Mail))
-    )
+    assert any("The department currently has no liaison" in mail.text for mail in db.session.scalars(select(Mail)))

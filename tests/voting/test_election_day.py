@@ -84,7 +84,7 @@ def test_a_seat_declined_on_its_first_day_leaves_the_old_terms_whole(board):
     after = [(term.user.name, term.first, term.ends) for term in list_terms(body_id=board.body.id)]
     assert sorted(after) == sorted(before)
     to_winner = [mail.text for mail in stored(Mail) if mail.to == board.people["Ada"].email]
-    assert any("Vice chair" in text.partition("You give up:")[2] for text in to_winner)
+    assert any("Vice chair" in text.partition("You are giving up:")[2] for text in to_winner)
     assert any("Bo keeps the seat Chair." in text for text in to_winner)
 
 

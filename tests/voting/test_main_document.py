@@ -406,7 +406,7 @@ def test_an_amendment_says_when_it_was_made_to_another_file(votes):
         assert "data-to-earlier-file" in votes.office.get(undecided).text
         step = f"/votes/{key_in(press(votes.cluster.secretary, f'{undecided}/vote'))}"
         answer = votes.office.post(f"{step}/open", data=ticked_for(step) | {"closes_on": "2026-12-20"})
-        assert "notice of its vote again" in refusal(answer)
+        assert "notice of the vote on that document again" in refusal(answer)
         assert leads_to(answer, f"{votes.page}/notice")
         assert in_cluster_language(TO_EARLIER_FILE) in text_in(votes.office.get(step), "proposal")
         votes.announce()
@@ -417,10 +417,10 @@ def test_an_amendment_says_when_it_was_made_to_another_file(votes):
 
 def test_nobody_can_type_a_document_or_an_adopted_amendment(votes):
     forged = DocumentAmendment("1.1", "Nobody pays").stored
-    assert "Only Govern" in refusal(votes.post(care_code(), text=forged))
+    assert "The words" in refusal(votes.post(care_code(), text=forged))
     votes.draft(care_code(), text="It is adopted.")
     votes.announce()
-    assert "Only Govern" in refusal(votes.propose("?clause=/p2", words=forged))
+    assert "The words" in refusal(votes.propose("?clause=/p2", words=forged))
 
 
 def test_the_document_of_a_standard_is_led_to_its_own_form(votes):

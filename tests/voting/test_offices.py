@@ -257,10 +257,10 @@ def test_two_elections_are_not_open_at_once_if_their_results_could_clash(board, 
 
 def test_the_particulars_stay_as_they_were_and_every_round_has_its_ballots(board):
     first = board.open(board.prepare("Chair", "Ada", "Bo", "Cy"))
-    assert rules_of(get_contest(first.id))[0] == "Approval: several marks."
+    assert rules_of(get_contest(first.id))[0] == "Approval: choose several."
     board.decide(first, "Ada", "Ada", "Bo", "Bo", "Cy")
     run_off = board.open(find_further(first))
-    assert rules_of(get_contest(run_off.id))[0] == "Approval: several marks, most marks win."
+    assert rules_of(get_contest(run_off.id))[0] == "Approval: choose several, most votes wins."
     decision = board.decide(run_off, "Ada", "Ada", "Bo", "", "")
     result = loads(decision.result)
     assert remarks(result["count"], result["ballots"]) == ["Ballots: 3 valid, 2 blank, 0 invalid."]

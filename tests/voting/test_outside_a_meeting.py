@@ -75,7 +75,7 @@ def test_pages_email_and_recount_agree(app, house):
     db.session.commit()
     seal_all()
     tell_results()
-    why = "Outside a meeting, everybody who may vote must vote in favour."
+    why = "Outside a meeting, everybody eligible to vote must vote in favour."
     Mailbox().take("results")[0].says("Rejected", why)
     assert text_in(clerk.get("/votes/1"), "footing-1") == text_in(clerk.get("/votes/1/certificate"), "footing") == why
     report = verify(clerk.get("/decisions/2026-001/bundle.zip").data)

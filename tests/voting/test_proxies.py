@@ -279,7 +279,7 @@ def test_alternates_cast_by_their_rank():
         cast_ballot(second, vote, NO)
     cast_ballot(house.delegate("M01"), vote, YES)
     for later in (first, second):
-        with pytest.raises(RuleBrokenError, match="Your delegate has already voted"):
+        with pytest.raises(RuleBrokenError, match="Your voting representative has already voted"):
             cast_ballot(later, vote, NO)
     with clock.frozen_at(clock.now() + timedelta(days=1)):
         cast_ballot(house.delegate("M01"), vote, ABSTAIN)

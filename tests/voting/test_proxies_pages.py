@@ -70,7 +70,7 @@ def test_a_proxy_for_a_vote_that_was_withdrawn_asks_for_no_answer(app):
     withdraw_vote(SYSTEM, db.session.merge(vote))
     db.session.commit()
     assert not any(said in holder.get(page).text for page, said in asked)
-    assert "Not answered" in holder.get("/votes/proxies").text
+    assert "Unanswered" in holder.get("/votes/proxies").text
 
 
 def test_a_proxy_for_a_vote_that_expired_asks_for_no_answer(app):
@@ -166,7 +166,7 @@ def test_marks_on_the_other_ballot_survive_and_it_is_told_that_it_is_not_cast(ap
     page = holder.get(address).text
     assert 'id="uncast"' not in page
     for name in ("Member M01", "Member M02"):
-        assert re.search(rf"(Cast 1 vote|Cast a secret vote) on behalf of {name}</button>", page)
+        assert re.search(rf"(Submit vote for {name}</button> (counts as 1 vote|Cast a secret vote))", page)
     both = {"all": "1", "choice": "no", "reason": "Too dear.", f"proxy-{proxy}-choice": "yes"}
     after = holder.post(carried, data=both)
     assert (after.status_code, figures_in(after, "uncast")) == (200, ["1"])

@@ -54,7 +54,7 @@ def vote_id(cluster):
 def test_after_an_outage_nobody_is_called_to_a_closed_vote_and_the_result_says_so(cluster, vote_id, worker_runs):
     if worker_runs:
         work()
-    never = "The call to vote was never emailed to 12 voters."
+    never = "The invitation to vote was never emailed to 12 voters."
     with on(9):
         work()
         mails = send_all()

@@ -172,7 +172,7 @@ def test_the_page_shows_the_proposal_to_those_concerned_and_takes_objection_and_
     ruling = {"code": "M22", "lifted": "lifted", "reason": "It did end"}
     assert own.post(f"{address}/ruling", data=ruling).status_code == 403
     assert staff.post(f"{address}/ruling", data=ruling).status_code == 303
-    assert "May vote" in own.get(address).text
+    assert "Can vote" in own.get(address).text
 
 
 @pytest.mark.parametrize("lifted", [False, True])

@@ -65,7 +65,7 @@ def ordinary():
 
 
 def test_an_entered_rule_replaces_the_default_and_holds_only_what_was_typed(client):
-    assert "ends a day after all have voted" in text_in(client.get("/bodies/1"), "ordinary-rule")
+    assert "ends a day after everybody has voted" in text_in(client.get("/bodies/1"), "ordinary-rule")
     assert client.get(f"{NEW}?like=ordinary&body=1").location == RENEW
     send(client, RENEW, name="Ours", ends_early="y", in_force_from="2019-05-01", **{"quorum-0-share": "2/3"})
     assert (in_force(), ordinary().name) == ({"ordinary-ga"}, "Ours")

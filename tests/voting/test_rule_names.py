@@ -62,7 +62,7 @@ def test_a_motion_that_quotes_the_old_name_can_still_be_voted_on(app, at_d):
     clerk = app.test_client().as_user(house.staff_user.id)
     clerk.post(f"/votes/rules/{rule.id}/retire", data={"adoption": "motion", "in_force_from": "2027-01-01"})
     assert correct(clerk, rule).status_code == 303
-    assert "Another rule" in refusal(correct(clerk, statutes))
+    assert "This body already has a rule" in refusal(correct(clerk, statutes))
     assert refusal(correct(clerk, statutes, " "))
     correct(clerk, statutes, "Pelican rule")
     assert "Pelican rule" in clerk.get("/votes/new").text

@@ -174,7 +174,7 @@ def test_whoever_prepares_is_told_that_a_second_secret_vote_needs_its_key_holder
         further = f"/votes/{find_call_after(vote.id).vote_id}"
         db.session.commit()
         told = [
-            "Its key holders must be ready by then" in who.get(further).text
+            "The key holders must be ready by then" in who.get(further).text
             for who in (staff, member(lite_app, doors, "M13"))
         ]
     assert told == [True, False]

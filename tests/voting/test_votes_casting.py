@@ -79,7 +79,7 @@ def test_an_alternate_never_replaces_the_delegates_ballot():
     vote = opened(house)
     cast_ballot(house.delegate("M01"), vote, YES)
     house.delegates["M01"] = factories.delegate(house.members["M01"], role=Role.ALTERNATE)
-    with pytest.raises(RuleBrokenError, match="Your delegate has already voted"):
+    with pytest.raises(RuleBrokenError, match="Your voting representative has already voted"):
         cast_ballot(house.delegate("M01", Role.ALTERNATE), vote, ABSTAIN)
     assert ballots(vote) == {"M01": YES}
 
@@ -107,7 +107,7 @@ def test_those_without_a_vote_are_told_why():
         "suspended": house.delegate("M19"),
         "conflict of interest .supplier": house.delegate("M02"),
         "on the day this vote opened": house.seat("chair"),
-        "You cannot vote here": contact,
+        "You cannot take part in this vote": contact,
     }
     for message, actor in refusals.items():
         with pytest.raises(NotAllowedError, match=message):
@@ -182,7 +182,7 @@ def test_the_route_casts_in_four_statements_and_shows_the_receipt(app):
     page = client.get(answer.location)
     receipt = db.session.scalars(db.select(Ballot.receipt)).one()
     assert receipt in page.text
-    assert "You voted For" in page.text
+    assert "You voted in favour" in page.text
 
 
 def test_a_ballot_needs_no_session_of_the_orm(app, monkeypatch):

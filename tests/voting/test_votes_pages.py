@@ -130,9 +130,9 @@ def test_locked_ballots_say_the_cause_and_the_way_out(lite_app, house):
     late = factories.delegate(joined)
     told = {
         "Ask the secretariat": door(house, "M19"),
-        "Only the delegate or a deputy can vote": (contact.id, f"member:{house.members['M01'].id}"),
+        "Only the voting representative or a deputy can vote": (contact.id, f"member:{house.members['M01'].id}"),
         "on the day this vote opened": (late.id, f"member:{joined.id}"),
-        "You cannot vote here. Only": (chair.id, f"seat:{seat.id}"),
+        "You cannot take part in this vote. Only": (chair.id, f"seat:{seat.id}"),
     }
     address = f"/votes/{vote.id}"
     for sentence, who in told.items():
@@ -147,7 +147,7 @@ def test_representatives_see_whose_ballot_stands(lite_app, house):
     address, capacity = f"/votes/{vote.id}", f"member:{member.id}"
     delegate, other = reader(lite_app, door(house, "M01")), reader(lite_app, (alternate.id, capacity))
     other.post(f"{address}/ballots", data={"choice": "no"})
-    assert "You voted Against" in other.get(address).text
+    assert "You voted against" in other.get(address).text
     seen = delegate.get(address).text
     assert ("Member M01 voted Against" in seen, "You voted" in seen, "<fieldset" in seen) == (True, False, True)
     delegate.post(f"{address}/ballots", data={"choice": "yes"})
@@ -163,7 +163,7 @@ def test_after_closing_any_get_shows_the_result_whatever_a_job_did(lite_app, hou
     with clock.frozen_at(closes_at):
         page = reader(lite_app, people["M01"]).get(f"/votes/{vote_id}").text
         assert re.search(r"Adopted: 92\.3% .* half", text_in(page, "main"))
-        assert "You voted For" in page
+        assert "You voted in favour" in page
         page = reader(lite_app, people["M01"]).get(f"/votes/{vote_id}/count").text
         assert "48 for out of" in page
         assert "Closed, not declared" in reader(lite_app, people["M01"]).get("/votes/?view=closed").text
@@ -201,7 +201,7 @@ def test_a_result_is_counted_again_in_the_page(lite_app, house):
     with story.after_closing(vote):
         number = declare(house.staff, vote).number
         client = reader(lite_app, who)
-        assert "You voted Against" in client.get(f"/decisions/{number}").text
+        assert "You voted against" in client.get(f"/decisions/{number}").text
         assert client.get("/decisions").status_code == 200
         assert notices(client.get(f"/votes/{vote_id}/count"), "ok")
         db.session.execute(db.update(Ballot).where(Ballot.vote_id == vote_id), {"choice": NO})
@@ -266,7 +266,7 @@ def test_from_draft_to_decision(lite_app, house):
     assert client.get("/votes/new").status_code == 200
     refused = client.post("/votes/new", data=form | {"title": "", "subjects-0-own": "12,5"})
     assert refused.status_code == 422
-    assert "Question: fill this in." in refused.text
+    assert "Question: fill in this field." in refused.text
     assert "We shall." in refused.text
     refused = client.post("/votes/new", data=form | {"subjects-0-own": "1.0055"})
     assert "1.0055" in refusal(refused)

@@ -89,7 +89,7 @@ def test_an_address_of_an_earlier_release_still_signs_in_and_stops_no_other_chan
 def test_blanks_alone_are_no_name(petra):
     category = factories.category()
     refused = petra.post("/members/new", data={"name": " \x07 ", "code": "M01", "category": category.code})
-    assert (refused.status_code, "Name: fill this in" in refused.text) == (422, True)
+    assert (refused.status_code, "Name: fill in this field" in refused.text) == (422, True)
 
 
 def test_an_empty_field_is_named_by_its_label(petra):

@@ -59,19 +59,23 @@ def assign_cost(actor: Actor, leg_id: int, use: Use) -> Booking:
         raise InputError(_("Only an expense can have a budget line. Choose an expense account."))
     reversed_by = select(COSTS.c.id).where(COSTS.c.reverses_id == cost.entry_id)
     if cost.reverses_id is not None or db.session.scalar(reversed_by.limit(1)) is not None:
-        raise RuleBrokenError(_("This cost has been reversed."))
+        raise RuleBrokenError(_("This expense has been reversed."))
     booked = db.session.get(Booking, leg_id)
     if booked is not None and use_of(booked).key == use.key:
         return _name_bill(actor, booked, use)
     if is_in_statement(leg_id):
-        raise RuleBrokenError(_("This cost is already in a statement to a department. Correct its entry instead."))
+        raise RuleBrokenError(_("This expense is already in a statement to a department. Correct its entry instead."))
     place, order = find_use(use.key)
     line = place.line
     fund = get_fund(cost.fund_code)
     if fund.department_id is not None and fund.department_id not in line.payers:
         names = {"fund": fund.name, "code": line.code}
         raise RuleBrokenError(
-            _("The payer for the fund %(fund)s has no share in %(code)s. Choose another fund or line.", **names)
+            _(
+                "The fund %(fund)s belongs to a funder that does not contribute to %(code)s. Choose another fund "
+                "or budget line.",
+                **names,
+            )
         )
     before = list_usage(place.year, [line])[line.code]
     # The money is paid already, so a line on hold cannot refuse it. The payment is marked and reported instead.

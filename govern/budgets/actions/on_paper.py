@@ -52,15 +52,17 @@ def _check_undo(entry: PaperDecision) -> None:
     last = _find_last_decision(entry)
     if last is not None and last.id != entry.decision_id:
         raise RuleBrokenError(
-            _("This cannot be undone: decision %(number)s is about the same year.", number=last.number)
+            _("You cannot undo this, because decision %(number)s covers the same year.", number=last.number)
         )
     year = fetch(Budget, entry.draft_id).year
     if any(motion.vote_id for motion in list_undecided(year)):
-        raise RuleBrokenError(_("This cannot be undone: a change to this budget has been put to the vote."))
+        raise RuleBrokenError(_("You cannot undo this, because a change to this budget has been put to the vote."))
     codes = [line.code for line in lines_of(entry.draft_id)]
     for use in (Booking, Order):
         if code := db.session.scalar(select(use.line).where(use.year == year, use.line.in_(codes)).limit(1)):
-            raise RuleBrokenError(_("This cannot be undone: money from %(code)s has been ordered or spent.", code=code))
+            raise RuleBrokenError(
+                _("You cannot undo this, because money on %(code)s is committed or spent.", code=code)
+            )
 
 
 BUDGET_DRAFT = DraftKind(

@@ -17,10 +17,10 @@ from govern.services.cluster.queries import get_cluster, today_here
 def place_order(actor: Actor, place: Place, *, what: str, supplier: str, minor: int) -> Order:
     """Promise money of a line. Refuse in a year that is over, on a line on hold, and for more than is left."""
     if not what.strip() or not supplier.strip() or minor <= 0:
-        raise InputError(_("Say what is being ordered, from whom, and for how much."))
+        raise InputError(_("Enter a description, a supplier and an amount for the order."))
     if place.year < today_here().year:
         raise RuleBrokenError(
-            _("The year %(year)s is over. Order against a line in this year's budget.", year=str(place.year))
+            _("The year %(year)s has ended. Choose a line in this year's budget for the order.", year=str(place.year))
         )
     # The lock lets one order in at a time, so that two cannot both take the last money of a line.
     db.session.scalars(select(Budget).where(Budget.year == place.year).with_for_update()).all()
@@ -44,8 +44,8 @@ def _check_left(year: int, line: BudgetLine, minor: int) -> None:
     currency = get_cluster().currency
     raise RuleBrokenError(
         _(
-            "%(left)s left on %(code)s: %(planned)s planned, %(ordered)s ordered, %(spent)s spent. "
-            "This order exceeds what is left by %(over)s.",
+            "%(left)s left on %(code)s: %(planned)s planned, %(ordered)s committed, %(spent)s spent. This order "
+            "exceeds what is left by %(over)s.",
             code=line.code,
             over=Money(minor - usage.left, currency),
             left=Money(usage.left, currency),

@@ -30,7 +30,7 @@ def send_statement(actor: Actor, department_id: int, *, until: date, chosen: Col
     account = get_account(department_id)
     claims = list_claims(department_id, until, chosen)
     if not claims and not account.corrections:
-        raise InputError(_("Choose at least one cost."))
+        raise InputError(_("Choose at least one expense."))
     _check_not_contested(claims)
     if account.statements:
         previous, _charged = account.statements[-1]
@@ -81,7 +81,7 @@ def _check_not_contested(claims: Sequence[Claim]) -> None:
         if claim.is_contested:
             raise RuleBrokenError(
                 _("A department has objected to %(code)s.", code=claim.line_name),
-                _("You can claim a cost marked “Objected” once the objection is lifted or a new amount is agreed."),
+                _("You can claim an expense marked “Objected” once the objection is lifted or a new amount is agreed."),
             )
 
 

@@ -33,9 +33,9 @@ class DraftForm(EditForm):
     """
 
     question = StringField(_l("Question"), [Length(max=LONGEST_TITLE)])
-    text = TextAreaField(_l("Text above the lines"), [Required(), Length(max=LONGEST_TEXT)])
+    text = TextAreaField(_l("Introductory text"), [Required(), Length(max=LONGEST_TEXT)])
     mover = StringField(_l("Proposed by"), [Length(max=LONGEST_TITLE)])
-    file = FileField(_l("A CSV, Excel or ODS file"))
+    file = FileField(_l("CSV, Excel or ODS file"))
     cells = TextAreaField(_l("Or paste the cells"))
     taken = HiddenField()
     marked = HiddenField()

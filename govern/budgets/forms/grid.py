@@ -111,7 +111,7 @@ def payers_of(payers: Sequence[Department], lines: Iterable[Any] = ()) -> dict[s
     columns = {column_of(payer.id): payer.name for payer in payers if payer.ended_on is None or payer.id in sharing}
     if not columns:
         return {OWN: _("Amount")}
-    return {OWN: _("Own share")} | columns
+    return {OWN: _("Cluster's contribution")} | columns
 
 
 def typed_rows(form: Any, payers: Mapping[str, str]) -> list[Row]:
@@ -231,11 +231,12 @@ def read_typed_grid(
     currency = get_cluster().currency
     money = formats.current().money
     text = _(
-        "You changed a payer's share of %(names)s, but not the own share. Should the own share make up for it?",
+        "You changed a funder's share of %(names)s, but not the cluster's contribution. Should the cluster's "
+        "contribution be adjusted to keep the total the same?",
         names=", ".join(names),
     )
     options = {
-        KEEP: _("Yes: the total is %(amount)s", amount=money(kept.sums["total"], currency)),
+        KEEP: _("Yes: the total stays at %(amount)s", amount=money(kept.sums["total"], currency)),
         CHANGE: _("No: the total becomes %(amount)s", amount=money(typed.sums["total"], currency)),
     }
     question = ask(TOTALS, text, options, form)
@@ -290,7 +291,7 @@ def read_grid(  # noqa: PLR0913 - the rows, and how to read them
         if not title or max(len(title), len(group)) > LONGEST_TITLE:
             faults[number, "title"] = _("Enter a title of up to %(most)s characters.", most=LONGEST_TITLE)
         elif not has_amount:
-            faults[number, OWN] = _("Say who pays how much.")
+            faults[number, OWN] = _("Enter how much each funder pays.")
         own_minor = paid.pop(OWN)
         shares = {int(column.removeprefix("share-")): minor for column, minor in paid.items() if minor}
         full_title = join_title(group, title)

@@ -159,12 +159,12 @@ def _ask_about_grant(
         proposed = _value_of(called_so)
         choices[proposed] = called_so
     options = {value: " + ".join(names) or _("Expected income") for value, names in choices.items()}
-    options[_value_of_none(sources)] = _("None: its shares come on top")
+    options[_value_of_none(sources)] = _("None: its shares are additional income")
     answer = answers.get(GRANT + payer.code, "")
     text = _("%(name)s: which row of income includes its grant?", name=payer.name)
     if answer not in options:
         if answer and not proposed:
-            text += " " + _("The income has changed, so answer again.")
+            text += " " + _("The income has changed. Answer this question again.")
         answer = proposed
     return Question(GRANT + payer.code, text, options, answer), choices.get(answer, [])
 

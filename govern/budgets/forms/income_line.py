@@ -15,9 +15,9 @@ class IncomeLineForm(PassageForm):
 
     template = "budgets/income_amendment.html"
     source = StringField(_l("Source of income"), [Length(max=200)])
-    amount = StringField(_l("Amount"), description=_l("Leave it empty to delete this income."))
-    included = CheckboxList(_l("It includes the shares of"))
-    on_top = CheckboxList(_l("Payers whose shares come on top of the income"))
+    amount = StringField(_l("Amount"), description=_l("Leave empty to delete this source of income."))
+    included = CheckboxList(_l("Includes the shares of"))
+    on_top = CheckboxList(_l("Funders whose shares are additional to this income"))
     stated: Income
     currency: str
 

@@ -22,16 +22,19 @@ YEARS = (2000, 2999)
 class LimitForm(FlaskForm):
     """What a department may pay. Made by ``offer``."""
 
-    payer = SelectField(_l("Who pays"), coerce=int)
+    payer = SelectField(_l("Funder"), coerce=int)
     on_total = SelectField(
-        _l("Measured against"),
+        _l("Limit applies to"),
         choices=[SelectChoice("", _l("each line")), SelectChoice("1", _l("all lines combined"))],
     )
-    cost = SelectField(_l("Kind of cost"), default="")
-    new_cost = StringField(_l("Or a new kind of cost"), [Length(max=SHORT)])
+    cost = SelectField(_l("Type of expense"), default="")
+    new_cost = StringField(_l("Or a new type of expense"), [Length(max=SHORT)])
     share = StringField(_l("Maximum share"), [Length(max=SHORT)])
     ceiling = StringField(_l("Maximum amount"), [Length(max=SHORT)])
-    document = StringField(_l("Document"), [InputRequired(_l("Name the agreement or decision.")), Length(max=LONGEST)])
+    document = StringField(
+        _l("Document"),
+        [InputRequired(_l("Enter the agreement or decision that sets this limit.")), Length(max=LONGEST)],
+    )
     proofs = CheckboxList(
         _l("Required documents"),
         choices=[SelectChoice(key, PROOF_NAMES[key]) for key in PROOFS],
@@ -42,11 +45,11 @@ class LimitForm(FlaskForm):
     def offer(self, departments: Sequence[tuple[int, str]], kinds: Sequence[str]) -> LimitForm:
         """Fill the lists; 0 stands for all public payers together."""
         self.cost.choices = [
-            SelectChoice("", _("All kinds")),
+            SelectChoice("", _("All types")),
             *(SelectChoice(kind, str(name_of_kind(kind))) for kind in kinds),
         ]
         self.payer.choices = [
-            SelectChoice(0, _l("All public payers combined")),
+            SelectChoice(0, _l("All public funders combined")),
             *(SelectChoice(key, name) for key, name in departments),
         ]
         return self
@@ -54,4 +57,4 @@ class LimitForm(FlaskForm):
 
 class PayerForm(FlaskForm):
     name = StringField(_l("Name"), [Required(), Length(max=LONGEST)])
-    public = BooleanField(_l("It pays with public money"))
+    public = BooleanField(_l("This funder uses public money"))

@@ -110,7 +110,7 @@ def _choose(key: str, options: Mapping[str, str], as_read: str, chosen: marks.Ma
     """Return a choice whose options keep their order, because an arrow key chooses the next one at once."""
     mark = chosen.get(key, "").partition(" ")[0]
     if mark and mark in options:
-        return Choice(key, {**options, "": _("As read")}, mark)
+        return Choice(key, {**options, "": _("As detected")}, mark)
     unmarked = {"" if value == as_read else value: words for value, words in options.items()}
     if "" not in unmarked:
         unmarked = {"": "\N{EN DASH}", **unmarked}
@@ -165,18 +165,21 @@ def _offer_kinds(reading: Reading) -> dict[int, list[tuple[Choice, Table]]]:
 
 
 def _name_marks() -> dict[str, str]:
-    sides_and_out = {marks.INCOME: _("Income"), marks.COST: _("Cost"), marks.OUT: _("Left out")}
+    sides_and_out = {marks.INCOME: _("Income"), marks.COST: _("Expense"), marks.OUT: _("Left out")}
     return {
         marks.LINE: _("Line"),
         marks.INCOME: _("Income"),
-        marks.COST: _("Cost"),
+        marks.COST: _("Expense"),
         marks.LESS: _("Subtract"),
         marks.HEADING: pgettext("row of a sheet", "Heading"),
         marks.SUM: _("Total"),
         marks.OUT: _("Left out"),
         marks.COST_OUT: _("Left out"),
-        **{mark: _("%(kind)s, with its rows", kind=sides_and_out[kind]) for mark, kind in marks.WITH_ROWS.items()},
-        **{mark: _("%(kind)s from here on", kind=sides_and_out[kind]) for mark, kind in marks.FROM_HERE.items()},
+        **{
+            mark: _("%(kind)s, including the rows under it", kind=sides_and_out[kind])
+            for mark, kind in marks.WITH_ROWS.items()
+        },
+        **{mark: _("%(kind)s from this row on", kind=sides_and_out[kind]) for mark, kind in marks.FROM_HERE.items()},
         marks.LEVEL: _("Only rows indented like this"),
     }
 
@@ -218,13 +221,13 @@ def list_roles(drafting: Drafting) -> dict[str, str]:
         columns.CODE: _("Code"),
         columns.TITLE: _("Title"),
         columns.GROUP: _("Group"),
-        columns.COST: _("Kind of cost"),
+        columns.COST: _("Type of expense"),
         columns.TOTAL: _("Amount"),
         columns.PART: _("Part of the amount"),
         columns.INCOME: _("Income"),
         **drafting.columns,
-        columns.OWN: _("Own share"),
-        NEW_PUBLIC: _("A new payer: public money"),
-        NEW_PRIVATE: _("A new payer: private money"),
+        columns.OWN: _("Cluster's contribution"),
+        NEW_PUBLIC: _("A new funder: public money"),
+        NEW_PRIVATE: _("A new funder: private money"),
         columns.SKIP: _("Left out"),
     }

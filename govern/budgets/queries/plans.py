@@ -348,7 +348,10 @@ def explain_hold(line: BudgetLine) -> Hold:
     if line.effect.state is EffectState.OBJECTED:
         return Hold(
             _("A department has objected to %(code)s.", code=line.code),
-            _("You can place an order once it lifts the objection, or a new decision has been made and reviewed."),
+            _(
+                "You can place an order once the department lifts its objection, or a new decision has been made "
+                "and reviewed."
+            ),
         )
     if line.held_until:
         day = local_day(line.held_until, get_cluster().zone)

@@ -285,7 +285,7 @@ def find_use(key: str) -> tuple[Place, Order | None]:
     try:
         return get_place(line_id), order
     except NotFoundError:
-        raise InputError(_("This budget line does not exist any more. Choose another one.")) from None
+        raise InputError(_("This budget line no longer exists. Choose another one.")) from None
 
 
 def find_usual_account(key: str) -> str:

@@ -157,7 +157,7 @@ def _rows_in(form: DraftForm, content: bytes, setting: Setting) -> Rows:
 def _add_payers(new: Sequence[columns.Column]) -> dict[str, str]:
     """Add a payer for each of these columns, and return their roles from now on."""
     if not all(column.heading for column in new):
-        raise InputError(_("Enter the new payer's name above its column."))
+        raise InputError(_("Enter the new funder's name above its column."))
     start_writing()
     roles = {}
     for column in new:

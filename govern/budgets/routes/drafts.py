@@ -156,7 +156,7 @@ def draft_sums(year: int) -> Response:
 
 def _to_opening(vote: Vote, year: int) -> Response:
     if not may_manage_votes(actor()):
-        flash_message(_("The vote has been prepared. The secretariat will check and open it."))
+        flash_message(_("The vote has been saved as a draft. The secretariat will check it and open it."))
         return redirect(url_for("budgets.show", year=year), code=303)
     return to_opening(vote)
 
@@ -185,7 +185,7 @@ def _save(drafting: Drafting, form: DraftForm, grid: Grid) -> Motion:
         # A motion belongs to a budget by its lines. So one is moved again, if possible one that needs no review.
         lines = [min(grid.lines, key=lambda line: len(line.shares))]
     if not lines:
-        raise InputError(_("These are the adopted lines. Change at least one of them."))
+        raise InputError(_("These lines are the same as in the adopted budget. Change at least one of them."))
     drafting.shares_question(form, grid).check()
     drop_sheet(actor(), draft_address(drafting.year))
     other_subjects = [subject for subject in drafting.subjects if subject.kind != figures.BUDGET_LINE]

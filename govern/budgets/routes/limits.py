@@ -90,6 +90,6 @@ def new_payer(year: int) -> Response:
     def act() -> None:
         cluster_actions.add_payer(actor(), name=text_value(form.name), public=form.public.data)
 
-    if submitted(form, act, _("The payer has been added. It has a column in every draft.")):
+    if submitted(form, act, _("The funder has been added. It has a column in every draft.")):
         return redirect(url_for("budgets.limits", year=year), code=303)
     return page("budgets/new_payer.html", form=form, year=year)

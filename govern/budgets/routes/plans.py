@@ -142,5 +142,12 @@ def export(year: int) -> Response:
         rows.append([line.code, line.title, name_of_kind(line.cost), *as_cells(minors)])
     totals = [sum(column) for column in zip(*amounts, strict=True)]
     rows.append(["", _("Total"), "", *as_cells(totals)])
-    head = [_("Code"), _("Title"), _("Kind of cost"), _("Own share"), *(payer.name for payer in payers), _("Total")]
+    head = [
+        _("Code"),
+        _("Title"),
+        _("Type of expense"),
+        _("Cluster's contribution"),
+        *(payer.name for payer in payers),
+        _("Total"),
+    ]
     return send_table(f"budget-{year}", head, rows)

@@ -25,6 +25,7 @@ from govern.budgets.rules.spending import PROOFS, proof_key
 from govern.finance.ledger.forms.books import offer_use
 from govern.finance.ledger.rules.access import may_read_books
 from govern.finance.ledger.rules.entries import Use
+from govern.kernel.messages import pgettext
 from govern.reviews.routes.reservations import show_reservations
 from govern.services.attachments.queries import list_papers, papers_of
 from govern.services.attachments.rules.places import Holder
@@ -64,7 +65,11 @@ def _line_page(place: Place, form: OrderForm) -> Response:
 @allow(may_manage_budgets, line=spending.get_place)
 def place_order(line: Place) -> Response:
     form = OrderForm()
-    if submitted(form, lambda: _order(line, form), _("The order has been recorded. Choose it when you book the bill.")):
+    if submitted(
+        form,
+        lambda: _order(line, form),
+        pgettext("tax invoice", "The order has been recorded. Select it when you record the supplier's invoice."),
+    ):
         return redirect(url_for(".line", line_id=line.id), code=303)
     return _line_page(spending.get_place(line.id), form)
 
@@ -82,7 +87,9 @@ def end_order(order: Order) -> Response:
     place = f"{order.year}-{order.line}"
     run_and_flash(
         lambda: orders.end_order(actor(), order),
-        _("The order has been closed. Money that was not billed is available again."),
+        pgettext(
+            "tax invoice", "The order has been closed. Any amount the supplier has not charged is available again."
+        ),
     )
     return redirect(url_for(".line", line_id=place), code=303)
 
@@ -134,8 +141,9 @@ def _warnings(costs: Sequence[Row[Any]]) -> list[tuple[str, str]]:
             continue
         path = url_for("budgets.line", line_id=f"{booking.year}-{booking.line}")
         if cost.id in twice:
-            sentence = _(
-                "Invoice %(number)s has been booked twice. If it is the same bill, reverse one entry.",
+            sentence = pgettext(
+                "tax invoice",
+                "Invoice %(number)s has been recorded twice. If it is the same invoice, reverse one entry.",
                 number=booking.invoice,
             )
             warnings.append((sentence, path))
@@ -155,7 +163,7 @@ def assign_cost(cost: Row[Any]) -> Response:
     form = _cost_form(cost.Booking)
     key = cost.id
     use = Use(text_value(form.use), text_value(form.supplier), text_value(form.invoice))
-    if submitted(form, lambda: costs_actions.assign_cost(actor(), key, use), _("Cost assigned to a budget line")):
+    if submitted(form, lambda: costs_actions.assign_cost(actor(), key, use), _("Expense assigned to a budget line")):
         return redirect(url_for(".cost", cost_id=key), code=303)
     return _cost_page(spending.get_cost(key), form)
 

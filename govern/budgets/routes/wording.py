@@ -90,7 +90,7 @@ def _in_words(line: SubjectDraft) -> str:
     """Return a line as one row of text, with who pays what and its kind of cost in brackets."""
     currency = get_cluster().currency
     money = formats.current().money
-    paid = [(_("Own share"), line.own_minor)]
+    paid = [(_("Cluster's contribution"), line.own_minor)]
     paid += [(payer.name, minor) for payer, minor in paid_of([line], _payers())]
     details = []
     if line.shares:
@@ -163,7 +163,7 @@ def _row_in_words(row: str) -> str:
     if income is None:
         return row
     if income.on_top:
-        on_top = _("The shares of these payers come on top of this income: %(names)s", names=_names(income.on_top))
+        on_top = _("These funders' shares are additional to this income: %(names)s", names=_names(income.on_top))
         return f"- {on_top}"
     [source] = income.sources
     name = ", ".join(filter(None, [_("Expected income"), source.name]))
@@ -260,7 +260,7 @@ def _write_headline(text: str, motion_id: int, income: Income | None) -> str:
     whole = overlaid(plan, lines)
     currency = get_cluster().currency
     money = formats.current().money
-    label = _("The whole budget with this change:") if plan else _("Total of the costs:")
+    label = _("The whole budget with this change:") if plan else _("Total expenses:")
     sentences = [f"{label} {money(sum(map(total, whole)), currency)}."]
     if cover := cover_lines(whole, income, _payers()):
         sentences += _say_cover(cover, currency)
@@ -271,37 +271,37 @@ def _say_cover(cover: Cover, currency: str) -> Iterator[str]:
     money = formats.current().money
     is_whole = cover.shares and not cover.stated.is_plain
     if is_whole:
-        yield f"{_('All income')}: {money(cover.income, currency)}."
+        yield f"{_('Total income')}: {money(cover.income, currency)}."
     else:
         yield f"{_('Expected income')}: {money(cover.stated.minor, currency)}."
         if cover.shares:
             own_costs = money(cover.costs - cover.shared, currency)
-            yield _("The cluster's own share of the costs is %(amount)s.", amount=own_costs)
+            yield _("The cluster's contribution to the expenses is %(amount)s.", amount=own_costs)
     yield _say_gap(cover.gap, currency)
     for excess in cover.beyond:
         yield _(
-            "This counts on %(amount)s more from %(name)s than the grant that the income names.",
+            "This budget relies on %(amount)s more from %(name)s than the grant listed under income.",
             amount=money(excess.minor, currency),
             name=excess.name,
         )
     for grant in cover.unused:
         amount = money(grant.minor, currency)
         yield _(
-            "The income includes %(amount)s of the grant “%(name)s” that is not assigned to any cost yet.",
+            "The income includes %(amount)s of the grant “%(name)s” that is not assigned to any expense yet.",
             amount=amount,
             name=grant.name,
         )
     if is_whole and cover.in_doubt:
-        yield _("Money from these payers may be counted twice: %(names)s.", names=", ".join(cover.in_doubt))
+        yield _("Money from these funders may be counted twice: %(names)s.", names=", ".join(cover.in_doubt))
 
 
 def _say_gap(gap: int, currency: str) -> str:
     amount = formats.current().money(abs(gap), currency)
     if gap > 0:
-        return str(_("%(amount)s of the costs is not covered.", amount=amount))
+        return str(_("Expenses exceed income by %(amount)s.", amount=amount))
     if gap:
-        return str(_("%(amount)s is left over.", amount=amount))
-    return str(_("That covers the costs exactly."))
+        return str(_("This leaves a surplus of %(amount)s.", amount=amount))
+    return str(_("Income covers expenses exactly."))
 
 
 def draw_picture(text: str, motion_id: int) -> Markup | None:
@@ -406,7 +406,7 @@ def _who_pays(lines: Sequence[Costed], limits: Sequence[AgreedLimit]) -> dict[st
     paid = paid_of(lines, _payers())
     parts = []
     if paid:
-        amounts = [(_("Own share"), sum(line.own_minor for line in lines))]
+        amounts = [(_("Cluster's contribution"), sum(line.own_minor for line in lines))]
         amounts += [(payer.name, minor) for payer, minor in paid]
         parts = [(name, minor, percent(Fraction(minor, whole))) for name, minor in amounts if minor]
     public_minor = sum(minor for payer, minor in paid if payer.public)
@@ -525,7 +525,7 @@ def describe_limits(review: Correspondence) -> list[tuple[str, str]]:
     plan = {earlier.code: earlier for earlier in earlier_lines}
     remarks = []
     cut_codes = _find_cut_below_use(budget.year, decided, plan)
-    is_too_low = _("This is less than has already been spent or ordered.")
+    is_too_low = _("This is less than has already been spent or committed.")
     for line in review.lines:
         if line.review.subject_code in cut_codes:
             remarks.append(("warn", f"{line.name}: {is_too_low}"))

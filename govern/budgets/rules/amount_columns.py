@@ -299,6 +299,6 @@ def _rank(figures: Figures) -> tuple[int, ...]:
 
 def _ask_shares(shares: Sequence[Figures], chosen: Marks) -> Question:
     names = [each.column.name for each in shares]
-    text = _("Do these columns say who pays a share: %(names)s?", names=names)
-    options = {SKIP: _("No, leave them out"), PAYERS: _("Yes, I will say who pays")}
+    text = _("Do these columns show funders' shares: %(names)s?", names=names)
+    options = {SKIP: _("No, leave them out"), PAYERS: _("Yes, I will choose the funders")}
     return ask(SHARES, text, options, chosen)

@@ -155,7 +155,9 @@ class RowReader:
             label = Label.LINE if item.mark in marks.LINES else label_of(name)
             return Item(item.row, name, label, {TOTAL: self.read_amount(item.title)}, mark=item.mark)
         if item.mark in marks.LINES:
-            raise InputError(_("No amount was read. If it is in another column, mark that as “Part of the amount”."))
+            raise InputError(
+                _("No amount was found. If it is in another column, mark that column as “Part of the amount”.")
+            )
         has_figure = bool(figures) or any(map(is_dash, behind_words))
         if has_figure and item.label not in {Label.INCOME, Label.COSTS}:
             return replace(item, amounts={TOTAL: 0})
@@ -240,6 +242,6 @@ class RowReader:
         elif to_minor(rest):
             total = Money(to_minor(item.total), self.setting.currency)
             added = Money(to_minor(item.total - rest), self.setting.currency)
-            raise InputError(_("Its total is %(total)s, but its shares add up to %(sum)s.", total=total, sum=added))
+            raise InputError(_("The total is %(total)s, but the shares add up to %(sum)s.", total=total, sum=added))
         # A row without words can be given its name among the lines.
         return replace(item, title=item.title or item.code or str(item.row), amounts=shares | {TOTAL: item.total})

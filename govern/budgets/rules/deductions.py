@@ -71,7 +71,7 @@ class Netting:
             return single
         if several := self._spread(deduction, nearest):
             return [several]
-        raise InputError(in_row(deduction.row, _("There is not enough to subtract this from.")))
+        raise InputError(in_row(deduction.row, _("This deduction is larger than the amount it would be taken from.")))
 
     def _spread(self, deduction: Item, rows: Sequence[int]) -> Way | None:
         """Take each payer's part off these lines in turn. Return None if they cannot bear it."""
@@ -121,7 +121,7 @@ def name_of(item: Item) -> str:
 def ask_which_line(key: str, deduction: Item, options: Mapping[str, str], currency: str, chosen: Marks) -> Question:
     """Return the question about a negative row. ``key`` is that of the row's own mark."""
     text = _(
-        "Row %(number)s, “%(row)s”, subtracts %(amount)s. Which line does it lower?",
+        "Row %(number)s, “%(row)s”, subtracts %(amount)s. Which line should it be deducted from?",
         number=str(deduction.row),
         row=name_of(deduction),
         amount=Money(to_minor(deduction.total), currency),

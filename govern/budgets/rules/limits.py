@@ -107,7 +107,9 @@ class Use:
         sentence = self._figures(currency)
         if self.unsorted:
             values = {"said": sentence, "codes": ", ".join(self.unsorted), "cost": name_of_kind(self.limit.cost)}
-            sentence = _("%(said)s As it has no kind of cost from the list, %(codes)s counts as %(cost)s.", **values)
+            sentence = _(
+                "%(said)s %(codes)s counts as %(cost)s, because it has no type of expense from the list.", **values
+            )
         if self.beside:
             titles = ", ".join(self.beside)
             sentence = _(

@@ -229,7 +229,7 @@ def _column_faults(columns: Sequence[Column]) -> Iterator[str]:
     for column in columns:
         names.setdefault(column.role, []).append(column.name)
     if UNDECIDED in names:
-        yield _("Say what these columns are: %(names)s.", names=names[UNDECIDED])
+        yield _("Choose what these columns contain: %(names)s.", names=names[UNDECIDED])
     elif TITLE not in names or all(role in NO_AMOUNTS for role in names):
         yield _("A budget needs a column of titles and a column of amounts.")
     for role, same in names.items():
@@ -245,9 +245,9 @@ def _take_lines(reading: Reading, reader: RowReader, chosen: Marks) -> None:
     for table in reading.tables:
         earned += _net_lines(reading, table, marks.INCOME, _with_own_rest, currency)
     if not costs:
-        raise InputError(_("No cost lines were found in the sheet."))
+        raise InputError(_("No expense lines were found in the sheet."))
     if len(costs) + len(earned) > MOST_LINES:
-        raise InputError(_("A budget can have up to %(most)s lines. Leave out the rows of details.", most=MOST_LINES))
+        raise InputError(_("A budget can have up to %(most)s lines. Leave out the detail rows.", most=MOST_LINES))
     if reading.stated is None and (aside := _find_total_aside(costs, reading.rows, reader)):
         reading.totals.stated[marks.COST] = aside
     reading.lines = _group_lines(reading, costs, Structure(reading.table.items, reading.table.layout), chosen)
@@ -267,7 +267,7 @@ def _net_lines(reading: Reading, table: Table, side: str, share: Callable[[Item]
             faults += [in_row(item.row, fault) for fault in refused.faults]
             continue
         if any(to_minor(fine) < 0 for fine in shared.amounts.values()):
-            faults.append(in_row(item.row, _("A payer's share cannot be negative.")))
+            faults.append(in_row(item.row, _("A funder's share cannot be negative.")))
         elif item.total < 0:
             deductions.append(shared)
         else:

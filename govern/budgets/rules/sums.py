@@ -321,7 +321,7 @@ def describe_difference(misfit: Span, currency: str) -> str:
     role = _find_difference(misfit.sum, misfit.lines) or TOTAL
     rows = sorted(misfit.rows)
     if not rows:
-        return _("Row %(row)s is a sum, but its column has no lines.", row=misfit.sum.row)
+        return _("Row %(row)s is a total, but there are no budget lines in its column.", row=misfit.sum.row)
     return _(
         "Row %(row)s says %(theirs)s, but the lines in rows %(first)s to %(last)s add up to %(ours)s.",
         row=misfit.sum.row,

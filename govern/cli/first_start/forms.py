@@ -19,7 +19,7 @@ from govern.web.forms import Required, an_email, text_value
 class FoundingForm(FlaskForm):
     cluster = StringField(_l("Cluster name"), [Required(), Length(max=LONG)])
     zone = StringField(_l("Time zone"), [Required(), a_zone])
-    country = CountryField(without=_l("Same as the time zone"))
+    country = CountryField(without=_l("Based on the time zone"))
     currency = StringField(_l("Currency"))
     locale = SelectField(_l("Language"))
     name = StringField(_l("Your name"), [Required(), Length(max=LONGEST_NAME)])
@@ -44,7 +44,7 @@ class FoundingForm(FlaskForm):
 class RestoreForm(FlaskForm):
     file = FileField(_l("Backup"), [FileRequired(_l("Choose the backup file."))])
     recovery_key = PasswordField(_l("Recovery key"))
-    accept_flaws = BooleanField(_l("Restore it with these errors"))
+    accept_flaws = BooleanField(_l("Restore despite these errors"))
 
 
 class AdministratorForm(FlaskForm):

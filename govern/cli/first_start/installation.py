@@ -150,7 +150,7 @@ class Installation:
 
     def _check_still_empty(self) -> None:
         if self._has_cluster():
-            raise RuleBrokenError(_("There is a cluster here already. Stop Govern and start it again."))
+            raise RuleBrokenError(_("A cluster has already been set up here. Stop Govern and start it again."))
 
     def awaits_administrator(self) -> bool:
         """Tell whether there is no cluster yet, or a restored one that nobody has confirmed."""

@@ -85,7 +85,7 @@ def replace(move: StepInProgress, *, user_id: int) -> None:
                 drop_draft(move.case)
             move.entry.about = person.user.name
             return
-    raise InputError(_("This person does not sit on the panel any more."))
+    raise InputError(_("This person is no longer on the panel."))
 
 
 def step_down(move: StepInProgress) -> None:

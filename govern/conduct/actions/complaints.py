@@ -130,7 +130,7 @@ def correct(move: StepInProgress, *, member_id: int, happened_on: date) -> None:
     _check_day(happened_on)
     # A member that knows of the case cannot be swapped, and nobody is accused in their own complaint.
     if member_id != case.member_id and (case.told or member_id == case.complainant_id):
-        raise InputError(_("This case cannot be about that member. Refuse it, and ask for a new complaint."))
+        raise InputError(_("You cannot transfer this case to that member. Refuse the complaint and ask for a new one."))
     case.member_id = member_id
     case.happened_on = happened_on
     # Only the complainant and the secretariat read this entry.
@@ -150,7 +150,7 @@ def admit(move: StepInProgress, *, clause: Sequence[str], danger: bool = False, 
     _set_clauses(move, clause)
     # A complaint that came late, or is about what competitors must decide alone, needs a reason.
     if doubts_of(case) and not move.entry.text:
-        raise InputError(_("Give your reason for admitting this complaint."))
+        raise InputError(_("Give your reason for accepting this complaint."))
     release(move, seen)
     case.told = True
 

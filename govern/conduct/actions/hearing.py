@@ -59,7 +59,7 @@ def note_answer(case: Case, side: Side | None) -> None:
 def check_all_read(case: Case, seen: int) -> None:
     """Refuse the member's answer if something has come since the entry ``seen``, because it counts as answering all."""
     if seen and seen < last_submission_id(case):
-        raise InputError(_("Something new has been added to the case. Read it below, then send this form again."))
+        raise InputError(_("Something new has been added to the case. Read it below, then submit this form again."))
 
 
 def reply(move: StepInProgress, *, seen: int = 0) -> None:

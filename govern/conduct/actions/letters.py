@@ -38,7 +38,7 @@ def enter_letter(  # noqa: PLR0913 - the fields of its form
     side = Side(party)
     step = list_possible_letters(position_of(case)).get((side, kind))
     if step is None:
-        raise RuleBrokenError(_("The case has moved on. Choose again what the letter is."))
+        raise RuleBrokenError(_("The case has moved on. Choose the type of letter again."))
     if not text:
         _check_scan_is_enough(case, side, kind, files)
     check_date(dated_on, earliest=_earliest_date(case, kind), today=today_here())
@@ -73,7 +73,7 @@ def _check_scan_is_enough(case: Case, side: Side, kind: LetterKind, files: Seque
     if not files:
         raise InputError(_("Add a scan of the letter, or type what it says."))
     if kind is LetterKind.STATEMENT:
-        raise InputError(_("Type the statement, because the assembly gets only its text."))
+        raise InputError(_("Type out the statement. The assembly gets only the text, not the scan."))
     if side is Side.COMPLAINANT and case.hides_scans and kind is not LetterKind.PRIVATE:
         raise InputError(_("Type what the letter says, because the member will not get the scan."))
 

@@ -52,7 +52,7 @@ def check_link_undisputed(case: Case, step: Step, side: Side) -> None:
 
 def check_removal(case: Case, *, words: Sequence[str], file_ids: Sequence[int]) -> None:
     if not words and not file_ids:
-        raise InputError(_("Enter the words, or tick a file."))
+        raise InputError(_("Enter the words to remove, or tick a file."))
     check_found(case, words)
 
 

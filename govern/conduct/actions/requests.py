@@ -17,7 +17,7 @@ def store_request(move: StepInProgress, step: Step, given: Mapping[str, Any]) ->
     case = move.case
     if case.asked_step is not None:
         raise RuleBrokenError(
-            _("Another request is waiting for a second person. It must be answered or withdrawn first.")
+            _("Another request is waiting for a second person's approval. It must be answered or withdrawn first.")
         )
     case.asked_step = step
     case.asked_by = move.author.user_id
@@ -31,7 +31,7 @@ def answer_request(move: StepInProgress, *, seen: int) -> tuple[Step, dict[str, 
     case = move.case
     step = case.asked_step
     if step is None or case.request is None or case.request.id != seen:
-        raise InputError(_("The request has changed. Read it, then send this form again."))
+        raise InputError(_("The request has changed. Read it, then submit this form again."))
     given = read_request(case)
     move.entry.circle = _readers_of(step)
     forget_request(case)

@@ -83,7 +83,7 @@ def confirm(move: StepInProgress, *, seen: int, agrees: bool) -> None:
 
 def _check_seen(case: Case, seen: int) -> None:
     if case.draft is not None and case.draft.id != seen:
-        raise InputError(_("Somebody has written a new draft. Read it below, then send this form again."))
+        raise InputError(_("Somebody has written a new draft. Read it below, then submit this form again."))
 
 
 def _record_answer(move: StepInProgress, *, agrees: bool) -> None:

@@ -48,7 +48,7 @@ def pass_on(move: StepInProgress, *, seen: int) -> None:
     """Pass on what was held. The member's days to answer an appeal begin only when it can read that."""
     passed = release(move, seen)
     if not passed:
-        raise InputError(_("The complainant has sent something new. Read it, then send this form again."))
+        raise InputError(_("The complainant has sent something new. Read it, then submit this form again."))
     has_appeal = any(entry.step in {Step.APPEAL, Step.LETTER} for entry in passed)
     if has_appeal and move.case.complainant_says is Stance.APPEALS:
         ask_to_answer(move.case, frozenset({Side.MEMBER}))
@@ -59,7 +59,7 @@ def check_withheld(move: StepInProgress, papers: Sequence[Paper]) -> None:
     case = move.case
     if case.is_withheld and any(names_in(paper.text, [case.name, case.email]) for paper in papers):
         raise InputError(
-            _("The member must not find out who complained. Black out the name and address, or leave them out.")
+            _("The member must not find out who complained. Redact the name and address, or leave them out.")
         )
     move.doubts.extend(list_warnings(case, papers))
 

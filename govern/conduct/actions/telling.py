@@ -115,7 +115,7 @@ def note_letter_sent(move: StepInProgress, *, party: str) -> None:
     check_how(move.entry.text)
     notices = case.list_untold(side)
     if not notices:
-        raise RuleBrokenError(_("This party has already been told."))
+        raise RuleBrokenError(_("This party has already been notified."))
     # The words may hold an address, which the other party must not learn.
     move.entry.circle = own_circle(side)
     note_reached(case, notices, Reach.LETTER)

@@ -58,8 +58,8 @@ def _name(clause: str, *, few_bound: bool) -> str:
     """Return the heading under which a clause is counted."""
     # The figures of a clause that binds only one or two members would show who was accused.
     if few_bound:
-        return _("Clauses for only one or two members")
-    return clause or _("Without a clause")
+        return _("Clauses that apply to only one or two members")
+    return clause or _("Not linked to a clause")
 
 
 def _column(rung: int | None, outcome: Outcome | None) -> str:

@@ -118,5 +118,5 @@ def get_file(reading: CaseReading, file_id: int) -> CheckedUpload:
         return stored
     copy = copy_for_others(stored)
     if copy is None:
-        raise RuleBrokenError(_("Govern cannot make a safe copy of this file. Ask the secretariat for a printout."))
+        raise RuleBrokenError(_("Govern cannot make a safe copy of this file. Ask the secretariat for a printed copy."))
     return copy

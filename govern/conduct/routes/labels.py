@@ -30,10 +30,10 @@ _REASON = forms.ReasonForm
 _PAPERS = forms.PapersForm
 OFFERS = {
     Step.ADMIT: Offer(
-        _("Admit the complaint"),
-        _("Complaint admitted"),
+        _("Accept the complaint"),
+        _("Complaint accepted"),
         forms.AdmitForm,
-        _("From then on, the member can read the complaint."),
+        _("The member will then be able to read the complaint."),
         usual=True,
     ),
     Step.REFUSE: Offer(
@@ -45,14 +45,14 @@ OFFERS = {
     ),
     Step.CORRECT: Offer(_("Correct the member or the date"), _("Member or date corrected"), forms.CorrectForm),
     Step.SETTLE: Offer(
-        _("We have agreed"),
+        _("We have reached an agreement"),
         _("Agreement confirmed"),
         _NOTE,
         _("The case will close when both parties confirm this. Nothing will be published."),
         usual=True,
     ),
     Step.DISAGREE: Offer(
-        _("We have not agreed"),
+        _("We have not reached an agreement"),
         _("No agreement"),
         _NOTE,
         _("The case will continue, and a panel will decide."),
@@ -73,7 +73,7 @@ OFFERS = {
         usual=True,
     ),
     Step.LAST_WORD: Offer(
-        _("Respond to what was added"),
+        _("Respond to the new material"),
         _("The member's response"),
         forms.AnswerForm,
         _("The panel will read this before it rules."),
@@ -83,7 +83,7 @@ OFFERS = {
         _("We have nothing to add"),
         _("The member has nothing to add"),
         forms.SeenForm,
-        _("The panel can then rule without waiting. This does not mean that you agree with what was added."),
+        _("The panel can then rule without waiting. This does not mean that you agree with the new material."),
         usual=True,
     ),
     Step.CLOSE_SUBMISSIONS: Offer(
@@ -91,8 +91,8 @@ OFFERS = {
         _("Submissions closed"),
         _NOTE,
         _(
-            "The complainant and the secretariat will not be able to add anything. What they have already sent still"
-            " counts, and a party that has time to respond keeps it."
+            "The complainant and the secretariat will not be able to add anything. What they have already sent "
+            "still counts, and any deadline already set for a response still applies."
         ),
     ),
     Step.OPEN_SUBMISSIONS: Offer(_("Reopen submissions"), _("Submissions reopened"), _NOTE),
@@ -120,16 +120,16 @@ OFFERS = {
             " to withdraw it or appeal."
         ),
     ),
-    Step.PASS_ON: Offer(_("Check and pass on"), _("Passed on to the member and the panel"), forms.SeenForm, usual=True),
+    Step.PASS_ON: Offer(_("Check and forward"), _("Forwarded to the member and the panel"), forms.SeenForm, usual=True),
     Step.COVER: Offer(
-        _("Black out words or withhold a file"),
-        _("Blacked-out or withheld material changed"),
+        _("Redact text or withhold a file"),
+        _("Redactions or withheld files changed"),
         forms.CoverForm,
         _("The member and the panel will not see these words and files. You and the complainant still will."),
     ),
     Step.REMOVE: Offer(
-        _("Delete words or a file"),
-        _("Words or files deleted"),
+        _("Delete text or a file"),
+        _("Text or files deleted"),
         forms.RemoveForm,
         _("They will be permanently deleted from what the complainant and the secretariat have sent."),
     ),
@@ -159,9 +159,9 @@ OFFERS = {
     Step.DECLINE: Offer(_("Refuse the request"), _("Request refused"), forms.SeenForm, usual=True),
     Step.GO_ON: Offer(
         _("Continue without waiting"),
-        _("End of the waiting time: the case continues"),
+        _("Waiting period over: case continues"),
         _PLAIN,
-        _("Failure to answer is not a breach. The panel will rule on the documents it has."),
+        _("Failure to respond is not a breach. The panel will rule on the documents it has."),
         usual=True,
     ),
     Step.SEAT: Offer(
@@ -209,22 +209,25 @@ OFFERS = {
         _("Appeal"),
         _("Appeal received"),
         _PAPERS,
-        _("Say what is wrong. Three other people will decide, and their ruling will be final."),
+        _(
+            "Explain what is wrong with the ruling. A different panel of three will decide, and its ruling will "
+            "be final."
+        ),
         usual=True,
     ),
     Step.PROVE: Offer(
-        _("Send the proof"),
-        _("Proof sent for the undertaking"),
+        _("Send evidence"),
+        _("Evidence sent for the undertaking"),
         _PAPERS,
         _("Show that you have done what the ruling requires. The complainant will not see this."),
         usual=True,
     ),
     Step.KEPT: Offer(
-        _("Confirm that it has been put right"), _("The undertaking has been fulfilled"), _NOTE, usual=True
+        _("Confirm that the breach has been put right"), _("The undertaking has been fulfilled"), _NOTE, usual=True
     ),
     Step.NOT_KEPT: Offer(
-        _("Ask for better proof"),
-        _("The proof is insufficient"),
+        _("Ask for better evidence"),
+        _("The evidence is insufficient"),
         _REASON,
         _("The complainant will not see this."),
         usual=True,
@@ -238,7 +241,7 @@ OFFERS = {
     ),
     Step.REPORT: Offer(
         _("Write the report"),
-        _("Report written for the parties to read"),
+        _("Report shared with the parties"),
         forms.ReportForm,
         _(
             "Say what happened and what others can learn. Mention any undertaking, and how long a suspension lasts. "
@@ -265,8 +268,8 @@ OFFERS = {
         _("Exclusion proposed"),
         _PLAIN,
         _(
-            "Govern will prepare a vote with the report and the member's statement. Then announce it "
-            "like any other vote."
+            "Govern will draft a vote that includes the report and the member's statement. Give notice of it as "
+            "you would for any other vote."
         ),
         usual=True,
     ),
@@ -274,10 +277,10 @@ OFFERS = {
         _("Record the exclusion"),
         _("Member excluded"),
         _PLAIN,
-        _("The assembly has decided on exclusion. The member will leave the cluster today."),
+        _("The assembly has decided to exclude the member, which will leave the cluster today."),
         usual=True,
     ),
-    Step.RESUME: Offer(_("End the pause"), _("The pause has ended"), _NOTE, usual=True),
+    Step.RESUME: Offer(_("Resume"), _("Case resumed"), _NOTE, usual=True),
     Step.WRITE: Offer(
         _("Write a message"),
         _("Message"),
@@ -289,7 +292,7 @@ OFFERS = {
         _("Withdraw the complaint"), _("Complaint withdrawn"), _NOTE, _("The case will be closed. It can be reopened.")
     ),
     Step.REOPEN: Offer(_("Reopen the case"), _("Case reopened"), _REASON),
-    Step.REPLACE: Offer(_("Take somebody off the panel"), _("Taken off the panel"), forms.ReplaceForm),
+    Step.REPLACE: Offer(_("Remove somebody from the panel"), _("Removed from the panel"), forms.ReplaceForm),
     Step.STEP_DOWN: Offer(
         _("Leave the panel"),
         _("Has left the panel"),
@@ -298,29 +301,29 @@ OFFERS = {
     ),
     Step.DROP_APPEAL: Offer(_("Withdraw the appeal"), _("Appeal withdrawn"), _NOTE),
     Step.LETTER: Offer(
-        _("Enter a letter"),
+        _("Record a letter"),
         _("The letter has been saved."),
         forms.LetterForm,
-        _("It counts as the writer's own step, and does not shorten their days."),
+        _("The letter counts as if the sender had responded in Govern. It does not shorten their deadline."),
     ),
     Step.UNDO_LETTER: Offer(
-        _("Undo the entry of a letter"),
-        _("Entry of a letter undone"),
+        _("Undo the record of a letter"),
+        _("Record of a letter undone"),
         forms.UndoLetterForm,
         _(
-            "It will be hidden and no longer count, and the parties will be told. "
-            "Whoever has opened it or been sent a copy will still have that."
+            "The letter will be hidden and no longer count, and the parties will be notified. Anybody who has "
+            "already opened it or been sent a copy will still have it."
         ),
     ),
     Step.SENT: Offer(_("I have sent the letter"), _("Letter sent"), forms.SentForm),
     Step.BACK: Offer(
-        _("Send a broken undertaking back to the panel"),
-        _("Back to the panel: was the undertaking broken?"),
+        _("Refer a broken undertaking to the panel"),
+        _("Referred to the panel to decide whether the undertaking was broken"),
         _REASON,
     ),
     Step.DROP_BACK: Offer(
-        _("Withdraw the question about the undertaking"),
-        _("Question about the undertaking withdrawn"),
+        _("Withdraw the referral of the undertaking"),
+        _("Referral of the undertaking withdrawn"),
         _REASON,
         _("The panel will not rule on it. The earlier rulings still apply."),
     ),
@@ -334,14 +337,14 @@ OFFERS = {
         _("Publish a withdrawn report again"),
         _("Report published again"),
         forms.WhichReportForm,
-        _("It will return with the same words and dates."),
+        _("The report will be published again with the same wording and dates."),
     ),
-    Step.EXTEND: Offer(_("Give more time"), _("More time given"), forms.ExtendForm),
+    Step.EXTEND: Offer(_("Extend the deadline"), _("Deadline extended"), forms.ExtendForm),
     Step.PAUSE: Offer(
         _("Pause for court proceedings"),
         _("Paused for court proceedings"),
         _REASON,
-        _("Deadlines do not run during the pause."),
+        _("Deadlines are suspended while the case is paused."),
     ),
     Step.END: Offer(_("Close the case early"), _("Closed early"), _REASON),
 }
@@ -365,15 +368,15 @@ DONE = {step: offer.done for step, offer in OFFERS.items()} | {
     # Only older versions stored a letter under this step, and each was an appeal.
     Step.LETTER: _("Appeal received by letter"),
     Step.SANCTION: _("Decision against the member"),
-    Step.FALL: _("Two panel members disagree with the draft: write another draft"),
+    Step.FALL: _("Two panel members disagree with the draft: a new one is needed"),
     Step.RULE: _("Ruling given by the panel"),
     Step.ASK: _("Time given to respond"),
     Step.ASK_COMPLAINANT: _("Time given to the complainant to respond"),
-    Step.OFFER_LAST_WORD: _("Time given to the member to respond to what was added"),
-    Step.ARRANGE: _("Message about arrangements"),
-    Step.UNCOVER: _("Blacked-out or withheld material released"),
-    Step.SUCCEED: _("The party is now"),
-    Step.UNSEAT: _("Can no longer sit"),
+    Step.OFFER_LAST_WORD: _("Time given to the member to respond to the new material"),
+    Step.ARRANGE: _("Message about practical arrangements"),
+    Step.UNCOVER: _("Redacted or withheld material released"),
+    Step.SUCCEED: _("Successor organisation"),
+    Step.UNSEAT: _("Can no longer sit on the panel"),
     Step.DECLINE: _("Request refused or withdrawn"),
     Step.REQUEST: _("A second person has been asked to confirm"),
     Step.NOTICE: _("Result published"),
@@ -381,8 +384,8 @@ DONE = {step: offer.done for step, offer in OFFERS.items()} | {
 }
 STATES = {
     State.RECEIVED: _("Received"),
-    State.TALKS: _("Between the parties"),
-    State.ANSWER: _("Waiting for an answer"),
+    State.TALKS: _("Parties seeking agreement"),
+    State.ANSWER: _("Awaiting response"),
     State.PANEL: _("With the panel"),
     State.RULED: _("Open to appeal"),
     State.APPEAL: _("Under appeal"),
@@ -395,8 +398,10 @@ MEANINGS = {
     State.ANSWER: _("The member responds to the complaint. Then a panel decides."),
     State.PANEL: _("Three people who do not compete with the member read the documents and decide."),
     State.RULED: _("Each party accepts the ruling or appeals. If nobody appeals, it becomes final after the deadline."),
-    State.APPEAL: _("Three other people decide. Their ruling is final."),
-    State.REMEDY: _("The member does what the ruling requires and provides proof. The secretariat then confirms this."),
+    State.APPEAL: _("A different panel of three decides. Its ruling is final."),
+    State.REMEDY: _(
+        "The member does what the ruling requires and provides evidence. The secretariat then confirms this."
+    ),
     State.CLOSED: _("The case is closed. Its documents and personal data will be deleted after twelve months."),
 }
 OUTCOMES = {
@@ -411,18 +416,18 @@ OUTCOMES = {
 }
 RUNGS = {
     Rung.NONE: _("No breach"),
-    Rung.ADVICE: _("Breach: advice"),
+    Rung.ADVICE: _("Breach: recommendation"),
     Rung.UNDERTAKING: _("Breach: undertaking"),
     Rung.REPRIMAND: _("Breach: public reprimand"),
-    Rung.SUSPENSION: _("Breach: vote suspended"),
+    Rung.SUSPENSION: _("Breach: voting rights suspended"),
     Rung.EXCLUSION: _("Breach: exclusion proposed to the assembly"),
 }
 RUNGS_ON_UNDERTAKING = {
     Rung.NONE: _("Undertaking not broken"),
-    Rung.ADVICE: _("Undertaking broken: advice"),
+    Rung.ADVICE: _("Undertaking broken: recommendation"),
     Rung.UNDERTAKING: _("Undertaking broken: new undertaking"),
     Rung.REPRIMAND: _("Undertaking broken: public reprimand"),
-    Rung.SUSPENSION: _("Undertaking broken: vote suspended"),
+    Rung.SUSPENSION: _("Undertaking broken: voting rights suspended"),
     Rung.EXCLUSION: _("Undertaking broken: exclusion proposed to the assembly"),
 }
 VERDICTS = {Rung.ADVICE: OUTCOMES[Outcome.STANDS], Rung.NONE: OUTCOMES[Outcome.OVERTURNED]}
@@ -443,7 +448,7 @@ CIRCLES = {
 LETTERS = {
     (Side.MEMBER, LetterKind.RESPONSE): _("The member's response"),
     (Side.MEMBER, LetterKind.APPEAL): _("The member's appeal"),
-    (Side.MEMBER, LetterKind.PROOF): _("The member's proof for the undertaking"),
+    (Side.MEMBER, LetterKind.PROOF): _("The member's evidence for the undertaking"),
     (Side.MEMBER, LetterKind.STATEMENT): _("The member's statement for the assembly"),
     (Side.MEMBER, LetterKind.MESSAGE): _("Another letter from the member"),
     (Side.MEMBER, LetterKind.PRIVATE): _("Another letter from the member, not for the complainant"),
@@ -457,16 +462,16 @@ BY_LETTER = {
     Step.DISAGREE: _("Try to reach an agreement with the other party, and tell us whether you have."),
     Step.ANSWER: _("You can respond to the complaint."),
     Step.REPLY: _("You can respond to the appeal."),
-    Step.LAST_WORD: _("You can respond to what was added."),
-    Step.APPEAL: _("You can appeal. Say what is wrong."),
-    Step.PROVE: _("Send proof that you have done what the ruling requires."),
+    Step.LAST_WORD: _("You can respond to the new material."),
+    Step.APPEAL: _("You can appeal. Explain what is wrong with the decision."),
+    Step.PROVE: _("Send evidence that you have done what the ruling requires."),
     Step.SEEN: _("Tell us if something in the report is wrong or identifies you."),
     Step.PLEAD: _("You can send a statement for the assembly, which all members will see."),
 }
 """What a printed copy asks of its reader, by the step that the page would offer."""
 PROMISES = {
     Promise.KEPT: _("The member had said that it complied."),
-    Promise.OPEN: _("The clause was binding on the member. No statement that it complied was on record on that date."),
+    Promise.OPEN: _("The clause was binding on the member, but the member had not declared compliance by that date."),
     Promise.NOT_IN_FORCE: _("The clause was not yet in force."),
     Promise.EXCEPTION: _("The member had been granted an exception."),
     Promise.DISSENT: _("The member had answered “We do not agree”."),
@@ -488,11 +493,11 @@ def say_told(side: Side, reach: Reach, day: date | None) -> str:
     """Say how far a notice to a party has got."""
     match reach:
         case Reach.EMAIL:
-            return _("%(party)s: told by email on %(day)s.", party=SIDES[side], day=day)
+            return _("%(party)s was notified by email on %(day)s.", party=SIDES[side], day=day)
         case Reach.LETTER:
             return _("%(party)s: the secretariat sent a letter on %(day)s.", party=SIDES[side], day=day)
         case Reach.OWN:
-            return _("%(party)s: knew of it by %(day)s, and wrote about the case.", party=SIDES[side], day=day)
+            return _("%(party)s had written about the case by %(day)s, and so knew of it.", party=SIDES[side], day=day)
         case Reach.DROPPED:
-            return _("%(party)s: was not told.", party=SIDES[side])
-    return _("%(party)s: not told yet.", party=SIDES[side])
+            return _("%(party)s was not notified.", party=SIDES[side])
+    return _("%(party)s has not been notified yet.", party=SIDES[side])

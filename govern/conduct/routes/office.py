@@ -100,6 +100,6 @@ def by_laws() -> Response:
         crumbs=[(_("Complaints"), url_for("conduct.index"))],
         back=url_for("conduct.index"),
         title=_("Rules for complaints"),
-        lead=_("Calendar days, as in your by-laws. A deadline on a weekend or holiday moves to the next working day."),
+        lead=_("Calendar days, as in your statutes. A deadline on a weekend or holiday moves to the next working day."),
         submit=_("Save"),
     )

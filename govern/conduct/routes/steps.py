@@ -193,18 +193,20 @@ def _draft(form: StepForm, reading: CaseReading, at: Position) -> Notes:
     notes = [_("If you find a breach, Govern proposes “%(measure)s”.", measure=names[proposed_rung(case)])]
     if case.appealed is not None:
         notes.insert(0, _("This form starts from the first panel's ruling. Change only what you overturn."))
-        form.broken.description = _("Unticking a clause clears the member of it, even if nobody appealed against it.")
+        form.broken.description = _(
+            "If you untick a clause, the member is cleared of that breach, even if nobody appealed against it."
+        )
         notes += _list_notes_on_undertaking(case.appealed)
     if at.held or at.last_word:
-        notes.append(_("To keep your text meanwhile, copy it into a message that is only for the panel."))
+        notes.append(_("To save your text in the meantime, copy it into a message for the panel only."))
     if case.needs_findings:
         offer(form.broken, {charge.label: f"{charge.clause}: {charge.words}" for charge in case.charges})
         if earlier := find_earlier(case):
             clauses = "; ".join(charge.clause for charge in list_repeated(earlier, case.charges))
             notes.append(
                 _(
-                    "This takes into account the earlier breach of %(clauses)s, which does not count unless "
-                    "you find the same breach again.",
+                    "This takes into account the earlier breach of %(clauses)s. That breach counts only if you "
+                    "find the same breach again.",
                     clauses=clauses,
                 )
             )
@@ -220,10 +222,13 @@ def _draft(form: StepForm, reading: CaseReading, at: Position) -> Notes:
 def _list_notes_on_undertaking(appealed: Ruling) -> Notes:
     if appealed.remedy_by is None or appealed.kept_on is not None:
         return []
-    notes = [_("Check that the undertaking and its deadline still fit what you find.")]
+    notes = [_("Check that the undertaking and its deadline still match your findings.")]
     if appealed.remedy_by <= today_here():
         notes.append(
-            _("Its deadline was %(day)s. If you keep the undertaking, set a new one.", day=shown(appealed.remedy_by))
+            _(
+                "The deadline was %(day)s. If you keep the undertaking, set a new deadline.",
+                day=shown(appealed.remedy_by),
+            )
         )
     return notes
 
@@ -270,7 +275,7 @@ def _cover(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
     offer(form.file_ids, {file.id: name_file(case, file) for file in files})
     # Saving over a colleague's list would uncover what they have covered.
     stored = [*case.covered_words, *(name_file(case, file) for file in held_back)]
-    form.guard(texts={_("Words"): "\n".join(stored)})
+    form.guard(texts={_("Wording"): "\n".join(stored)})
     if not form.is_submitted():
         passed = "\n".join(as_passed_on(case, entry).text for entry in entries)
         proposed = []
@@ -350,7 +355,7 @@ def _report(_form: StepForm, reading: CaseReading, _at: Position) -> Notes:
 def _back(_form: StepForm, reading: CaseReading, at: Position) -> Notes:
     if not at.undertaken or reading.case.undertaking.remedy:
         return []
-    return [_("The last ruling set no new undertaking. Do not send back a breach that a panel has already ruled on.")]
+    return [_("The last ruling set no new undertaking. Do not refer a breach that a panel has already ruled on.")]
 
 
 def _letter(form: StepForm, reading: CaseReading, at: Position) -> Notes:
@@ -368,8 +373,8 @@ def _letter(form: StepForm, reading: CaseReading, at: Position) -> Notes:
     if at.is_final and at.appeal_by and Step.APPEAL in possible.values():
         notes.append(
             _(
-                "If the member's appeal is dated by %(day)s, a suspended vote returns until it is decided. "
-                "Anything else that is in effect stays so.",
+                "If the member's appeal is dated %(day)s or earlier, any suspended voting rights are restored "
+                "until it is decided. All other measures stay in effect.",
                 day=shown(at.appeal_by),
             )
         )
@@ -395,7 +400,7 @@ def _sent(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
     notice = untold[-1]
     return [
         _(
-            "%(party)s: the copy that you sent must include “%(step)s” of %(day)s.",
+            "%(party)s: the copy that you sent must include “%(step)s”, dated %(day)s.",
             party=labels.SIDES[notice.side],
             step=labels.DONE[notice.entry.step],
             day=shown(notice.entry.on),

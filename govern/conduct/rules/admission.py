@@ -29,17 +29,16 @@ def list_doubts(complaint: str, happened_on: date, received_on: date, months: in
     if words := dict.fromkeys([*sensitive_words(complaint), *_RIVALRY.findall(fold(complaint))]):
         doubts.append(
             _(
-                "On hold: the complaint mentions “%(words)s”. Competitors must decide on prices, "
-                "customers and staff independently. Admit it only if it is about a clause, and give the "
-                "reason.",
+                "On hold: the complaint mentions “%(words)s”. Competitors must decide on prices, customers and "
+                "staff independently. Accept it only if it is about a clause, and give the reason.",
                 words="”, “".join(words),
             )
         )
     if received_on > add_months(happened_on, months):
         doubts.append(
             _(
-                "The complaint was received more than %(months)s months after the event. Admit it only if"
-                " the chair of the panel agrees, and give the reason.",
+                "The complaint was received more than %(months)s months after the event. Accept it only if the "
+                "chair of the panel agrees, and give the reason.",
                 months=months,
             )
         )

@@ -73,5 +73,5 @@ def are_submissions_closed(steps: Sequence[Step]) -> bool:
 def explain_closing(side: Side | None) -> str:
     """Return what the complainant or the secretariat can still write once submissions are closed."""
     if side is Side.OFFICE:
-        return _("The panel has closed submissions. You can only send a message for which you tick one of the boxes.")
+        return _("The panel has closed submissions. To send a message, you must tick one of the boxes.")
     return _("The panel has closed submissions. To write only to the secretariat, tick the box below.")

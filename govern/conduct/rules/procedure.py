@@ -424,12 +424,12 @@ def check_step(at: Position, step: Step, side: Side) -> None:
     if step is Step.APPEAL and at.appeal_by is not None and at.appeal_by < at.today:
         raise RuleBrokenError(_("The appeal deadline was %(day)s. Write to the secretariat.", day=at.appeal_by))
     if step is Step.SENT:
-        raise RuleBrokenError(_("This party has already been told."))
+        raise RuleBrokenError(_("This party has already been notified."))
     if step in {Step.GO_ON, Step.PUBLISH, Step.BACK, Step.DRAFT, Step.CONFIRM} and Side.MEMBER in at.unreached:
-        raise RuleBrokenError(_("The secretariat has yet to write to the member. The case can go on after that."))
+        raise RuleBrokenError(_("The case cannot continue until the secretariat has written to the member."))
     if step in {Step.DRAFT, Step.CONFIRM} and at.held:
         raise RuleBrokenError(
-            _("The secretariat has yet to pass on something from the complainant. The panel can rule after that.")
+            _("The panel cannot rule until the secretariat has forwarded the complainant's latest submission.")
         )
     if step in {Step.DRAFT, Step.CONFIRM} and (at.awaited or at.last_word):
         raise RuleBrokenError(_("One of the parties still has time to respond. The panel can rule after that."))

@@ -49,7 +49,7 @@ def check_terms(terms: Terms, *, proposed: int, highest: int, shielded: bool, to
     """
     faults = []
     if terms.rung > highest:
-        faults.append(_("The by-laws do not allow this measure. Choose a less severe one."))
+        faults.append(_("The statutes do not allow this measure. Choose a less severe one."))
 
     # Any measure can come with an undertaking.
     undertakes = terms.rung == Rung.UNDERTAKING or terms.remedy or terms.remedy_by
@@ -57,8 +57,8 @@ def check_terms(terms: Terms, *, proposed: int, highest: int, shielded: bool, to
         if undertakes or terms.stop:
             faults.append(
                 _(
-                    "If there is no breach, the member does not have to do anything. Clear the fields for the"
-                    " undertaking and what must stop."
+                    "If there is no breach, the member does not have to do anything. Clear the fields for the "
+                    "undertaking and the dangerous practice."
                 )
             )
     else:
@@ -77,9 +77,9 @@ def check_terms(terms: Terms, *, proposed: int, highest: int, shielded: bool, to
 
     if terms.rung == Rung.SUSPENSION:
         if not 1 <= (terms.months or 0) <= LONGEST_SUSPENSION:
-            faults.append(_("A vote can be suspended for 1 to 12 months. Enter the number of months."))
+            faults.append(_("Voting rights can be suspended for 1 to 12 months. Enter the number of months."))
     elif terms.months:
-        faults.append(_("The number of months applies only if a vote is suspended. Clear that field."))
+        faults.append(_("The number of months applies only if voting rights are suspended. Clear that field."))
     if faults:
         raise InputError(faults)
 

@@ -25,13 +25,14 @@ def tell_of_own_payment(actor: Actor, words: str, amount: Money, day: date, *, p
         with translated_for(user):
             facts = [Fact(_("Description"), words, wraps=True), Fact(_("Amount"), amount), Fact(_("Date"), day)]
             lead = _(
-                "%(name)s has booked a payment that may go to them or to their member. Check that it is right.",
+                "%(name)s has recorded a payment that may be to themselves or their organisation. Check that it "
+                "is correct.",
                 name=actor.name,
             )
             queue_mail(
                 key=f"own-payment:{token_hex(8)}",
                 to=user.email,
-                subject=_("A payment to %(name)s, booked by the same person", name=actor.name),
+                subject=_("%(name)s may have recorded a payment to themselves", name=actor.name),
                 text=[lead, Facts(facts)],
                 # A chair cannot open the books.
                 button=(_("See the payment"), link(path, "")) if checkers else None,

@@ -24,7 +24,7 @@ class MandateForm(FlaskForm):
     signed_on = DateField(_l("Signed on"), [Required()])
     collected_before_on = DateField(_l("Last collection before Govern"), [Optional()])
     reference = StringField(_l("Mandate reference"), [Length(max=35)])
-    one_off = BooleanField(_l("One collection only"))
+    one_off = BooleanField(_l("One-off collection"))
 
 
 class LastCollectionForm(EditForm):
@@ -33,7 +33,7 @@ class LastCollectionForm(EditForm):
 
 class BatchForm(FlaskForm):
     scheme = RadioField(_l("Scheme"), choices=SCHEMES, default="CORE", validators=[Required()])
-    collect_on = DayToCome(_l("Collect on"), [Required()])
+    collect_on = DayToCome(_l("Collection date"), [Required()])
     version = RadioField(
         _l("File"),
         choices=[SelectChoice(version, version) for version in VERSIONS],
@@ -43,7 +43,7 @@ class BatchForm(FlaskForm):
 
 
 class DayForm(FlaskForm):
-    on = DateField(_l("Day"), [Required()])
+    on = DateField(_l("Date"), [Required()])
 
 
 class RefusalForm(DayForm):
@@ -52,4 +52,4 @@ class RefusalForm(DayForm):
 
 class ReturnForm(RefusalForm):
     charges = StringField(_l("Bank charges"))
-    pass_on = BooleanField(_l("Bill the charges to the member"))
+    pass_on = BooleanField(_l("Pass the charges on to the member"))

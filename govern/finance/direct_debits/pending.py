@@ -13,7 +13,7 @@ from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.pending import PendingItem, PendingKind
 
-UNSENT = PendingKind(name="debit_batch", menu_entry="dues", icon="banknote", action=_("Open it"))
+UNSENT = PendingKind(name="debit_batch", menu_entry="dues", icon="banknote", action=_("View"))
 
 
 def list_pending_items(actor: Actor, _today: date) -> Iterator[PendingItem]:

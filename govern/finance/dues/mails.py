@@ -39,18 +39,22 @@ def invoice_words(
     if replaced:
         text += _replacement_parts(replaced)
     if invoice.kind == CHARGE and asks_refund_back(invoice):
-        text.append(_("We refunded this amount to you, but the credit it was based on no longer exists."))
+        text.append(_("We refunded this amount to you, but the credit behind that refund no longer exists."))
     if asked.member_id != invoice.member_id:
-        text.append(_("You took over this bill when %(member)s merged into your organisation.", member=billed))
+        text.append(_("You took over this invoice when %(member)s merged into your organisation.", member=billed))
     if not open_minor:
-        text.append(_("The bill is for %(amount)s. Nothing is outstanding, so you do not need to pay.", amount=whole))
-    in_all = _("The bill is for %(amount)s, of which %(rest)s is outstanding.", amount=whole, rest=_money(open_minor))
+        text.append(
+            _("The invoice is for %(amount)s. Nothing is outstanding, so you do not need to pay.", amount=whole)
+        )
+    in_all = _(
+        "The invoice is for %(amount)s, of which %(rest)s is outstanding.", amount=whole, rest=_money(open_minor)
+    )
     if 0 < open_minor < invoice.amount_minor and not asked.next_part_minor:
         text.append(in_all)
     if not open_minor and (credit_minor := standing_of(asked.member_id, today_here()).credit_minor):
         text.append(
             _(
-                "You have paid %(amount)s too much. It will count towards your next bill, unless we refund it.",
+                "You have overpaid by %(amount)s. This will count towards your next invoice, unless we refund it.",
                 amount=_money(credit_minor),
             )
         )
@@ -62,9 +66,9 @@ def invoice_words(
         text.append(in_all)
     if asked.others_minor:
         others = _money(asked.others_minor)
-        text.append(_("You owe %(amount)s on other bills.", amount=others))
+        text.append(_("You owe %(amount)s on other invoices.", amount=others))
         if asked.payment and not asked.payment.offer and _has_running_offer(invoice):
-            text.append(_("The discount on this bill applies only if earlier bills are also paid in time."))
+            text.append(_("The discount on this invoice applies only if earlier invoices are also paid in time."))
     role = capacity_key(Capacity.MEMBER, asked.member_id)
     to_pay_minor = asked.next_part_minor or asked.to_pay_minor
     if asked.payment and _is_discounted_until_due(asked):
@@ -72,8 +76,8 @@ def invoice_words(
     return {
         "subject": _invoice_subject(invoice, to_pay_minor),
         "text": text,
-        "button": (_("See the bill"), link(f"/dues/invoices/{invoice.id}", role)),
-        "small": _("The bill itself stays as it was issued. This email shows what is outstanding today."),
+        "button": (_("See the invoice"), link(f"/dues/invoices/{invoice.id}", role)),
+        "small": _("The invoice itself has not changed. This email shows what is outstanding today."),
     }
 
 
@@ -93,13 +97,13 @@ def correct_paper(invoice: Invoice, payment: NextPayment | None) -> str:
         return ""
     paper = get_paper(invoice)
     if paper.debit is not None:
-        return _("The bill says that we will collect the amount. That no longer applies: please pay by bank transfer.")
+        return _("The invoice says that we will collect the amount. That no longer applies: pay by bank transfer.")
     # The invoice asked for no payment, so it names no account that could mislead.
     if not paper.payable_minor:
         return ""
     return _(
-        "Our bank account has changed since the bill was issued. Pay into the account below. "
-        "Do not use the account or the codes on the bill."
+        "Our bank account has changed since the invoice was issued. Pay into the account below. Do not use the "
+        "account or the codes on the invoice."
     )
 
 
@@ -116,8 +120,8 @@ def _is_discounted_until_due(asked: PaymentRequest) -> bool:
 
 def _replacement_parts(replaced: Replaced) -> list[Part]:
     sentence = _(
-        "This replaces bill %(number)s for %(amount)s, which has been cancelled. "
-        "Anything you have paid counts towards the new bill.",
+        "This replaces invoice %(number)s for %(amount)s, which has been cancelled. Anything you have paid "
+        "counts towards the new invoice.",
         number=replaced.invoice.number,
         amount=_money(-replaced.note.amount_minor),
     )
@@ -138,7 +142,7 @@ def moved_invoice_words(invoice: Invoice) -> Words:
     return {
         "subject": _invoice_subject(invoice, to_pay_minor=0),
         "text": _(
-            "Another member now owes the balance of bill %(number)s. You do not need to pay.", number=invoice.number
+            "Another member now owes the balance of invoice %(number)s. You do not need to pay.", number=invoice.number
         ),
     }
 
@@ -146,11 +150,11 @@ def moved_invoice_words(invoice: Invoice) -> Words:
 def cancelled_invoice_words(invoice: Invoice, replacement: Invoice | None) -> Words:
     """Write the email of an invoice that was cancelled while the email waited. Its credit note follows it."""
     if replacement:
-        text = _("Bill %(number)s has been replaced by %(other)s.", number=invoice.number, other=replacement.number)
+        text = _("Invoice %(number)s has been replaced by %(other)s.", number=invoice.number, other=replacement.number)
         return {"subject": text, "text": text}
     return {
         "subject": _invoice_subject(invoice, to_pay_minor=0),
-        "text": _("Bill %(number)s has been cancelled. You do not need to pay.", number=invoice.number),
+        "text": _("Invoice %(number)s has been cancelled. You do not need to pay.", number=invoice.number),
     }
 
 
@@ -194,7 +198,10 @@ def invited_words(notice: AccountNotice, today: date) -> Words | None:
     if standing.good == notice.had_vote or not outcomes:
         return None
     result = outcomes[0].text
-    why = _("You have been invited to be its delegate. Once you accept, you can read the reason under Our dues.")
+    why = _(
+        "You have been invited to be this member's voting representative. Once you accept, you can read the "
+        "reason under Our dues."
+    )
     return {"subject": result, "text": [Outcome(result, good=standing.good), why]}
 
 
@@ -216,7 +223,7 @@ def _vote_parts(notice: AccountNotice, standing: Standing, *, is_ahead: bool) ->
         # It keeps its vote. If it is late, this says by when it must pay to keep it.
         return [standing.way_out]
     # Who may vote is fixed when a vote opens.
-    from_next_vote = _("Voting rights that are restored apply from the next vote that opens.")
+    from_next_vote = _("Restored voting rights apply from the next vote that opens.")
     if standing.good:
         result = _("%(member)s can vote again", member=name)
         if is_ahead:
@@ -227,7 +234,7 @@ def _vote_parts(notice: AccountNotice, standing: Standing, *, is_ahead: bool) ->
     elif is_ahead:
         result = _("Voting rights for %(member)s will be suspended on %(day)s", member=name, day=notice.on)
     else:
-        result = _("%(member)s has had its vote suspended", member=name)
+        result = _("Voting rights suspended for %(member)s", member=name)
     return [Outcome(result, f"{standing.reason} {standing.way_out}", good=False), from_next_vote]
 
 
@@ -298,7 +305,7 @@ def next_payment_parts(payment: NextPayment) -> list[Part]:
     if payment.offer is not None:
         day = Fact(_("Pay by"), payment.offer.until_on)
     elif payment.has_later_parts:
-        day = Fact(_("Oldest part due since"), payment.due_on)
+        day = Fact(_("Oldest amount due since"), payment.due_on)
     elif payment.is_late:
         day = Fact(_("Due since"), payment.due_on)
     else:

@@ -31,7 +31,7 @@ from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.queries import day_here, select_set_up_time
 
 PAYMENT = PendingKind(name="invoice", menu_entry="dues", icon="wallet", action=_("How to pay"))
-DIRECT_DEBIT = PendingKind(name="collected", menu_entry="dues", icon="wallet", action=_("See the bill"))
+DIRECT_DEBIT = PendingKind(name="collected", menu_entry="dues", icon="wallet", action=_("See the invoice"))
 UNBILLED_YEAR = PendingKind(name="year", menu_entry="dues", icon="receipt-text", action=_("View"))
 UNSENT = PendingKind(name="unsent_bills", menu_entry="dues", icon="mail", action=_("View"))
 DIFFERING = PendingKind(name="differing_bills", menu_entry="dues", icon="receipt-text", action=_("View"))
@@ -40,9 +40,9 @@ FIRST_INVOICE = PendingKind(
     name="joiner",
     menu_entry="dues",
     icon="receipt-text",
-    action=_("Create bill"),
+    action=_("Create invoice"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s new member needs a first bill", "%(num)s new members need a first bill", num
+        "%(num)s new member needs a first invoice", "%(num)s new members need a first invoice", num
     ),
 )
 
@@ -82,7 +82,7 @@ def _next_payment(member_id: int, today: date) -> Iterator[PendingItem]:
 def _list_requests(_actor: Actor, today: date) -> Iterator[PendingItem]:
     """Yield the members' requests for relief, which the secretariat turns into proposals or declines."""
     for request in fetch_rows(_select_open_requests(today)):
-        headline = _("Relief or write-off for %(name)s", name=request.name)
+        headline = _("Concession or write-off for %(name)s", name=request.name)
         yield PendingItem(RELIEF.todo, headline, link_to("dues.reliefs"), detail=request.reason)
 
 
@@ -108,7 +108,7 @@ def _first_invoices(today: date) -> Iterator[PendingItem]:
     for member in fetch_rows(_select_never_billed(today)):
         yield PendingItem(
             FIRST_INVOICE,
-            headline=_("First bill for %(name)s", name=member.name),
+            headline=_("First invoice for %(name)s", name=member.name),
             link=link_to("dues.year", year_id=first_year_of(member.joined_on, today)),
             detail=member.code,
         )
@@ -138,7 +138,7 @@ def _unbilled_years(today: date) -> Iterator[PendingItem]:
             is_due = set_up_at and day_here(set_up_at) <= new_year and not has_bills
             yield PendingItem(
                 UNBILLED_YEAR,
-                headline=_("Send the bills for %(year)s", year=year),
+                headline=_("Send the invoices for %(year)s", year=year),
                 link=link_to("dues.year", year_id=year),
                 due_on=new_year if is_due else None,
             )
@@ -152,13 +152,13 @@ def _select_is_unbilled(year: int) -> Select[bool, datetime, bool]:
 
 def _list_unsent(_actor: Actor, today: date) -> Iterator[PendingItem]:
     if count := count_undelivered(today):
-        headline = ngettext("%(num)s bill has not been sent", "%(num)s bills have not been sent", count)
+        headline = ngettext("%(num)s invoice has not been sent", "%(num)s invoices have not been sent", count)
         yield PendingItem(UNSENT, headline, link_to("dues.unsent"))
 
 
 def _list_years_to_correct(_actor: Actor, _today: date) -> Iterator[PendingItem]:
     for year in db.session.scalars(select(YearToCorrect.year).order_by(YearToCorrect.year)):
-        headline = _("Bills for %(year)s differ from the fee scale", year=year)
+        headline = _("Invoices for %(year)s differ from the fee scale", year=year)
         yield PendingItem(DIFFERING, headline, link_to("dues.differences", year_id=year))
 
 
@@ -167,7 +167,7 @@ _IS_DECLARED = UnitDeclaration.state == DeclarationState.DECLARED
 
 def _list_declared(_actor: Actor, _today: date) -> Iterator[PendingItem]:
     if count := db.session.scalar(select(func.count()).where(_IS_DECLARED)):
-        headline = ngettext("Check %(num)s declared figure", "Check %(num)s declared figures", count)
+        headline = ngettext("Check %(num)s billing unit declaration", "Check %(num)s billing unit declarations", count)
         yield PendingItem(DECLARED, headline, link_to("dues.units"))
 
 

@@ -80,7 +80,7 @@ def _find_acting_for(member_id: int, members_by_user: Mapping[int, frozenset[int
 def _describe(relief: Relief, conflicted: frozenset[int]) -> OpenRequest:
     return OpenRequest(
         RELIEF,
-        headline=_("Relief or write-off for %(name)s", name=relief.member.name),
+        headline=_("Concession or write-off for %(name)s", name=relief.member.name),
         link=link_to("dues.reliefs"),
         asked_by_id=relief.proposed_by_id,
         asked_by=relief.proposed_by,
@@ -104,7 +104,7 @@ RELIEF = RequestKind(
         action=_("Answer"),
         personal=True,
         headline_for_many=lambda num: ngettext(
-            "%(num)s relief or write-off to decide on", "%(num)s reliefs or write-offs to decide on", num
+            "%(num)s concession or write-off to decide on", "%(num)s concessions or write-offs to decide on", num
         ),
     ),
     roles=STAFF_ROLES | {Role.TREASURER},
@@ -121,7 +121,9 @@ WAITING_REDUCTION = PendingKind(
     action=_("See the request"),
     personal=True,
     headline_for_many=lambda num: ngettext(
-        "%(num)s reduction is waiting for a second person", "%(num)s reductions are waiting for a second person", num
+        "%(num)s reduction is waiting for a second person's approval",
+        "%(num)s reductions are waiting for a second person's approval",
+        num,
     ),
 )
 
@@ -134,9 +136,9 @@ def _list_own_reductions(actor: Actor, _today: date) -> Iterator[PendingItem]:
     for relief in own:
         request = requests[relief.id]
         amount = Money(relief.amount_minor, get_cluster().currency)
-        headline = _("A reduction of %(amount)s is waiting for a second person", amount=amount)
+        headline = _("A reduction of %(amount)s is waiting for a second person's approval", amount=amount)
         if not answerers.list_for(request):
-            headline = _("Nobody can agree to your reduction of %(amount)s", amount=amount)
+            headline = _("Nobody is available to approve your reduction of %(amount)s", amount=amount)
         yield PendingItem(WAITING_REDUCTION, headline, request.link, detail=relief.member.name)
 
 
@@ -178,7 +180,7 @@ TARIFF_CORRECTION = RequestKind(
 def describe_small_amount(small: SmallAmount) -> OpenRequest:
     return OpenRequest(
         SMALL_AMOUNT,
-        headline=_("Set the small amount to %(amount)s", amount=Money(small.amount_minor, get_cluster().currency)),
+        headline=_("Set the write-off limit to %(amount)s", amount=Money(small.amount_minor, get_cluster().currency)),
         link=link_to("dues.small_amount"),
         asked_by_id=small.asked_by_id,
         asked_by=small.asked_by,

@@ -18,7 +18,7 @@ LINE = re.compile(r"(\d{1,4})(?:\s+(\S+))?")
 
 
 class TermsForm(EditForm):
-    levels = TextAreaField(_l("Levels"), [InputRequired(_l("Write each level on its own line."))])
+    levels = TextAreaField(_l("Reminder levels"), [InputRequired(_l("Write each level on its own line."))])
     tolerance = StringField(_l("No reminder for this amount or less"))
     bank_days = IntegerField(_l("Maximum age of the latest bank statement, in days"), [Optional(), NumberRange(0, 90)])
     gap_days = IntegerField(_l("Days between reminders"), [Required(), NumberRange(0, 365)])
@@ -53,7 +53,9 @@ class TermsForm(EditForm):
 
 class TextForm(FlaskForm):
     level = IntegerField(_l("Level"), [InputRequired(_l("Enter the level, such as 1.")), NumberRange(1, 5)])
-    language = StringField(_l("Language"), [InputRequired(_l("Enter its code, such as en.")), Length(min=2, max=8)])
+    language = StringField(
+        _l("Language"), [InputRequired(_l("Enter the language code, such as en.")), Length(min=2, max=8)]
+    )
     subject = StringField(_l("Subject"), [Required(), Length(max=200)])
     body = TextAreaField(_l("Text"), [Required(), Length(max=8000)])
 

@@ -52,7 +52,7 @@ class ReminderText:
         payment = ask_invoice(fee, on).payment if fee else None
         if payment is not None:
             sentence = _(
-                "The fee for this reminder is {fee}. It has a bill of its own, %(number)s. Pay that by %(day)s.",
+                "The fee for this reminder is {fee}. It is on a separate invoice, %(number)s. Pay it by %(day)s.",
                 number=payment.invoice.number,
                 day=payment.due_on,
             )
@@ -102,7 +102,7 @@ def _values(case: Case, standing: Standing, fee_minor: int, on: date) -> dict[st
 
 def _line(part: LateInstalment) -> str:
     line = _(
-        "- %(what)s, bill %(number)s, due on %(day)s: %(amount)s",
+        "- %(what)s, invoice %(number)s, due on %(day)s: %(amount)s",
         what=part.what,
         number=part.number,
         day=part.due_on,

@@ -200,7 +200,7 @@ def _why_not_reminded(row: Any) -> str:
     if not row.to_pay_minor:
         return _("It is being collected by direct debit.")
     if row.held:
-        return _("The member has more time: a pause was approved.")
+        return _("Reminders are paused, because the member has been given more time.")
     if row.until_on is not None:
         return _("Paused until %(day)s.", day=row.until_on)
     return ""

@@ -11,6 +11,7 @@ from wtforms.validators import InputRequired, Length, Optional, Regexp
 
 from govern.finance.invoices.rules.sender import INVOICES, NOTICES, Sender
 from govern.finance.invoices.rules.tax import EXEMPT, OUTSIDE, TAXED, rate_text
+from govern.kernel.messages import pgettext
 from govern.web.amounts import number_for_form
 from govern.web.base_form import FlaskForm
 from govern.web.choices import SelectChoice
@@ -24,16 +25,16 @@ class OrderForm(EditForm):
 
 
 class AccountantNumberForm(EditForm):
-    number = StringField(_l("Invoice number"), [Length(max=60)])
+    number = StringField(pgettext("tax invoice", "Invoice number"), [Length(max=60)])
 
 
 class SenderForm(FlaskForm):
     issues = RadioField(
-        _l("Does your accountant or another program issue your tax invoices?"),
+        pgettext("tax invoice", "Does your accountant or another program issue your tax invoices?"),
         [Optional()],
         choices=[
             SelectChoice(NOTICES, _l("Yes, send payment notices")),
-            SelectChoice(INVOICES, _l("No, send invoices")),
+            SelectChoice(INVOICES, pgettext("tax invoice", "No, send invoices")),
         ],
     )
     seller = StringField(_l("Name"), [Required(), Length(max=LONG)])
@@ -53,7 +54,7 @@ class SenderForm(FlaskForm):
         default=OUTSIDE,
     )
     exemption = StringField(
-        _l("Why no VAT is charged"),
+        _l("Reason for not charging VAT"),
         [Length(max=LONG)],
         default=lambda: _("Membership dues are outside the scope of VAT."),
     )

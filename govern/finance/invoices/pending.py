@@ -10,13 +10,14 @@ from govern.finance.invoices.rules.access import may_manage_billing
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
+from govern.kernel.messages import pgettext
 from govern.pending import PendingItem, PendingKind, RareItems
 
 CHOICE = PendingKind(name="billing", menu_entry="dues", icon="receipt-text", action=_("Answer"))
 
 
 def _ask(_actor: Actor, _today: date) -> Iterator[PendingItem]:
-    question = _("Does your accountant or another program issue your tax invoices?")
+    question = pgettext("tax invoice", "Does your accountant or another program issue your tax invoices?")
     yield PendingItem(CHOICE, question, link_to("invoices.billing"))
 
 

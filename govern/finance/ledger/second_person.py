@@ -14,7 +14,7 @@ from govern.second_person import SECRETARIAT_OR_TREASURER, OpenRequest, RequestK
 def describe_reopening(closing: Closing) -> OpenRequest:
     return OpenRequest(
         REOPENING,
-        headline=_("Reopen the books for %(name)s", name=closing.name),
+        headline=_("Reopen the accounts for %(name)s", name=closing.name),
         link=link_to("ledger.closings"),
         asked_by_id=closing.asked_by_id,
         asked_by=closing.asked_by,

@@ -47,7 +47,7 @@ def _list_accounts(actor: Actor, year: int) -> Iterator[Download]:
     """Yield the annual accounts and their annex. A year that has not begun has neither."""
     folder = f"books/{year}"
     values = {"year_id": year}
-    title = _("Annual accounts %(year)s", year=str(year))
+    title = _("Annual accounts for %(year)s", year=str(year))
     yield Download(folder, title, "overview.accounts_pdf", values, f"accounts-{year}", is_optional=True)
     if not may_read_ledger(actor):
         return
@@ -61,7 +61,7 @@ def _list_accounts(actor: Actor, year: int) -> Iterator[Download]:
 
 def list_left_out(scope: Scope) -> Iterator[str]:
     if scope.year is not None:
-        yield _("Other years, and anything that is not about money.")
+        yield _("Other years, and all non-financial records.")
         yield _("Mandates and reminders.")
         return
     if not scope.with_cases:

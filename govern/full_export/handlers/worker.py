@@ -64,17 +64,20 @@ def _write_or_fail(export: ExportJob, go_on: Callable[[], bool]) -> None:
     except _StoppedError:
         return
     except OSError as error:
-        _end(export, _("The server could not write the file: %(why)s. Tell whoever runs it.", why=error.strerror))
+        _end(
+            export,
+            _("The server could not write the file: %(why)s. Tell the person who runs the server.", why=error.strerror),
+        )
         raise
     except Exception:
-        _end(export, _("Something went wrong on the server. Tell whoever runs it."))
+        _end(export, _("Something went wrong on the server. Tell the person who runs it."))
         raise
 
 
 def _write(export: ExportJob, go_on: Callable[[], bool]) -> None:
     actor = _read(lambda: find_actor(export.user_id, export.hat_key))
     if actor is None or not may_fetch_export(actor, export):
-        _end(export, _("You no longer hold the role you had when you requested it."))
+        _end(export, _("You no longer have the role you used to request this export."))
         return
     next_note_at = 0.0
 

@@ -28,8 +28,8 @@ REPORTS = {
     "journal": _("Journal"),
     "trial": _("Trial balance"),
     "balance": _("Balance sheet"),
-    "income": _("Income and expense"),
-    "cash": _("Money by fund"),
+    "income": _("Income and expenditure"),
+    "cash": _("Cash by fund"),
 }
 
 
@@ -59,9 +59,9 @@ def list_year_tables(actor: Actor, year: int) -> Iterator[Part]:
     today = today_here()
     if first <= today:
         # On a day that is still to come, debts would be shown as later than they are.
-        yield from in_both_formats(folder, _("What members owe"), "dues.receivables_file", on=min(last, today))
+        yield from in_both_formats(folder, _("Amounts owed by members"), "dues.receivables_file", on=min(last, today))
     for endpoint in ("dues.export", "dues.export_xlsx"):
-        yield Download(folder, _("Bills for this year, and what is paid"), endpoint, {"year": year}, f"dues-{year}")
+        yield Download(folder, _("Invoices for this year, with amounts paid"), endpoint, {"year": year}, f"dues-{year}")
     if may_read_ledger(actor):
         yield _issued_in(year)
     if may_read_bank(actor):
@@ -96,7 +96,7 @@ def _issued_in(year: int) -> Sheet:
         .where(Invoice.kind != OPENING, Invoice.sequence > 0, Invoice.dated_on.is_(None))
         .order_by(Invoice.issued_on, Invoice.id)
     )
-    title = _("Bills and corrections issued in this year")
+    title = _("Invoices and credit notes issued in this year")
     return sheet_of(statement, folder=f"books/{year}", title=title, stem=f"invoices-{year}")
 
 

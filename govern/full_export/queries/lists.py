@@ -20,9 +20,7 @@ def in_both_formats(folder: str, title: str, endpoint: str, stem: str = "", **va
 def list_page_lists() -> Iterator[Download]:
     yield from in_both_formats("lists", _("Members"), "members.export", "members")
     yield from in_both_formats("lists", _("Former members"), "members.export", "former-members", show="former")
-    yield from in_both_formats(
-        "lists", _("Members that are joining"), "members.export", "joining-members", show="joining"
-    )
+    yield from in_both_formats("lists", _("Incoming members"), "members.export", "joining-members", show="joining")
     yield from in_both_formats("lists", _("People"), "people.export", "people")
     yield from in_both_formats("lists", _("Decisions"), "overview.decisions_file", "decisions")
     yield from in_both_formats("lists", pgettext("questions", "Votes"), "votes.export", "votes", view="all")

@@ -16,12 +16,12 @@ SECTIONS = {
     "decisions": _("Decisions"),
     "minutes": _("Minutes"),
     "standards": _("Standards"),
-    "books": _("Books"),
-    "invoices": _("Bills"),
+    "books": _("Bookkeeping"),
+    "invoices": _("Invoices"),
     "attachments": _("Attachments"),
     "cases": _("Complaints"),
     "move-in": _("Tables to import into another cluster"),
-    "tables": _("Tables as they are stored"),
+    "tables": _("Raw data tables"),
 }
 """The folders of the ZIP, with their headings in the index."""
 LONGEST_STEM = 200

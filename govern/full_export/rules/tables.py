@@ -104,7 +104,7 @@ YEAR_TABLES = {"account": "", "fund": "", "payment": "received_on"}
 """The tables in the finances of a year, each with the column that puts a row into a year, if any."""
 
 LEFT_OUT = {
-    _("Keys, passwords and anything else that lets somebody sign in."): """
+    _("Keys, passwords and other sign-in credentials."): """
         audit_key calendar_feed provider provider_account rate_window recovery_code rescue sign_in_link
         sign_in_session""",
     _("The emails that Govern sent, and people's email preferences."): """

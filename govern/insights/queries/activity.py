@@ -35,7 +35,7 @@ def in_the_year(column: Any, day: date) -> ColumnElement[bool]:
 
 def _title() -> ColumnElement[str]:
     """Return the title of a decision as every reader of figures may see it: a confidential one has none."""
-    return case((Vote.confidential, str(_("Closed to others"))), else_=Decision.title)
+    return case((Vote.confidential, str(_("Confidential"))), else_=Decision.title)
 
 
 def read_decisions(day: date) -> Sequence[Row[int, str, str]]:

@@ -110,8 +110,8 @@ _YEAR = Period.YEAR
 _BUDGET = Period.BUDGET
 SOURCES: Mapping[str, Source] = {
     "members": Source(_("Members"), _COUNT, _DAY, list_members),
-    "kinds": Source(_("How different the members are from each other"), Measure.VARIETY, _DAY, list_categories),
-    "territory": Source(_("Members with a location in the territory"), _SHARE, _DAY, list_members_inside),
+    "kinds": Source(_("Diversity of members"), Measure.VARIETY, _DAY, list_categories),
+    "territory": Source(_("Members with a site in the territory"), _SHARE, _DAY, list_members_inside),
     "members-kept": Source(_("Members retained from a year ago"), _SHARE, _YEAR, list_members_staying),
     "reached": Source(_("Members with a representative"), _SHARE, _DAY, list_members_reached),
     "public-side": Source(_("Participating departments and public bodies"), _COUNT, _DAY, list_public_side),
@@ -126,7 +126,7 @@ SOURCES: Mapping[str, Source] = {
     "contacts": Source(_("Member attendance at meetings"), _COUNT, _YEAR, list_contacts),
     "groups": Source(_("Committees that met"), _COUNT, _YEAR, list_committees),
     "done-tasks": Source(_("Tasks completed, out of those due"), _SHARE, _YEAR, list_done_tasks),
-    "own-work": Source(_("Tasks completed by members and bodies"), _SHARE, _YEAR, list_own_work),
+    "own-work": Source(_("Tasks completed by members and governing bodies"), _SHARE, _YEAR, list_own_work),
     "planned-tasks": Source(_("Open tasks that are not overdue"), _SHARE, _DAY, list_planned_tasks),
     "goals": Source(_("Goals with a measure and an assessor"), _COUNT, _DAY, list_goals),
     "agreed-goals": Source(_("Goals agreed in a meeting or a vote"), _SHARE, _DAY, list_agreed_goals),
@@ -134,8 +134,8 @@ SOURCES: Mapping[str, Source] = {
     "standards": Source(_("Standards in force"), _COUNT, _DAY, _standards),
     "standards-shown": Source(_("Standards met, as shown by accepted evidence"), _SHARE, _DAY, _standards_kept),
     "own-money": Source(_("Share of the budget paid by members"), _PAID, _BUDGET, own_money),
-    "next-budget": Source(_("Next year's budget decided"), Measure.MONEY, _DAY, list_next_budget),
-    "closed-years": Source(_("Years with closed books"), _SHARE, _DAY, list_closed_years),
+    "next-budget": Source(_("Next year's budget adopted"), Measure.MONEY, _DAY, list_next_budget),
+    "closed-years": Source(_("Years with closed accounts"), _SHARE, _DAY, list_closed_years),
     "thresholds": Source(_("Figures for which you have set a threshold"), _SHARE, _DAY, _thresholds),
 }
 OTHER = "other"

@@ -152,5 +152,5 @@ def _readable(items: Sequence[Item]) -> Sequence[Item]:
 def _hidden(item: Item) -> Item:
     """Return an item without its link, and a task also without its title."""
     if item.kind == "task":
-        return replace(item, title=_("A task"), kind="")
+        return replace(item, title=_("Task"), kind="")
     return replace(item, kind="")

@@ -22,4 +22,4 @@ def warn_of_promotion(_vote: VoteDetail, subjects: Sequence[SubjectLine]) -> str
     if found is None:
         return ""
     share = percent(Fraction(*found))
-    return _("Promotion gets %(share)s of this money, more than everything else combined.", share=share)
+    return _("Promotion accounts for %(share)s of this money, more than everything else combined.", share=share)

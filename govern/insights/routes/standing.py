@@ -93,9 +93,9 @@ def _why_no_verdict(snapshot: Snapshot, today: date) -> str:
     has_other_members = add_up(members.measure, list_members(today)) != snapshot.amounts.get("members")
     # The worker counts each night, so yesterday's figures are the newest for part of the day.
     if has_other_members or today - snapshot.on > timedelta(days=1):
-        return str(_("These figures are out of date. The verdict will reappear when they have been recalculated."))
+        return str(_("These figures are out of date. The assessment will reappear when they have been recalculated."))
     if is_being_set_up(today):
-        return str(_("The verdict will appear once the cluster is set up and has taken its first decision."))
+        return str(_("The assessment will appear once the cluster is set up and has taken its first decision."))
     return ""
 
 

@@ -111,7 +111,7 @@ def list_remedies(actor: Actor, title: str) -> Sequence[tuple[str, str, str]]:
     """Return (address, icon, words) of what the reader can do about a figure."""
     amount = []
     if may_assign_tasks(actor):
-        amount.append((url_for("tasks.new", title=title), "list-checks", _("Make it a task")))
+        amount.append((url_for("tasks.new", title=title), "list-checks", _("Create a task")))
     if may_propose_items(actor):
         amount.append((url_for("meetings.proposals", title=title), "calendar", _("Add to the agenda")))
     return amount
@@ -120,27 +120,29 @@ def list_remedies(actor: Actor, title: str) -> Sequence[tuple[str, str, str]]:
 def write_verdict(kinds: Sequence[Kind]) -> str:
     """Return what the group is, in one sentence."""
     if kinds == [Kind.CLUSTER]:
-        return _("This is a cluster.")
+        return _("You meet all five cluster criteria.")
     if not kinds:
         return _("The cluster has no members yet.")
     name = KINDS[kinds[0]]
     if len(kinds) > 1:
         name = _("%(one)s or %(other)s", one=name, other=KINDS[kinds[1]])
-    return _("This is %(kind)s, not a cluster.", kind=name)
+    return _("At present you are %(kind)s, not a cluster.", kind=name)
 
 
 def write_compliance(shown: Amount, breaches: Amount) -> str:
     """Return whether the standards are kept, in one sentence."""
     if not shown.part:
-        return _("Nobody has yet shown that they meet a standard.")
+        return _("No member has yet provided evidence of complying with a standard.")
     if shown.part == shown.whole and not breaches.part:
-        return _("The standards are met: all members have shown this, and no breach has been found.")
+        return _(
+            "All members have provided evidence that they comply with the standards, and no breach has been found."
+        )
     return _("The standards are partly met.")
 
 
 TAKING_PART = {
-    "votes": _("Votes: cast"),
-    "meetings": _("Meetings: somebody attended"),
-    "dues": _("Dues: nothing was overdue at the quarterly check"),
-    "tasks": _("Tasks: done"),
+    "votes": _("Votes cast"),
+    "meetings": _("Meetings attended"),
+    "dues": _("Quarterly checks with no dues overdue"),
+    "tasks": _("Tasks completed"),
 }

@@ -8,10 +8,10 @@ from govern.overview.rules.costs import Action, action_named
 
 MEANINGS: Mapping[Action, Message] = {
     Action.PROMOTION: _("being known and chosen"),
-    Action.SEGMENTATION: _("which patients you look for, and what they need"),
+    Action.SEGMENTATION: _("which patients you want to attract, and what they need"),
     Action.INTEGRATION: _("members working together for the patient"),
     Action.ADMINISTRATION: _("secretariat, rules and accounts"),
-    Action.DEVELOPMENT: _("better care, skills and places"),
+    Action.DEVELOPMENT: _("better care, skills and facilities"),
 }
 
 

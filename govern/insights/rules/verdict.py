@@ -53,37 +53,37 @@ def _not_most(amount: Amount) -> bool:
 
 
 DEMARCATED = Test(
-    _("Demarcated"),
-    _("Is it based in one area?"),
+    _("Location"),
+    _("Is the cluster based in one area?"),
     (Fact("territory", _half, _("Fewer than half of the members have a recorded location in the territory.")),),
 )
 DEFINED = Test(
-    _("Defined"),
-    _("Is every service that a patient needs covered?"),
+    _("Scope"),
+    _("Does the cluster cover every service a patient needs?"),
     (
         Fact("kinds", _any, _("All members are in the same category.")),
         Fact("public-side", _any, _("No department or public body takes part.")),
     ),
 )
 ORGANISED = Test(
-    _("Organised"),
-    _("Is there somebody who leads it and works for it?"),
+    _("Management"),
+    _("Does the cluster have leadership and staff?"),
     (
-        Fact("board", _half, _("It has no board, or fewer than half of its seats are filled.")),
-        Fact("secretariat", _any, _("Nobody works in the secretariat.")),
+        Fact("board", _half, _("The cluster has no board, or fewer than half of the board's seats are filled.")),
+        Fact("secretariat", _any, _("The secretariat has no staff.")),
     ),
 )
 GOVERNED = Test(
-    _("Governed"),
-    _("Do the members agree and follow common rules?"),
+    _("Governance"),
+    _("Do the members agree on common rules and follow them?"),
     (
         Fact("decisions", _any, _("Nothing has been decided in the last twelve months.")),
         Fact("standards", _any, _("No standard of care is in force.")),
     ),
 )
 GROWN = Test(
-    _("Grown"),
-    _("Does it do more than promotion?"),
+    _("Maturity"),
+    _("Does the cluster do more than promotion?"),
     (
         Fact("goals", _any, _("No goal has been set.")),
         Fact("money-promotion", _not_most, _("Promotion gets more money than everything else combined.")),

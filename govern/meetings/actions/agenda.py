@@ -164,7 +164,7 @@ def remove_item(actor: Actor, item: AgendaItem) -> None:
     """Take an item off the agenda; those behind it move up. After the call, only a spare one can go."""
     db.session.refresh(item.meeting, with_for_update=True)
     if db.session.scalar(select(exists().where(DocumentTask.item_id == item.id))):
-        raise RuleBrokenError(_("A task was given under this item, so it cannot be deleted."))
+        raise RuleBrokenError(_("You cannot delete this item because a task was assigned under it."))
     if is_spare_item(item):
         db.session.execute(delete(MinuteVersion).where(MinuteVersion.item_id == item.id))
         # A cancelled task may still name it as its source.

@@ -49,7 +49,7 @@ def assign_task(
     # The minutes get their own copy of title, owner and day.
     line = ActionItem(item_id=item.id, task_id=task.id, title=task.title, owner=name, due_on=task.due_on)
     db.session.add(line)
-    list_as_correction(actor, item, _("What was agreed"), "", describe_line(line))
+    list_as_correction(actor, item, _("Agreed actions"), "", describe_line(line))
     db.session.flush()
     return task
 
@@ -130,7 +130,7 @@ def _record_change(actor: Actor, line: ActionItem, before: str, after: str) -> N
     """
     if before == after:
         return
-    list_as_correction(actor, line.item, _("What was agreed"), before, after)
+    list_as_correction(actor, line.item, _("Agreed actions"), before, after)
     db.session.flush()
     record(actor, "agreed.corrected", "agenda_item", line.item_id, before={"agreed": before}, after={"agreed": after})
 

@@ -129,7 +129,7 @@ def _check_approvable(meeting: Meeting, decided_in: Meeting | None) -> None:
     check_documents_sent(meeting)
     if meeting.has_unsent_changes:
         raise RuleBrokenError(
-            _("Some corrections have not been sent. The secretariat must send them from the page of these minutes.")
+            _("Some corrections have not been sent yet. The secretariat must send them from the minutes page.")
         )
     if get_notes(meeting.id).marks:
         raise RuleBrokenError(
@@ -201,7 +201,9 @@ def _check_quorate(deciding: Meeting) -> None:
         return
     count = count_came(deciding, list_attendance(deciding.id))
     if not all(quorum.holds for quorum in count.quorums):
-        raise RuleBrokenError(_("The attendance list of that meeting shows no quorum. Record who attended it first."))
+        raise RuleBrokenError(
+            _("The attendance list for that meeting does not show a quorum. Record who attended first.")
+        )
 
 
 def _minute_approval(actor: Actor, meeting: Meeting, decided_in: Meeting) -> None:

@@ -96,7 +96,7 @@ def _how_to_reply(to: str) -> str:
     """Word what leads to the meeting's page. Colleagues read calendars, so the email's personal link stays out."""
     reader = next(iter(list_people_at(to)), None)
     with translated_for(reader):
-        return str(_("Accepting or declining in your calendar does not reach Govern. Reply here:"))
+        return str(_("Accepting or declining in your calendar does not send a reply to Govern. Reply here:"))
 
 
 def _sequence(meeting: Meeting, method: str) -> int:

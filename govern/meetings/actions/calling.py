@@ -119,7 +119,7 @@ def state_posted_notice(actor: Actor, meeting: Meeting, posted: PostedNotice | N
     """Enter, correct or remove the statement on notice outside Govern, until the minutes are approved."""
     lock_unsealed(meeting)
     if not meeting.called or meeting.cancelled_at:
-        raise RuleBrokenError(_("This can only be entered for a meeting that has been called or held."))
+        raise RuleBrokenError(_("You can only record a notice for a meeting that has been called or held."))
     if posted is not None and meeting.recorded:
         # Govern fixed no wording at a call, so it cannot tell which words that notice had.
         posted = PostedNotice(posted.on, posted.how, with_votes=False)
@@ -128,8 +128,8 @@ def state_posted_notice(actor: Actor, meeting: Meeting, posted: PostedNotice | N
     if _gives_less_notice(meeting, posted) and _has_decided(meeting):
         raise RuleBrokenError(
             _(
-                "Decisions of this meeting were checked against this notice, so it cannot be shortened. Undo or annul "
-                "them first, or explain the mistake in the minutes."
+                "You cannot shorten the notice period because this meeting's decisions depend on it. Undo or "
+                "annul them first, or explain the mistake in the minutes."
             )
         )
     if _store_posted_notice(actor, meeting, posted):

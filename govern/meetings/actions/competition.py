@@ -45,12 +45,12 @@ def release_item(actor: Actor, item: AgendaItem, *, reason: str) -> None:
     sentences = blocking_sentences(item, *words_to_vote(item.meeting_id).get(item.id, ()))
     words = words_to_release(item, sentences)
     if not words:
-        raise RuleBrokenError(_("This item does not need to be allowed."))
+        raise RuleBrokenError(_("This item does not need competition clearance."))
     reason = reason.strip()
     if not reason and is_own_purchase(item) and not sentences:
-        reason = in_cluster_language(_("The cluster's own purchase"))
+        reason = in_cluster_language(_("A purchase by the cluster itself"))
     if not reason:
-        raise InputError(_("Say why competitors may discuss it. The reason will be recorded."))
+        raise InputError(_("Say why competitors may discuss this item. The reason will be recorded."))
     item.held = False
     item.released_at = clock.now()
     item.released_by = actor.signature

@@ -77,7 +77,7 @@ def _send(conflict: ItemConflict, event: str, reader: User, role: str, text: Seq
     with translated_for(reader):
         facts = [
             Fact(_("Meeting"), item.meeting.shown_title, wraps=True),
-            Fact(_("Day"), meeting_day_text(item.meeting)),
+            Fact(_("Date"), meeting_day_text(item.meeting)),
             Fact(_("Agenda item"), item.shown_title, wraps=True),
         ]
         queue_mail(

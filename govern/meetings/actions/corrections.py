@@ -130,7 +130,7 @@ def _check_new_version(correction: Correction) -> None:
             return
     if not correction.answer:
         raise RuleBrokenError(
-            _("Upload and send the corrected document first. If you corrected something else, say so in the answer.")
+            _("Upload and send the corrected document first. If you corrected something else, say so in your reply.")
         )
 
 
@@ -165,7 +165,7 @@ def correct_attendance(actor: Actor, meeting: Meeting, change: ListChange | None
     correction = add_own_correction(actor, meeting, _("The secretariat has corrected the list."))
     correction.text_before, correction.text_after = _change_list(actor, meeting, change)
     if correction.text_before == correction.text_after:
-        raise InputError(_("The list already says this."))
+        raise InputError(_("The attendance list already shows this."))
     db.session.flush()
     before = {"text": correction.text_before}
     after = {"accepted": True, "answer": "", "text": correction.text_after}

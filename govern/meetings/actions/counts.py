@@ -31,7 +31,7 @@ from govern.voting.votes.rules.room import Numbers
 
 Count = Mapping[str, str | None] | Numbers | RoomCount
 """Hands by elector's code, the totals of a motion, or those of an election: whichever the vote was closed with."""
-TOO_LATE = _("Only a declared count from the meeting can be corrected, and only until the minutes are approved.")
+TOO_LATE = _("You can only correct a tally recorded at the meeting, and only until the minutes are approved.")
 
 
 def correct_count(actor: Actor, item: AgendaItem, vote: Vote, count: Count, *, reason: str) -> None:
@@ -51,7 +51,7 @@ def correct_count(actor: Actor, item: AgendaItem, vote: Vote, count: Count, *, r
         entered = asdict(count)
         result = _count_totals(detail, count)
     if canonical_text(entered) == canonical_text(before):
-        raise InputError(_("You have not changed anything."))
+        raise InputError(_("You have not made any changes."))
     stored = loads(canonical_text(result))
     check_correction(loads(decision.result), stored, reason)
     correction = CountCorrection(

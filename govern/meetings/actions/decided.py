@@ -41,7 +41,7 @@ from govern.voting.votes.queries.votes import get_motion, lock_vote
 from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult
 from govern.voting.votes.rules.room import Numbers
 
-CONFIRMED = _("This decision has been confirmed. To change it, press “Correct the decision” on its page.")
+CONFIRMED = _("This decision has been confirmed. To change it, select “Correct the decision” on its page.")
 MOST_ASKED = 5
 """How many are emailed where any voter could confirm. The others find it on Home."""
 
@@ -143,9 +143,9 @@ def close_item(actor: Actor, item: AgendaItem, *, closed: bool) -> None:
     if item.confidential == closed:
         return
     if not closed and list_votes(item):
-        raise RuleBrokenError(_("This item has a vote or a confirmed decision, so it stays closed to others."))
+        raise RuleBrokenError(_("This item has a vote or a confirmed decision, so it must stay confidential."))
     if any(each.result.binds_members for each in list_decided(item.meeting_id, ItemDecision.item_id == item.id)):
-        raise RuleBrokenError(_("A rule, fee scale, standard or budget cannot be decided under a closed item."))
+        raise RuleBrokenError(_("A rule, fee scale, standard or budget cannot be decided under a confidential item."))
     item.confidential = closed
     # The minutes of other bodies have no readers from whom a closed item is kept.
     if closed and item.body_kind is BodyKind.ASSEMBLY:
@@ -221,8 +221,8 @@ def _to_columns(actor: Actor, item: AgendaItem, decided: ItemDecision, draft: De
     if result.figures and not result.weighted and (other := find_other_count(text, result.figures)):
         raise InputError(
             _(
-                "The words say “%(words)s”, but the figures do not. Correct one of them. If Govern refused the right "
-                "figures, somebody may be missing from the attendance list.",
+                "The text says “%(words)s”, but the figures do not match. Correct the text or the figures. If "
+                "Govern rejected the correct figures, somebody may be missing from the attendance list.",
                 words=other,
             )
         )
@@ -277,7 +277,7 @@ def store_draft(actor: Actor, decided: ItemDecision, columns: Mapping[str, objec
 
 def _record_change(actor: Actor, item: AgendaItem, before: str, after: str) -> None:
     if before != after:
-        list_as_correction(actor, item, _("What was decided"), before, after)
+        list_as_correction(actor, item, _("Text of the decision"), before, after)
     record(actor, "decided.written", "agenda_item", item.id, before={"text": before}, after={"text": after})
 
 

@@ -60,7 +60,7 @@ def deletion_of_meeting(meeting: Meeting) -> Deletion:
         return Deletion(meeting, meeting.title, (*PARTS, "correction"), uses, with_documents=True)
     has_minutes = or_(Meeting.circulated_at.is_not(None), Meeting.approved_at.is_not(None))
     uses = [
-        (_("The notice that was given"), this.where(Meeting.called_at.is_not(None), ~Meeting.recorded)),
+        (_("Notice already given"), this.where(Meeting.called_at.is_not(None), ~Meeting.recorded)),
         (_("Minutes"), or_(this.where(has_minutes), approved_others)),
         (_("Decisions"), has_decisions),
     ]

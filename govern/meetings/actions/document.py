@@ -103,7 +103,7 @@ def add_document(actor: Actor, meeting: Meeting, read: ReadDocument, item: Agend
     earlier = [document for document in list_minutes_documents(meeting) if document.item_id == item_id]
     sent = [document for document in earlier if document.sent_at]
     if sent and sent[-1].file.sha256 == sha256_hex(read.file.content):
-        raise InputError(_("This is the file that was sent. Choose the corrected one."))
+        raise InputError(_("This file has already been sent. Choose the corrected version."))
     tie_to_document(meeting, item_id, [piece.words for piece in read.layout.pieces])
     for document in earlier:
         if document.sent_at is None:

@@ -140,9 +140,9 @@ def _check_term(draft: ElectionDraft, held_on: date) -> None:
     if draft.first_day < held_on:
         raise InputError(_("The term cannot begin before the meeting, which was on %(day)s.", day=held_on))
     if draft.last_day is not None and draft.last_day < draft.first_day:
-        raise InputError(_("The last day is before the first. Change one of them."))
+        raise InputError(_("The end date is before the start date. Change one of them."))
     if draft.last_day is not None and draft.last_day < today_here():
-        raise InputError(_("The last day has passed. Choose a later one."))
+        raise InputError(_("The end date has passed. Choose a later one."))
 
 
 def _find_or_add(actor: Actor, chosen: int | Newcomer) -> User:
@@ -194,7 +194,7 @@ def seat_elected(actor: Actor, decided: ItemDecision) -> None:
     for vote_id in db.session.scalars(select(SettledElection.vote_id).filter_by(decided_id=decided.id)).all():
         vote = lock_vote(vote_id)
         if vote.opens_at is None and vote.withdrawn_at is None:
-            reason = _("It was held outside Govern. The result is decision %(number)s.", number=number)
+            reason = _("The election was held outside Govern. The result is decision %(number)s.", number=number)
             end_undecided(actor, vote, in_cluster_language(reason))
     rows = list_seats_of(decided)
     documents = dict.fromkeys(slate_of(rows), in_cluster_language(_("Decision %(number)s", number=number)))

@@ -114,10 +114,10 @@ def _complete_attendance(actor: Actor, meeting: Meeting, facts: EnteredFacts) ->
     lines = list_attendance(meeting.id)
     check_circulating(meeting, clock.now(), [line.name for line in lines if line.presence is Presence.INVITED])
     if facts.chair is None and lines:
-        raise InputError(_("Choose who chaired."))
+        raise InputError(_("Choose who chaired the meeting."))
     if facts.chair is not None:
         if facts.chair.presence not in CAME:
-            raise InputError(_("Tick %(name)s as present, or choose who chaired instead.", name=facts.chair.name))
+            raise InputError(_("Mark %(name)s as present, or choose a different chair.", name=facts.chair.name))
         give_duty(actor, facts.chair, Duty.CHAIR)
     add_guests(actor, meeting, facts.guests)
 
@@ -155,8 +155,8 @@ def _check_words_kept(mark: ParagraphMark, kept_from: Sequence[str]) -> None:
     if kept_from and mark.paragraphs and mark.item_id is None:
         raise RuleBrokenError(
             _(
-                "Its item is kept from %(names)s, but these words are in the main document. Upload that without them, "
-                "and give the item its own text.",
+                "This item is withheld from %(names)s, but its text is in the main document. Upload the document "
+                "without that text, and enter it separately under the item.",
                 names=list(kept_from),
             )
         )
@@ -180,7 +180,9 @@ def _with_vote(actor: Actor, item: AgendaItem, decided: DecidedDraft, waiting: W
         return decided
     vote = waiting.prepare(actor)
     if vote.body_id != item.meeting.body_id:
-        raise RuleBrokenError(_("Under your voting rules, another body adopts %(title)s.", title=waiting.title))
+        raise RuleBrokenError(
+            _("Under your voting rules, %(title)s must be adopted by a different body.", title=waiting.title)
+        )
     return replace(decided, vote_id=vote.id)
 
 

@@ -205,7 +205,7 @@ def source_label(item: AgendaItem) -> str:
     """Name the item as the owner of a task may know it, who need not belong to the body."""
     if not item.is_listed:
         return item.meeting.shown_title
-    title = in_cluster_language(_("Closed item")) if is_confidential(item) else item.shown_title
+    title = in_cluster_language(_("Confidential item")) if is_confidential(item) else item.shown_title
     return f"{item.meeting.shown_title}, {item.number_label}{title}"
 
 

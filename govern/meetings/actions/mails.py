@@ -269,8 +269,10 @@ def send_request_to_confirm(meeting: Meeting, reader: User, role: Actor, *, firs
             to=reader.email,
             subject=_("Confirm the decisions: %(title)s", title=meeting.shown_title),
             text=[
-                _("The decisions of this meeting have been written down. They take effect once you confirm them."),
-                Facts([Fact(_("Meeting"), meeting.shown_title, wraps=True), Fact(_("Day"), meeting_day_text(meeting))]),
+                _("The decisions of this meeting have been recorded. They take effect once you confirm them."),
+                Facts(
+                    [Fact(_("Meeting"), meeting.shown_title, wraps=True), Fact(_("Date"), meeting_day_text(meeting))]
+                ),
             ],
             button=(_("See the decisions"), link(f"/meetings/{meeting.id}/decisions", role.capacity_key)),
             user_id=reader.id,
@@ -288,7 +290,9 @@ def send_request_to_confirm_minutes(meeting: Meeting, decided_in: Meeting, reade
                     "These minutes have been corrected. Check that they say what the meeting of %(day)s approved.",
                     day=meeting_day_text(decided_in),
                 ),
-                Facts([Fact(_("Meeting"), meeting.shown_title, wraps=True), Fact(_("Day"), meeting_day_text(meeting))]),
+                Facts(
+                    [Fact(_("Meeting"), meeting.shown_title, wraps=True), Fact(_("Date"), meeting_day_text(meeting))]
+                ),
             ],
             button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", role.capacity_key)),
             user_id=reader.id,
@@ -308,7 +312,9 @@ def send_request_to_sign(meeting: Meeting, reader: User, *, as_writer: bool = Fa
             subject=_("Sign the minutes: %(title)s", title=meeting.shown_title),
             text=[
                 request,
-                Facts([Fact(_("Meeting"), meeting.shown_title, wraps=True), Fact(_("Day"), meeting_day_text(meeting))]),
+                Facts(
+                    [Fact(_("Meeting"), meeting.shown_title, wraps=True), Fact(_("Date"), meeting_day_text(meeting))]
+                ),
             ],
             button=(_("Sign the minutes"), link(f"/meetings/{meeting.id}/minutes", "")),
             user_id=reader.id,

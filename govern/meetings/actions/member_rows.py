@@ -70,7 +70,7 @@ def record_proxy(actor: Actor, meeting: Meeting, member_id: int, *, holder_line_
     with _changing(actor, meeting, member_id) as row:
         holder = next((line for line in list_possible_holders(meeting, member_id) if line.id == holder_line_id), None)
         if holder is None:
-            raise InputError(_("Choose somebody who came for another member. Mark them as present first."))
+            raise InputError(_("Choose somebody who attended for another member. Mark them as present first."))
         given = row.proxy
         is_unchanged = given and given.accepted and given.is_held_by(holder) and given.document == paper
         if not is_unchanged:
@@ -128,7 +128,7 @@ def _changing(actor: Actor, meeting: Meeting, member_id: int) -> Iterator[Member
         correction.text_before = before
         correction.text_after = _in_words(get_member_row(meeting, member_id))
         if correction.text_after == before:
-            raise InputError(_("The list already says this."))
+            raise InputError(_("The attendance list already shows this."))
     if meeting.is_over:
         ask_to_confirm(meeting)
 
@@ -137,7 +137,7 @@ def _in_words(row: MemberRow) -> str:
     if row.came:
         return f"{row.name}: {'; '.join(line.name for line in row.came)}"
     if row.proxy and row.proxy.accepted:
-        return in_cluster_language(_("%(name)s: represented by %(holder)s", name=row.name, holder=row.proxy.holder))
+        return in_cluster_language(_("%(name)s, represented by %(holder)s", name=row.name, holder=row.proxy.holder))
     return f"{row.name}: {in_cluster_language(PRESENCES[Presence.ABSENT])}"
 
 

@@ -29,7 +29,7 @@ def update_missed_goals_item(actor: Actor) -> None:
 def put_missed(actor: Actor, meeting: Meeting) -> None:
     """Add, update or remove the one agenda item that lists the missed goals, so that it shows those open today."""
     with translated_for():
-        title = str(_("Goals that were missed"))
+        title = str(_("Missed goals"))
         purpose = _describe_missed()
     # The item is known by its title. Its purpose lists the goals, and is empty when none is missed.
     item = next((item for item in list_items(meeting.id) if item.title == title), None)

@@ -34,7 +34,7 @@ def propose_item(actor: Actor, body: Body, *, title: str, purpose: str, demands:
     if not purpose.strip():
         raise InputError(_("Say what the body should do."))
     if demands and (body.kind is not BodyKind.ASSEMBLY or not body.demand_percent):
-        raise InputError(_("Members cannot demand a meeting of this body. Propose the item without the demand."))
+        raise InputError(_("Members cannot request a meeting of this body. Propose the item without the request."))
     fields = {"title": title.strip(), "purpose": purpose.strip(), "by": actor.signature, "user_id": actor.user_id}
     proposal = Proposal(body_id=body.id, at=clock.now(), demands=demands, **fields)
     db.session.add(proposal)
@@ -48,7 +48,7 @@ def join_demand(actor: Actor, proposal: Proposal) -> None:
     """Demand an assembly for the item too; once enough members do, the secretariat and the chairs are told."""
     _lock_unanswered(proposal)
     if not proposal.demands or not may_demand_assembly(actor):
-        raise NotAllowedError(_("Only a member's delegate can demand an assembly."))
+        raise NotAllowedError(_("Only a member's voting representative can request a general assembly."))
     # A member counts once, however often its delegates press.
     if db.session.get(Demand, (proposal.id, actor.member_id)) is not None:
         return
@@ -61,13 +61,13 @@ def join_demand(actor: Actor, proposal: Proposal) -> None:
     # The key of the mail keeps those who join later from sending it again.
     for user in list_holders({Role.SECRETARIAT, Role.CHAIR}, today_here()):
         with translated_for(user):
-            subject = _("Members demand an assembly: %(title)s", title=proposal.title)
+            subject = _("Members request a general assembly: %(title)s", title=proposal.title)
             members = Listing([Item(name) for name in demanded.members.values()])
             queue_mail(
                 key=f"assembly-demanded:{proposal.id}:{user.id}",
                 to=user.email,
                 subject=subject,
-                text=[subject, _("Enough members have demanded it, so it must be called:"), members],
+                text=[subject, _("Enough members have requested a general assembly, so it must be called:"), members],
                 button=(_("Proposed items"), link("/meetings/proposals", "")),
                 user_id=user.id,
             )
@@ -83,7 +83,7 @@ def take_over(actor: Actor, proposal: Proposal) -> int:
     proposal.item_id = item.id
     proposal.answered_at = clock.now()
     db.session.flush()
-    _mail_answer(proposal, _("It is on the agenda for: %(title)s.", title=meeting.title))
+    _mail_answer(proposal, _("It is on the agenda for this meeting: %(title)s.", title=meeting.title))
     return meeting.id
 
 
@@ -94,7 +94,7 @@ def turn_down(actor: Actor, proposal: Proposal, *, reason: str) -> None:
     """
     _lock_unanswered(proposal)
     if proposal.demands and list_demands([proposal])[proposal.id].binds:
-        raise RuleBrokenError(_("Enough members have demanded this assembly, so it cannot be declined. Schedule it."))
+        raise RuleBrokenError(_("Enough members have requested this general assembly, so you must call it."))
     if not reason.strip():
         raise InputError(_("Say why it will not be put on an agenda. The person who proposed it will see the reason."))
     proposal.answer = reason.strip()

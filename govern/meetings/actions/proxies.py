@@ -107,7 +107,7 @@ def _word(meeting: Meeting, proxy: Proxy) -> Words:
     )
     facts = [
         Fact(_("Meeting"), meeting.shown_title, wraps=True),
-        Fact(_("When"), moment_with_zone(meeting.starts_at)),
+        Fact(_("Date and time"), moment_with_zone(meeting.starts_at)),
         Fact(_("Document"), proxy.document, wraps=True),
     ]
     subject = _("Your proxy has been recorded: %(title)s", title=meeting.shown_title)

@@ -69,17 +69,15 @@ def _check_nothing_is_dated(meeting: Meeting) -> None:
         if decided.decision is not None and decided.annulled_at is None:
             raise RuleBrokenError(
                 _(
-                    "Decision %(number)s is in the register with the day of this meeting. Undo that decision, correct "
-                    "the day, then enter it again.",
+                    "Decision %(number)s is in the register with this meeting's date. Undo the decision, correct "
+                    "the date, then enter the decision again.",
                     number=decided.decision.number,
                 )
             )
     if any(row.Vote.room is not None for row in list_meeting_votes(meeting.id)):
-        raise RuleBrokenError(_("A vote was held in this meeting in Govern, so its day cannot be changed."))
+        raise RuleBrokenError(_("You cannot change the date because a vote was held in Govern at this meeting."))
     if db.session.scalar(select(Meeting.id).where(Meeting.approved_in_id == meeting.id).limit(1)):
-        raise RuleBrokenError(
-            _("Other minutes say that they were approved at this meeting, so its day cannot be changed.")
-        )
+        raise RuleBrokenError(_("You cannot change the date because other minutes were approved at this meeting."))
 
 
 def _rename_approvals(actor: Actor, meeting: Meeting, old_title: str) -> None:

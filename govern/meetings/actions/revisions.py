@@ -147,7 +147,9 @@ def _list_changes(
     changes = []
     for item in list_items(meeting.id):
         if item.id in guarded & changed_ids:
-            changes.append(Item(_("“%(title)s” has changed. Its words are not sent by email.", title=item.shown_title)))
+            changes.append(
+                Item(_("“%(title)s” has changed. Its text is not included in emails.", title=item.shown_title))
+            )
 
     for correction in corrections:
         if correction.item_id not in guarded:
@@ -162,8 +164,8 @@ def _list_changes(
         changes.append(Item(_("Check the times, the notice, the attendance and the list of items.")))
     return [
         list_of_changes(changes),
-        Listing(_list_unconfirmed(meeting, guarded), _("Waiting for a second person")),
-        Listing(_list_unchanged(meeting, guarded), _("Not changed, although their paragraph was")),
+        Listing(_list_unconfirmed(meeting, guarded), _("Waiting for a second person to confirm")),
+        Listing(_list_unchanged(meeting, guarded), _("Not changed, although the paragraph it came from has changed")),
     ]
 
 

@@ -36,7 +36,7 @@ def open_meeting(actor: Actor, meeting: Meeting) -> None:
     """Note that the chair opens the meeting now."""
     db.session.refresh(meeting, with_for_update=True)
     if meeting.opened_at is not None or not is_running(meeting, clock.now()):
-        raise RuleBrokenError(_("The meeting is not waiting to be opened. Reload the page."))
+        raise RuleBrokenError(_("This meeting has already been opened or is not in progress. Reload the page."))
     state_times(actor, meeting, opened_at=clock.now())
 
 
@@ -48,7 +48,7 @@ def state_times(actor: Actor, meeting: Meeting, *, opened_at: datetime, ended_at
             _("The times can be entered from the start of the meeting until its minutes are approved.")
         )
     if ended_at is not None and find_open_vote(meeting.id):
-        raise RuleBrokenError(_("A vote is still open. Close it or withdraw it before you enter the end."))
+        raise RuleBrokenError(_("A vote is still open. Close it or withdraw it before you enter the end time."))
     ended_at = ended_at or meeting.ended_at
     before = {"opened_at": meeting.opened_at, "ended_at": meeting.ended_at}
     after = {"opened_at": opened_at, "ended_at": ended_at}
@@ -61,7 +61,7 @@ def state_times(actor: Actor, meeting: Meeting, *, opened_at: datetime, ended_at
     earliest = meeting.starts_at - ARRIVAL_TIME
     check_times(opened_at, ended_at, earliest=earliest, now=clock.now(), business=_list_business(meeting))
     if ended_at is None and opened_at >= meeting.ends_at and not is_running(meeting, clock.now()):
-        raise InputError(_("The meeting must end after it opened."))
+        raise InputError(_("The end time must be after the opening time."))
     meeting.opened_at = opened_at
     meeting.ended_at = ended_at
     if meeting.minutes_state is MinutesState.CIRCULATED:
@@ -91,7 +91,8 @@ def check_second_call_unfixed(meeting: Meeting, new_time: datetime | None) -> No
         if row.Vote.room is not None and row.Vote.opens_at and row.Vote.opens_at >= earlier:
             raise RuleBrokenError(
                 _(
-                    "A vote began in Govern on %(moment)s. You cannot change which call it was on.",
+                    "A vote opened in Govern on %(moment)s. You cannot change whether it was held on first or "
+                    "second call.",
                     moment=row.Vote.opens_at,
                 )
             )

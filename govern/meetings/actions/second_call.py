@@ -53,7 +53,7 @@ def state_second_call(
     """
     lock_unapproved(meeting)
     if not is_afterwards(meeting):
-        raise RuleBrokenError(_("The meeting is still in progress. Press “End the meeting” first."))
+        raise RuleBrokenError(_("The meeting is still in progress. Select “End the meeting” first."))
     starts_at = meeting.starts_at
     if meeting.recorded and opened_at and first_call:
         starts_at = first_call
@@ -69,7 +69,7 @@ def state_second_call(
     meeting.second_call_at = opened_at
     retake_second_call(meeting)
     if meeting.minutes_state is MinutesState.CIRCULATED:
-        what = _("The meeting was not on second call.")
+        what = _("The meeting was not held on second call.")
         if opened_at is not None:
             what = _("The meeting was opened on second call on %(moment)s.", moment=opened_at)
         add_own_correction(actor, meeting, what)
@@ -83,7 +83,7 @@ def _open_at(actor: Actor, meeting: Meeting, starts_at: datetime, opened_at: dat
     if day_here(starts_at) != day_of_meeting(meeting):
         raise InputError(_("The first call must be on the day of the meeting."))
     if opened_at >= min(meeting.ended_at or meeting.ends_at, clock.now()):
-        raise InputError(_("The meeting must end after it opened."))
+        raise InputError(_("The end time must be after the opening time."))
     meeting.starts_at = starts_at
     db.session.flush()
     check_second_call(meeting, opened_at, after_minutes=second_call_after(meeting))

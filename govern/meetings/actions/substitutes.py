@@ -33,11 +33,14 @@ def _change(actor: Actor, meeting: Meeting, substitute: Attendance, holder: Atte
         what = _("%(name)s stood in for %(holder)s.", name=substitute.name, holder=holder.name)
     else:
         raise InputError(
-            _("To stand in, %(name)s must be present and %(holder)s away.", name=substitute.name, holder=holder.name)
+            _("To stand in, %(name)s must be present and %(holder)s absent.", name=substitute.name, holder=holder.name)
         )
     if any(not decided.annulled_at for decided in list_decided(meeting.id, ~IS_DRAFT)):
         raise RuleBrokenError(
-            _("Decisions were confirmed with these voters. Undo them before you change who stood in.")
+            _(
+                "Decisions have been confirmed on the basis of these voters. Undo the decisions before you "
+                "change who stood in."
+            )
         )
 
     before = {"attendance": substitute.id, "instead_of": substitute.instead_of}

@@ -59,7 +59,7 @@ def list_invited_tasks(meeting: Meeting, tasks: Sequence[tuple[Task, Reader]], i
             items.append(Item(_with_day(task.title, task)))
         elif not list_barred_task_ids(seat_holder(invitation.user_id, meeting.body_id), [task.id]):
             line = _with_day(_("Task %(number)s", number=task.id), task)
-            items.append(Item(line, note=_("You can read what it is once you have accepted the invitation.")))
+            items.append(Item(line, note=_("You can see the details once you have accepted your invitation.")))
     return Listing(items, _("Your tasks:"))
 
 
@@ -71,4 +71,4 @@ def _with_day(words: str, task: Task) -> str:
 
 def list_for_notice(tasks: Sequence[ListedTask]) -> Listing:
     items = [Item(task.title, note=task.summary) for task in tasks]
-    return Listing(items, _("Tasks on %(day)s", day=shown(today_here())))
+    return Listing(items, _("Tasks as of %(day)s", day=shown(today_here())))

@@ -59,7 +59,7 @@ def _check_competition(original: str, title: str) -> None:
     if added:
         raise InputError(
             _(
-                "A correction cannot add words that need a check under competition law: %(words)s.",
+                "A correction cannot add words that need a competition law check: %(words)s.",
                 words=", ".join(added),
             )
         )

@@ -241,9 +241,9 @@ def _check_recognised(lost: Sequence[AgendaItem]) -> None:
         if item.confidential or item.id in with_conflict or not guarded.isdisjoint([item.earlier_vote_id, *vote_ids]):
             faults.append(
                 _(
-                    "The item “%(title)s” is closed or involves a conflict of interest, and is missing from "
-                    "your text. Keep its title here. You can reword or remove it afterwards on the meeting's "
-                    "page.",
+                    "The item “%(title)s” is confidential or involves a conflict of interest, and is missing "
+                    "from your text. Keep its title here. You can reword or remove it afterwards on the "
+                    "meeting's page.",
                     title=item.title,
                 )
             )

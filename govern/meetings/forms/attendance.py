@@ -28,12 +28,14 @@ class TimesForm(EditForm):
     opened = TimeField(_l("Opened at"), validators=[Required()])
     ended = TimeField(_l("Ended at"), validators=[Optional()])
     from_start = SelectMultipleField(
-        _l("Who was there from the start, but was ticked off later"), coerce=int, option_widget=CheckboxInput()
+        _l("People who were there from the start but were marked present later"),
+        coerce=int,
+        option_widget=CheckboxInput(),
     )
 
 
 class RecordedTimesForm(TimesForm):
-    day = DateField(_l("Day"), validators=[Required()])
+    day = DateField(_l("Date"), validators=[Required()])
 
 
 class GuestForm(FlaskForm):
@@ -49,7 +51,10 @@ class GuestForm(FlaskForm):
 
     def offer(self, members: Sequence[tuple[int, str]]) -> None:
         self.names: dict[int, str] = dict(members)
-        self.member.choices = [SelectChoice(0, _l("No member")), *(SelectChoice(key, name) for key, name in members)]
+        self.member.choices = [
+            SelectChoice(0, _l("Not representing a member")),
+            *(SelectChoice(key, name) for key, name in members),
+        ]
 
     @property
     def values(self) -> dict[str, Any]:
@@ -75,16 +80,16 @@ NOBODY = "nobody"
 class MemberRowForm(FlaskForm):
     """Who came for one member. ``came`` is one of the three words above, or a key of ``people``."""
 
-    came = RadioField(_l("Who came for this member?"), validators=[Required()])
+    came = RadioField(_l("Who attended on behalf of this member?"), validators=[Required()])
     name = StringField(_l("Name"), validators=[Length(max=LONGEST_TITLE)])
-    holder = SelectField(_l("Who holds the proxy"), coerce=int, default=0, validate_choice=False)
+    holder = SelectField(_l("Proxy holder"), coerce=int, default=0, validate_choice=False)
     paper = StringField(_l("Document"))
 
     def offer(self, row: MemberRow, holders: Sequence[Attendance], *, takes_proxies: bool) -> None:
         self.people: dict[str, Attendance | User] = {f"line-{line.id}": line for line in row.lines}
         self.people |= {f"user-{user.id}": user for user in row.expected}
         choices = [SelectChoice(key, person.name) for key, person in self.people.items()]
-        choices.append(SelectChoice(SOMEBODY_ELSE, _l("Somebody else from this member")))
+        choices.append(SelectChoice(SOMEBODY_ELSE, _l("Somebody else from this organisation")))
         if takes_proxies:
             choices.append(SelectChoice(BY_PROXY, _l("Another member, by proxy")))
         choices.append(SelectChoice(NOBODY, _l("Nobody")))
@@ -94,11 +99,11 @@ class MemberRowForm(FlaskForm):
 
     def validate_name(self, field: StringField) -> None:
         if self.came.data == SOMEBODY_ELSE and not text_value(field):
-            raise ValidationError(_l("Enter the name of the person who came."))
+            raise ValidationError(_l("Enter the name of the person who attended."))
 
     def validate_holder(self, field: SelectField) -> None:
         if self.came.data == BY_PROXY and not field.data:
-            raise ValidationError(_l("Choose somebody who came for another member. Mark them as present first."))
+            raise ValidationError(_l("Choose somebody who attended for another member. Mark them as present first."))
 
 
 class SecondCallForm(FlaskForm):
@@ -111,9 +116,7 @@ class ProxyForm(FlaskForm):
     """Who votes for a member in a meeting; ``paper`` is for the secretariat."""
 
     member = SelectField(_l("Member"), coerce=int, validators=[NumberRange(1, message=_l("Choose a member."))])
-    holder = SelectField(
-        _l("Who votes on its behalf"), coerce=int, validators=[NumberRange(1, message=_l("Choose a person"))]
-    )
+    holder = SelectField(_l("Proxy holder"), coerce=int, validators=[NumberRange(1, message=_l("Choose a person"))])
     paper = StringField(_l("Document"))
 
     def offer(self, members: Sequence[tuple[int, str]], holders: Sequence[tuple[int, str]]) -> None:

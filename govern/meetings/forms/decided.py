@@ -42,19 +42,19 @@ class StatedFiguresForm(EditForm):
 
 
 class DecidedForm(StatedFiguresForm):
-    text = TextAreaField(_l("What was decided"), [Length(max=LONGEST_TEXT)])
+    text = TextAreaField(_l("Text of the decision"), [Length(max=LONGEST_TEXT)])
     outcome = RadioField(
         _l("Result"),
         [Required()],
         choices=[SelectChoice(outcome.value, name) for outcome, name in STATED_OUTCOMES.items()],
     )
-    weighted = BooleanField(_l("The figures are weighted votes, not voters"))
+    weighted = BooleanField(_l("The figures are weighted votes, not numbers of voters"))
     title = StringField(_l("Title"), [Length(max=LONGEST_TITLE)])
     mover = StringField(_l("Proposed by"), [Length(max=LONGEST_TITLE)])
     rule = SelectField(_l("Rule"), [Optional()], coerce=int)
     secret = BooleanField(_l("It was a secret ballot on paper"))
     inquorate = BooleanField(_l("There was no quorum at that point in the meeting"))
-    confidential = BooleanField(_l("Close this item to others"))
+    confidential = BooleanField(_l("Make this item confidential"))
     replaces = SelectField(
         _l("Does it replace a decision that was minuted wrongly?"),
         [NoneOf([UNANSWERED], message=_l("Choose which decision it replaces, if any."))],

@@ -28,7 +28,7 @@ class DocumentForm(FlaskForm):
 
 
 class ItemReadersForm(DocumentForm):
-    closed = BooleanField(_l("Close this item to others"))
+    closed = BooleanField(_l("Make this item confidential"))
     conflicts = CheckboxList(_l("Who had a conflict of interest?"))
 
     @staticmethod
@@ -38,4 +38,4 @@ class ItemReadersForm(DocumentForm):
 
 
 class OtherTextForm(EditForm):
-    other_text = TextAreaField(_l("Text that belongs to no item"), [Length(max=LONGEST_TEXT)])
+    other_text = TextAreaField(_l("Text not linked to an agenda item"), [Length(max=LONGEST_TEXT)])

@@ -31,11 +31,11 @@ class SeatRow(NamedTuple):
 class ElectionForm(StatedFiguresForm):
     """``make_election_form`` adds the fields of the seats."""
 
-    first_day = DateField(_l("First day"), [Required()])
+    first_day = DateField(_l("Start date"), [Required()])
     last_day = DateField(_l("Last day"), [Optional()])
-    weighted = BooleanField(_l("The figures are weighted votes, not voters"))
+    weighted = BooleanField(_l("The figures are weighted votes, not numbers of voters"))
     secret = BooleanField(_l("It was a secret ballot on paper"))
-    words = TextAreaField(_l("What else the decision says"), [Length(max=LONGEST_TEXT)])
+    words = TextAreaField(_l("Additional wording of the decision"), [Length(max=LONGEST_TEXT)])
     seats: Sequence[Seat] = ()
     candidates: Mapping[int, Newcomer] = {}
     """Those in the notice who have no account, under keys below 0."""
@@ -57,7 +57,7 @@ class ElectionForm(StatedFiguresForm):
             if row.person.data:
                 row.name.errors = [_("%(seat)s: choose a person or enter a new one, not both.", seat=row.seat.label)]
             elif not name:
-                row.name.errors = [_("%(label)s: fill this in.", label=row.name.label.text)]
+                row.name.errors = [_("%(label)s: fill in this field.", label=row.name.label.text)]
             elif not is_usable_address(email):
                 row.email.errors = [_("Enter the email address of %(name)s, who has no account yet.", name=name)]
         return not self.errors
@@ -89,7 +89,7 @@ def make_election_form(
     for line in lines:
         holders = {holder.id: holder.name for holder in line.people}
         choices = [SelectChoice(0, _("Nobody was elected to this seat"))]
-        choices += [SelectChoice(key, _("Elected again: %(name)s", name=name)) for key, name in holders.items()]
+        choices += [SelectChoice(key, _("Re-elected: %(name)s", name=name)) for key, name in holders.items()]
         choices += [SelectChoice(key, newcomer.name) for key, newcomer in candidates.items()]
         choices += [SelectChoice(key, label) for key, label in people.items() if key not in holders]
         seat = line.seat

@@ -66,12 +66,12 @@ def place_marks(notes: Notes, latest: Mapping[int | None, MinutesDocument]) -> N
 
 
 class FactsForm(FlaskForm):
-    chaired = SelectField(_l("Who chaired"), coerce=int, default=0, validate_choice=False)
+    chaired = SelectField(_l("Chaired by"), coerce=int, default=0, validate_choice=False)
     guests = TextAreaField(_l("Guests"), [Length(max=LONGEST_NOTE)])
     own_item = StringField(_l("Or the title of another item"), [Length(max=LONGEST_TITLE)])
-    approves = CheckboxList(_l("The last minutes were approved"), validate_choice=False)
-    settles = CheckboxList(_l("This version makes the corrections that were asked for"), validate_choice=False)
-    done = CheckboxList(_l("Tick those that were reported as done"), validate_choice=False)
+    approves = CheckboxList(_l("Previous minutes approved at this meeting"), validate_choice=False)
+    settles = CheckboxList(_l("This version includes the requested corrections"), validate_choice=False)
+    done = CheckboxList(_l("Tick the tasks reported as done"), validate_choice=False)
 
     def __init__(self, meeting: Meeting, notes: Notes, item_lines: Sequence[ItemLine]) -> None:
         super().__init__(MultiDict[str, str](notes.typed))
@@ -126,7 +126,7 @@ class FactsForm(FlaskForm):
             faults += [_link_to_mark(mark, fault) for fault in _list_faults(mark, form)]
         if title := text_value(self.own_item):
             faults.append(
-                _("Press “Continue” below “%(title)s” to say who may not read it, or empty that field.", title=title)
+                _("Select “Continue” below “%(title)s” to say who may not read it, or clear that field.", title=title)
             )
         if faults:
             raise InputError(faults)

@@ -21,7 +21,7 @@ class NomineeForm(FlaskForm):
     """Somebody from the list, or somebody else by name. Only the secretariat is asked whether the person accepts."""
 
     person = SelectField(_l("Who do you nominate?"), coerce=int, default=0)
-    name = StringField(_l("Name, if the person is not in the list"), validators=[Length(max=LONGEST_TITLE)])
+    name = StringField(_l("Name, if the person is not on the list"), validators=[Length(max=LONGEST_TITLE)])
     college = SelectField(_l("College"), default="")
     email = StringField(_l("Their email address"), validators=[Length(max=LONGEST_TITLE)])
     accepts = BooleanField(_l("The person accepts the nomination"))

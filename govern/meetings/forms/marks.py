@@ -50,13 +50,13 @@ class ItemChoiceForm(FlaskForm):
     def offer_items(self, items: Sequence[AgendaItem]) -> None:
         choices = [SelectChoice(0, _("Choose"))]
         for item in items:
-            note = f" ({_('Closed to others')})" if item.confidential else ""
+            note = f" ({_('Confidential')})" if item.confidential else ""
             choices.append(SelectChoice(item.id, f"{item.number_label}{item.shown_title}{note}"))
         self.item.choices = choices
 
 
 class MarkedDecisionForm(DecidedForm, ItemChoiceForm):
-    vote = SelectField(_l("Was it a prepared motion?"), [Required()])
+    vote = SelectField(_l("Link to a draft motion"), [Required()])
     waiting_drafts: Sequence[WaitingDraft] = ()
     """Those that ``vote`` offers, each under its address."""
 
@@ -76,12 +76,12 @@ class MarkedTaskForm(GivingForm, ItemChoiceForm):
     # A task that has been finished since it was chosen is no longer offered, and stays as it is.
     replaces = SelectField(_l("Does it replace an open task?"), coerce=int, default=0, validate_choice=False)
     unread_date = HiddenField()
-    undated = BooleanField(_l("It has no date, and is due by the next meeting"))
+    undated = BooleanField(_l("Due by the next meeting (no fixed date)"))
 
     def refuse_defaults(self) -> None:
         """Ask for what is missing. Beside her document, a default would state something that she never wrote."""
         if not (self.named or text_value(self.outsider)) and self.owner.data == key_of(SECRETARIAT):
-            self.people.errors = [_("Choose who does it.")]
+            self.people.errors = [_("Choose who will do the task.")]
         if self.replaces.data == UNDECIDED:
             self.replaces.errors = [_("Choose which open task it replaces, if any.")]
         if self.unread_date.data and not (self.due_on.data or self.due_on.errors or self.undated.data):

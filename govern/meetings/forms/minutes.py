@@ -38,15 +38,15 @@ THE_DOCUMENT = -1
 
 
 class CorrectedMinuteForm(EditForm):
-    minute = TextAreaField(_l("The item as corrected"), validators=[Length(max=LONGEST_TEXT)])
+    minute = TextAreaField(_l("Corrected text of the item"), validators=[Length(max=LONGEST_TEXT)])
 
 
 class CorrectionForm(FlaskForm):
     """What should be corrected, and where; item 0 is the attendance."""
 
-    item = SelectField(_l("Which part"), coerce=int)
+    item = SelectField(_l("Part of the minutes"), coerce=int)
     text = TextAreaField(
-        _l("What should be corrected"),
+        _l("Requested correction"),
         validators=[Required(), Length(max=LONGEST_NOTE)],
     )
 
@@ -57,9 +57,9 @@ class CorrectionForm(FlaskForm):
 class AddendumForm(FlaskForm):
     """What is added, and to which item; 0 is the minutes as a whole."""
 
-    item = SelectField(_l("Which part"), [Optional()], coerce=int, default=0)
+    item = SelectField(_l("Part of the minutes"), [Optional()], coerce=int, default=0)
     text = TextAreaField(
-        _l("What should be added"),
+        _l("Text to add"),
         validators=[Required(), Length(max=LONGEST_NOTE)],
     )
 
@@ -83,7 +83,7 @@ class AnswerForm(FlaskForm):
         choices=[SelectChoice(YES, _l("Accept")), SelectChoice(NO, _l("Refuse"))],
         validators=[InputRequired(_l("Choose “Accept” or “Refuse”."))],
     )
-    new_text = TextAreaField(_l("The item as corrected"), validators=[Length(max=LONGEST_TEXT)])
+    new_text = TextAreaField(_l("Corrected text of the item"), validators=[Length(max=LONGEST_TEXT)])
     written_on = HiddenField()
     answer = TextAreaField(_l("Reply to the person who asked"), validators=[Length(max=LONGEST_NOTE)])
 
@@ -98,7 +98,7 @@ class ListChangeForm(FlaskForm):
         _l("Correct attendance"),
         default="",
         choices=[
-            SelectChoice("", _l("As it stands")),
+            SelectChoice("", _l("Current version")),
             *(SelectChoice(p.value, text) for p, text in PRESENCES.items() if p is not Presence.INVITED),
             SelectChoice(OFF, _l("Neither present nor invited: remove from the list")),
         ],

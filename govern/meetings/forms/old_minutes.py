@@ -14,8 +14,8 @@ from govern.web.forms import EditForm, Required
 
 FIRST_YEAR = 1800
 READERS = {
-    Readers.USUAL: _l("As for other minutes"),
-    Readers.BODY: _l("Closed to others"),
+    Readers.USUAL: _l("Same as for other minutes"),
+    Readers.BODY: _l("Confidential"),
     Readers.KEEPERS: _l("Secretariat and auditors only"),
 }
 MEANINGS = {
@@ -23,14 +23,14 @@ MEANINGS = {
         "Assembly minutes: all members, office holders, departments and observers. Another body's"
         " minutes: those who sit on it, the secretariat and auditors."
     ),
-    Readers.BODY: _l("The same, but without departments, observers and the treasurer."),
+    Readers.BODY: _l("As above, but not departments, observers or the treasurer."),
     Readers.KEEPERS: _l("For minutes that mention prices, disputes or staff matters."),
 }
 
 
 def readers_field() -> RadioField:
     choices = [SelectChoice(readers.value, name) for readers, name in READERS.items()]
-    return RadioField(_l("Who can read them"), choices=choices, default=Readers.USUAL.value)
+    return RadioField(_l("Access to the minutes"), choices=choices, default=Readers.USUAL.value)
 
 
 def a_past_day(_form: BaseForm, field: Field) -> None:
@@ -39,6 +39,6 @@ def a_past_day(_form: BaseForm, field: Field) -> None:
 
 
 class OldMinutesForm(EditForm):
-    body_id = SelectField(_l("Body that met"), [Required()], coerce=int)
-    held_on = DateField(_l("Day"), [Required(), a_past_day])
+    body_id = SelectField(_l("Governing body that met"), [Required()], coerce=int)
+    held_on = DateField(_l("Date"), [Required(), a_past_day])
     readers = readers_field()

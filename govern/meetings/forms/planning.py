@@ -74,11 +74,11 @@ class TimeForm(BodyForm):
 
 
 class MeetingForm(TimeForm, EditForm):
-    body = SelectField(_l("Body that is meeting"), coerce=int)
-    day = MeetingDay(_l("Day"), validators=[Required()], may_pass=True)
+    body = SelectField(_l("Governing body holding the meeting"), coerce=int)
+    day = MeetingDay(_l("Date"), validators=[Required()], may_pass=True)
     starts = TimeField(_l("Starts at"), validators=[Required()])
     ends = TimeField(_l("Ends at"), validators=[Required()])
-    mode = SelectField(_l("How people take part"), choices=[SelectChoice(m.value, text) for m, text in MODES.items()])
+    mode = SelectField(_l("Meeting format"), choices=[SelectChoice(m.value, text) for m, text in MODES.items()])
     dial_in = StringField(_l("Video call link and password"), validators=[Length(max=LONGEST_NOTE)])
     short_notice = TextAreaField(_l("Reason for the shorter notice"), validators=[Length(max=LONGEST_NOTE)])
     agenda = TextAreaField(_l("Agenda"), validators=[Length(max=LONGEST_TEXT)])
@@ -92,7 +92,7 @@ class ItemForm(EditForm):
     title = StringField(_l("Title"), validators=[Required(), Length(max=LONGEST_TITLE)])
     purpose = TextAreaField(_l("Purpose"), validators=[Length(max=LONGEST_NOTE)])
     kind = RadioField(
-        _l("Kind"),
+        _l("Type"),
         choices=[SelectChoice(kind.value, text) for kind, text in KINDS.items()],
         validators=[Required()],
     )
@@ -101,7 +101,7 @@ class ItemForm(EditForm):
         default=15,
         validators=[NumberRange(min=1, max=LONGEST_ITEM, message=_l("Enter 1 to 600 minutes."))],
     )
-    confidential = BooleanField(_l("Closed to others"))
+    confidential = BooleanField(_l("Confidential"))
 
     @property
     def values(self) -> dict[str, Any]:
@@ -116,14 +116,14 @@ class ItemForm(EditForm):
 
 
 class RecordForm(TimeForm):
-    body = SelectField(_l("Body that met"), coerce=int)
-    day = DateField(_l("Day"), validators=[Required()])
-    starts = TimeField(_l("Began at"), validators=[Required()])
+    body = SelectField(_l("Governing body that met"), coerce=int)
+    day = DateField(_l("Date"), validators=[Required()])
+    starts = TimeField(_l("Started at"), validators=[Required()])
     ends = TimeField(_l("Ended at"), validators=[Required()])
-    people = TextAreaField(_l("Who attended"), validators=[Length(max=LONGEST_TEXT)])
+    people = TextAreaField(_l("Attendees"), validators=[Length(max=LONGEST_TEXT)])
     text = TextAreaField(_l("Minutes"), validators=[Length(max=LONGEST_TEXT)])
     files = MultipleFileField(_l("Files"))
-    approved = BooleanField(_l("They were approved at the time"))
+    approved = BooleanField(_l("The minutes were approved at the time"))
     another = BooleanField(_l("This was a different meeting on the same day"))
 
     def validate_files(self, field: Field) -> None:
@@ -137,14 +137,14 @@ class RecordForm(TimeForm):
 
 
 class LateItemForm(ItemForm):
-    agreed_by = StringField(_l("Who agreed to add it"), validators=[Length(max=LONGEST_TITLE)])
+    agreed_by = StringField(_l("Who agreed to add this item?"), validators=[Length(max=LONGEST_TITLE)])
 
 
 class ProposalForm(BodyForm):
-    body = SelectField(_l("Who it is for"), coerce=int)
+    body = SelectField(_l("Governing body to consider it"), coerce=int)
     title = StringField(_l("Title"), validators=[Required(), Length(max=LONGEST_TITLE)])
     purpose = TextAreaField(_l("Purpose"), validators=[Required(), Length(max=LONGEST_NOTE)])
-    demands = BooleanField(_l("We demand that an assembly be called on this item"))
+    demands = BooleanField(_l("We request a general assembly on this item"))
 
 
 class VoteForm(FlaskForm):
@@ -159,14 +159,14 @@ class VoteForm(FlaskForm):
 
 
 class PostedNoticeFields(FlaskForm):
-    posted_on = DateField(_l("Day on which it was sent or published"), validators=[Optional()])
-    posted_how = StringField(_l("How it was given"), validators=[Length(max=200)])
-    posted_with_votes = BooleanField(_l("It included the wording of the votes"))
+    posted_on = DateField(_l("Date sent or published"), validators=[Optional()])
+    posted_how = StringField(_l("Method of giving notice"), validators=[Length(max=200)])
+    posted_with_votes = BooleanField(_l("The notice included the wording of the motions"))
 
     def validate_posted_how(self, field: StringField) -> None:
         has_words = bool((field.data or "").strip())
         if has_words != bool(self.posted_on.data):
-            raise ValidationError(_l("Enter both the day and how the notice was given, or neither."))
+            raise ValidationError(_l("Enter both the date and the method of giving notice, or neither."))
 
     @property
     def posted(self) -> PostedNotice | None:

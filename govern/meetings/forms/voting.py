@@ -25,7 +25,7 @@ HAND = "hand"
 class OpeningForm(RecusingForm):
     """What is said when a vote opens in the room. ``release``: for words that wait; ``miscount``: for a repeat."""
 
-    release = StringField(_l("Why competitors may vote on this"), validators=[Length(max=LONGEST_NOTE)])
+    release = StringField(_l("Reason why competitors may vote on this"), validators=[Length(max=LONGEST_NOTE)])
     miscount = StringField(_l("Reason for the recount"), validators=[Length(max=LONGEST_NOTE)])
     # How many requests for a secret ballot the page has shown.
     demands_seen = HiddenField()
@@ -45,9 +45,9 @@ class MotionForm(OpeningForm):
 
     doubted = HiddenField()
     title = StringField(_l("Title"), validators=[Required(), Length(max=LONGEST_TITLE)])
-    text = TextAreaField(_l("What is being decided"), validators=[Required(), Length(max=LONGEST_TEXT)])
+    text = TextAreaField(_l("Proposed decision"), validators=[Required(), Length(max=LONGEST_TEXT)])
     rule = SelectField(_l("Rule"), coerce=int)
-    confidential = BooleanField(_l("Closed to others"))
+    confidential = BooleanField(_l("Confidential"))
 
     def offer(self, rules: Sequence[tuple[int, str]]) -> None:
         self.rule.choices = [SelectChoice(key, name) for key, name in rules]
@@ -79,7 +79,7 @@ class HandsForm(FlaskForm):
         unmarked = [field.label.text for field in self._raised() if not field.raw_data]
         if unmarked:
             self.form_errors.append(
-                _("No answer yet: %(names)s. Choose one for each, or press “Everybody else: For”.", names=unmarked)
+                _("No answer yet: %(names)s. Choose one for each, or select “Everybody else: For”.", names=unmarked)
             )
             return False
         return bool(super().validate(extra_validators))
@@ -120,5 +120,5 @@ class NumbersForm(FlaskForm):
 class SlipForm(FlaskForm):
     """What goes with a corrected count. ``seen``: how many corrections the page knew of."""
 
-    reason = StringField(_l("What went wrong"), validators=[Required(), Length(max=LONGEST_NOTE)])
+    reason = StringField(_l("Description of the problem"), validators=[Required(), Length(max=LONGEST_NOTE)])
     seen = HiddenField()

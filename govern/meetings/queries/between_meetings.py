@@ -56,8 +56,8 @@ def _propose(meeting: Meeting, since: Moment) -> list[ItemText]:
 def _write_item(batch: Sequence[str], *, advisory: bool) -> ItemText:
     numbers = ", ".join(batch)
     if advisory:
-        title = _("Advice given online: %(numbers)s", numbers=numbers)
-        purpose = _("The result is advice and not binding.")
+        title = _("Advisory votes held online: %(numbers)s", numbers=numbers)
+        purpose = _("The result is advisory and not binding.")
     else:
         title = ngettext(
             "Decision taken online: %(numbers)s", "Decisions taken online: %(numbers)s", len(batch), numbers=numbers

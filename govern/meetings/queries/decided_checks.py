@@ -331,7 +331,10 @@ class DecisionChecker:
         result = checked.result
         if decided.paragraphs and has_lost_paragraph(decided, self._documents):
             raise RuleBrokenError(
-                _("The minutes do not have the paragraph that this was written from. Send them, or edit the decision.")
+                _(
+                    "The paragraph this decision is based on is not in the minutes that were sent. Send the "
+                    "minutes, or edit the decision."
+                )
             )
         if checked.correction:
             if checked.correction.keeps_words and checked.correction.replaces_amount:
@@ -359,7 +362,9 @@ class DecisionChecker:
             needs = _("A rule, fee scale, standard or budget needs both notice and a quorum. Put it to a new vote.")
             raise RuleBrokenError(*result.warnings, needs)
         if result.binds_members and checked.confidential:
-            raise RuleBrokenError(_("A rule, fee scale, standard or budget cannot be decided under a closed item."))
+            raise RuleBrokenError(
+                _("A rule, fee scale, standard or budget cannot be decided under a confidential item.")
+            )
         if decided.vote:
             self._check_prepared(checked, decided.vote)
         if decided.is_election:
@@ -410,7 +415,7 @@ class DecisionChecker:
 
 def describe_other_amount(correction: DecisionCorrection) -> str:
     return _(
-        "The minutes now give another amount than decision %(number)s. Correct the minutes or the decision.",
+        "The amount in the minutes no longer matches decision %(number)s. Correct the minutes or the decision.",
         number=correction.number,
     )
 
@@ -505,7 +510,8 @@ def check_decisions_confirmed(meeting: Meeting) -> None:
         if decided.decision and has_lost_paragraph(decided, latest):
             raise RuleBrokenError(
                 _(
-                    "The paragraph of decision %(number)s has changed. Correct the decision from its page first.",
+                    "The source paragraph of decision %(number)s has changed. Correct the decision from its page "
+                    "first.",
                     number=decided.decision.number,
                 )
             )

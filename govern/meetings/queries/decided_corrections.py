@@ -117,8 +117,8 @@ def why_not_correctable(decided: ItemDecision) -> str:
         return ""
     if decided.is_election:
         return _(
-            "Decision %(number)s has given seats, so its words cannot change. If it is wrong, two people must undo it "
-            "from its page.",
+            "Seats have been filled under decision %(number)s, so its wording cannot be changed. If it is wrong, "
+            "two people must undo it from its page.",
             number=decision.number,
         )
     has_subject = exists().where(Subject.motion_id == decided.motion_id)
@@ -130,14 +130,14 @@ def why_not_correctable(decided: ItemDecision) -> str:
     found = db.session.execute(select(has_subject.label("has_subject"), is_relied_on.label("is_relied_on"))).one()
     if found.has_subject or _adopts_more_than_words(decided):
         return _(
-            "Decision %(number)s is on a rule, fee scale, standard, budget or document, so its words cannot change. If "
-            "it is wrong, two people must undo it from its page.",
+            "Decision %(number)s concerns a rule, fee scale, standard, budget or document, so its wording cannot "
+            "be changed. If it is wrong, two people must undo it from its page.",
             number=decision.number,
         )
     if found.is_relied_on:
         return _(
-            "A later vote, a fee scale or an entry in the register refers to decision %(number)s, so its words cannot "
-            "change. If it is wrong, two people must undo it from its page.",
+            "A later vote, a fee scale or an entry in the register refers to decision %(number)s, so its wording "
+            "cannot be changed. If it is wrong, two people must undo it from its page.",
             number=decision.number,
         )
     return ""

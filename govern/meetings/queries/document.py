@@ -33,8 +33,8 @@ from govern.texts.differences import Difference, list_differences
 from govern.voting.votes.queries.access import Barred, barred_for
 
 IN_DOUBT = _(
-    "Some readers cannot open the document, because an item was closed to them after it went out. Send it again, or a "
-    "version without that item, under “Check the minutes”."
+    "Some readers cannot open the document, because an item was withheld from them after it was sent. Send it "
+    "again, or a version without that item, under “Check the minutes”."
 )
 _LATER = aliased(MinutesDocument)
 
@@ -154,7 +154,7 @@ def check_documents_sent(meeting: Meeting) -> None:
     """Refuse minutes whose main document was removed, or that have a version of which nobody said who may read it."""
     latest = latest_by_item(list_minutes_documents(meeting))
     if meeting.has_document and None not in latest:
-        raise RuleBrokenError(_("The document of these minutes has been removed. Upload the right one first."))
+        raise RuleBrokenError(_("The minutes document has been removed. Upload the correct one first."))
     check_none_waits(latest.values())
     if any(document.in_doubt for document in latest.values()):
         raise RuleBrokenError(IN_DOUBT)

@@ -30,10 +30,10 @@ from govern.voting.elections.rules.slates import Elected
 from govern.voting.votes.models import Vote
 from govern.voting.votes.rules.minuted import Shortfall, StatedOutcome, StatedResult
 
-NOBODY_CHOSEN = _("Choose who was elected to at least one seat.")
+NOBODY_CHOSEN = _("Enter who was elected for at least one seat.")
 NOBODY_UNELECTED = _(
-    "Nobody can confirm their own election, and no other voter who attended can sign in. Under People, invite one as "
-    "their member's delegate or deputy, with the name that is on the attendance list."
+    "Nobody can confirm their own election, and no other voter who attended can sign in. Under People, invite "
+    "one as their member's voting representative or deputy, with the name that is on the attendance list."
 )
 
 
@@ -102,10 +102,10 @@ def check_seating(rows: Sequence[MinutedSeat], result: StatedResult, terms: Term
         raise RuleBrokenError(_("The secretariat must first record which voters attended."))
     if Shortfall.QUORUM in result.shortfalls:
         raise RuleBrokenError(
-            _("Without a quorum, an election seats nobody. Correct the attendance, or delete the election.")
+            _("Nobody can be elected without a quorum. Correct the attendance, or delete the election.")
         )
     if result.advisory:
-        raise RuleBrokenError(_("Under its rule this election is only advice, so it seats nobody."))
+        raise RuleBrokenError(_("Under its voting rule, this election is advisory and does not fill any seats."))
     check_majority(result, terms)
     for row in rows:
         if row.user.email.endswith(".invalid"):

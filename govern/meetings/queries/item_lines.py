@@ -76,7 +76,7 @@ class ItemLine:
 
     @property
     def title(self) -> str:
-        return str(_("Closed item")) if self.closed else self.item.title
+        return str(_("Confidential item")) if self.closed else self.item.title
 
     @property
     def confidential(self) -> bool:

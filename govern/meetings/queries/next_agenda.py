@@ -33,11 +33,11 @@ def first_items(last: Meeting) -> list[ItemText]:
     # Everybody invited reads them, so they are in the cluster's language whoever plans the meeting.
     with translated_for():
         if last.state is MeetingState.HELD and last.minutes_state is not MinutesState.APPROVED:
-            question = _("Do they reflect what was said and agreed?")
+            question = _("Do the minutes reflect what was said and agreed?")
             items.append(ItemText(approval_title(last), question, minutes_planned=5, kind=ItemKind.DECISION))
         open_tasks = select(Task.id).where(is_of_body(last.body_id), Task.state.in_(UNFINISHED))
         if last.state is not MeetingState.CANCELLED and has_rows(open_tasks):
-            title = _("What became of the tasks")
+            title = _("Progress on tasks")
             purpose = _("Go through the open tasks from earlier meetings.")
             items.append(ItemText(title, purpose, minutes_planned=10, kind=ItemKind.INFORMATION))
         items += propose_taking_note(last)

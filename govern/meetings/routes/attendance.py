@@ -197,4 +197,4 @@ def _choice[Choice: StrEnum](kind: type[Choice], text: str) -> Choice:
     try:
         return kind(text)
     except ValueError:
-        raise InputError(_("This entry was not recognised. Reload the page and press the button again.")) from None
+        raise InputError(_("Govern did not recognise that choice. Reload the page and try again.")) from None

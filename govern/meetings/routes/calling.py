@@ -135,7 +135,7 @@ def _faults(
     for item in items:
         # The item or one of its votes mentions what competitors must decide alone, such as prices.
         if blocking_words(item) or blocking_sentences(item, *vote_texts.get(item.id, ())):
-            text = _("Item %(number)s needs to be allowed.", number=item.position)
+            text = _("Item %(number)s needs competition clearance.", number=item.position)
             yield text, url_for(".release", agenda_item_id=item.id)
     if not notice.recipients:
         text = _(

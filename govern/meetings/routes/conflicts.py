@@ -71,7 +71,10 @@ def set_item_readers(agenda_item: AgendaItem) -> Response:
         return _show(item, form)
     if form.conflicts.data and agreed_by_item([item.id]):
         flash_message(
-            _("This item has tasks. Nobody with a conflict of interest can see them, so check who does them."),
+            _(
+                "This item has tasks. People with a conflict of interest cannot see them, so check who they are "
+                "assigned to."
+            ),
             kind="warn",
         )
     return redirect(_way_back(item), code=303)

@@ -132,7 +132,7 @@ def ask_about_missing_ballots(vote: Vote, voices: list[Voice], form: FlaskForm) 
         return False
     form.form_errors.append(
         _(
-            "%(silent)s of %(all)s have not voted. Wait, or press again to count the votes without them.",
+            "%(silent)s of %(all)s have not voted. Wait, or select the button again to count the votes without them.",
             silent=silent,
             all=len(voices),
         )

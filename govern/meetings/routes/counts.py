@@ -46,7 +46,7 @@ def correct_count(agenda_item: AgendaItem) -> Response:
         raise RuleBrokenError(counts.TOO_LATE)
     entered = read_entered(chosen.detail)
     if not entered:
-        raise RuleBrokenError(_("Every ballot came from a phone, so there is no typed count to correct."))
+        raise RuleBrokenError(_("All votes were cast on phones, so there is no recorded tally to correct."))
     figures, read = _make_form(chosen.vote, entered)
     known = str(len(decision.count_corrections))
     form = SlipForm()

@@ -107,7 +107,7 @@ def _list_uploaded_pdfs(found: Minutes) -> list[UploadedPdf]:
             continue
         about = document.file.name
         if document.item:
-            about = str(_("Not for every reader: %(title)s", title=document.item.shown_title))
+            about = str(_("Restricted item: %(title)s", title=document.item.shown_title))
         uploads.append(UploadedPdf(_part_of(document), document.file.sha256, about))
     return uploads
 

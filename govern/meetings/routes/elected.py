@@ -202,7 +202,7 @@ def _warn_of_unsettled(prepared: Sequence[PreparedElection], body: Body) -> None
 def _choose_body(bodies: Sequence[Body], likely_ids: Sequence[int | None]) -> Body:
     """Return the body that the address names, or else the likeliest."""
     if not bodies:
-        raise RuleBrokenError(_("Add the body and its seats under Bodies first."))
+        raise RuleBrokenError(_("Add the governing body and its seats under Board and committees first."))
     by_id: dict[int | None, Body] = {body.id: body for body in bodies}
     if "body" not in request.args:
         return next((by_id[key] for key in likely_ids if key in by_id), bodies[0])

@@ -254,7 +254,10 @@ class FactsPage:
         asked_about = self.items if sends else []
         if describe_document_doubts(self.latest, self.readers, asked_about) and not request.form.get("not_secret"):
             raise InputError(
-                _("Upload the main document without its closed matter. If it has none, tick the box below the warning.")
+                _(
+                    "Upload the main document without the confidential content. If it has none, tick the box "
+                    "below the warning."
+                )
             )
         if not sends:
             enter_facts(actor(), self.meeting, facts)

@@ -97,8 +97,8 @@ def describe_document_doubts(
         if item.id in readers.kept_from:
             doubts.append(
                 _(
-                    "Whatever the main document says about “%(title)s” goes to all its readers. Govern takes nothing "
-                    "out of it.",
+                    "Anything the main document says about “%(title)s” will be seen by all its readers. Govern "
+                    "does not remove anything from it.",
                     title=item.shown_title,
                 )
             )
@@ -107,17 +107,21 @@ def describe_document_doubts(
         _title, says_closed = read_closed_title(paragraph)
         if says_closed:
             doubts.append(
-                _("“%(words)s” is in the main document. All its readers will read what follows it.", words=words)
+                _("“%(words)s” is in the main document. All its readers will see the text that follows.", words=words)
             )
         elif paragraph in kept_apart and len(paragraph) >= SHORTEST_SECRET:
-            doubts.append(_("“%(words)s” is in an item's own text, and in the main document too.", words=words))
+            doubts.append(
+                _("“%(words)s” appears both in an item's separate text and in the main document.", words=words)
+            )
     return doubts
 
 
 def describe_opening_doubts(meeting: Meeting, facts: Mapping[str, Any], people: Sequence[Attendance]) -> list[str]:
     """Warn of an opening time that may be wrong, because who counts as late, and so the quorum, depends on it."""
     if meeting.opening_time >= (meeting.ended_at or meeting.ends_at):
-        return [_("The meeting opened after its planned end. Enter its end under “Correct the times”.")]
+        return [
+            _("The meeting opened after its planned end time. Enter the actual end time under “Correct the times”.")
+        ]
     late = [line for line in list_latecomers(meeting, people) if vote_of(meeting.body_kind, line) is not None]
     if not late or not facts.get("roll_calls"):
         return []
@@ -125,10 +129,10 @@ def describe_opening_doubts(meeting: Meeting, facts: Mapping[str, Any], people: 
     if meeting.opened_at and had_quorum:
         return []
     doubt = ngettext(
-        "%(num)s voter was ticked off after the opening at %(hour)s, and does not count for its quorum. If that is "
-        "wrong, go back and select “Correct the times”.",
-        "%(num)s voters were ticked off after the opening at %(hour)s, and do not count for its quorum. If that is "
-        "wrong, go back and select “Correct the times”.",
+        "%(num)s voter was marked as present after the opening at %(hour)s, and does not count towards the "
+        "quorum at that time. If that is wrong, go back and select “Correct the times”.",
+        "%(num)s voters were marked as present after the opening at %(hour)s, and do not count towards the "
+        "quorum at that time. If that is wrong, go back and select “Correct the times”.",
         len(late),
         hour=formats.current().hour(meeting.opening_time),
     )
@@ -140,7 +144,7 @@ def _describe_sensitive(lines: Sequence[ItemLine]) -> list[str]:
     found = {line.item.position: sensitive_words(line.item.minute) for line in lines if line.item.released_at is None}
     return [
         _(
-            "Item %(item)s mentions: %(words)s. Competitors must decide this independently.",
+            "Item %(item)s mentions: %(words)s. Competitors must decide these matters independently.",
             item=item,
             words=", ".join(words),
         )

@@ -44,7 +44,7 @@ __all__ = ["KINDS", "is_open_to_floor", "is_own_purchase", "names_no_subject", "
 MODES = {**OFFERED_MODES, Mode.UNSTATED: ""}
 
 STATES = {
-    MeetingState.PREPARED: ("plain", _l("Being prepared"), "pencil"),
+    MeetingState.PREPARED: ("plain", _l("Draft"), "pencil"),
     MeetingState.CALLED: ("info", _l("Called"), "send"),
     MeetingState.HELD: ("mute", _l("Held"), "check"),
     MeetingState.CANCELLED: ("bad", _l("Cancelled"), "ban"),
@@ -98,13 +98,13 @@ def took_part_words(needed: Quorum) -> str:
     if needed.unit == BY_WEIGHT:
         sentence = _("%(here)s of %(all)s votes were present or represented.", **figures)
     else:
-        sentence = _("Of %(all)s entitled to vote, %(here)s were present or represented.", **figures)
+        sentence = _("%(here)s of the %(all)s entitled to vote were present or represented.", **figures)
     if not needed.least:
         return str(sentence)
     if needed.holds:
-        quorum = _("The quorum for ordinary decisions, %(least)s, was reached.", least=needed.least)
+        quorum = _("The quorum for ordinary decisions (%(least)s) was reached.", least=needed.least)
     else:
-        quorum = _("The quorum for ordinary decisions, %(least)s, was not reached.", least=needed.least)
+        quorum = _("The quorum for ordinary decisions (%(least)s) was not reached.", least=needed.least)
     # The quorum of a college begins with its name. For the whole body that is empty, and the colon goes.
     return f"{needed.within.removeprefix(COLLEGE)}: {sentence} {quorum}".removeprefix(": ")
 
@@ -117,17 +117,17 @@ def state_tag(meeting: Meeting) -> tuple[str, str, str]:
 
 
 ANSWERS = {
-    Answer.YES: _l("I am coming"),
+    Answer.YES: _l("I will attend"),
     Answer.ONLINE: _l("Online"),
-    Answer.NO: _l("I cannot come"),
-    Answer.ALTERNATE: _l("Somebody else is coming"),
+    Answer.NO: _l("I cannot attend"),
+    Answer.ALTERNATE: _l("Somebody else will attend"),
 }
 
 
 ANSWERS_OF_OTHERS = {
-    Answer.YES: _l("is coming"),
-    Answer.ONLINE: _l("is coming online"),
-    Answer.NO: _l("cannot come"),
+    Answer.YES: _l("will attend"),
+    Answer.ONLINE: _l("will attend online"),
+    Answer.NO: _l("cannot attend"),
     Answer.ALTERNATE: _l("is sending somebody else"),
 }
 
@@ -135,7 +135,7 @@ ANSWERS_OF_OTHERS = {
 def expected_of(meeting: Meeting, attendance: Sequence[Attendance]) -> tuple[str, bool]:
     """Return a forecast such as "4 of 9 said yes, 5 needed", and whether that is enough."""
     needed = count_expected(meeting, attendance).quorums[0]
-    said = _("%(here)s of %(entitled)s said yes", here=needed.here, entitled=needed.entitled)
+    said = _("%(here)s of %(entitled)s will attend", here=needed.here, entitled=needed.entitled)
     least = _("%(least)s needed", least=needed.least)
     return (f"{said}, {least}" if needed.least else str(said)), needed.holds
 

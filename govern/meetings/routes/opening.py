@@ -173,7 +173,8 @@ def _ask_about_rule(item: AgendaItem, form: OpeningForm) -> bool:
     form.doubted.data = str(form.rule.data)
     form.form_errors.append(
         _(
-            "The rule “%(rule)s” seems to apply to this matter. Choose it, or press again to keep your choice.",
+            "The rule “%(rule)s” seems to apply to this matter. Choose it, or select the button again to keep "
+            "your choice.",
             rule=meant.name,
         )
     )
@@ -188,7 +189,10 @@ def _ask_about_secrecy(chosen: VoteLine | None, form: OpeningForm) -> bool:
     if not demands or form.demands_seen.data == str(len(demands)):
         return False
     form.form_errors.append(
-        _("Somebody has asked for a secret ballot. Make the vote secret, or press again to hold an open ballot.")
+        _(
+            "Somebody has asked for a secret ballot. Make the vote secret, or select the button again to hold an "
+            "open ballot."
+        )
     )
     return True
 

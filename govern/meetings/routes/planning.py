@@ -88,7 +88,8 @@ def _plan(form: MeetingForm) -> Meeting:
         for item in carry_over(actor(), meeting, last):
             flash_message(
                 _(
-                    "The documents for “%(title)s” will stay with the last meeting: there is no matching item here.",
+                    "The documents for “%(title)s” will stay with the previous meeting, because this agenda has "
+                    "no matching item.",
                     title=item.title,
                 ),
                 kind="warn",

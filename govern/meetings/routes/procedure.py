@@ -18,9 +18,9 @@ from govern.web import formats
 WAYS = {
     "online": _l("The vote was held online."),
     "paper": _l("The vote was by paper ballot."),
-    "phones": _l("The vote was held on phones."),
+    "phones": _l("Voters used their phones to vote."),
     "hands": _l("The vote was by show of hands."),
-    "mixed": _l("The vote was held on phones and by show of hands."),
+    "mixed": _l("Voters used their phones or a show of hands to vote."),
 }
 
 
@@ -56,7 +56,7 @@ def _name_moment(meeting: Meeting, roll_call: Mapping[str, Any]) -> str:
         return _describe_opening(meeting)
     if taken_at > meeting.starts_at + OLD_SETTLING_IN:
         return str(_("Attendance was first taken at %(hour)s.", hour=hour))
-    return str(_("Attendance for the opening was taken at %(hour)s.", hour=hour))
+    return str(_("Attendance at the opening was recorded at %(hour)s.", hour=hour))
 
 
 def _describe_opening(meeting: Meeting) -> str:
@@ -84,7 +84,7 @@ def describe_procedure(particulars: Mapping[str, Any]) -> str:
     elif particulars["amendment"]:
         sentences.append(_("This amendment came from the floor, and was not part of the notice."))
     elif particulars["from_floor"]:
-        sentences.append(_("These words were not part of the notice."))
+        sentences.append(_("This wording was not part of the notice."))
     if particulars["restarted"]:
         sentences.append(_("An earlier vote on this matter was stopped, and its ballots were not counted."))
     sentences.append(str(WAYS[particulars["way"]]))
@@ -109,12 +109,12 @@ def describe_procedure(particulars: Mapping[str, Any]) -> str:
         )
     if particulars["way"] != "online":
         figures = {"here": particulars["present"], "all": particulars["voters"]}
-        sentences.append(_("Present or represented at this vote: %(here)s of %(all)s with a vote.", **figures))
+        sentences.append(_("Present or represented at this vote: %(here)s of %(all)s eligible to vote.", **figures))
     if online := particulars.get("without_paper"):
         in_room = particulars["present"] - len(online)
         sentences.append(
             _(
-                "Of these, in the room: %(here)s. Online, and so without a ballot paper: %(names)s.",
+                "Of these, in the room: %(here)s. Attending online, without a ballot paper: %(names)s.",
                 here=in_room,
                 names="; ".join(online),
             )

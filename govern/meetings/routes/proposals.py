@@ -36,7 +36,7 @@ def proposals() -> Response:
     if form.validate_on_submit() and accepted(form, act):
         # The secretariat answers proposals itself, and finds its own in the list.
         if not access.may_manage_meetings(actor()):
-            flash_message(_("Your request is with the secretariat. You will get the answer by email."))
+            flash_message(_("Your request has been sent to the secretariat. You will get the answer by email."))
         return redirect(url_for(".proposals"), code=303)
     return _show_proposals(form)
 
@@ -46,7 +46,7 @@ def proposals() -> Response:
 def join_demand(proposal: Proposal) -> Response:
     """The own member demands an assembly for this item too."""
     proposals_actions.join_demand(actor(), proposal)
-    flash_message(_("Your organisation has joined the demand for this assembly."))
+    flash_message(_("Your organisation has joined the request for this assembly."))
     return redirect(url_for(".proposals", _anchor=f"proposal-{proposal.id}"), code=303)
 
 

@@ -48,7 +48,10 @@ def record_held() -> Response:
         has_document = not form.approved.data
         if same_day is not None and not (same_day.has_passed_uncalled and has_document):
             form.form_errors = [
-                _("This body already has a meeting on that day. Use that one, or confirm that this was another.")
+                _(
+                    "This body already has a meeting on that date. Use that meeting, or confirm that this was a "
+                    "different one."
+                )
             ]
         elif next_page := attempt(form, lambda: _record(form, same_day)):
             flash_message(_("Past meeting recorded"))

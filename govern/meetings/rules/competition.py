@@ -146,7 +146,7 @@ def check_released(item: GuardedItem, *texts: str) -> None:
         raise RuleBrokenError(
             _(
                 "Item %(position)s mentions “%(words)s”, which competitors must decide independently. The "
-                "secretariat or the auditor must allow it first, giving a reason.",
+                "secretariat or the auditor must clear it first, giving a reason.",
                 position=item.position,
                 words="”, “".join(words),
             )

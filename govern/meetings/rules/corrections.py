@@ -50,7 +50,7 @@ def check_answering(minutes: MinutesState, *, answered: bool, accepted: bool, an
     if answered:
         raise RuleBrokenError(_("This correction request has already been answered."))
     if accepted and lacks_text:
-        raise RuleBrokenError(_("Write the corrected text of the item."))
+        raise RuleBrokenError(_("Enter the corrected text of the item."))
     if not accepted and not answer.strip():
         raise RuleBrokenError(
             _("Say why you are refusing the correction. The person who asked for it will see the reason.")
@@ -93,7 +93,7 @@ def check_corrected(text: str, new_text: str, answer: str) -> None:
         raise RuleBrokenError(
             _(
                 "The text of the item has not changed. Correct it below. If you corrected something else, such "
-                "as a task, say so in the answer."
+                "as a task, say so in your reply."
             )
         )
 

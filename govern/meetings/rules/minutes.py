@@ -47,7 +47,7 @@ def check_circulating(meeting: MeetingTimes, now: datetime, unmarked: Sequence[s
     check_minutable(state_of(meeting, now), meeting.minutes_state)
     obstacles = []
     if meeting.ended_at is None and now < meeting.ends_at:
-        obstacles.append(_("The meeting is still in progress. Press “End the meeting” first."))
+        obstacles.append(_("The meeting is still in progress. Select “End the meeting” first."))
     if unmarked:
         names = shorten(", ".join(unmarked), 200, placeholder=" …")
         obstacles.append(_("Record the attendance first. There is no entry yet for: %(names)s.", names=names))

@@ -67,7 +67,7 @@ def check_call(  # noqa: PLR0913 - all that a call rests on
         raise RuleBrokenError(_("The agenda is empty. Add at least one item before you call the meeting."))
     if not participants:
         raise RuleBrokenError(
-            _("Nobody can be invited: all seats on this body are vacant, and no member has a delegate.")
+            _("Nobody can be invited: all seats on this body are vacant, and no member has a voting representative.")
         )
     _check_notice(given, asked, short_notice)
 
@@ -77,8 +77,8 @@ def _check_notice(given: int, asked: int, reason: str) -> None:
     if given < asked and not reason.strip():
         raise RuleBrokenError(
             _(
-                "The by-laws require %(asked)s days' notice. This date gives %(given)s. Choose a later "
-                "date, or say why the notice is shorter. The reason will be recorded.",
+                "The statutes require %(asked)s days' notice. This date gives %(given)s. Choose a later date, or "
+                "say why the notice is shorter. The reason will be recorded.",
                 asked=asked,
                 given=given,
             )
@@ -136,6 +136,6 @@ class PostedNotice(NamedTuple):
 
 def check_posted_notice(posted: PostedNotice, *, today: date, meets_on: date) -> None:
     if posted.on > min(today, meets_on):
-        raise InputError(_("The day of that notice cannot be in the future or after the meeting."))
+        raise InputError(_("The date of the notice cannot be in the future or after the meeting."))
     if meets_on - posted.on >= timedelta(days=365):
         raise InputError(_("That notice would be a year or more before the meeting. Check the year."))

@@ -45,16 +45,19 @@ def check_times(
 ) -> None:
     """Refuse times that cannot be true. ``business`` is when the second call and the votes in the room were opened."""
     if opened_at < earliest:
-        raise InputError(_("The meeting cannot have opened before %(moment)s.", moment=earliest))
+        raise InputError(_("The opening time cannot be earlier than %(moment)s.", moment=earliest))
     if max(opened_at, ended_at or opened_at) > now:
         raise InputError(_("This time is in the future. Enter it once it has passed."))
     if ended_at is not None and ended_at <= opened_at:
-        raise InputError(_("The meeting must end after it opened."))
+        raise InputError(_("The end time must be after the opening time."))
     for moment in sorted(business):
         is_after_end = ended_at is not None and moment > end_of_minute(ended_at)
         if moment < opened_at or is_after_end:
             raise InputError(
-                _("A vote or the second call began on %(moment)s. The meeting must have been open then.", moment=moment)
+                _(
+                    "A vote or the second call began on %(moment)s. Enter times that show the meeting was open then.",
+                    moment=moment,
+                )
             )
 
 

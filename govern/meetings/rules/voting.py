@@ -44,13 +44,13 @@ def check_voting(meeting: MeetingTimes, item: GuardedItem, now: datetime) -> Non
     if not is_running(meeting, now):
         raise RuleBrokenError(
             _(
-                "You can vote here only while the meeting is in progress. Prepare the vote under Voting, "
-                "then add it to this item."
+                "You can vote here only while the meeting is in progress. Draft the vote under Voting, then add "
+                "it to this item."
             )
         )
     check_decidable(item.title)
     if blocking_words(item):
-        raise RuleBrokenError(_("This item must be allowed first, with a reason."))
+        raise RuleBrokenError(_("This item needs competition clearance first, with a reason."))
 
 
 def may_count_again(vote: CountedVote, others: Sequence[CountedVote]) -> bool:

@@ -41,14 +41,23 @@ from govern.voting.votes.rules.decisions import BY_DECISION, ActKind, standing_a
 from govern.words import words_of
 
 COLUMNS = (
-    Column("number", _("Number"), hint=_("Without one, a decision is listed under its date."), longest=LONGEST_NUMBER),
+    Column("number", _("Number"), hint=_("Decisions without a number are listed by date."), longest=LONGEST_NUMBER),
     Column("decided_on", _("Date"), Holds.DAY, required=True),
-    Column("body", _("Decided by"), required=True, hint=_("The name or code of a body.")),
+    Column("body", _("Decided by"), required=True, hint=_("The name or code of a governing body.")),
     Column("title", _("Title"), required=True, longest=LONGEST_TITLE),
     Column("text", _("Text"), Holds.LINES, longest=LONGEST_TEXT),
     Column("outcome", _("Result"), hint=_("Enter adopted, rejected or elected.")),
-    Column("ended_on", _("No longer in force from"), Holds.DAY, hint=_("If it has been replaced or revoked.")),
-    Column("confidential", _("Closed to others"), hint=_("Yes, if only the body that took the decision may read it.")),
+    Column(
+        "ended_on",
+        _("No longer in force from"),
+        Holds.DAY,
+        hint=_("Only if the decision has been replaced or revoked."),
+    ),
+    Column(
+        "confidential",
+        _("Confidential"),
+        hint=_("Enter yes if only the governing body that took the decision may read it."),
+    ),
     Column("votes_for", _("Votes for"), hint=_("The counts are added below the text."), rare=True),
     Column("votes_against", _("Votes against"), rare=True),
     Column("abstentions", _("Abstentions"), rare=True),
@@ -66,8 +75,8 @@ HELD_UP = {
 
 class DecisionsForm(ImportForm):
     confidential = BooleanField(
-        _l("Close all these decisions to others"),
-        description=_l("Only those who belong to the body, the secretariat and the auditor can read this."),
+        _l("Make all these decisions confidential"),
+        description=_l("Only members of the governing body, the secretariat and the auditor can read this."),
     )
 
 
@@ -82,7 +91,8 @@ def plan_decisions(_actor: Actor, rows: Sequence[Row]) -> Plan[NewDecision]:
         with plan.checking(row):
             if row["decided_on"] >= set_up_on:
                 why = _(
-                    "Only decisions from before %(day)s can go in a table. Record this one separately.", day=set_up_on
+                    "Only decisions from before %(day)s can be imported from a table. Record this one separately.",
+                    day=set_up_on,
                 )
                 raise CellError("decided_on", why)
             body = _find_body(row["body"], bodies)
@@ -100,7 +110,7 @@ def plan_decisions(_actor: Actor, rows: Sequence[Row]) -> Plan[NewDecision]:
             plan.add(row, numbered, remark, number=numbered.number, body=body.name, outcome=outcome)
     if not has_results:
         plan.notes.append(_("The table gives no results, so every decision will be recorded as adopted."))
-    plan.notes.append(_("Everybody who can sign in will be able to read the decisions, except those closed to others."))
+    plan.notes.append(_("Everybody who can sign in will be able to read the decisions, except confidential ones."))
     plan.notes.append(_("A second person must confirm the whole table. The members will not get an email."))
     return plan
 
@@ -122,7 +132,9 @@ def _find_body(text: str, bodies: Bodies) -> Body:
     if len(found) != 1:
         names = ", ".join(sorted({body.name for body in chain.from_iterable(bodies.values())}))
         why = _(
-            "'%(name)s' is not one of your bodies: %(names)s. Correct it, or add that body.", name=text, names=names
+            "'%(name)s' is not one of your governing bodies: %(names)s. Correct it, or add that body.",
+            name=text,
+            names=names,
         )
         raise CellError("body", why)
     return found[0]
@@ -199,7 +211,7 @@ def _address_of(run: TableImport) -> str:
 
 
 def _refuse_undo(_actor: Actor, _run: TableImport) -> None:
-    raise RuleBrokenError(_("One person asks to undo a record, and another agrees."))
+    raise RuleBrokenError(_("Undoing a record needs two people: one to request it and another to approve it."))
 
 
 def follow_paper_vote(actor: Actor, paper_vote: PaperVote) -> None:

@@ -24,15 +24,20 @@ from govern.people.members.rules.lookup import index_by_code_and_name
 from govern.services.cluster.queries import today_here
 
 COLUMNS = (
-    Column("member", _("Member"), required=True, hint=_("Its code or name.")),
-    Column("reference", _("Mandate reference"), required=True, hint=_("The one the bank has on record.")),
+    Column("member", _("Member"), required=True, hint=_("The member's code or name.")),
+    Column("reference", _("Mandate reference"), required=True, hint=_("The reference that the bank has on record.")),
     Column("iban", _("IBAN"), required=True),
     Column("signed_on", _("Signed on"), Holds.DAY, required=True),
-    Column("collected_on", _("Last collection"), Holds.DAY, hint=_("A mandate lapses after 36 months without one.")),
+    Column(
+        "collected_on",
+        _("Last collection"),
+        Holds.DAY,
+        hint=_("A mandate lapses after 36 months without a collection."),
+    ),
     Column("holder", _("Account holder"), rare=True),
     Column("bic", _("BIC"), rare=True),
     Column("scheme", _("Scheme"), hint=_("CORE or B2B. Leave empty for CORE.")),
-    Column("one_off", _("One collection only"), hint=_("Yes or no. Leave empty for no."), rare=True),
+    Column("one_off", _("One-off collection"), hint=_("Yes or no. Leave empty for no."), rare=True),
     Column("ended_on", _("Ended on"), Holds.DAY, hint=_("Mandates that have ended are left out."), rare=True),
 )
 
@@ -148,7 +153,7 @@ def list_mandate_rows(actor: Actor) -> Iterator[Cells]:
 MANDATES = TableKind(
     key="mandates",
     title=_("Direct debit mandates"),
-    lead=_("Each keeps its reference, so nobody has to sign again."),
+    lead=_("Each mandate keeps its reference, so nobody has to sign again."),
     columns=COLUMNS,
     may_import=may_manage_dues,
     plan=plan_mandates,

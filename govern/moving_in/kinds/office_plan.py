@@ -76,7 +76,8 @@ def plan_offices(actor: Actor, rows: Sequence[Row]) -> Plan[Office]:
     if board_name:
         plan.notes.append(
             _(
-                "The list names no body, so its seats go to %(body)s. For another one, add the column “Body”.",
+                "The list does not name a governing body, so its seats will be added to %(body)s. To use a "
+                "different one, add the column “Body”.",
                 body=board_name,
             )
         )
@@ -90,14 +91,17 @@ def plan_offices(actor: Actor, rows: Sequence[Row]) -> Plan[Office]:
         )
     new_bodies = [body.name for body in planner.bodies if body.id is None]
     if new_bodies:
-        plan.notes.append(_("New bodies: %(names)s.", names=new_bodies))
+        plan.notes.append(_("New governing bodies: %(names)s.", names=new_bodies))
     endless = [body.name for body in planner.bodies if body.id is None and not body.term_months]
     if endless:
         plan.notes.append(
-            _("Later terms in %(names)s will have no end date until you set their length under Bodies.", names=endless)
+            _(
+                "Later terms in %(names)s will have no end date until you set their length under Board and committees.",
+                names=endless,
+            )
         )
     plan.notes.append(
-        _("New holders will get no email or rights yet. Next, you will choose when the invitations go out.")
+        _("New office holders will not get an email or access yet. Next, you will choose when the invitations go out.")
     )
     return plan
 
@@ -140,7 +144,7 @@ def _find_officer(row: Row) -> str | None:
 def _offer_books(proposal: Proposal, seat: PlannedSeat) -> Proposal:
     """Add the answer that lets the seat carry the role. A title alone gives no rights, so it does not preselect it."""
     seat_only = proposal.answers[proposal.chosen]
-    words = _("%(seat)s, and the role of treasurer", seat=seat_only.words)
+    words = _("%(seat)s, with the role of treasurer", seat=seat_only.words)
     answers = {key: Answer(each.words, {**each.cells, KEEPS_BOOKS: "no"}) for key, each in proposal.answers.items()}
     answers[KEEPS_BOOKS] = Answer(words, {**seat_only.cells, KEEPS_BOOKS: "yes"})
     return replace(proposal, answers=answers, chosen=KEEPS_BOOKS if seat.carries_treasurer else proposal.chosen)
@@ -218,7 +222,7 @@ class _Planner:
 
     def plan_row(self, row: Row) -> None:
         if row["last_day"] and row["last_day"] < row["first_day"]:
-            raise CellError("last_day", _("The last day is before the first. Change one of them."))
+            raise CellError("last_day", _("The end date is before the start date. Change one of them."))
         email, user = self._find_person(row)
         office = Office(row, email, user, row["last_day"], stays=bool(read_answer(row, "stays")))
         if row["body"]:
@@ -269,10 +273,10 @@ class _Planner:
         row = office.row
         meaning = _find_officer(row)
         if meaning is None:
-            why = _("Name the body. It is required for everybody except treasurers, auditors and observers.")
+            why = _("Enter the governing body. It is required for everybody except treasurers, auditors and observers.")
             raise CellError("body", f"{row['office']} ({row['name']}): {why}")
         if office.stays:
-            raise CellError("stays", _("This is only for a seat on a body. Leave it empty."))
+            raise CellError("stays", _("This applies only to a seat on a governing body. Leave it empty."))
         role = Role(meaning)
         tenure = self._tenure(row["name"], office.user, row["first_day"], office.last, stays=False)
         if not self._is_known(row, tenure, self.officers[role]):
@@ -294,7 +298,7 @@ class _Planner:
             return
         if row["last_day"] is None and office.last and office.last < self.today:
             raise CellError(
-                "last_day", _("A term starting on that date ended on %(day)s. Fill in the last day.", day=office.last)
+                "last_day", _("A term starting on that date ended on %(day)s. Enter the end date.", day=office.last)
             )
         seat = choose_seat(row, body, tenure, is_past=self.has_ended(row))
         if seat not in body.seats and row["member"]:
@@ -378,7 +382,7 @@ class _Planner:
                 remarks.append(_("new seat"))
             # The page of the body says that holders stay, so the exception has to be said.
             if office.body.stays and office.last and not office.stays and not self.has_ended(row):
-                remarks.append(_("leaves on the last day, unless “Stays until replaced” says yes"))
+                remarks.append(_("leaves on the end date, unless “Stays until replaced” is set to yes"))
             if offers_books:
                 remarks.append(_("choose below whether the seat carries the role of treasurer"))
             elif not self.has_ended(row):
@@ -395,11 +399,9 @@ class _Planner:
             return []
         officer = _find_officer(row)
         if officer == Role.TREASURER or read_answer(row, KEEPS_BOOKS):
-            return [_("sits in the body only: you can give the seat the role of treasurer on its page")]
+            return [_("has a seat only: you can give the seat the role of treasurer on its page")]
         if officer:
-            how = _(
-                "sits in the body only: to let them read the books, add a second row with the same office and no body"
-            )
+            how = _("has a seat only: to let them read the accounts, add a second row with the same office and no body")
             return [how]
         return []
 

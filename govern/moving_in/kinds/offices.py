@@ -59,14 +59,14 @@ COLUMNS = (
         longest=LONGEST,
         expected=True,
     ),
-    Column("first_day", _("First day"), Holds.DAY, required=True),
+    Column("first_day", _("Start date"), Holds.DAY, required=True),
     Column("last_day", _("Last day"), Holds.DAY, hint=_("Leave empty for the body's usual term.")),
     Column("email", _("Email address"), hint=_("Required for current office holders."), expected=True),
     Column("document", _("Appointment document"), rare=True),
     Column(
         "stays",
         _("Stays until replaced"),
-        hint=_("Yes means the holder keeps the seat after the last day."),
+        hint=_("Enter yes if the holder keeps the seat after the end date."),
         rare=True,
     ),
     Column("position", _("Seat number"), rare=True),
@@ -267,14 +267,15 @@ def list_office_rows(actor: Actor) -> Iterator[Cells]:
 OFFICES = TableKind(
     key="offices",
     title=_("Offices and seats"),
-    lead=_("Current and former office holders. New bodies and their seats will be added."),
+    lead=_("Current and former office holders. New governing bodies and their seats will be added."),
     columns=COLUMNS,
     may_import=may_invite_holders,
     plan=plan_offices,
     store=store_offices,
     undo=undo_offices,
     undo_text=_(
-        "The terms of office, and the seats and people imported with them, will be removed. New bodies will be kept."
+        "The terms of office, and the seats and people imported with them, will be removed. New governing bodies "
+        "will be kept."
     ),
     list_rows=list_office_rows,
     list_page="bodies.index",

@@ -38,8 +38,8 @@ from govern.web.dates import DateField
 from govern.web.forms import Required
 
 COLUMNS = (
-    Column("member", _("Member"), required=True, hint=_("Its code or name.")),
-    Column("reference", _("Invoice number"), hint=_("Repeat it for each instalment."), longest=LONGEST),
+    Column("member", _("Member"), required=True, hint=_("The member's code or name.")),
+    Column("reference", _("Invoice number"), hint=_("Repeat the number for each instalment."), longest=LONGEST),
     Column("dated_on", _("Invoice date"), Holds.DAY),
     Column("due_on", _("Due"), Holds.DAY, hint=_("Required for every debt.")),
     Column("amount", _("Open amount"), Holds.AMOUNT, required=True, hint=_("Use a minus sign for a credit.")),
@@ -48,7 +48,7 @@ COLUMNS = (
 
 class OpenItemsForm(ImportForm):
     on = DateField(
-        _l("Books begin on"),
+        _l("Accounts start on"),
         [Required()],
         default=today_here,
         description=_l("The date on which these amounts were outstanding. Record later payments in Govern."),
@@ -82,7 +82,7 @@ def plan_open_items(_actor: Actor, rows: Sequence[Row]) -> Plan[OpenItem]:
     for row in rows:
         with plan.checking(row):
             if not row["amount"].minor:
-                plan.skip(row, _("Nothing is open"))
+                plan.skip(row, _("Nothing is outstanding"))
                 continue
             item = _read_item(row, member_id_in(row, index), today)
             identity = _identity(item.member_id, item.reference, item.due_on, item.amount_minor)
@@ -90,11 +90,11 @@ def plan_open_items(_actor: Actor, rows: Sequence[Row]) -> Plan[OpenItem]:
                 plan.skip(row)
                 continue
             if identity in seen:
-                raise CellError("reference", _("the same item is in an earlier row; give each its reference"))
+                raise CellError("reference", _("the same item is in an earlier row; give each its own reference"))
             if _is_invoice(item) and (item.member_id, identity.reference) in known_invoices:
                 why = _(
-                    "This invoice is already in Govern with a different amount or due date. Credit it, or "
-                    "undo its import."
+                    "This invoice is already in Govern with a different amount or due date. Issue a credit note, "
+                    "or undo its import."
                 )
                 raise CellError("reference", why)
             seen.add(identity)
@@ -161,18 +161,18 @@ def _describe(items: Sequence[OpenItem]) -> list[str]:
     credit = Money(-sum(item.amount_minor for item in items if item.amount_minor < 0), currency)
     return [
         _("Members owe %(owed)s and have paid %(ahead)s in advance.", owed=debt, ahead=credit),
-        _("Nobody will get an email. A debt that is long overdue will suspend the member's vote."),
+        _("Nobody will get an email. A debt that is long overdue will suspend the member's voting rights."),
     ]
 
 
 def store_open_items(actor: Actor, _run: TableImport, items: Sequence[OpenItem], options: Options) -> Made:
     on = options["on"]
     if on > today_here():
-        raise InputError(_("The books cannot begin in the future. Choose today or an earlier date."))
+        raise InputError(_("The accounts cannot start in the future. Choose today or an earlier date."))
     for item in items:
         if item.dated_on and item.dated_on > on:
             why = _(
-                "The invoice in row %(row)s is dated %(day)s. The books cannot begin before that.",
+                "The invoice in row %(row)s is dated %(day)s. The accounts cannot start before that.",
                 row=item.row,
                 day=item.dated_on,
             )
@@ -234,8 +234,8 @@ OPEN_ITEMS = TableKind(
         "Each amount must be the unpaid balance, with a minus sign for a credit. If it is not, correct the file."
     ),
     undo_text=_(
-        "The debts and credits will be cancelled, and members will be able to see this. To reduce"
-        " just one bill, issue a correction instead."
+        "The debts and credits will be cancelled, and members will be able to see this. To reduce just one "
+        "invoice, issue a credit note instead."
     ),
     list_rows=list_open_item_rows,
     list_page="dues.index",

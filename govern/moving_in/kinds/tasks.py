@@ -27,7 +27,7 @@ from govern.words import words_of
 
 COLUMNS = (
     Column("title", _("Task"), required=True, longest=LONGEST_TITLE),
-    Column("owner", _("Owner"), required=True, hint=_("A member, a body, a department or “Secretariat”.")),
+    Column("owner", _("Owner"), required=True, hint=_("A member, a governing body, a department or “Secretariat”.")),
     Column("due_on", _("Due"), Holds.DAY, required=True),
     Column("state", _("State"), hint=_("Open, accepted or done. Tasks that are done are left out.")),
     Column("detail", _("Details"), Holds.LINES, longest=LONGEST),
@@ -108,7 +108,8 @@ def _find_owner(text: str, owners: Owners) -> tuple[Owner, str]:
     found = list(owners.get(key_of(text), {}).items())
     if len(found) != 1:
         why = _(
-            "'%(name)s' does not match exactly one member, body or department. Use its code or full name.", name=text
+            "'%(name)s' matches no member, governing body or department, or more than one. Use its code or full name.",
+            name=text,
         )
         raise CellError("owner", why)
     return found[0]
@@ -133,8 +134,8 @@ def list_task_rows(actor: Actor) -> Iterator[Cells]:
 
 TASKS = TableKind(
     key="tasks",
-    title=_("Running tasks"),
-    lead=_("What still needs doing, including anything overdue."),
+    title=_("Open tasks"),
+    lead=_("Tasks that are not done yet, including overdue ones."),
     columns=COLUMNS,
     may_import=may_assign_tasks,
     plan=plan_tasks,

@@ -48,10 +48,10 @@ def list_steps() -> list[Step]:
     today = today_here()
     imported = count_imported()
     recorded, waiting = count_earlier()
-    hint = _("Including former members and delegates.")
+    hint = _("Including former members and voting representatives.")
     steps = [Step(_("Members"), hint, url_for("members.imports"), len(list_roll(today)))]
     # Before the opening balances, because a debt without a number of its own gets the next one.
-    hint = _("Continue from your last bill and decision.")
+    hint = _("Continue from your last invoice and decision.")
     href = url_for("overview.numbering", moving_in=1)
     steps.append(Step(_("Numbering"), hint, href, is_answered=is_numbering_confirmed(today.year)))
     for kind in list_kinds():
@@ -60,12 +60,14 @@ def list_steps() -> list[Step]:
             steps.append(Step(kind.title, kind.lead, href, recorded[""], waiting[""]))
         else:
             steps.append(Step(kind.title, kind.lead, href, imported.get(kind.key, 0)))
-    title = _("Dues already billed for %(year)s", year=today.year)
+    title = _("Dues already charged for %(year)s", year=today.year)
     href = url_for("dues.earlier_billing", year_id=today.year)
-    steps.append(Step(title, _("So that nobody is billed twice."), href, len(list_earlier_billing(today.year))))
-    hint = _("The minutes of meetings before Govern, as they were written.")
+    steps.append(
+        Step(title, _("This stops members from being charged twice."), href, len(list_earlier_billing(today.year)))
+    )
+    hint = _("The original minutes of meetings held before you started using Govern.")
     steps.append(Step(_("Old minutes"), hint, url_for("moving_in.minutes"), imported.get("minutes", 0)))
-    hint = _("Upload the file, then choose “It was adopted on paper”.")
+    hint = _("Upload the file, then choose “Already adopted on paper”.")
     if draft_kinds.find("standard"):
         href = url_for("standards.new")
         steps.append(Step(_("Standards in force"), hint, href, recorded["standard"], waiting["standard"]))

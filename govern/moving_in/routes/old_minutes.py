@@ -65,7 +65,7 @@ def check_minutes(upload: TableImport) -> Response:
 
     if form.validate_on_submit() and accepted(form, act):
         done = ngettext("%(num)s file imported.", "%(num)s files imported.", upload.row_count)
-        flash_message(done, href=url_for("meetings.old_minutes"), href_text=_("See what was imported"))
+        flash_message(done, href=url_for("meetings.old_minutes"), href_text=_("View the imported records"))
         return to_next_step(Past.MOVING_IN, url_for(".index"))
     return page(
         "moving_in/check_minutes.html",
@@ -88,4 +88,4 @@ def undo_minutes(upload: TableImport) -> Response:
 
 
 def _crumbs() -> list[tuple[str, str]]:
-    return [(_("Move in"), url_for(".index")), (_("Old minutes"), url_for(".minutes"))]
+    return [(_("Import records"), url_for(".index")), (_("Old minutes"), url_for(".minutes"))]

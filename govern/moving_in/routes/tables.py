@@ -87,7 +87,7 @@ def show(upload: Upload) -> Response:
         if kind.next_address and (next_address := kind.next_address(run)):
             flash_message(done)
             return redirect(next_address, code=303)
-        flash_message(done, href=url_for(kind.list_page), href_text=_("See what was imported"))
+        flash_message(done, href=url_for(kind.list_page), href_text=_("View the imported records"))
         return to_next_step(Past.MOVING_IN, url_for("moving_in.index"))
     if run.content is None:
         return page("moving_in/imported.html", form=form, run=run, kind=kind, crumbs=_crumbs(kind))
@@ -182,4 +182,7 @@ def _address_of(run: TableImport) -> str:
 
 
 def _crumbs(kind: TableKind[Any]) -> list[tuple[str, str]]:
-    return [(_("Move in"), url_for("moving_in.index")), (kind.title, url_for("moving_in.table", kind_id=kind.key))]
+    return [
+        (_("Import records"), url_for("moving_in.index")),
+        (kind.title, url_for("moving_in.table", kind_id=kind.key)),
+    ]

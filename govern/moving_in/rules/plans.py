@@ -94,6 +94,6 @@ def member_id_in(row: Row, members: Mapping[str, int]) -> int:
     """Return the member that the column "member" names. ``members`` comes from ``index_by_code_and_name``."""
     member_id = members.get(key_of(row["member"]))
     if member_id is None:
-        why = _("'%(name)s' does not match exactly one member. Use its code from the register.", name=row["member"])
+        why = _("'%(name)s' matches no member, or more than one. Use its code from the register.", name=row["member"])
         raise CellError("member", why)
     return member_id

@@ -112,7 +112,7 @@ def _check_absent(columns: Sequence[Column]) -> None:
     for column in columns:
         if column.expected:
             faults.append(_("No column contains %(missing)s. %(hint)s", missing=column.label, hint=column.hint))
-    faults.append(_("Choose the column, or add it to the file and upload that again."))
+    faults.append(_("Choose the column, or add it to the file and upload the file again."))
     raise InputError(faults)
 
 

@@ -108,7 +108,7 @@ def choose_body(row: Row, bodies: list[PlannedBody]) -> PlannedBody:
     named = [body for body in bodies if body.code and key_of(body.code) == key]
     named = named or [body for body in bodies if key_of(body.name) == key]
     if len(named) > 1:
-        raise CellError("body", _("Several bodies have this name. Use the code."))
+        raise CellError("body", _("Several governing bodies have this name. Use the code."))
     if named:
         return named[0]
     words = key_of(row["body_kind"] or row["body"]).split()
@@ -118,7 +118,9 @@ def choose_body(row: Row, bodies: list[PlannedBody]) -> PlannedBody:
     # A second board is more likely another name for the first, and its chair would preside over the assembly.
     is_second_board = BodyKind.BOARD in kinds and any(body.kind is BodyKind.BOARD for body in bodies)
     if len(kinds) != 1 or (is_second_board and not row["body_kind"]):
-        why = _("There is no body called %(name)s. Correct the name, or fill in “Kind of body”.", name=row["body"])
+        why = _(
+            "There is no governing body called %(name)s. Correct the name, or fill in “Kind of body”.", name=row["body"]
+        )
         raise CellError("body", f"{why} {_('Board, committee, panel or appeal.')}")
     return PlannedBody(row["body"], kinds.pop())
 

@@ -65,7 +65,7 @@ def _describe_admissions(decision: Decision) -> list[str]:
     for subject in subjects_of(get_vote(decision.vote_id).motion_id):
         if subject.kind == SUBJECT:
             sentence = _(
-                "%(name)s was admitted by that decision. The board must decide on application %(number)s again.",
+                "%(name)s was admitted by that decision. The board must reconsider application %(number)s.",
                 name=subject.title,
                 number=subject.code,
             )

@@ -36,25 +36,27 @@ def propose_exclusions(actor: Actor, late: Sequence[Exclusion]) -> None:
     first = subjects[0]
     source_label = first.name
     if len(members) > 1:
-        title = _("Put before the board: %(number)s members in arrears", number=len(members))
+        title = _("Refer to the board: %(number)s members in arrears", number=len(members))
         advice = _(
-            "Give each member a hearing first. The board can agree instalments, propose relief, or move for exclusion."
+            "Give each member a hearing first. The board can agree instalments, propose a concession, or propose "
+            "exclusion."
         )
         source_label = ngettext("%(num)s member", "%(num)s members", len(members))
     elif members:
-        title = _("Put before the board: exclusion of %(name)s", name=first.name)
+        title = _("Refer to the board: exclusion of %(name)s", name=first.name)
         advice = _(
-            "Give the member a hearing first. The board can agree instalments, propose relief, or move for exclusion."
+            "Give the member a hearing first. The board can agree instalments, propose a concession, or propose "
+            "exclusion."
         )
     elif len(former) > 1:
         title = _("Decide what to do about the debts of %(number)s former members", number=len(former))
-        advice = _("Agree instalments, propose relief, or have the debts collected.")
+        advice = _("Agree instalments, propose a concession, or pass the debts to a debt collector.")
         source_label = _("%(number)s former members", number=len(former))
     else:
         title = _("Decide what to do about the debt owed by %(name)s", name=first.name)
         advice = _(
-            "The member has left and will not get any more reminders. Agree instalments, propose "
-            "relief, or have the debt collected."
+            "The member has left and will not get any more reminders. Agree instalments, propose a concession, "
+            "or pass the debt to a debt collector."
         )
 
     sentences = [_("In arrears for longer than the fee scale allows: %(names)s.", names=_names(subjects[:NAMED]))]
@@ -62,7 +64,7 @@ def propose_exclusions(actor: Actor, late: Sequence[Exclusion]) -> None:
         sentences.append(_("%(number)s more are on the reminders page.", number=len(subjects) - NAMED))
     waiting = sum_waiting()
     if names := [payer.name for payer in subjects[:NAMED] if payer.member_id in waiting]:
-        sentences.append(_("First get the answer to the reduction that is waiting for %(names)s.", names=names))
+        sentences.append(_("Wait for a decision on the pending reduction for %(names)s first.", names=names))
     sentences.append(advice)
     if members and former:
         sentences.append(
@@ -86,7 +88,9 @@ def _names(late: Sequence[Exclusion]) -> list[str]:
     names: list[str] = []
     for payer in late:
         amount = Money(payer.overdue_minor, currency)
-        names.append(_("%(name)s (%(amount)s, %(days)s days)", name=payer.name, amount=amount, days=payer.days_late))
+        names.append(
+            _("%(name)s (%(amount)s, %(days)s days overdue)", name=payer.name, amount=amount, days=payer.days_late)
+        )
     return names
 
 

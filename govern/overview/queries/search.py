@@ -263,7 +263,7 @@ def _body_of_vote() -> ColumnElement[str]:
 
 def _numbers(words: str, barred: Barred) -> Select[*tuple[Any, ...]]:
     """Select decisions by their number. Everybody may know that a closed decision exists, but not its title."""
-    title = case((Decision.vote_id.in_(barred.closed), str(_("Closed to others"))), else_=Decision.title)
+    title = case((Decision.vote_id.in_(barred.closed), str(_("Confidential"))), else_=Decision.title)
     is_open = Decision.vote_id.not_in(barred.closed)
     return (
         _hit(

@@ -31,8 +31,8 @@ EFFECTS = {
     DecisionState.SUPERSEDED: Tag("mute", _l("Replaced")),
     DecisionState.RESCINDED: Tag("mute", _l("Revoked")),
     DecisionState.ANNULLED: Tag("bad", _l("Annulled")),
-    DecisionState.STEP: Tag("mute", _l("Step of a motion")),
-    DecisionState.ADVICE: Tag("info", _l("Advice only")),
+    DecisionState.STEP: Tag("mute", _l("Procedural step")),
+    DecisionState.ADVICE: Tag("info", _l("Advisory only")),
     DecisionState.NONE: Tag("mute", _l("No effect")),
 }
 
@@ -87,7 +87,7 @@ def decision_rows(rows: Sequence[Any], states: Mapping[int, tuple[DecisionState,
 def _closed_row(decision: Any, body: str) -> DecisionRow:
     return DecisionRow(
         number=decision.number,
-        title=_("Closed to others"),
+        title=_("Confidential"),
         href=url_for("overview.decision", decision_id=decision.number),
         body=body,
         decided_at=decision.decided_at,

@@ -60,8 +60,8 @@ PAPER = "overview/dossier.html"
 ON_PAPER = 1000
 """Electors that are printed; an export lists every one of them in roll.json."""
 REVIEW_WORDS = {
-    ReviewState.UNTOLD: ("warn", _l("Not told yet")),
-    ReviewState.RUNNING: ("info", _l("Running")),
+    ReviewState.UNTOLD: ("warn", _l("Not notified yet")),
+    ReviewState.RUNNING: ("info", _l("In progress")),
     ReviewState.PAUSED: ("warn", _l("Paused")),
     ReviewState.NO_OBJECTION: ("ok", _l("No objection")),
     ReviewState.DEEMED: ("ok", _l("No response, treated as no objection")),

@@ -77,7 +77,7 @@ def _keeps_books(actor: Actor) -> bool:
 
 SHORTCUTS = (
     Shortcut(lambda: _("Record a payment"), "dues.new_payment", "banknote", may_manage_dues),
-    Shortcut(lambda: _("Record a cost"), "ledger.new_cost", "receipt-text", _keeps_books),
+    Shortcut(lambda: _("Record an expense"), "ledger.new_cost", "receipt-text", _keeps_books),
     Shortcut(lambda: _("Propose an item"), "meetings.proposals", "message-square", lambda actor: actor.has(Role.CHAIR)),
 )
 
@@ -201,7 +201,7 @@ def _explain_missing_role(person: Actor) -> str:
         return str(_("You have been invited. Accept your appointment below to begin."))
     if awaited:
         return str(_("You cannot use your new role yet. We will email you about the next step."))
-    return str(_("You have no role at present. Ask the secretariat why."))
+    return str(_("You do not currently have a role. If you think this is wrong, contact the secretariat."))
 
 
 def _dues_meters(figures: Figures | None) -> list[Meter]:
@@ -222,7 +222,7 @@ def _dues_meter(totals: YearTotals, on: date) -> Meter:
         )
     elif totals.received_minor is None:
         # In a small cluster the sum paid would show a competitor who has not paid.
-        caption = _("%(all)s billed", all=invoiced)
+        caption = _("%(all)s charged", all=invoiced)
     elif totals.overdue_minor:
         caption = _(
             "%(part)s of %(all)s paid, %(late)s overdue",

@@ -41,23 +41,23 @@ class HoldingRow(NamedTuple):
 
 GROUPS = {
     "vote": HoldingsHeading(
-        _l("Votes not closed"),
+        _l("Votes that have not closed"),
         _l("Votes cast before that date will still count. After that, nobody can vote on behalf of this member."),
     ),
     "proxy": HoldingsHeading(
         _l("Proxies"),
-        _l("They will end on that date. Votes already cast by proxy will still count."),
+        _l("These proxies will end on that date. Votes already cast by proxy will still count."),
     ),
     "candidate": HoldingsHeading(
         _l("Candidates"),
         _l(
-            "People from this member can no longer stand in members-only elections. They will stay on"
-            " the ballot in votes that are already open."
+            "This member's representatives can no longer stand in members-only elections. They will stay on the "
+            "ballot in votes that are already open."
         ),
     ),
     "seat": HoldingsHeading(
         _l("Seats"),
-        _l("They will become vacant on that date. You will then be asked to fill them."),
+        _l("These seats will become vacant on that date. You will then be asked to fill them."),
     ),
     "coming_term": HoldingsHeading(
         _l("Terms of office that have not begun"),
@@ -73,7 +73,7 @@ GROUPS = {
     ),
     "agreement": HoldingsHeading(
         _l("Agreements"),
-        _l("They will no longer count from that date. The other members will be told."),
+        _l("These agreements will no longer count from that date. The other members will be notified."),
     ),
     "case": HoldingsHeading(
         _l("Complaints"),
@@ -84,7 +84,7 @@ GROUPS = {
     ),
     "person": HoldingsHeading(
         _l("People"),
-        _l("After that date they will be able to see only the member's dues. Each of them will get an email."),
+        _l("After that date, these people will only be able to see the member's dues. Each of them will get an email."),
     ),
 }
 

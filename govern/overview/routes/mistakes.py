@@ -29,7 +29,7 @@ def mistaken_member(member: Member) -> Response:
         form=form,
         member=member,
         invoices=list_to_cancel(member.id),
-        refusal=_("This member must stay in the record"),
+        refusal=_("This member must stay on record"),
         used_in=list_signs_of_life(member),
         ways_on=[(_("Merge it into another member"), url_for(".leaving", member_id=member.id, how="merged"))],
         back=back,

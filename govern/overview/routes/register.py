@@ -124,8 +124,8 @@ def _choices() -> dict[str, list[tuple[Any, str]]]:
     departments = [(department.id, department.name) for department in list_departments()]
     return {
         "outcome": [("", _("All results")), *outcomes],
-        "state": [("", _("All states")), *states],
+        "state": [("", _("All statuses")), *states],
         "year": [("", _("All years")), *years],
-        "body": [("", _("All bodies")), *bodies],
+        "body": [("", _("All governing bodies")), *bodies],
         "department": [("", _("All departments")), *departments],
     }

@@ -55,6 +55,6 @@ def end_entry(act: RegisterAct) -> Response:
     def end() -> None:
         end_act(actor(), act, reason=form.reason.data or "", effective_on=form.effective_on.data or today_here())
 
-    if submitted(form, end, _("The entry has ended. It stays in the register with its reason.")):
+    if submitted(form, end, _("The entry no longer applies. It stays in the register with its reason.")):
         return redirect(url_for(".decision", decision_id=decision.number), code=303)
     return page("overview/end_act.html", form=form, act=act, decision=decision, word=ACTS[act.kind])

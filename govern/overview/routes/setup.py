@@ -66,20 +66,20 @@ WAYS = {
         "upload",
     ),
     SetupStep.PEOPLE: Way(
-        lambda: _("Invite delegates"),
+        lambda: _("Invite voting representatives"),
         lambda: _("they vote on behalf of their members"),
         "members.invitations",
         "user-plus",
     ),
     SetupStep.TARIFF: Way(
-        lambda: _("Choose dues"),
+        lambda: _("Set the dues"),
         lambda: _("what members pay"),
         "dues.new_draft",
         "coins",
     ),
     SetupStep.BILLING: Way(
         lambda: _("Enter bank account and address"),
-        lambda: _("every bill shows where to pay"),
+        lambda: _("every invoice shows where to pay"),
         "invoices.billing",
         "banknote",
     ),
@@ -91,12 +91,12 @@ WAYS = {
     ),
     SetupStep.EXTRAS: Way(
         lambda: _("Choose other features to use"),
-        lambda: _("standards, budget, books, ministries and more"),
+        lambda: _("standards, budget, accounting, government reviews and more"),
         "cluster.extras",
         "list-checks",
     ),
     SetupStep.DEPARTMENTS: Way(
-        lambda: _("Add departments"),
+        lambda: _("Add government departments"),
         lambda: _("and the people who respond on their behalf"),
         "cluster.departments",
         "landmark",
@@ -138,7 +138,7 @@ def setup_cards() -> dict[str, Any]:
     }
     if steps and _must_set_up_mail():
         # It comes first, because most other steps send emails.
-        why = _("invitations, bills and votes go out by email")
+        why = _("invitations, invoices and votes go out by email")
         rows.insert(0, SetupRow(_("Set up email"), why, url_for("installation.mail"), icon="mail", skip=""))
     if steps and setup.past is None:
         offered = [extra for extra in ASKED_AT_THE_START if extra in extra_data.all() and not uses(extra)]
@@ -186,7 +186,7 @@ def find_next_page(saved_step: str) -> str | None:
     row = _row_of(later[0])
     if saved_step == SetupStep.TARIFF and later[0].step is SetupStep.BILLING:
         # The first invoices ask for the bank account themselves.
-        row = replace(row, title=_("Send bills"), href=_first_invoices_page())
+        row = replace(row, title=_("Send invoices"), href=_first_invoices_page())
     flash_message(
         _("Setting up: %(progress)s. Next: %(step)s.", progress=_describe_progress(setup), step=row.title),
         kind="info",
@@ -218,7 +218,13 @@ def _left(state: StepState) -> str:
     if state.left and state.step is SetupStep.CATEGORIES:
         return str(ngettext("%(num)s category has no college", "%(num)s categories have no college", state.left))
     if state.left and state.step is SetupStep.PEOPLE:
-        return str(ngettext("%(num)s member has no delegate", "%(num)s members have no delegate", state.left))
+        return str(
+            ngettext(
+                "%(num)s member has no voting representative",
+                "%(num)s members have no voting representative",
+                state.left,
+            )
+        )
     return ""
 
 
@@ -243,7 +249,7 @@ def answer_past(answer: str) -> Response:
     if answer == Past.NONE and (next_page := find_next_page(SetupStep.EXTRAS)):
         return redirect(next_page, code=303)
     if answer != Past.MOVING_IN:
-        flash_message(_("You can still import earlier records under Settings > Move in."))
+        flash_message(_("You can still import earlier records under Settings > Import records."))
     return redirect(url_for("overview.home"), code=303)
 
 

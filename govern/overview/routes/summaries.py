@@ -64,7 +64,7 @@ def _queue_summary(user: User, lines: Sequence[TodoLine]) -> None:
         to=user.email,
         subject=subject,
         text=[f"{subject}.", listing],
-        button=(_("Go to home"), address("/")),
+        button=(_("Go to Home"), address("/")),
         small=_("Stop emails like this: %(link)s", link=address("/reminders")),
         user_id=user.id,
     )

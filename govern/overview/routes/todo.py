@@ -118,7 +118,7 @@ def _describe_date(item: PendingItem) -> str:
         if item.timing is Timing.LAST_DAY:
             return str(_("last day: %(day)s, %(distance)s", day=day, distance=distance))
         if item.timing is Timing.PAY_BY:
-            return str(_("until %(moment)s, %(distance)s", moment=day, distance=distance))
+            return str(_("by %(moment)s, %(distance)s", moment=day, distance=distance))
         return str(_("due %(day)s, %(distance)s", day=day, distance=distance))
     return ""
 
@@ -132,7 +132,7 @@ def describe_closing(closes_at: datetime) -> str:
 def _describe_deadline(due_at: datetime) -> str:
     writer = formats.current()
     distance = writer.until(due_at, clock.now())
-    return str(_("until %(moment)s, %(distance)s", moment=writer.closing_text(due_at), distance=distance))
+    return str(_("by %(moment)s, %(distance)s", moment=writer.closing_text(due_at), distance=distance))
 
 
 def _tone_of(item: PendingItem) -> str:

@@ -113,24 +113,24 @@ def _describe(part: YearPart, chosen_year: int) -> tuple[str, str]:
             if part.count:
                 progress = ngettext("%(num)s line decided", "%(num)s lines decided", part.count)
         case Topic.FIGURES:
-            title = _("Figures for the %(year)s dues", year=chosen_year)
+            title = _("Billing units for the %(year)s dues", year=chosen_year)
             progress = _("All have been declared")
             if not part.done:
-                progress = _("%(done)s of %(all)s members have declared them", **counted)
+                progress = _("%(done)s of %(all)s members have declared their billing units", **counted)
         case Topic.INVOICES:
             title = _("Dues %(year)s", year=chosen_year)
-            progress = _("%(done)s of %(all)s members have been billed", **counted)
+            progress = _("%(done)s of %(all)s members have been sent an invoice", **counted)
         case Topic.ACCOUNTS:
             title = _("Accounts for %(year)s", year=chosen_year - 1)
-            progress = _("The books are closed")
+            progress = _("The accounts are closed")
             if not part.done:
-                progress = _("Close the books, then present the accounts to the assembly")
+                progress = _("Close the accounts, then present them to the assembly")
         case Topic.TERMS:
             title = _("Expiring terms of office")
-            progress = _("%(done)s of %(all)s seats have been filled again", **counted)
+            progress = _("%(done)s of %(all)s seats have been filled for the next term", **counted)
         case Topic.INTERESTS:
             title = _("Declarations of interests")
-            progress = _("%(done)s of %(all)s people have confirmed them", **counted)
+            progress = _("%(done)s of %(all)s people have confirmed their interests", **counted)
     return title, progress
 
 

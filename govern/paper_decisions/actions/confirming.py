@@ -36,7 +36,7 @@ def confirm(actor: Actor, paper_vote: PaperVote, *, seen: str | None = None) -> 
     # Once it is confirmed, this would describe a request to undo it.
     request = describe_paper_request(paper_vote)
     if actor.user_id in request.conflicted_ids:
-        raise RuleBrokenError(_("This election elects you, so somebody else must confirm it."))
+        raise RuleBrokenError(_("You are one of those elected, so somebody else must confirm this election."))
     entries = list_entries(paper_vote)
     also_told = list_also_told(actor, paper_vote)
     paper_votes.confirm(actor, paper_vote, seen=seen, kept_by=find_keeping_body(paper_vote), also_told=also_told)
@@ -78,7 +78,7 @@ def check_reads_all(actor: Actor, paper_vote: PaperVote) -> None:
     if list_closed_entries(actor, paper_vote):
         raise RuleBrokenError(
             _(
-                "You do not have access to part of this. The chair of that body or someone in the "
+                "You do not have access to part of this record. The chair of that body or someone in the "
                 "secretariat must deal with it."
             )
         )

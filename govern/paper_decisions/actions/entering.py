@@ -49,7 +49,7 @@ def enter_decision(actor: Actor, decision: NewDecision, *, competition_confirmed
     if decision.confidential:
         # Every chair reads the title and text of a paper vote.
         paper_vote.title = in_cluster_language(_("Decision %(number)s", number=numbered.number))
-        paper_vote.text = in_cluster_language(_("Closed to others"))
+        paper_vote.text = in_cluster_language(_("Confidential"))
     else:
         paper_vote.title = decision.title
         paper_vote.text = _in_plain_words(decision)

@@ -57,7 +57,9 @@ def _check_undo(entry: PaperDecision) -> None:
         .where(Subject.kind == TARIFF, Subject.code.in_(same_year), Decision.id != entry.decision_id, took_effect())
     )
     if number := db.session.scalar(replaced.limit(1)):
-        raise RuleBrokenError(_("This cannot be undone: decision %(number)s is about the same year.", number=number))
+        raise RuleBrokenError(
+            _("You cannot undo this, because decision %(number)s covers the same year.", number=number)
+        )
 
 
 def _undo(actor: Actor, entry: PaperDecision) -> None:

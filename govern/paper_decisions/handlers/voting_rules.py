@@ -25,7 +25,7 @@ def _describe(profile_id: int) -> Wording:
     has_paper_vote = db.session.scalar(select(PaperVote.id).where(PaperVote.profile_id == profile_id)) is not None
     if profile.status is not ProfileStatus.DRAFT or has_motion or has_paper_vote:
         raise RuleBrokenError(_("This draft is closed."))
-    return Wording(in_cluster_language(_("By-laws: %(name)s", name=profile.name)), text_of_version(profile))
+    return Wording(in_cluster_language(_("Voting rule: %(name)s", name=profile.name)), text_of_version(profile))
 
 
 def _check(entry: PaperDecision) -> None:

@@ -119,7 +119,7 @@ def confirm(paper_vote: PaperVote) -> Response:
     elif body := find_keeping_body(paper_vote):
         done = _("This has been recorded. Only those who sit on %(body)s will get an email.", body=body.name)
     else:
-        done = _("This has been recorded. The delegates will get an email.")
+        done = _("This has been recorded. The voting representatives will get an email.")
     run_and_flash(lambda: confirming.confirm(actor(), paper_vote, seen=request.form.get("seen", "")), done)
     return go_on_in_office(url_for(".show", paper_vote_id=paper_vote.id))
 

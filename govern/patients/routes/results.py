@@ -91,7 +91,7 @@ def _list_rows(result: Result) -> Iterator[Sequence[Cell]]:
 def _market_row(result: Result, name: str, number: int, *, at_least: bool) -> Sequence[Cell]:
     notes = []
     if at_least:
-        notes.append(_("At least this many: not every member said where its patients live."))
+        notes.append(_("This is a minimum, because not every member said where its patients live."))
     if result.markets_comparable is False:
         notes.append(_("The markets are not comparable with %(year)s.", year=str(result.year_before)))
     notes += [note.text for note in result.notes]
@@ -101,7 +101,7 @@ def _market_row(result: Result, name: str, number: int, *, at_least: bool) -> Se
 def _total_row(result: Result, name: str, number: int | None, count: Count) -> Sequence[Cell]:
     notes = []
     if result.is_struck:
-        notes.append(_("%(year)s has been struck out.", year=str(result.year)))
+        notes.append(_("The result for %(year)s has been struck out.", year=str(result.year)))
     elif number is None:
         notes.append(_("Not shown, to protect members' figures."))
     elif count.comparable is False:

@@ -114,7 +114,9 @@ def _warn_of_unreached(patient_round: PatientRound, today: date) -> None:
     if names:
         # The message travels in a cookie, which has no room for hundreds of names.
         names = shorten(names, width=300, placeholder=" …")
-        warning = _("No email was sent to %(names)s. Invite a delegate from outside the secretariat.", names=names)
+        warning = _(
+            "No email was sent to %(names)s. Invite a voting representative from outside the secretariat.", names=names
+        )
         flash_message(warning, kind="warn")
 
 
@@ -179,7 +181,7 @@ def add_note(patient_round: PatientRound) -> Response:
 @bp.post("/<int:patient_round_id>/restoration")
 @allow(may_manage_patient_rounds, patient_round=rounds.get_round_with_result)
 def undo_strike(patient_round: PatientRound) -> Response:
-    run_and_flash(lambda: actions.undo_strike(actor(), patient_round), _("The result is shown again."))
+    run_and_flash(lambda: actions.undo_strike(actor(), patient_round), _("The result has been reinstated."))
     return redirect(url_for(".index", year=patient_round.year), code=303)
 
 

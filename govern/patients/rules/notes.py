@@ -34,8 +34,8 @@ def check_note(text: str, year: int, today: date) -> None:
     if has_other_number or has_other_digit or _USED_AS_COUNT.search(words) or _IN_WORDS.search(words):
         raise InputError(
             _(
-                "Write the note without numbers, except a year as in “the %(year)s total”. "
-                "A second figure would reveal what one member corrected.",
+                "Do not include any numbers in the note except a year, as in “the %(year)s total”. A corrected "
+                "figure would reveal what one member reported.",
                 year=str(year),
             )
         )
@@ -56,4 +56,4 @@ def check_names_nobody(text: str, members: Sequence[str]) -> None:
     members_by_word = Counter(word for name in members for word in set(core_name(name).split()))
     for word in re.findall(r"[^\W\d]{3,}", text):
         if word[0].isupper() and members_by_word[fold(word)] == 1:
-            raise InputError(_("“%(word)s” is part of one member's name. Use other words.", word=word))
+            raise InputError(_("“%(word)s” is part of a member's name. Reword the note.", word=word))

@@ -69,7 +69,7 @@ def read_pasted(text: str, labels: Mapping[str, Sequence[str]], year: int) -> Pa
                 unused.append(name)
             continue
         if number is None:
-            raise InputError(_("%(name)s has no whole number beside it. Enter 0 if you had none.", name=name))
+            raise InputError(_("There is no whole number next to %(name)s. Enter 0 if you had none.", name=name))
         if field in numbers:
             raise InputError(_("%(name)s appears twice. Paste each row only once.", name=name))
         numbers[field] = number

@@ -34,12 +34,12 @@ def may_ask_about(year: int | None, today: date) -> bool:
 
 def check_year(year: int, taken: Collection[int], today: date) -> None:
     if year >= today.year:
-        raise InputError(_("You can only ask about a year once it has ended."))
+        raise InputError(_("You can only request figures for a year that has ended."))
     if not may_ask_about(year, today):
         raise InputError(_("Choose one of the last ten years."))
     # Two sums of one year would give away whoever answered only once.
     if year in taken:
-        raise RuleBrokenError(_("Members have already been asked about %(year)s.", year=str(year)))
+        raise RuleBrokenError(_("Members have already been asked for their %(year)s figures.", year=str(year)))
 
 
 def check_question(question: Question, today: date) -> None:

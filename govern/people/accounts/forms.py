@@ -118,7 +118,7 @@ class AcceptForm(FlaskForm):
 class WhoseForm(FlaskForm):
     """Somebody by address and name. ``whose`` is asked only where others have the address: its person's key, or new."""
 
-    whose = RadioField(_l("Who is it?"), choices=[], validate_choice=False)
+    whose = RadioField(_l("Person"), choices=[], validate_choice=False)
 
 
 class InvitationForm(WhoseForm):
@@ -135,7 +135,7 @@ class InvitationForm(WhoseForm):
 
 
 class UninvitedForm(FlaskForm):
-    offices = CheckboxList(_l("Who to invite"))
+    offices = CheckboxList(_l("People to invite"))
 
 
 class LeavingForm(WhoseForm):
@@ -174,9 +174,9 @@ class OtherRolesForm(BaseForm):
     """
 
     def __init__(self, labels: Mapping[int, str], *, offers_successor: bool) -> None:
-        choices = [SelectChoice("stays", _("They keep it")), SelectChoice("ends", _("It ends"))]
+        choices = [SelectChoice("stays", _("Keep this role")), SelectChoice("ends", _("End this role"))]
         if offers_successor:
-            choices.append(SelectChoice("passes", _("It ends, and the successor takes it over")))
+            choices.append(SelectChoice("passes", _("End this role and pass it to the successor")))
         fields: dict[str, Any] = {}
         for key, label in labels.items():
             message = _("%(label)s: choose one.", label=label)
@@ -189,7 +189,7 @@ class OtherRolesForm(BaseForm):
         """Validate the answers, and put what is missing among the errors of the form ``beside`` which they stand."""
         if self.validate():
             return True
-        beside.form_errors.append(_("Say what happens to each of their other roles."))
+        beside.form_errors.append(_("Choose what happens to each of their other roles."))
         return False
 
     def add_to(self, departure: Departure) -> Departure:
@@ -259,6 +259,6 @@ def _known_as(user: User) -> str:
 
 
 class TermDatesForm(EditForm):
-    first_day = DateField(_l("First day"), validators=[Required()])
+    first_day = DateField(_l("Start date"), validators=[Required()])
     last_day = DateField(_l("Last day"), validators=[Optional()])
     reason = StringField(_l("Reason"), validators=[Required(), Length(max=500)])

@@ -43,7 +43,7 @@ UNKNOWN_ENDING = PendingKind(
     icon="users",
     action=_("Answer"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s ended invitation to check", "%(num)s ended invitations to check", num
+        "%(num)s unaccepted invitation to check", "%(num)s unaccepted invitations to check", num
     ),
 )
 LOST_PHONE = PendingKind(

@@ -23,7 +23,7 @@ def describe_erasure(erasure: Erasure) -> OpenRequest:
     # The reason is erased with the data, so no email may hold a copy.
     return OpenRequest(
         ERASURE,
-        headline=_("Erase the data of %(name)s", name=erasure.user.name),
+        headline=_("Erase personal data for %(name)s", name=erasure.user.name),
         link=link_to("people.privacy", user_id=erasure.user_id),
         asked_by_id=erasure.asked_by,
         asked_by=erasure.asker_name,
@@ -72,7 +72,7 @@ def describe_term_request(request: TermRequest) -> OpenRequest:
         member_id = db.session.get_one(Seat, request.appointment.seat_id).member_id
     return OpenRequest(
         TERM_DATES,
-        headline=_("Correct the term of %(name)s", name=request.appointment.user.name),
+        headline=_("Correct the term of office for %(name)s", name=request.appointment.user.name),
         link=link_to("people.term_request", appointment_id=request.appointment_id),
         asked_by_id=request.asked_by_id,
         asked_by=request.asker.name,

@@ -28,7 +28,7 @@ SEAT_KIND_CHOICES = [SelectChoice(kind.value, name) for kind, name in SEAT_KINDS
 class BodyForm(FlaskForm):
     code = StringField(_l("Code"), validators=[InputRequired(_l("Enter a short code, such as BOARD.")), Length(max=20)])
     name = StringField(_l("Name"), validators=[Required(), Length(max=LONGEST)])
-    kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, text) for kind, text in KINDS.items()])
+    kind = SelectField(_l("Type"), choices=[SelectChoice(kind.value, text) for kind, text in KINDS.items()])
 
 
 class NameForm(EditForm):
@@ -47,14 +47,14 @@ class RulesForm(EditForm):
 class CallingForm(EditForm):
     notice_days = IntegerField(_l("Days' notice"), validators=[NumberRange(0, 366, _l("Enter 0 to 366 days."))])
     demand_percent = PercentField(
-        _l("Percentage of members needed to demand an assembly"),
+        _l("Percentage of members needed to request an assembly"),
         validators=[NumberRange(0, 100, _l("Enter a number from 0 to 100."))],
     )
 
 
 class RenewalForm(FlaskForm):
     # The action takes only those whose term is ending.
-    people = CheckboxList(_l("Who has been reappointed?"), coerce=int, choices=[], validate_choice=False)
+    people = CheckboxList(_l("People reappointed"), coerce=int, choices=[], validate_choice=False)
     last_day = DateField(_l("Last day of the new term"), [Optional()])
     document = StringField(_l("Decision"), validators=[Length(max=LONGEST)])
 
@@ -67,24 +67,24 @@ class SeatForm(EditForm):
     def offer(self, members: Sequence[tuple[int, str]], colleges: Sequence[tuple[int, str]]) -> None:
         """Fill the lists; 0 stands for none."""
         choices = [SelectChoice(key, name) for key, name in members]
-        self.member.choices = [SelectChoice(0, _l("No member: whoever is elected or appointed")), *choices]
+        self.member.choices = [SelectChoice(0, _l("No specific member: whoever is elected or appointed")), *choices]
         self.college.choices = [SelectChoice(0, _l("None"))] + [SelectChoice(key, name) for key, name in colleges]
 
 
 class NewSeatForm(SeatForm):
     position = IntegerField(_l("Number"), validators=[Required(), NumberRange(1, MOST_SEATS)])
     votes = BooleanField(_l("This seat has a vote"), default=True)
-    kind = RadioField(_l("Kind of seat"), [Required()], choices=SEAT_KIND_CHOICES)
+    kind = RadioField(_l("Type of seat"), [Required()], choices=SEAT_KIND_CHOICES)
     carries_treasurer = BooleanField(_l("Carries the role of treasurer"))
     proposed_for = HiddenField()
     """The name for which a kind and a vote have been proposed already."""
 
 
 class AbolishForm(FlaskForm):
-    first_day = DateField(_l("First day"), validators=[Required()])
+    first_day = DateField(_l("Start date"), validators=[Required()])
     reason = StringField(_l("Reason"), validators=[Required(), Length(max=500)])
 
 
 class SeatFactsForm(AbolishForm, EditForm):
-    kind = RadioField(_l("Kind of seat"), [Required()], choices=SEAT_KIND_CHOICES)
+    kind = RadioField(_l("Type of seat"), [Required()], choices=SEAT_KIND_CHOICES)
     votes = BooleanField(_l("This seat has a vote"))

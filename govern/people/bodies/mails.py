@@ -21,7 +21,7 @@ from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing
 
 def tell_chair(actor: Actor, seat: Seat, what: str) -> None:
     """Email the body's chair that a seat was added, changed or deleted, with what it is now."""
-    facts = [Fact(_("Kind"), seat.facts.words, wraps=True)]
+    facts = [Fact(_("Type"), seat.facts.words, wraps=True)]
     if seat.member_id is not None:
         facts.append(Fact(_("Belongs to"), get_member(seat.member_id).name, wraps=True))
     if seat.carries_treasurer:
@@ -55,8 +55,12 @@ def compare_facts(seat: Seat, new: SeatFacts, first_day: date) -> list[Fact]:
         _held_by(seat),
         Fact(_("Before"), facts_on(seat, first_day).words, wraps=True),
         Fact(_("After"), new.words, wraps=True),
-        Fact(_("First day"), first_day),
-        Fact(_("Note"), _("Votes that have already opened, and confirmed decisions, keep their voters."), wraps=True),
+        Fact(_("Start date"), first_day),
+        Fact(
+            _("Note"),
+            _("Votes that have already opened and decisions that are confirmed keep their original voters."),
+            wraps=True,
+        ),
     ]
 
 

@@ -22,7 +22,7 @@ VACANCY = PendingKind(
     name="vacancy",
     menu_entry="bodies",
     icon="landmark",
-    action=_("Fill it"),
+    action=_("Fill the seat"),
     headline_for_many=lambda num: ngettext("%(num)s seat is vacant", "%(num)s seats are vacant", num),
 )
 UNCHECKED_SEAT = PendingKind(
@@ -39,7 +39,9 @@ TERM_ENDS = PendingKind(
     icon="landmark",
     action=_("See the seats"),
     headline_for_many=lambda num: ngettext(
-        "Terms of office are ending in %(num)s body", "Terms of office are ending in %(num)s bodies", num
+        "Terms of office are ending in %(num)s governing body",
+        "Terms of office are ending in %(num)s governing bodies",
+        num,
     ),
 )
 
@@ -132,7 +134,7 @@ UNCHECKED_SEATS = RareItems(lambda actor: actor.is_staff, exists().where(Seat.un
 def _treasurers_to_ask(_actor: Actor, today: date) -> Iterator[PendingItem]:
     for appointment in list_appointed_treasurers(today):
         if not appointment.seatless:
-            headline = _("Which seat makes %(name)s treasurer?", name=appointment.user.name)
+            headline = _("Link the treasurer role held by %(name)s to a seat", name=appointment.user.name)
             yield PendingItem(
                 TREASURERS_SEAT, headline, link_to("bodies.treasurers_seat", appointment_id=appointment.id)
             )

@@ -90,7 +90,10 @@ def check_seat(kind: BodyKind, *, votes: bool, is_chair: bool, has_chair: bool) 
         )
     if is_chair and has_chair:
         raise RuleBrokenError(
-            _("This body already has a chair. Choose another kind, or correct the chair's seat first.")
+            _(
+                "This governing body already has a chair. Choose another type of seat, or correct the chair's "
+                "seat first."
+            )
         )
     if is_chair and not votes:
         raise RuleBrokenError(

@@ -30,7 +30,7 @@ class MailForm(EditForm):
         [
             Required(),
             Length(max=LONG),
-            Regexp(r"^\s*[\w.:-]+\s*$", message=_l("Type only its name, such as mail.example.org.")),
+            Regexp(r"^\s*[\w.:-]+\s*$", message=_l("Enter only the server name, such as mail.example.org.")),
         ],
     )
     port = IntegerField(
@@ -52,7 +52,7 @@ class MicrosoftForm(EditForm):
     tenant = StringField(_l("Directory (tenant) ID"), IDENTIFIER)
     client = StringField(_l("Application (client) ID"), IDENTIFIER)
     secret = PasswordField(_l("Client secret"), [Length(max=LONG)])
-    expires_on = DateField(_l("The secret expires on"), [Optional()])
+    expires_on = DateField(_l("Secret expiry date"), [Optional()])
     mailbox = StringField(_l("Mailbox"), SENDER)
 
 
@@ -66,7 +66,7 @@ class LastNumberField(StringField):
     """The last number that a series gave in a year. It is never filled in beforehand: the copy cannot know it."""
 
     def __init__(self, series: Series, year: int, **bound: Any) -> None:
-        hint = _("This copy has none. Enter 0 if none were issued.")
+        hint = _("This copy has no numbers of this type. Enter 0 if none were issued.")
         if known := last_number(series.name, year):
             hint = _("The last number in this copy is %(number)s.", number=series.write(year, known))
         super().__init__(f"{series.label} ({year})", description=hint, **bound)
@@ -78,7 +78,7 @@ class LastNumberField(StringField):
         typed = text_value(self)
         if not typed:
             if self.series.is_gapless and form.used.data == "yes":
-                raise ValidationError(_("%(label)s: fill this in.", label=self.label.text))
+                raise ValidationError(_("%(label)s: fill in this field.", label=self.label.text))
             return
         try:
             year, self.sequence = self.series.read(typed, self.year)
@@ -93,7 +93,7 @@ class RestoreForm(FlaskForm):
 
     used = RadioField(
         _l("Did the original keep running after the backup?"),
-        [InputRequired(_l("Say whether the original kept running after the backup."))],
+        [InputRequired(_l("Choose whether the original kept running after the backup."))],
         choices=[SelectChoice("yes", _l("Yes, or I am not sure")), SelectChoice("no", _l("No, it was stopped first"))],
     )
 

@@ -62,7 +62,7 @@ def _list_faults(restore: Restore, last_numbers: LastNumbers, *, nothing_lost: b
             highest = SERIES[name].write(year, known)
             yield _("This copy already has %(number)s. Enter that or a higher number.", number=highest)
         elif last > known and nothing_lost:
-            yield _("This copy does not have %(number)s, so something was done after the backup.", number=number)
+            yield _("This copy does not contain %(number)s, so there was activity after the backup.", number=number)
 
 
 def _pass_lost_numbers(actor: Actor, restore: Restore, last_numbers: LastNumbers) -> None:
@@ -95,16 +95,19 @@ def _announce(actor: Actor, gap: Gap) -> None:
     for user in list_holders(TOLD_OF_GAPS, today_here()):
         with translated_for(user):
             facts = [
-                Fact(_("Missing from"), moment_with_zone(gap.since), wraps=True),
-                Fact(_("Missing until"), moment_with_zone(gap.until), wraps=True),
+                Fact(_("Start of the gap"), moment_with_zone(gap.since), wraps=True),
+                Fact(_("End of the gap"), moment_with_zone(gap.until), wraps=True),
                 Fact(_("Confirmed by"), actor.name, wraps=True),
             ]
             queue_mail(
                 key=f"record-gap:{gap.name}:{user.id}",
                 to=user.email,
-                subject=_("The record has been restored from a backup"),
+                subject=_("The records have been restored from a backup"),
                 text=[
-                    _("Govern was restored from a backup. Anything done after that backup is missing from the record."),
+                    _(
+                        "Govern was restored from a backup. Anything done after that backup is missing from the "
+                        "records."
+                    ),
                     Facts(facts),
                     _(
                         "If you voted or did anything else in Govern during that period, tell the secretariat. "

@@ -67,13 +67,13 @@ def declare(
 def declare_owner(actor: Actor, draft: InterestDraft, member_ids: Sequence[int]) -> None:
     """Enter the owner that the draft names for each of these members, so that one can be sold without the others."""
     if not member_ids:
-        raise InputError(_("Choose the members that have this owner."))
+        raise InputError(_("Choose the members that belong to this owner."))
     owner_id = ownership.find_member_named(" ".join(draft.name.split()))
     if owner_id is not None:
         draft = replace(draft, counterparty=Counterparty.MEMBER, member_id=owner_id)
     owned_ids = sorted({member_id for member_id in member_ids if member_id != owner_id})
     if not owned_ids:
-        raise InputError(_("A member cannot be its own owner. The entry is made for the member that is owned."))
+        raise InputError(_("A member cannot own itself. Make the entry for the member that is owned."))
     for member_id in owned_ids:
         declare(actor, draft, member_id=member_id)
 
@@ -82,7 +82,7 @@ def _check_new_owner(entry: Interest) -> None:
     """Refuse a second entry of the same fact, which would keep the member in its group when the first is ended."""
     if entry.member_id is not None and ownership.is_recorded(entry):
         name = get_member(entry.member_id).name
-        raise RuleBrokenError(_("The register already has this owner for %(name)s.", name=name))
+        raise RuleBrokenError(_("This owner is already recorded for %(name)s.", name=name))
 
 
 def _name(draft: InterestDraft) -> str:
@@ -136,7 +136,7 @@ def correct_first_day(actor: Actor, interest: Interest, since: date) -> None:
     """Correct the day on which accepted common ownership began. Votes that have opened keep their recusals."""
     db.session.refresh(interest, with_for_update=True)
     if interest.accepted_at is None:
-        raise RuleBrokenError(_("Only accepted common ownership can be corrected."))
+        raise RuleBrokenError(_("You can only correct common ownership that has been accepted."))
     if since == interest.since:
         return
     _check_outside_group(actor, interest)
@@ -156,7 +156,7 @@ def withdraw_ownership(actor: Actor, interest: Interest) -> None:
     """Say that accepted common ownership was never true. Unlike an ended entry, it counts for no earlier day either."""
     db.session.refresh(interest, with_for_update=True)
     if interest.accepted_at is None:
-        raise RuleBrokenError(_("Only accepted common ownership can be withdrawn."))
+        raise RuleBrokenError(_("You can only withdraw common ownership that has been accepted."))
     _check_outside_group(actor, interest)
     interest.accepted_at = None
     interest.ended_at = interest.ended_at or clock.now()

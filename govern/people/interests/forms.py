@@ -31,7 +31,7 @@ KINDS = {
 COUNTERPARTIES = {
     Counterparty.SUBJECT: _l("A budget line or other subject"),
     Counterparty.MEMBER: _l("A member"),
-    Counterparty.DEPARTMENT: _l("A department"),
+    Counterparty.DEPARTMENT: _l("A government department"),
     Counterparty.OTHER: _l("Somebody or something else"),
 }
 
@@ -49,23 +49,25 @@ class SameOwnerForm(FlaskForm):
         choices.append(SelectChoice(name, _("No, %(name)s is a different owner", name=name)))
         self.same_owner.choices = choices
         if self.same_owner.data not in (name, *similar):
-            raise InputError(_("The register has a name similar to %(name)s. Say if it is the same owner.", name=name))
+            raise InputError(
+                _("The register has a name similar to %(name)s. Choose whether it is the same owner.", name=name)
+            )
         return str(self.same_owner.data)
 
 
 class EndForm(FlaskForm):
-    sold_on = DateField(_l("Last day with this owner"), validators=[Optional()])
+    sold_on = DateField(_l("Last day under this owner"), validators=[Optional()])
 
 
 class FirstDayForm(EditForm):
-    since = DateField(_l("First day"), validators=[Required()])
+    since = DateField(_l("Start date"), validators=[Required()])
 
 
 class InterestForm(SameOwnerForm):
     """One interest. ``offer`` fills its lists."""
 
-    whose = SelectField(_l("Whose interest"), validators=[Required()])
-    kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, text) for kind, text in KINDS.items()])
+    whose = SelectField(_l("Interest held by"), validators=[Required()])
+    kind = SelectField(_l("Type"), choices=[SelectChoice(kind.value, text) for kind, text in KINDS.items()])
     counterparty = SelectField(
         _l("Connected to"), choices=[SelectChoice(kind.value, text) for kind, text in COUNTERPARTIES.items()]
     )
@@ -74,7 +76,7 @@ class InterestForm(SameOwnerForm):
     department = SelectField(_l("Department"), coerce=int)
     name = StringField(_l("Name"), validators=[Length(max=LONGEST_NAME)])
     owner = StringField(_l("Owned by"), validators=[Length(max=LONGEST_NAME)])
-    owned = SelectMultipleField(_l("Members that have this owner"), coerce=int, option_widget=CheckboxInput())
+    owned = SelectMultipleField(_l("Members that belong to this owner"), coerce=int, option_widget=CheckboxInput())
     since = DateField(_l("Since"), validators=[Required()])
     until = DateField(_l("Until"), validators=[Optional()])
     note = TextAreaField(_l("Note"), validators=[Length(max=LONGEST_NOTE)])
@@ -139,7 +141,7 @@ class ConfirmForm(FlaskForm):
 class DutyForm(EditForm):
     """From which day confirmations are asked for; empty: they are not."""
 
-    since = DateField(_l("Ask for yearly confirmations from"), validators=[Optional()])
+    since = DateField(_l("Ask for annual confirmations from"), validators=[Optional()])
 
 
 @dataclass(frozen=True, slots=True)

@@ -17,9 +17,9 @@ from govern.people.interests.ownership import ANY_OWNER_WAITS
 from govern.people.interests.rules import DAYS_AHEAD, InterestKind, has_to_confirm, may_manage_interests
 
 INTERESTS = PendingKind(
-    name="interests", menu_entry="interests", icon="handshake", action=_("See and confirm"), personal=True
+    name="interests", menu_entry="interests", icon="handshake", action=_("Review and confirm"), personal=True
 )
-OWNERSHIP = PendingKind(name="ownership", menu_entry="interests", icon="handshake", action=_("See and confirm"))
+OWNERSHIP = PendingKind(name="ownership", menu_entry="interests", icon="handshake", action=_("Review and confirm"))
 
 
 def list_pending_items(actor: Actor, _today: date) -> Iterator[PendingItem]:

@@ -168,7 +168,7 @@ def yearly() -> Response:
     if form.since.data:
         message = _("Everybody will be asked to confirm their interests once a year.")
     else:
-        message = _("Yearly confirmation has been turned off.")
+        message = _("Annual confirmation has been turned off.")
     if submitted(form, lambda: actions.ask_yearly(actor(), form.since.data), message):
         return redirect(url_for(".index"), code=303)
     return page("interests/yearly.html", form=form)

@@ -16,7 +16,7 @@ DAYS_AHEAD = 30
 """How long before its end a confirmation is asked for at home."""
 MAYBE_OWNERSHIP = "maybe-ownership"
 """In the register's filter: entries of other kinds that could mean common ownership."""
-CONFIRM_FIRST = _("Confirm your interests first. One click is enough if nothing has changed.")
+CONFIRM_FIRST = _("Confirm your interests first. If nothing has changed, this takes one click.")
 
 
 class InterestKind(StrEnum):
@@ -80,13 +80,13 @@ def check_draft(draft: InterestDraft) -> None:
     if draft.counterparty is Counterparty.DEPARTMENT and draft.department_id is None:
         faults.append(_("Choose the department."))
     if draft.counterparty is Counterparty.OTHER and not draft.name:
-        faults.append(_("Name the counterparty."))
+        faults.append(_("Enter the name of the other party."))
     if len(draft.name) > LONGEST_NAME or len(draft.code) > LONGEST_NAME:
         faults.append(_("Enter a name of at most %(longest_name)s characters.", longest_name=LONGEST_NAME))
     if len(draft.note) > LONGEST_NOTE:
         faults.append(_("The note can have at most %(count)s characters.", count=LONGEST_NOTE))
     if draft.until is not None and draft.until < draft.since:
-        faults.append(_("The last day is before the first. Change one of them."))
+        faults.append(_("The end date is before the start date. Change one of them."))
     if faults:
         raise InputError(faults)
 
@@ -102,18 +102,18 @@ def check_ownership(draft: InterestDraft, member_id: int | None) -> None:
 
 def check_sale(sold_on: date, since: date, today: date) -> None:
     if sold_on > today:
-        raise InputError(_("Record the sale once it has happened. Enter today or an earlier day."))
+        raise InputError(_("Record the sale once it has happened. Enter today or an earlier date."))
     if sold_on < since:
-        raise InputError(_("This entry starts on %(day)s. Enter that day or a later one, or withdraw it.", day=since))
+        raise InputError(_("This entry starts on %(day)s. Enter that date or a later one, or withdraw it.", day=since))
 
 
 def check_first_day(new: date, *, old: date, until: date | None, today: date) -> None:
     """Refuse a corrected first day of common ownership that is after its last, or would take it out of force."""
     if until is not None and new > until:
-        raise InputError(_("This entry ends on %(day)s. Enter that day or an earlier one.", day=until))
+        raise InputError(_("This entry ends on %(day)s. Enter that date or an earlier one.", day=until))
     # Until that day the members could judge each other's cases, while the register still showed their owner.
     if old <= today < new:
-        raise InputError(_("This entry has already started. Enter today or an earlier day, or withdraw it."))
+        raise InputError(_("This entry has already started. Enter today or an earlier date, or withdraw it."))
 
 
 def is_unaccepted(declaration: Declared) -> bool:

@@ -31,7 +31,9 @@ COMPOSITION = PendingKind(
     icon="triangle-alert",
     action=_("View"),
     headline_for_many=lambda num: ngettext(
-        "Composition below %(num)s minimum", "Composition below %(num)s minimums", num
+        "The membership falls short of %(num)s required minimum",
+        "The membership falls short of %(num)s required minimums",
+        num,
     ),
 )
 APPLICATION = PendingKind(

@@ -57,7 +57,7 @@ def check_provider(provider: Provider) -> None:
     """Refuse an issuer that does not describe itself as one, or names an address without HTTPS."""
     check_address(provider.issuer)
     with _client(
-        provider, _("No provider responded for this issuer. Copy it exactly: even a / at the end matters.")
+        provider, _("No provider responded at this issuer address. Copy it exactly, including any / at the end.")
     ) as client:
         metadata = client.load_server_metadata()
         for name in ("authorization_endpoint", "token_endpoint", "jwks_uri"):

@@ -61,7 +61,7 @@ def edit() -> Response:
             client_secret=secret,
         )
         if not fixed_issuer and queries.find_provider(entered.issuer):
-            raise InputError(_("This issuer is already in the list. Change it there."))
+            raise InputError(_("This issuer is already in the list. Edit the existing entry."))
         handlers.check_provider(entered)
         actions.save_provider(administrator, entered)
 
@@ -148,7 +148,7 @@ def _finish() -> Response:
     providers = {provider.id: provider for provider in queries.list_providers()}
     provider = providers.get(provider_id)
     if provider is None or queries.return_address(provider.issuer) != config.address(request.path):
-        raise RuleBrokenError(_("This response has already been used, or is not for this browser. Start again."))
+        raise RuleBrokenError(_("This sign-in has already been used, or was started in another browser. Start again."))
     issuer, subject = handlers.read_answer(provider)
     if session_id:  # a signed-in person is connecting an account
         _check_fresh(session_id)

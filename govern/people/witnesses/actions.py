@@ -59,7 +59,10 @@ def remove_witness(actor: Actor, witness: Witness) -> None:
     record(actor, "witness.removed", "witness", witness.id, before={"address": witness.address, "key": witness.key})
     subject = _("The witness %(name)s has been removed", name=witness.name)
     _mail_overseers(
-        witness, "removed", subject, _("%(name)s removed it. It no longer checks the record.", name=actor.signature)
+        witness,
+        "removed",
+        subject,
+        _("%(name)s removed this witness. It no longer checks the records.", name=actor.signature),
     )
     db.session.delete(witness)
 

@@ -46,7 +46,7 @@ def add() -> Response:
     def act() -> None:
         actions.add_witness(actor(), text_value(form.address), text_value(form.key))
 
-    if submitted(form, act, _("The witness has signed. It will receive every new signed head.")):
+    if submitted(form, act, _("The witness has signed. It will receive every new checkpoint.")):
         return redirect(url_for("witnesses.index"), code=303)
     return page("witnesses/add.html", form=form)
 

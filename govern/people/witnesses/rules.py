@@ -24,7 +24,8 @@ MEANINGS = {
     Fault.UNKNOWN: _("The witness does not recognise this log's name and key, or its address is wrong."),
     Fault.OTHER_KEY: _("The response is not signed with this witness's key."),
     Fault.OTHER_PAST: _(
-        "The witness has seen a different history: the record has been changed, or restored from an older backup."
+        "The witness holds a different version of the log: the records have been changed, or restored from an "
+        "older backup."
     ),
 }
 

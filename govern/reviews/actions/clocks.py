@@ -94,12 +94,12 @@ def extend_review(actor: Actor, review_id: int, last_day: date) -> None:
     review = lock_up_to_date(review_id)
     running = review.lines_in(ReviewState.RUNNING)
     if not running:
-        raise RuleBrokenError(_("Only a running review can be extended."))
+        raise RuleBrokenError(_("You can only extend a review that is in progress."))
     present = min(line.last_day for line in running if line.last_day)
     earliest = max(present + timedelta(days=1), today_here())
     latest = earliest + LONGEST_EXTENSION
     if not earliest <= last_day <= latest:
-        raise InputError(_("Choose a day from %(first)s to %(last)s.", first=earliest, last=latest))
+        raise InputError(_("Choose a date between %(first)s and %(last)s.", first=earliest, last=latest))
     for line in running:
         move_last_day(actor, line, last_day)
     send_extension(review, last_day)

@@ -70,7 +70,7 @@ def note_letter_sent(actor: Actor, review_id: int, how: str) -> None:
     untold = [line for line in review.lines if line.is_untold]
     how = how.strip()
     if not untold:
-        raise RuleBrokenError(_("The department has already been told, or the review has ended."))
+        raise RuleBrokenError(_("The department has already been notified, or the review has ended."))
     check_how(how)
     now = clock.now()
     for line in untold:

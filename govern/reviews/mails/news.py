@@ -67,12 +67,12 @@ def mail_undone(actor: Actor, review: Correspondence, letter: Letter, *, tells_a
         if is_suspended:
             text.append(
                 _(
-                    "What is under review or objected to is suspended, even if you were told that it is in force. "
-                    "What was done before stands."
+                    "Anything under review or objected to is suspended, even if you were told it was in force. "
+                    "Action already taken remains valid."
                 )
             )
         if reads_words(reader, review):
-            text.append(Listing([Item(row) for row in list_states(review.lines)], _("Where it stands now")))
+            text.append(Listing([Item(row) for row in list_states(review.lines)], _("Current status")))
         button = (_("See the decision"), f"/decisions/{first.number}")
         return Words(subject=_name_event(_("Entered by mistake"), first), text=text, button=button)
 
@@ -123,9 +123,11 @@ def _write_letter(review: Correspondence, letter: Letter, parts: Sequence[Letter
         text += [Facts(facts), Listing(done)]
         button = (_("See the decision"), f"/decisions/{first.number}")
     if LetterEffect.SUSPENDED in effects:
-        text.append(_("What is suspended does not apply until the objection is lifted. What was done before stands."))
+        text.append(
+            _("The suspended part does not apply until the objection is lifted. Action already taken remains valid.")
+        )
     if LetterEffect.LIFTED in effects:
-        text.append(_("From %(day)s, this department no longer holds that part up.", day=today_here()))
+        text.append(_("From %(day)s, this department no longer blocks that part.", day=today_here()))
     if LetterEffect.PAUSED in effects:
         text.append(_("The review period is paused until the secretariat replies."))
     if reader.is_liaison:
@@ -150,7 +152,7 @@ def mail_deemed(review: Correspondence, lines: Sequence[ReviewLine]) -> None:
     """Tell the department and the desks that the days of these lines have run out, which counts as no objection."""
     first = review.first
     if len(lines) == len(review.lines):
-        what = _("No answer in time")
+        what = _("No answer by the deadline")
         lead = _(
             "No answer on %(title)s was recorded by the deadline. This counts as no objection.",
             title=first.decision_title,
@@ -196,9 +198,9 @@ def mail_annulment(review: Correspondence, reason: str) -> None:
 def mail_silence_changed(actor: Actor, department: Department) -> None:
     """Tell the liaisons and the chair what the department's silence means from now on."""
     if department.silence_agrees:
-        rule = _("From now on, if the department does not answer in time, that counts as no objection.")
+        rule = _("From now on, if the department does not respond in time, it is treated as having no objection.")
     else:
-        rule = _("From now on, what the department reviews takes effect only when it agrees.")
+        rule = _("From now on, anything the department reviews takes effect only once it agrees.")
     subject = _("Change to reviews: %(department)s", department=department.name)
     text: list[Part] = [
         rule,

@@ -193,7 +193,9 @@ def _write_reminder(review: Correspondence, lines: Sequence[ReviewLine], reader:
 
 
 def _write_extension(review: Correspondence, lines: Sequence[ReviewLine], reader: Reader) -> Words:
-    subject = _("More time: answer by %(day)s, decision %(number)s", day=_last_day(lines), number=review.first.number)
+    subject = _(
+        "Deadline extended: answer by %(day)s, decision %(number)s", day=_last_day(lines), number=review.first.number
+    )
     return _ask_for_answer(review, lines, reader, subject, _say_still_waiting(review.first))
 
 
@@ -210,9 +212,9 @@ def _ask_for_answer(
     facts = Facts([Fact(_("Department"), first.department, wraps=True)])
     more: list[Part] = []
     if reads_words(reader, review):
-        more.append(Listing([Item(line.name, note=_say_share(line)) for line in lines], _("To answer")))
+        more.append(Listing([Item(line.name, note=_say_share(line)) for line in lines], _("Waiting for your answer")))
         address = link(path_of_brief(first.vote_id, review.department_id), reader.role)
-        more.append(Listing([Item(_("The text and its documents as one PDF"), link=address)]))
+        more.append(Listing([Item(_("Text and documents in a single PDF"), link=address)]))
     return Words(
         subject=subject,
         text=[lead, facts, say_silence(first.review, _last_day(lines))],

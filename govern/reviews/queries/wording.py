@@ -13,14 +13,14 @@ from govern.services.cluster.queries import day_here, today_here
 
 STATES = {
     ReviewState.NO_OBJECTION: _("No objection"),
-    ReviewState.DEEMED: _("No answer in time"),
+    ReviewState.DEEMED: _("No answer by the deadline"),
     ReviewState.OBJECTED: _("Objected"),
-    ReviewState.UNTOLD: _("Not told yet"),
-    ReviewState.RUNNING: _("Running"),
+    ReviewState.UNTOLD: _("Not notified yet"),
+    ReviewState.RUNNING: _("In progress"),
     ReviewState.PAUSED: _("Paused"),
     ReviewState.WITHDRAWN: _("Withdrawn"),
 }
-ANSWER_WAITS = _("Answer awaits confirmation")
+ANSWER_WAITS = _("Answer awaiting confirmation")
 KINDS = {
     LetterKind.AGREES: _("No objection"),
     LetterKind.CONDITIONS: _("No objection, with conditions"),
@@ -41,7 +41,7 @@ EFFECTS = {
     LetterEffect.LIFTED: _("Objection lifted"),
     LetterEffect.PAUSED: _("Deadline paused"),
     LetterEffect.OVERTAKEN: _("Already answered by a later letter"),
-    LetterEffect.WAITS: _("Agreed once a second person confirms the entry"),
+    LetterEffect.WAITS: _("Counts as agreed once a second person confirms the entry"),
     LetterEffect.REFUSED: _("Not confirmed, so it does not count"),
     LetterEffect.UNDONE: _("Entered by mistake, so it does not count"),
 }
@@ -55,7 +55,7 @@ def name_effect(kind: LetterKind, effect: LetterEffect) -> str:
     if effect in EFFECTS:
         return EFFECTS[effect]
     if kind is LetterKind.OBJECTS:
-        return _("Objection after the deadline, which blocks nothing")
+        return _("Objection made after the deadline, so it does not block the decision")
     return KINDS[kind]
 
 
@@ -141,7 +141,7 @@ def list_states(lines: Sequence[ReviewLine]) -> list[str]:
 
 def say_how_told(review: Review) -> str:
     if review.notified_at is None:
-        return _("There is no record that the department was told.")
+        return _("There is no record that the department was notified.")
     day = day_here(review.notified_at)
     if review.told_by:
         return _(
@@ -152,7 +152,7 @@ def say_how_told(review: Review) -> str:
         )
     if review.told_to:
         return _("Emailed to %(name)s on %(day)s.", name=review.told_to, day=day)
-    return _("The days were counted from %(day)s. How the department was told was not recorded.", day=day)
+    return _("The review period started on %(day)s. There is no record of how the department was notified.", day=day)
 
 
 def list_tellings(lines: Iterable[ReviewLine]) -> list[str]:
@@ -169,5 +169,13 @@ def say_silence(review: Review, last_day: date) -> str:
     if review.silence_agrees:
         return _("If the department does not answer by the end of %(day)s, that counts as no objection.", day=last_day)
     if last_day < today_here():
-        return _("The department's answer was due by %(day)s. Its part takes effect only when it agrees.", day=last_day)
-    return _("The department is asked to answer by %(day)s. Its part takes effect only when it agrees.", day=last_day)
+        return _(
+            "The department's answer was due by %(day)s. The part under review takes effect only once the "
+            "department agrees.",
+            day=last_day,
+        )
+    return _(
+        "The department is asked to answer by %(day)s. The part under review takes effect only once the "
+        "department agrees.",
+        day=last_day,
+    )

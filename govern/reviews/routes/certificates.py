@@ -94,7 +94,7 @@ def _with_additions(issued: Issued, later: Sequence[Letter], lines: Sequence[Rev
             # The issued table keeps the first outcome.
             days = [addition.day for addition in additions if addition.corrects]
             days += [line.last_day for line in lines if line.state is ReviewState.DEEMED and line.last_day]
-            rows = [str(_("Where it stands now")), *list_states(lines)]
+            rows = [str(_("Current status")), *list_states(lines)]
             additions.append(Addition(max(days), "\n".join(rows), corrects=True))
     return Copy(issued, [*additions, *tell_annulment(lines[0].review.decision_id, with_reason=True)])
 

@@ -24,7 +24,9 @@ def letter_sent(review: Correspondence) -> Response:
     check_papers(get_vote(review.first.vote_id))
     key = review.id
     form = LetterSentForm()
-    if submitted(form, lambda: note_letter_sent(actor(), key, text_value(form.how)), _("The days run from today.")):
+    if submitted(
+        form, lambda: note_letter_sent(actor(), key, text_value(form.how)), _("The review period starts today.")
+    ):
         return redirect(url_for(".show", review_id=key), code=303)
     return review_page(get_correspondence(key), form)
 

@@ -44,7 +44,7 @@ def undo(letter: Letter) -> Response:
     back = _check_and_link(letter)
     key = letter.id
     form = PlainForm()
-    done = _("A second person must agree to the undoing. You can enter the right letter now.")
+    done = _("A second person must agree before the entry is undone. You can enter the correct letter now.")
     if submitted(form, lambda: ask_to_undo(actor(), key), done):
         return redirect(back, code=303)
     letter = get_letter(key)

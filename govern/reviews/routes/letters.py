@@ -85,17 +85,22 @@ def say_saved(letter: Letter) -> Response:
     """Lead back to the review, with a warning if the letter did less than its writer may expect."""
     effects = {part.effect for part in letter.parts if part.named}
     if LetterEffect.OVERTAKEN in effects:
-        flash_message(_("The letter has been saved. A letter with a later date has already answered."), kind="warn")
+        flash_message(
+            _("The letter has been saved. The review was already answered by a letter with a later date."), kind="warn"
+        )
     elif letter.kind is LetterKind.OBJECTS and effects == {LetterEffect.NOTED}:
         flash_message(
-            _("The objection has been saved. It is dated after the deadline, so it blocks nothing."), kind="warn"
+            _("The objection has been saved. It is dated after the deadline, so it does not block the decision."),
+            kind="warn",
         )
     elif letter.kind is LetterKind.ASKS and LetterEffect.PAUSED not in effects:
         flash_message(
-            _("The question has been saved. The review had already ended, so it pauses nothing."), kind="warn"
+            _("The question has been saved. The review had already ended, so no deadline is paused."), kind="warn"
         )
     elif letter.waits:
-        flash_message(_("The letter has been saved. What it agrees to counts once a second person confirms the entry."))
+        flash_message(
+            _("The letter has been saved. The department's agreement counts once a second person confirms the entry.")
+        )
     else:
         flash_message(_("The letter has been saved."))
     return redirect(url_for("reviews.show", review_id=letter.review_id), code=303)

@@ -31,7 +31,7 @@ from govern.web.sheets import Cell
 TEMPLATE = "reviews/year.html"
 YEAR = "/years/<int:year_id>/departments/<int:department_id>"
 ACTS = {ActKind.SUPERSEDED: _l("Replaced"), ActKind.RESCINDED: _l("Revoked"), ActKind.STAYED: _l("Suspended")}
-BUDGET_HEAD = (_l("Budget year"), _l("Share decided"), _l("Share replaced"), _l("Stands today"), _l("Spent"))
+BUDGET_HEAD = (_l("Budget year"), _l("Share adopted"), _l("Previous share"), _l("Current share"), _l("Spent"))
 
 
 def _check_year(year_id: int) -> int:
@@ -64,16 +64,16 @@ def year_file(year: int, department: Department) -> Response:
         _("Subject"),
         _("Amount"),
         _("Currency"),
-        _("Department informed"),
+        _("Department notified"),
         _("Last day"),
-        _("Answer of the department"),
-        _("Day of the answer"),
+        _("Department's answer"),
+        _("Date of answer"),
         _("Answered by"),
         _("Legal ground"),
-        _("What would remove the objection"),
+        _("What would resolve the objection"),
         _("Remark"),
         _("Questions and late answers"),
-        _("The decision today"),
+        _("Current status of the decision"),
     ]
     rows = []
     listed = []

@@ -65,10 +65,10 @@ class LetterDraft:
 
 
 WORDS_NEEDED = {
-    LetterKind.CONDITIONS: _("Write the conditions."),
+    LetterKind.CONDITIONS: _("Enter the conditions."),
     LetterKind.OBJECTS: _("Say what would resolve the objection."),
-    LetterKind.ASKS: _("Write the question."),
-    LetterKind.REPLIES: _("Write your reply."),
+    LetterKind.ASKS: _("Enter the question."),
+    LetterKind.REPLIES: _("Enter your reply."),
 }
 
 
@@ -80,7 +80,9 @@ def check_words(draft: LetterDraft) -> None:
 def refuse_conflict(code: str, others: Sequence[str]) -> RuleBrokenError:
     """Return the refusal for a liaison with a conflict of interest in a subject, naming ``others`` who can answer."""
     if not others:
-        return RuleBrokenError(_("You have a conflict of interest in %(code)s. Ask for another liaison.", code=code))
+        return RuleBrokenError(
+            _("You have a conflict of interest in %(code)s. Ask for another liaison to be appointed.", code=code)
+        )
     return RuleBrokenError(
         _("You have a conflict of interest in %(code)s. These people can answer: %(names)s.", code=code, names=others)
     )

@@ -119,7 +119,7 @@ def replace_paper(actor: Actor, place: Place, file: Upload | None, *, title: str
             )
         )
     if paper.file_id is None:
-        raise RuleBrokenError(_("This document has been removed. Add yours as a new one."))
+        raise RuleBrokenError(_("This document has been removed. Add yours as a new document."))
     if file is None:
         if title.strip() in {"", paper.title}:
             raise InputError(_("Choose the new file or enter a different title."))
@@ -141,7 +141,7 @@ def take_away(actor: Actor, place: Place, *, reason: str) -> None:
     check_annex(locked)
     paper: Attachment = place.paper
     if not reason.strip():
-        raise InputError(_("Say why you are removing the document. Its readers will see the reason."))
+        raise InputError(_("Enter a reason for removing the document. Its readers will see the reason."))
     by_newest_id = {versions.paper.id: versions for versions in queries.papers_on(place.kind, place.key)}
     if paper.id not in by_newest_id:
         raise RuleBrokenError(_("This document has been replaced. Remove the newest version."))
@@ -224,7 +224,7 @@ def _check_new(file: Upload, present: Mapping[str, Attachment]) -> CheckedUpload
     checked = file.checked()
     same = present.get(sha256_hex(checked.content))
     if same is not None:
-        raise InputError(_("%(name)s is already here, as “%(title)s”.", name=checked.name, title=same.title))
+        raise InputError(_("%(name)s has already been added as “%(title)s”.", name=checked.name, title=same.title))
     return checked
 
 

@@ -101,7 +101,9 @@ def enter_accepted(faults: Iterable[RowFault]) -> None:
             if key_text(row_key) in states:
                 found[key_text(row_key)] = facts
         if any(state_of(found[key]) != state for key, state in states.items()):
-            raise RuleBrokenError(_("The record has changed since that check. Check again, and accept what it finds."))
+            raise RuleBrokenError(
+                _("The records have changed since that check. Check again, and accept the new findings.")
+            )
         record(SYSTEM, FACTS_FOUND, OBJECT_KIND, table_name, after=_hashed_by_text(found))
 
 

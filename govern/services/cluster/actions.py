@@ -93,7 +93,7 @@ def change_profile(  # noqa: PLR0913 - one keyword per field of the profile
     }
     if currency != cluster.currency and signals.has_amounts.get()():
         raise RuleBrokenError(
-            _("The books are in %(currency)s. The currency can no longer be changed.", currency=cluster.currency)
+            _("The accounts are in %(currency)s. The currency can no longer be changed.", currency=cluster.currency)
         )
     before = {}
     after = {}
@@ -191,7 +191,7 @@ def add_payer(actor: Actor, *, name: str, public: bool) -> Department:
     all_payers = queries.list_payers(ended=True)
     names_in_use = {fold(payer.name) for payer in all_payers if payer.ended_on is None}
     if fold(name) in names_in_use:
-        raise InputError(_("%(name)s is already a payer.", name=name))
+        raise InputError(_("%(name)s is already a funder.", name=name))
     # A payer is stored as a department, which needs a code. That of an ended one stays taken.
     codes = {payer.code for payer in all_payers}
     number = 1

@@ -60,7 +60,11 @@ class MeetingDay(DayToCome):
         self.proposed = in_year_to_come(self.data, today)
         self.may_keep = True
         raise StopValidation(
-            _("The year %(typed)s is unlikely. Did you mean %(year)s?", typed=self.data.year, year=self.proposed.year)
+            _(
+                "The year %(typed)s does not look right. Did you mean %(year)s?",
+                typed=self.data.year,
+                year=self.proposed.year,
+            )
         )
 
 
@@ -88,12 +92,15 @@ EXTRAS = {
     Extra.STANDARDS: (_l("Standards"), _l("Quality rules that members adopt, comply with and provide evidence for.")),
     Extra.BUDGETS: (
         _l("Budget"),
-        _l("Adopt a budget line by line, and see what is left of it. You will also need to use the books."),
+        _l(
+            "Adopt a budget with separate lines, and track how much is left on each. You will also need to keep "
+            "your accounts in Govern."
+        ),
     ),
-    Extra.BOOKS: (_l("Books"), _l("Expenses, balance sheet and annual accounts.")),
+    Extra.BOOKS: (_l("Bookkeeping"), _l("Expenses, balance sheet and annual accounts.")),
     Extra.MINISTRIES: (
-        _l("Ministries"),
-        _l("Ministries and other public departments review decisions that affect their funding or licences."),
+        _l("Government reviews"),
+        _l("Government departments review decisions that affect their funding or licences."),
     ),
     Extra.COLLEGES: (_l("Colleges"), _l("Groups of members that vote separately.")),
     Extra.WEIGHTS: (_l("Votes by dues"), _l("Members that pay more have more votes.")),
@@ -107,7 +114,7 @@ EXTRAS = {
 
 
 class ExtrasForm(EditForm):
-    extras = CheckboxList(_l("We also use"))
+    extras = CheckboxList(_l("Optional features"))
 
     def offer(self, extras: Collection[Extra]) -> ExtrasForm:
         self.extras.offer({extra.value: name for extra, (name, _use) in EXTRAS.items() if extra in extras})
@@ -147,9 +154,9 @@ class LogoForm(FlaskForm):
 
 
 class HolidayForm(FlaskForm):
-    on = DateField(_l("Day"), [Required()])
+    on = DateField(_l("Date"), [Required()])
     name = StringField(_l("Name"), [Length(max=LONG)])
-    yearly = BooleanField(_l("On this date every year"))
+    yearly = BooleanField(_l("Repeat each year"))
 
 
 class HolidayListForm(FlaskForm):
@@ -162,11 +169,11 @@ WAIT = "wait"
 
 class SilenceForm(FlaskForm):
     silence = RadioField(
-        _l("If it does not answer a review in time"),
+        _l("If the department does not respond to a review in time"),
         [InputRequired(_l("Choose an answer."))],
         choices=[
-            SelectChoice(AGREES, _l("Silence counts as no objection")),
-            SelectChoice(WAIT, _l("Wait for its answer")),
+            SelectChoice(AGREES, _l("Treat it as no objection")),
+            SelectChoice(WAIT, _l("Wait for its response")),
         ],
     )
 
@@ -178,7 +185,9 @@ class DepartmentForm(SilenceForm):
         [
             DataRequired(_l("Enter a code, such as %(code)s.", code="health")),
             Length(max=SHORT),
-            Regexp(r"^[A-Za-z0-9-]+$", message=_l("Use letters, digits and hyphens only.")),
+            Regexp(
+                r"^[A-Za-z0-9-]+$", message=_l("Use only the letters a to z (without accents), digits and hyphens.")
+            ),
         ],
     )
 
@@ -195,7 +204,7 @@ class StageForm(FlaskForm):
     stage = RadioField(_l("Stage"), [Required()], choices=[], default=None)
     valid_from = DateField(_l("From"), [Required()])
     document = StringField(_l("Document"), [Length(max=LONG)])
-    reason = TextAreaField(_l("Why"), [Length(max=LONGEST_LIST)])
+    reason = TextAreaField(_l("Reason"), [Length(max=LONGEST_LIST)])
     obstacle = TextAreaField(_l("Obstacle"), [Length(max=LONGEST_LIST)])
     owner = StringField(_l("Person responsible"), [Length(max=LONG)])
     decide_by = DayToCome(_l("Decided by"), [Optional()])

@@ -38,8 +38,8 @@ def read_contents(digests: Collection[str]) -> dict[str, bytes]:
         if sha256_hex(content) != digest:
             raise RuleBrokenError(
                 _(
-                    "This file was altered after it was saved, so it is not shown. Tell the secretariat, "
-                    "which can restore it from a backup."
+                    "This file was altered after it was saved, so it cannot be shown. Ask the secretariat to "
+                    "restore it from a backup."
                 )
             )
         contents[digest] = content

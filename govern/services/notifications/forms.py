@@ -19,7 +19,7 @@ NAMES = {
 MEANINGS = {
     MailKind.VOTES: _l("Three days and one day before a vote closes, if you have not yet voted."),
     MailKind.TASKS: _l("Before a task is due, and once a week while it is overdue."),
-    MailKind.RESULTS: _l("You can use any of them later to check that the record has not been changed."),
+    MailKind.RESULTS: _l("You can use any of these emails later to check that the records have not been changed."),
 }
 
 
@@ -37,7 +37,7 @@ class LetterSentForm(FlaskForm):
     how = StringField(
         _l("Who did you send it to, and how?"),
         [Length(max=LONGEST_HOW)],
-        description=_l("For example: the director, by registered post. The days will run from today."),
+        description=_l("For example: the director, by registered post. The time limit will run from today."),
     )
 
 

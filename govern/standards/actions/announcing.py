@@ -133,9 +133,11 @@ def _write(
     if not due:
         parts.append(_("%(name)s has no clauses to answer.", name=member.name))
     items = [Item(proof.title, note=proof.name_of_other_side(member.id)) for proof in lost]
-    parts.append(Listing(items, _("Evidence and agreements that no longer count for changed or deleted clauses")))
+    parts.append(
+        Listing(items, _("Evidence and agreements that no longer count because clauses were changed or deleted"))
+    )
     if any(line.offers for line in lines):
-        parts.append(_("You can offer your earlier evidence again."))
+        parts.append(_("You can resubmit your earlier evidence."))
     return subject, parts, _("Answer") if due else _("View")
 
 

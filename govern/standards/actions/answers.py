@@ -77,7 +77,9 @@ def _check_not_answered(member_id: int, questions: Sequence[Question]) -> None:
     for question in questions:
         if question.address in own:
             code = question.clause.code
-            raise RuleBrokenError(_("The member has answered %(code)s in Govern. Only it can change that.", code=code))
+            raise RuleBrokenError(
+                _("The member has answered %(code)s in Govern. Only the member can change that answer.", code=code)
+            )
 
 
 def recount(*member_ids: int) -> None:

@@ -145,7 +145,9 @@ def put_to_vote(actor: Actor, standard: Standard, edition: Edition, *, without_c
     ordinary = find_assembly_profile("ordinary", today) or find_profile_for("ordinary", today)
     rule = find_profile_for("standard", today) or find_profile_in_force("standard", today) or ordinary
     if rule is None:
-        raise RuleBrokenError(_("There is no rule for motions yet. The secretariat can add one under Voting > Rules."))
+        raise RuleBrokenError(
+            _("There is no rule for motions yet. The secretariat can add one under Votes > More > Voting rules.")
+        )
     if standard.body_id:
         mover = get_body_by_id(standard.body_id).name
     else:

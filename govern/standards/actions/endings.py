@@ -29,7 +29,7 @@ def end_evidence(actor: Actor, proof: Proof, last_day: date | None = None) -> No
     if last_day is None:
         last_day = today - timedelta(days=1)
     elif last_day < proof.first:
-        raise InputError(_("The last day is before the first. Change one of them."))
+        raise InputError(_("The end date is before the start date. Change one of them."))
     elif proof.last and last_day >= proof.last:
         raise InputError(_("It already ends on %(day)s. Choose an earlier date.", day=shown(proof.last)))
     for piece in _list_rows(proof):
@@ -45,7 +45,7 @@ def undo_ending(actor: Actor, proof: Proof) -> None:
     """Take back the end that the actor's own side has set. One that the other side has set stays."""
     original = lock_evidence(proof.original_id)
     if original.last_day_set_by(actor.member_id) is None:
-        raise RuleBrokenError(_("Only the member that ended it can undo that."))
+        raise RuleBrokenError(_("Only the member that ended the agreement can undo this."))
     today = today_here()
     for piece in _list_rows(proof):
         _set_last_day(actor, piece, None)
@@ -81,15 +81,17 @@ def _tell_sides(actor: Actor, proof: Proof, what: str, words: Callable[[], MailT
 
 def _write_ending(actor: Actor, piece: Evidence, last_day: date) -> MailText:
     subject = _("Agreement ended: %(title)s", title=piece.title)
-    text = _("%(by)s has ended it. It no longer counts as evidence.", by=actor.signature)
+    text = _("%(by)s has ended the agreement. It no longer counts as evidence.", by=actor.signature)
     if piece.ended_at is None:
         subject = _("Agreement ends on %(day)s: %(title)s", day=shown(last_day), title=piece.title)
-        text = _("%(by)s has ended it. It will not count as evidence after that date.", by=actor.signature)
+        text = _("%(by)s has ended the agreement. It will not count as evidence after that date.", by=actor.signature)
     elif piece.confirmed_at is None:
         subject = _("Agreement not confirmed: %(title)s", title=piece.title)
     return subject, text, _("See the agreement")
 
 
 def _write_undoing(actor: Actor, piece: Evidence) -> MailText:
-    text = _("%(by)s no longer wants to end it. If it no longer applies, end it yourself.", by=actor.signature)
-    return _("End of agreement undone: %(title)s", title=piece.title), text, _("See the agreement")
+    text = _(
+        "%(by)s no longer wants to end the agreement. If it no longer applies, end it yourself.", by=actor.signature
+    )
+    return _("Agreement reinstated: %(title)s", title=piece.title), text, _("See the agreement")

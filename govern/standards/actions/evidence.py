@@ -43,7 +43,7 @@ def add_evidence(  # noqa: PLR0913 - the fields of a piece of evidence
     The partner is asked to confirm an agreement, which proves nothing until it does.
     """
     if covers_to is not None and covers_to < covers_from:
-        raise InputError(_("The last day is before the first. Change one of them."))
+        raise InputError(_("The end date is before the start date. Change one of them."))
     if not questions:
         raise InputError(_("Choose at least one clause that this evidence supports."))
     if partner_id is not None:
@@ -140,10 +140,11 @@ def _write_request_to_invited() -> MailText:
 
 
 def _write_confirmation(actor: Actor, title: str, letter: MemberLetter | None) -> MailText:
-    text = _("%(by)s has confirmed it. It will count once it has been checked.", by=actor.signature)
+    text = _("%(by)s has confirmed the agreement. It will count once it has been checked.", by=actor.signature)
     if letter is not None:
         text = _(
-            "%(name)s has confirmed it in a letter, which %(by)s has entered. It will count once it has been checked.",
+            "%(name)s has confirmed the agreement in a letter, which %(by)s has recorded. It will count once it "
+            "has been checked.",
             name=letter.member.name,
             by=actor.signature,
         )

@@ -152,13 +152,13 @@ def _tell_member(  # noqa: PLR0913 - all that a letter can bring
             note = _("Agreement with %(name)s", name=agreement.member.name) if with_names else ""
             items.append(Item(_("Confirmation of an agreement"), note=note))
         text = _(
-            "%(by)s has entered what %(name)s wrote on %(day)s. If this is wrong, tell the secretariat or change it "
-            "in Govern.",
+            "%(by)s has recorded what %(name)s wrote on %(day)s. If this is wrong, tell the secretariat or "
+            "change it in Govern.",
             by=actor.signature,
             name=letter.member.name,
             day=shown(letter.dated_on),
         )
-        return _("Your letter has been entered"), [text, Listing(items)], _("Our commitments")
+        return _("Your letter has been recorded"), [text, Listing(items)], _("Our commitments")
 
     # One letter can be entered in several steps, and each is news.
     key = f"commitments-entered:{letter.id}:{uuid4().hex}"

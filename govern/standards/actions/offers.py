@@ -57,7 +57,7 @@ def offer_again(
             proofs |= chosen
             lines.append(line)
     if not lines or set(proofs) != set(evidence_ids) or {line.question.key for line in lines} != set(keys):
-        raise RuleBrokenError(_("This evidence has already been offered, or can no longer be used for this clause."))
+        raise RuleBrokenError(_("This evidence has already been submitted, or can no longer be used for this clause."))
     for proof in proofs.values():
         _copy(actor, member, proof, [line.question for line in lines if proof in line.offers], letter)
     answer_clauses(actor, member.id, [line.question for line in lines if line.waits], letter=letter)
@@ -82,7 +82,7 @@ def _copy(
 
 
 def _write_offer(name: str, title: str, questions: Sequence[Question]) -> MailText:
-    subject = _("%(name)s has offered your agreement for a new edition", name=name)
+    subject = _("%(name)s has resubmitted its agreement with you for a new edition", name=name)
     text = _("You do not need to confirm “%(title)s” again. If it no longer applies, end it.", title=title)
     clauses = [Item(f"{each.clause.code} {each.clause.words}", note=each.adopted.standard.title) for each in questions]
     return subject, [text, Listing(clauses, _("Evidence for"))], _("See the agreement")

@@ -51,7 +51,10 @@ def take_back_vote(actor: Actor, draft: Draft) -> None:
     vote = votes_of(motion.id)[-1]
     if list_uses(deletion_of_draft(vote)):
         raise RuleBrokenError(
-            _("Its prepared vote is in use. First take it off any agenda or minutes, and remove its other documents.")
+            _(
+                "The draft vote on this text is in use. First remove the vote from any agenda or minutes, and "
+                "remove its other documents."
+            )
         )
     delete_draft(actor, vote)
 

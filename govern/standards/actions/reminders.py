@@ -242,7 +242,7 @@ def _write_to_board(due_on: date, silent: Sequence[str], unreached: Sequence[str
             len(silent),
             standards=standards,
         )
-        parts.append(_("These members still owe answers that were due by %(day)s:", day=shown(due_on)))
+        parts.append(_("These members have not yet given the answers that were due by %(day)s:", day=shown(due_on)))
         parts.append(Listing([Item(name) for name in silent]))
     else:
         subject = ngettext(

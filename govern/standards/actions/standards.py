@@ -83,7 +83,7 @@ def name_standard(actor: Actor, standard: Standard, title: str) -> None:
 def remove_standard(actor: Actor, standard: Standard) -> None:
     """Delete a standard with its drafts; RuleBrokenError once an edition was moved or adopted."""
     if not is_unused(standard):
-        raise RuleBrokenError(_("An edition of this standard was put to the vote, so it stays in the record."))
+        raise RuleBrokenError(_("You cannot delete this standard because one of its editions was put to the vote."))
     record(actor, "standard.removed", "standard", standard.id, before={"code": standard.code, "title": standard.title})
     db.session.execute(db.delete(StandardReviewer).where(StandardReviewer.standard_id == standard.id))
     for edition in db.session.scalars(db.select(Edition).where(Edition.standard_id == standard.id)).all():

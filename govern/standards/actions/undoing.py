@@ -29,7 +29,7 @@ def undo_entry(actor: Actor, letter: MemberLetter) -> None:
     db.session.execute(select(Evidence.id).where(concerns(member_id)).order_by(Evidence.id).with_for_update())
     entry = get_entry(letter)
     if not entry.can_be_undone:
-        raise RuleBrokenError(_("Nothing of this entry can be undone any more."))
+        raise RuleBrokenError(_("This entry can no longer be undone."))
     before = {
         "member": member_id,
         "dated_on": letter.dated_on,
@@ -100,20 +100,20 @@ def _tell_other_side(actor: Actor, letter: MemberLetter, piece: Evidence) -> int
 
 def _write_undoing(actor: Actor, letter: MemberLetter) -> MailText:
     text = _(
-        "%(by)s had entered a letter dated %(day)s for %(name)s by mistake. Check what is left to answer.",
+        "%(by)s recorded a letter dated %(day)s for %(name)s by mistake. Check which clauses still need an answer.",
         by=actor.signature,
         day=shown(letter.dated_on),
         name=letter.member.name,
     )
-    return _("Entry of a letter undone"), text, _("Our commitments")
+    return _("Record of a letter undone"), text, _("Our commitments")
 
 
 def _write_to_other_side(actor: Actor, name: str, title: str) -> MailText:
     text = _(
-        "%(by)s had entered a letter from %(name)s about your agreement “%(title)s” by mistake. Check whether you "
+        "%(by)s recorded a letter from %(name)s about your agreement “%(title)s” by mistake. Check whether you "
         "still have the agreements that you need.",
         by=actor.signature,
         name=name,
         title=title,
     )
-    return _("Entry of a letter undone"), text, _("Our commitments")
+    return _("Record of a letter undone"), text, _("Our commitments")

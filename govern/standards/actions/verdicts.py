@@ -75,10 +75,10 @@ def _store_verdict(actor: Actor, checked: Checked, verdict: Verdict, note: str) 
 
 def _write_verdict(piece: Evidence, note: str) -> MailText:
     subject = _("Evidence returned: %(title)s", title=piece.title)
-    text = _("%(by)s has not accepted it.", by=piece.checked_by)
+    text = _("%(by)s has not accepted the evidence.", by=piece.checked_by)
     if piece.verdict is Verdict.ACCEPTED:
         subject = _("Evidence accepted: %(title)s", title=piece.title)
-        text = _("%(by)s has accepted it after all.", by=piece.checked_by)
+        text = _("%(by)s has accepted the evidence after all.", by=piece.checked_by)
     return subject, [text, Quote(note)], _("See the evidence")
 
 
@@ -90,10 +90,10 @@ def _write_verdict_to_invited(verdict: Verdict) -> MailText:
 def _write_decision(answer: Answer, *, with_note: bool) -> MailText:
     if answer.verdict is Verdict.ACCEPTED:
         subject = _("Your request about %(code)s has been granted", code=answer.code)
-        text = _("%(by)s has granted it.", by=answer.checked_by)
+        text = _("%(by)s has granted the request.", by=answer.checked_by)
         button = _("Our commitments")
     else:
         subject = _("Your request about %(code)s has been refused", code=answer.code)
-        text = _("%(by)s has not accepted it.", by=answer.checked_by)
+        text = _("%(by)s has not accepted the evidence.", by=answer.checked_by)
         button = _("Answer")
     return subject, [text, Quote(answer.check_note) if with_note else ask_to_accept()], button

@@ -77,7 +77,7 @@ class CheckerForm(EditForm):
         _l("Checker"),
         coerce=int,
         description=_l(
-            "Somebody who holds a seat. Nobody can check members in their own category or with the same owner."
+            "Choose somebody who holds a seat. They cannot check members in their own category or with the same owner."
         ),
     )
 
@@ -86,7 +86,7 @@ class EvidenceForm(FlaskForm):
     """``source``: "papers", "licence-3" or "member-9"; ``clauses``: standards and codes, such as "2-C-07"."""
 
     source = SelectField(_l("Evidence"), validators=[Required()])
-    title = StringField(_l("What it is"), [Required(), Length(max=LONGEST_TITLE)])
+    title = StringField(_l("Description"), [Required(), Length(max=LONGEST_TITLE)])
     covers_from = DateField(_l("Valid from"), [Required()])
     covers_to = DateField(_l("Last day"), [Optional()])
     files = MultipleFileField(_l("Files"), [ask_about_unseen])

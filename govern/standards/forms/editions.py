@@ -24,7 +24,7 @@ MOST_MONTHS = 60
 
 class StandardForm(EditForm):
     title = StringField(_l("Name"), [Required(), Length(max=200)])
-    body = SelectField(_l("Who else can draft it"), default="")
+    body = SelectField(_l("Other people who can edit the draft"), default="")
     reviewers = CheckboxList(_l("Departments that review every edition"))
     review_on = DateField(_l("Review date"), [Optional()])
 
@@ -82,4 +82,4 @@ class EditionForm(EditForm, TextFields):
         [Optional()],
         description=_l("If left empty, the edition comes into force as soon as it is adopted."),
     )
-    months = IntegerField(_l("Or months after adoption"), [Optional(), NumberRange(1, MOST_MONTHS)])
+    months = IntegerField(_l("Or number of months after adoption"), [Optional(), NumberRange(1, MOST_MONTHS)])

@@ -14,7 +14,7 @@ A_LINK = Regexp(r"https?://\S+\s*$", message=_l("Enter the full address, beginni
 class LawForm(FlaskForm):
     code = StringField(_l("Code"), [Required(), Length(max=12)], description=_l("For example, FLR."))
     title = StringField(_l("Name"), [Required()])
-    level = SelectField(_l("Where it applies"))
+    level = SelectField(_l("Jurisdiction"))
     link = StringField(_l("Link to the text"), [Optional(), A_LINK])
 
 
@@ -27,4 +27,4 @@ class ChangeForm(FlaskForm):
     instrument = SelectField(_l("Law"), [Required()])
     article = StringField(_l("Article"), [InputRequired(_l("Name the article, such as art. 22."))])
     from_on = DateField(_l("Date of change"), [Required()])
-    note = TextAreaField(_l("What is changing"))
+    note = TextAreaField(_l("Changes"))

@@ -38,9 +38,9 @@ from govern.web.forms import CheckboxList, EditForm, text_value
 LONGEST_PARAGRAPH = 20_000
 LEVEL_NAMES = {
     Level.MUST: _l("Duty"),
-    Level.MUST_NOT: _l("Ban"),
-    Level.SHOULD: _l("Advice"),
-    Level.SHOULD_NOT: _l("Advice against"),
+    Level.MUST_NOT: _l("Prohibition"),
+    Level.SHOULD: _l("Recommendation"),
+    Level.SHOULD_NOT: _l("Not recommended"),
     Level.MAY: _l("Permission"),
 }
 NO_LEVEL = _l("No label: binding as worded")
@@ -52,8 +52,10 @@ RELATION_NAMES = {
     Relation.EXCEEDS: _l("It requires more than the law does."),
     Relation.GAP: _l("No law requires it."),
 }
-CHECK_LEVEL = _l("Check that the level selected below fits your wording, then submit it again.")
-CHECK_CATEGORIES = _l("The wording names different members. Check the categories selected below, then submit it again.")
+CHECK_LEVEL = _l("Check that the level selected below fits your wording, then submit the form again.")
+CHECK_CATEGORIES = _l(
+    "The wording mentions other types of member. Check the categories selected below, then submit the form again."
+)
 
 
 def value_of_level(level: Level) -> str:
@@ -126,22 +128,22 @@ class ParagraphForm(EditForm, PassageForm):
     category_names = CategoryNames({})
     is_turned = False
     """A level was just refused because the words seem to say the opposite, so the form offers to insist on it."""
-    kind = SelectField(_l("This paragraph is"), choices=as_choices(PARAGRAPH_KINDS), default=Kind.CLAUSE.value)
+    kind = SelectField(_l("Type of paragraph"), choices=as_choices(PARAGRAPH_KINDS), default=Kind.CLAUSE.value)
     lead = TextAreaField(_l("Lead-in wording"), [Length(max=LONGEST_PARAGRAPH)])
-    text = TextAreaField(_l("Words"), [Length(max=LONGEST_PARAGRAPH)])
+    text = TextAreaField(_l("Wording"), [Length(max=LONGEST_PARAGRAPH)])
     code = StringField(_l("Code"))
     level = SelectField(_l("Level"), choices=as_choices(_LEVELS_OR_WORDS), default="")
     asked_about = HiddenField()
     categories_asked = HiddenField()
-    insisted = BooleanField(_l("This is the level we intend"))
+    insisted = BooleanField(_l("This level is correct"))
     binds = CheckboxList(_l("Applies to"), description=_l("If you select none, it applies to every member."))
-    why = TextAreaField(_l("Why"), [Length(max=LONGEST)])
-    judged = TextAreaField(_l("Judged by"), [Length(max=LONGEST)])
+    why = TextAreaField(_l("Reason"), [Length(max=LONGEST)])
+    judged = TextAreaField(_l("Assessment criteria"), [Length(max=LONGEST)])
     proof = StringField(_l("Evidence"), [Length(max=LONGEST)])
     partner_categories = CheckboxList(
-        _l("Needs an agreement with"), description=_l("One partner from any of the categories you select is enough.")
+        _l("Requires an agreement with"), description=_l("One partner from any of the categories you select is enough.")
     )
-    partner = BooleanField(_l("If no category is selected, it needs an agreement with any member"))
+    partner = BooleanField(_l("If no category is selected, require an agreement with any member"))
     sources = FieldList(FormField(SourceFields), max_entries=10)
     added = TextAreaField(_l("Wording of the new clause"), [Length(max=LONGEST_PARAGRAPH)])
     added_level = SelectField(_l("Level of the new clause"), choices=as_choices(_LEVELS_OR_WORDS), default="")

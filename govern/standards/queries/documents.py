@@ -52,7 +52,7 @@ def list_annexes(adopted: AdoptedEdition) -> list[Attachment]:
 
 def compare_with_edition(earlier: AdoptedEdition, text: str, paper: Attachment | None) -> FileComparison | None:
     """Compare the document of a text, which is this attachment, with the edition that it would replace."""
-    heading = _("The document has changed from edition %(label)s", label=earlier.edition.label)
+    heading = _("The document has changed since edition %(label)s", label=earlier.edition.label)
     return compare_files(heading, earlier.text, find_edition_paper(earlier.edition, earlier.text), text, paper)
 
 

@@ -148,10 +148,10 @@ class Comparison:
     def edition_heading(self) -> str:
         label = self.earlier.edition.label if self.earlier else ""
         if self.has_document:
-            return _("What members answer: changes from edition %(label)s", label=label)
+            return _("Checklist: changes since edition %(label)s", label=label)
         return ngettext(
-            "%(num)s change from edition %(label)s",
-            "%(num)s changes from edition %(label)s",
+            "%(num)s change since edition %(label)s",
+            "%(num)s changes since edition %(label)s",
             len(self.changes),
             label=label,
         )
@@ -159,7 +159,7 @@ class Comparison:
     @property
     def draft_heading(self) -> str:
         if self.has_document:
-            return _("What members answer: changes since the previous draft")
+            return _("Checklist: changes since the previous draft")
         count = len(self.since_draft)
         return ngettext("%(num)s change since the previous draft", "%(num)s changes since the previous draft", count)
 

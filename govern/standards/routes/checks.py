@@ -108,7 +108,7 @@ def checker(standard: Standard) -> Response:
     back = url_for(".matrix", standard=standard.code)
     if submitted(form, lambda: name_checker(actor(), standard, form.checker_id.data or None), _("Saved.")):
         return redirect(back, code=303)
-    title = _("Who checks %(name)s", name=standard.title)
-    crumbs = [(_("Who complies"), back)]
+    title = _("Checker for %(name)s", name=standard.title)
+    crumbs = [(_("Compliance"), back)]
     lead = _("This person accepts or returns evidence and decides on exceptions, as the secretariat does.")
     return page("layouts/form.html", form=form, title=title, lead=lead, crumbs=crumbs, submit=_("Save"), back=back)

@@ -78,9 +78,7 @@ def _correct(draft: Draft, form: CorrectionForm) -> str:
 def _undo(draft: Draft, answered: Sequence[Block]) -> None:
     # Choices name paragraphs by their place, which is another one in the earlier text.
     if tuple(answered) != read_blocks(draft.text):
-        raise InputError(
-            _("This would lose the choices that you have not saved. Change them back first, or save them.")
-        )
+        raise InputError(_("You have unsaved choices that would be lost. Save them or change them back first."))
     undo_correction(actor(), draft)
     _rename_with_title(draft, answered[0], read_blocks(draft.text)[0])
 

@@ -241,7 +241,7 @@ def read_answers(draft: Draft, form: PreviewForm) -> list[Block]:
     offered = choices_of(draft)
     choices = form.apply_to(offered, wording().categories)
     if any(choices[place] != offered[place] for place in list_questions(choices)):
-        raise InputError(_("Where you choose several categories, tick at least one."))
+        raise InputError(_("If you choose “Several categories”, tick at least one category."))
     shown = read_blocks(draft.text)
     blocks = settle(shown, resolve(choices), levels=form.read_levels(shown), taken=taken_codes(draft))
     return insist(blocks, text_value(form.insisted).split())
@@ -355,7 +355,7 @@ def move(draft: Draft) -> Response:
         return draft_page(draft, source=form)
     if actor().is_staff:
         return to_notice_or_opening(vote)
-    flash_message(_("The vote has been prepared. The secretariat can now give notice of it."))
+    flash_message(_("The vote has been drafted. The secretariat can now give notice of it."))
     return redirect(url_for(".show", standard_id=draft.standard.code), code=303)
 
 

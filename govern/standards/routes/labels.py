@@ -32,7 +32,7 @@ ASIDES = {
     Why.COMMENT: _l("Comment, left out"),
     Why.PICTURE: _l("Picture or page without text, left out"),
     Why.DELETED: _l("Deleted, struck through or hidden in the file, left out"),
-    Why.HYPHEN: _l("Broken at the end of a line. Check the spelling"),
+    Why.HYPHEN: _l("Word split at the end of a line. Check the spelling"),
     Why.INSERTED: _l("Inserted as a tracked change, and now in the text"),
 }
 CORRECT = {
@@ -53,8 +53,8 @@ UNCORRECT = {Action.JOIN: _l("Separate again"), Action.LEAVE_OUT: _l("Put back")
 SUBSTANTIAL = {
     Substantial.LEVEL: _l("Its level has changed."),
     Substantial.FIGURE: _l("A figure or period has changed."),
-    Substantial.PROOF: _l("How it is proved has changed."),
-    Substantial.PARTNER: _l("The partner that it needs has changed."),
+    Substantial.PROOF: _l("The evidence required has changed."),
+    Substantial.PARTNER: _l("The type of partner required has changed."),
 }
 REACHES = {Reach.NATIONAL: _l("National"), Reach.REGIONAL: _l("Regional"), Reach.CITY: _l("City")}
 

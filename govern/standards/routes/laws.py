@@ -60,7 +60,9 @@ def new_law() -> Response:
 @allow(may_record_law_change)
 def change_law() -> Response:
     if not _reviews_a_standard():
-        raise NotAllowedError(_("Your department does not review any standards. Inform the secretariat of the change."))
+        raise NotAllowedError(
+            _("Your department does not review any standards. Tell the secretariat about the change.")
+        )
     form = ChangeForm()
     known = list_instruments()
     choices = [SelectChoice(code, f"{code}, {law.title}") for code, law in known.items()]

@@ -60,7 +60,8 @@ def flash_entered(member_id: int) -> None:
         flash_message(_("Member's letter entered"))
     else:
         flash_message(
-            _("The letter has been entered. The member has nobody to email, so tell it yourself."), kind="warn"
+            _("The letter has been recorded. The member has no contact who can be emailed, so tell them yourself."),
+            kind="warn",
         )
 
 
@@ -74,7 +75,7 @@ def undo_letter(letter: MemberLetter) -> Response:
     """Show what was entered from a letter, and remove it."""
     back = url_for(".commitments", member_id=letter.member_id)
     form = PlainForm()
-    if submitted(form, lambda: undo_entry(actor(), letter), _("Entry of a letter undone")):
+    if submitted(form, lambda: undo_entry(actor(), letter), _("Record of a letter undone")):
         return redirect(back, code=303)
     return page("standards/commitments/undo_letter.html", form=form, letter=letter, entry=get_entry(letter), back=back)
 

@@ -101,14 +101,14 @@ class Wording:
         source = ""
         if clause.bases != common:
             source = self.source(clause.bases) or _("No source.")
-        insisted = _("Confirmed, although the words seem to say the opposite.") if clause.is_insisted_on else ""
+        insisted = _("Confirmed, although the wording seems to say the opposite.") if clause.is_insisted_on else ""
         details = [
             (_("Level"), insisted),
             (_("Applies to"), ", ".join(self.category_names(clause.binds)) or _("every member")),
-            (_("Needs an agreement with"), self.partners(clause)),
-            (_("Why"), clause.why),
-            (_("Judged by"), clause.judged),
-            (_("Proof"), clause.proof),
+            (_("Requires an agreement with"), self.partners(clause)),
+            (_("Reason"), clause.why),
+            (_("Assessment criteria"), clause.judged),
+            (_("Evidence"), clause.proof),
             (_("Source"), source),
         ]
         return [(name, value) for name, value in details if value]
@@ -144,7 +144,7 @@ class Wording:
             if old is None:
                 unchanged = [(_("Source"), self.source(new.clause.bases))]
             if with_audience:
-                always = {str(_("Applies to")), str(_("Needs an agreement with"))}
+                always = {str(_("Applies to")), str(_("Requires an agreement with"))}
                 unchanged = [(name, value) for name, value in unchanged if str(name) not in always]
         return texts.diff_words(self._plain(old, unchanged), self._plain(new, unchanged))
 
@@ -209,7 +209,7 @@ def within(passage: str, text: str) -> str | None:
     source = clause_wording.source(common)
     words = clause_wording.markdown(block, without=[(_("Source"), source)])
     if block.clause.code == first_code:
-        words += f"\n*{_('Source for all clauses without one of their own')}:* {source}"
+        words += f"\n*{_('Source for all clauses that do not have their own')}:* {source}"
     return words
 
 

@@ -21,7 +21,7 @@ def list_tabs(in_force: Sequence[AdoptedEdition]) -> list[dict[str, str]]:
     if own is not None:
         tabs.append({"label": _("Our commitments"), "href": url_for("standards.commitments", member_id=own)})
     if may_compare_members(actor()):
-        tabs.append({"label": _("Who complies"), "href": url_for("standards.matrix")})
+        tabs.append({"label": _("Compliance"), "href": url_for("standards.matrix")})
     if may_see_checks(actor()):
         tabs.append({"label": _("Evidence"), "href": url_for("standards.checks")})
     needs_partners = any(clause.partner for adopted in in_force for clause in adopted.clauses)

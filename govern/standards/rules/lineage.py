@@ -108,7 +108,11 @@ def correct(
             origins[code] = _origin(old_clauses[was], clause, keeps=not answer_again)
             if not answer_again and not origins[code].keeps_answers:
                 raise InputError(
-                    _("%(code)s has a different level, figure, proof or partner. Choose “Answer again”.", code=code)
+                    _(
+                        "%(code)s has a different level, figure, evidence requirement or partner. Select “Answer "
+                        "again”.",
+                        code=code,
+                    )
                 )
     return origins
 

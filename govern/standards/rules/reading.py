@@ -294,7 +294,7 @@ def _notation_refusals(outline: Sequence[Paragraph]) -> Iterator[dict[str, Any]]
         if like_code and not clause.written:
             # Sources that were understood are no longer among the words, so a bracket that is left is a misspelt one.
             for source in _SOURCE.finditer(clause.words):
-                why = _("Begin %(source)s with: %(all)s.", source=source[0], all=list(Relation))
+                why = _("%(source)s must begin with one of these: %(all)s.", source=source[0], all=list(Relation))
                 yield _refusal(paragraph.line, why)
 
 

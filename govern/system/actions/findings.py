@@ -82,7 +82,7 @@ def _get_found(fault_ids: Collection[str]) -> list[RowFault]:
     result = find_last_check()
     acceptable = result.acceptable if result else {}
     if not fault_ids or not acceptable.keys() >= set(fault_ids):
-        raise RuleBrokenError(_("The record has changed since that check. Check again, and accept what it finds."))
+        raise RuleBrokenError(_("The records have changed since that check. Check again, and accept the new findings."))
     return [fault for fault_id, fault in acceptable.items() if fault_id in fault_ids]
 
 

@@ -36,7 +36,7 @@ def propose() -> Response:
 def accept() -> Response:
     form = PlainForm()
     key = request.form.get("proposal", "")
-    if submitted(form, lambda: actions.accept(actor(), key), _("Accepted. The record is being checked again.")):
+    if submitted(form, lambda: actions.accept(actor(), key), _("Accepted. The records are being checked again.")):
         return redirect(url_for(".index"), code=303)
     return show_system(form)
 

@@ -23,17 +23,20 @@ class Copies:
 def copy_sign(copies: Copies, now: datetime) -> Sign:
     if copies.other_way_since is not None:
         text = _(
-            "The administrator said on %(time)s that copies leave the server another way. Govern cannot check this.",
+            "On %(time)s the administrator stated that backups are copied off the server another way. Govern "
+            "cannot check this.",
             time=copies.other_way_since,
         )
         return Sign(OK, "copy", text)
 
     if copies.downloaded_at is None:
-        found = _("No backup has left this server.")
+        found = _("No backup has been copied off this server.")
     elif copies.has_newer_key:
         found = _("No backup has been downloaded since the recovery key was replaced.")
     elif now - copies.downloaded_at > DOWNLOAD_AGE:
-        found = _("No backup has left this server for %(days)s days.", days=(now - copies.downloaded_at).days)
+        found = _(
+            "No backup has been copied off this server for %(days)s days.", days=(now - copies.downloaded_at).days
+        )
     else:
         return Sign(OK, "copy", _("A backup was downloaded on %(time)s.", time=copies.downloaded_at))
     return Sign(WARN, "copy", _("%(found)s The secretariat can download one under Settings > System.", found=found))

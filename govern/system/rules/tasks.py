@@ -27,7 +27,7 @@ class Step(StrEnum):
 STEP_NAMES = {
     Step.WAITING: _("Waiting to start"),
     Step.COPYING: _("Copying the database"),
-    Step.CHECKING: _("Checking the record"),
+    Step.CHECKING: _("Checking the records"),
     Step.WRITING: _("Writing the file"),
     Step.ENCRYPTING: _("Encrypting the file"),
 }

@@ -58,7 +58,7 @@ def give_task(  # noqa: PLR0913 - the fields of a source
     if terms.circle:
         shares = list_shares(terms.circle, today)
         if not shares:
-            raise RuleBrokenError(_("Nobody would get this task. Choose another owner."))
+            raise RuleBrokenError(_("There is nobody to receive this task. Choose another owner."))
         task.circle = terms.circle
         task.circle_name = in_cluster_language(dict(list_circles(today))[terms.circle])
     elif terms.people:
@@ -75,7 +75,9 @@ def give_task(  # noqa: PLR0913 - the fields of a source
 def check_share(task: Task, share: Share) -> None:
     """Refuse to name somebody who does not answer for the owner, or who may not read the task of its body."""
     if share.person_id not in {person.id for person in list_people_of(share.owner, today_here())}:
-        raise RuleBrokenError(_("This person does not act for the owner. Choose somebody who does, or choose nobody."))
+        raise RuleBrokenError(
+            _("This person does not represent the task's owner. Choose somebody who does, or choose nobody.")
+        )
     if is_barred(share, task):
         raise RuleBrokenError(_("This person has a conflict of interest in this matter. Choose somebody else."))
 

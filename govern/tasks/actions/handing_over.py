@@ -31,18 +31,18 @@ def list_named_tasks(actor: Actor, user: User) -> Iterator[Belonging]:
     if not actor.is_staff:
         statement = statement.where(Task.member_id == (actor.member_id or 0))
     for task in db.session.scalars(statement.where(is_readable_by(actor)).order_by(Task.id)).all():
-        detail = _("If no successor can take it, it stays with its owner.")
+        detail = _("If no successor can take it over, the task stays with its owner.")
         if is_part_for_seat(task):
             detail = _("Their part of a shared task. It will be cancelled.")
         elif is_personal(task) and task.parent_id is not None:
-            detail = _("Their part of a shared task. It stays open until somebody cancels it or ticks it off.")
+            detail = _("Their part of a shared task. It stays open until somebody cancels it or marks it as done.")
         elif is_personal(task):
-            detail = _("If no successor can take it, it stays open until you choose somebody.")
+            detail = _("If no successor can take it over, the task stays open until you reassign it.")
         yield Belonging(
             key=f"task:{task.id}",
             label=_("Task: %(title)s", title=task.title),
             detail=detail,
-            for_successor=_("Open tasks, which you will find under Tasks"),
+            for_successor=_("Open tasks (listed under Tasks)"),
             pass_on=partial(_pass_on, actor, task, user),
             member_id=task.member_id,
             body_id=task.body_id,

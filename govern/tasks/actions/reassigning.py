@@ -61,7 +61,7 @@ def _check_reassigning(actor: Actor, task: Task, share: Share) -> None:
         raise NotAllowedError(_("Only the secretariat, or the chair of its body, can do this."))
     check_giving(actor, share.owner, ONCE)
     if not may_change_hands(task, share):
-        raise RuleBrokenError(_("A shared task cannot change hands. Cancel it and assign a new one."))
+        raise RuleBrokenError(_("A shared task cannot be reassigned. Cancel it and assign a new one."))
     leaves_member = task.member_id is not None and share.owner != owner_of(task)
     if leaves_member and list_versions("task", task.id):
         raise RuleBrokenError(
@@ -71,7 +71,9 @@ def _check_reassigning(actor: Actor, task: Task, share: Share) -> None:
         check_share(task, share)
     if goal := find_goal(task.id):
         if task.state is TaskState.DONE:
-            raise RuleBrokenError(_("A goal cannot be edited once it has been reported, or after its due date."))
+            raise RuleBrokenError(
+                _("A goal cannot be edited once its result has been reported, or after its due date.")
+            )
         check_goal(goal.measure, share.owner, judge_of(goal))
 
 

@@ -175,7 +175,7 @@ def drop_task(
 def replace_task(actor: Actor, task: Task, successor: Task, *, meeting_at: datetime) -> None:
     """Cancel an unfinished task because a meeting has given it again as ``successor``. A series goes on."""
     lock_task(task)
-    reason = _("It continues as task %(number)s.", number=str(successor.id))
+    reason = _("Replaced by task %(number)s.", number=str(successor.id))
     # Whoever has the new task would take an email about a cancellation to mean that the work is off.
     keepers = {(owner_of(each), each.person_id) for each in (successor, *list_parts([successor.id]))}
     for each in (task, *list_parts([task.id])):

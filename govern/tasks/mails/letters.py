@@ -57,7 +57,7 @@ LONGER = _l("You have more time: %(title)s")
 NOT_LONGER = _l("Extension refused: %(title)s")
 COMMENT = _l("Comment on the task: %(title)s")
 QUESTIONED = _l("Is this task still needed? %(title)s")
-TO_JUDGE = _l("You will judge this goal: %(title)s")
+TO_JUDGE = _l("You will assess this goal: %(title)s")
 GOAL_CHANGED = _l("Goal changed: %(title)s")
 MET = _l("Goal reached: %(title)s")
 MISSED = _l("Goal missed: %(title)s")
@@ -125,7 +125,9 @@ def _mail_new_task(
                 _due_fact(task),
                 Fact(_("Assigned by"), event.by, wraps=True),
             ]
-            withheld = "" if reader.reads_words else _("You can read what it is once you have accepted the invitation.")
+            withheld = (
+                "" if reader.reads_words else _("You can see the details once you have accepted your invitation.")
+            )
             detail = ""
             if reader.reads_words:
                 facts.append(Fact(_("Source"), task.source_label, wraps=True))
@@ -152,7 +154,7 @@ def _opening_for_stand_in(task: Task) -> str:
         return f"{task.title}. {why_unreached(task)}"
     return str(
         _(
-            "%(owner)s has a new task: %(title)s. You are getting this email because nobody acts for this owner yet.",
+            "%(owner)s has a new task: %(title)s. You are getting this email because nobody represents this owner yet.",
             owner=_owner_name(task),
             title=task.title,
         )
@@ -163,7 +165,7 @@ def why_unreached(task: Task) -> str:
     if task.person_id is not None and lacks_its_person(task):
         name = get_user(task.person_id).name
         return str(_("This is for %(name)s, who has left or has not been invited yet.", name=name))
-    return str(_("Nobody acts for its owner yet."))
+    return str(_("Nobody represents the task's owner yet."))
 
 
 def informed_readers(task: Task) -> Readers:
@@ -245,10 +247,10 @@ def tell_judge_of_strike(task: Task, goal: Goal, *, is_struck: bool, occasion: i
     """Tell the judge that the figure it took is struck out, or no longer. Whoever struck it may not know the goal."""
     for reader in readers_for_judge(task, judge_of(goal)).values():
         with translated_for(reader.user):
-            text = _("The figure by which this goal was judged is no longer struck out.")
+            text = _("The figure used to assess this goal is no longer marked as wrong.")
             label = _("See the goal")
             if is_struck:
-                text = _("The figure by which this goal was judged has been struck out as wrong.")
+                text = _("The figure used to assess this goal has been marked as wrong.")
                 label = _("Correct the result")
             queue_mail(
                 key=f"goal-figure:{task.id}:{occasion}:{is_struck}:{reader.user.id}",

@@ -167,7 +167,7 @@ def list_barred_task_ids(actor: Actor, task_ids: Collection[int]) -> set[int]:
 def check_not_barred(actor: Actor, task: Task) -> None:
     """Refuse the holder of a seat, also the chair, a task from a matter in which they have a conflict of interest."""
     if actor.body_id is not None and task.source_kind and list_barred_task_ids(actor, [task.id]):
-        raise NotAllowedError(_("You cannot open this task because you do not have access to its source."))
+        raise NotAllowedError(_("You cannot open this task because you do not have access to the item it comes from."))
 
 
 def is_readable(actor: Actor, task: Task) -> bool:

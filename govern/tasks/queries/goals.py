@@ -74,7 +74,7 @@ def describe_aim(aim: Aim) -> list[tuple[str, str]]:
     return [
         (_("Measured by"), aim.measure),
         (_("Target"), aim.target),
-        (_("Judge"), name_of(aim.judge) or _("Secretariat")),
+        (_("Assessor"), name_of(aim.judge) or _("Secretariat")),
         (_("Budget line"), list_budget_lines([aim.budget_line]).get(aim.budget_line, "")),
     ]
 
@@ -125,7 +125,7 @@ def describe_findings(goals: Collection[Goal]) -> dict[int, str]:
         finding = goal.finding
         if goal.measurement in struck:
             _figure, _break, own_words = finding.partition("\n")
-            warning = _("The figure by which this goal was judged has been struck out as wrong.")
+            warning = _("The figure used to assess this goal has been marked as wrong.")
             finding = f"{warning}\n{own_words}".strip()
         findings[goal.task_id] = finding
     return findings

@@ -192,8 +192,8 @@ def _remind(task: Task) -> str:
 def nobody_acts(owners: int) -> str:
     return str(
         ngettext(
-            "Nobody acts for %(num)s owner. Invite somebody.",
-            "Nobody acts for %(num)s owners. Invite somebody.",
+            "%(num)s owner has no representative. Invite somebody.",
+            "%(num)s owners have no representative. Invite somebody.",
             owners,
         )
     )

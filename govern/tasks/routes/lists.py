@@ -140,7 +140,7 @@ def _say_given(task: Task) -> None:
         flash_message(why_unreached(task), kind="warn")
         return
     if reaches_nobody(task):
-        flash_message(_("The task has been assigned, but nobody acts for its owner. Invite somebody."), kind="warn")
+        flash_message(_("The task has been assigned, but nobody represents its owner. Invite somebody."), kind="warn")
         return
     flash_message(_("Task assigned"))
     if task.circle and (unreached := count_unreached(list_parts([task.id]))):

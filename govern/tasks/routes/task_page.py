@@ -61,7 +61,7 @@ def show(task: Row[*tuple[Any, ...]]) -> Response:
             raise NotAllowedError(_("This is another owner's part of a shared task."))
         if not task.Task.source_kind:
             raise NotAllowedError(_("This is somebody else's task."))
-        raise NotAllowedError(_("You cannot open this task because you do not have access to its source."))
+        raise NotAllowedError(_("You cannot open this task because you do not have access to the item it comes from."))
     # The minutes link to a shared task. Each owner arrives at its own part.
     is_outside = task.Task.circle and not rules.may_follow_task(actor(), task.Task)
     wants_whole = "whole" in request.args and rules.may_manage_task(actor(), task.Task)
@@ -118,9 +118,9 @@ def cancel(task: Task) -> Response:
 @allow(rules.may_answer_task, task=get_task)
 def ask_longer(task: Task) -> Response:
     form = LongerForm(prefix="longer")
-    message = _("Your request is with the secretariat. You will get the answer by email.")
+    message = _("Your request has been sent to the secretariat. You will get the answer by email.")
     if task.chair_body_id is not None:
-        message = _("Your request is with the chair. You will get the answer by email.")
+        message = _("Your request has been sent to the chair. You will get the answer by email.")
     ask = partial(ask_for_time, actor(), task, until=date_value(form.until))
     return submit_note(task, "longer", lambda note: ask(reason=note), message, form)
 

@@ -69,7 +69,7 @@ class DistanceForm(EditForm):
         _l("Order"),
         validators=[
             InputRequired(_l("Enter a number.")),
-            NumberRange(0, FARTHEST, _l("Enter a number that is 0 or more.")),
+            NumberRange(0, FARTHEST, _l("Enter a number of 0 or more.")),
         ],
     )
 

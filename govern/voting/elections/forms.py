@@ -33,7 +33,7 @@ from govern.web.forms import EditForm, Required, choices_to_pick, sent_or
 
 SPARE_ROWS = 3
 OPTION_KINDS = {
-    OptionKind.PERSONS: _l("People for seats"),
+    OptionKind.PERSONS: _l("Candidates for seats"),
     OptionKind.PROPOSALS: _l("One of several proposals"),
     OptionKind.PROJECTS: _l("Projects within a budget"),
 }
@@ -50,7 +50,7 @@ class OptionRow(Form):
     college = SelectField(_l("College"), validate_choice=False)
     person = SelectField(_l("Account"), validate_choice=False)
     email = StringField(_l("Email address"))
-    cost = StringField(_l("Cost"))
+    cost = StringField(_l("Expense"))
 
     @property
     def is_blank(self) -> bool:
@@ -65,7 +65,7 @@ class ContestForm(EditForm):
     mover = StringField(_l("Proposed by"), validators=[Length(max=LONGEST_TITLE)])
     profile = SelectField(_l("Rule"), validators=[Required()])
     asked = RadioField(
-        _l("What is being chosen"),
+        _l("What is being chosen?"),
         choices=[SelectChoice(each.value, text) for each, text in OPTION_KINDS.items()],
         validators=[Required()],
     )
@@ -76,9 +76,9 @@ class ContestForm(EditForm):
     )
     seats = IntegerField(_l("Seats"), validators=[Required()], default=1)
     most = IntegerField(_l("Maximum marks or preferences per ballot"), validators=[Optional()])
-    marks_as_seats = BooleanField(_l("With approval, allow only as many marks as there are seats"), default=True)
+    marks_as_seats = BooleanField(_l("With approval voting, allow only as many marks as there are seats"), default=True)
     top = IntegerField(_l("Highest score"), validators=[Optional()], default=5)
-    electorate = SelectField(_l("Who votes"))
+    electorate = SelectField(_l("Voters"))
     body = SelectField(_l("Office or seats to fill"))
     budget = StringField(_l("Budget"))
     order = RadioField(
@@ -204,7 +204,7 @@ def contest_form(  # noqa: PLR0913 - what the lists of the form offer
         form.method.data = Method.EQUAL_SHARES.value
     form.profile.choices = choices_to_pick(_l("Choose a rule"), profiles)
     form.electorate.choices = _choices(_l("Everybody who can vote under the rule"), colleges)
-    form.body.choices = _choices(_l("No seat on a body"), bodies)
+    form.body.choices = _choices(_l("Not for a seat on a governing body"), bodies)
     accounts = [(str(user_id), name) for user_id, name in people.items()]
     for row in form.options.entries:
         row.form.college.choices = _choices(_l("None"), colleges)

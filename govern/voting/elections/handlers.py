@@ -135,7 +135,7 @@ def check_further(vote: Vote, planned: Opening) -> None:
     while earlier.declared_at is None and earlier.follows_id is not None:
         earlier = get_vote(earlier.follows_id)
     if is_advice(earlier):
-        raise RuleBrokenError(_("The ballot before this one was only advice. Prepare a new election."))
+        raise RuleBrokenError(_("The previous ballot was only advisory. Create a new election."))
 
 
 def empty_seats(actor: Actor, decision: Decision, _reason: str) -> Sequence[str]:

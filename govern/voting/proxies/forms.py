@@ -16,7 +16,7 @@ from govern.web.forms import Required
 
 class ProxyForm(FlaskForm):
     member = SelectField(_l("Member"), coerce=int)
-    holder = SelectField(_l("Who votes on its behalf"), coerce=int)
+    holder = SelectField(_l("Proxy holder"), coerce=int)
     document = StringField(_l("Document"), validators=[Required(), Length(max=500)])
     whole_meeting = BooleanField(_l("For all votes at this meeting"))
 

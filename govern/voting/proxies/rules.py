@@ -156,7 +156,7 @@ def check_principal(*, entitled: bool, recused: bool, reason: str, label: str) -
     """Refuse a proxy of a member that may not vote itself."""
     if recused:
         raise RuleBrokenError(
-            _("%(label)s may not vote because of a conflict of interest, so it cannot give a proxy.", label=label)
+            _("%(label)s cannot vote because of a conflict of interest, so it cannot give a proxy.", label=label)
         )
     if not entitled:
         if reason:

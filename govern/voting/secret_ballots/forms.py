@@ -17,7 +17,7 @@ class HoldersForm(EditForm):
     third = SelectField(_l("Third key holder"))
     fourth = SelectField(_l("Fourth key holder"))
     fifth = SelectField(_l("Fifth key holder"))
-    needed = IntegerField(_l("How many key holders are needed"), [Required()])
+    needed = IntegerField(_l("Number of key holders needed"), [Required()])
 
     @property
     def people(self) -> list[Any]:

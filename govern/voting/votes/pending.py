@@ -226,9 +226,9 @@ def _votes_at_risk(_actor: Actor, _today: date) -> Iterator[PendingItem]:
     tellings = list_tellings([call_topic(row.id) for row in rows])
     for row in rows:
         if row.is_near_end and not turnouts[row.id].is_quorate:
-            headline = _("Too few have voted: %(title)s", title=row.title)
+            headline = _("Quorum not reached yet: %(title)s", title=row.title)
         elif _has_lost_time(row, tellings[call_topic(row.id)]):
-            headline = _("Not everybody was told in time: %(title)s", title=row.title)
+            headline = _("Not everybody was notified in time: %(title)s", title=row.title)
         else:
             continue
         yield PendingItem(AT_RISK, headline, link_to("votes.show", vote_id=row.id), due_at=row.due_at)

@@ -135,7 +135,7 @@ def make_objects():
     tasks = [assign_task(staff, title="Open the door", due_on=day, member_id=delegate.member_id) for _ in range(2)]
     complete_task(staff, tasks[1])
     owner = Owner(member_id=delegate.member_id)
-    goal = set_goal(staff, title="Open doors", measure="How many", due_on=day, owner=owner, judge=Owner())
+    goal = set_goal(staff, title="Open doors", measure="Number of", due_on=day, owner=owner, judge=Owner())
     running = _running_motion()
     made = {
         "full_export": add_export(staff, KIND, "Full export", arguments={"year": None}),
@@ -278,7 +278,7 @@ def _proxy(holder, vote_id, *, nth, accepted_at=None):
         document="A letter",
         granted_at=clock.now(),
         accepted_at=accepted_at,
-        granted_by="Its delegate",
+        granted_by="Its voting representative",
     )
     db.session.add(proxy)
     db.session.flush()

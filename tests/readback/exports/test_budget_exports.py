@@ -22,7 +22,9 @@ def house(lite_app):
 @pytest.mark.reads_back("export:budgets.export")
 def test_the_sheet_has_the_lines_as_they_were_decided(lite_app, house):
     rows = read_sheet(lite_app.test_client().as_user(*house["member"]), "/budgets/2026/export")
-    assert columns(rows, "Code", "Title", "Own share", "Department of Tourism", "Department of Health", "Total") == [
+    assert columns(
+        rows, "Code", "Title", "Cluster's contribution", "Department of Tourism", "Department of Health", "Total"
+    ) == [
         ("L1", "Line L1", "38000.00", "0.00", "0.00", "38000.00"),
         ("L2", "Line L2", "18000.00", "18000.00", "0.00", "36000.00"),
         ("L6", "Line L6", "6000.00", "8000.00", "10000.00", "24000.00"),

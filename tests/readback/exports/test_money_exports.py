@@ -185,9 +185,9 @@ def test_the_annex_of_the_annual_accounts(staff):
 @pytest.mark.reads_back("pdf:overview/contribution.html")
 def test_what_each_member_contributed(staff):
     expected = {
-        1: "250.00 Billed, less corrections 1,560.00 Paid 1,000.00 Owed EUR 810.00",
-        2: "0.00 Billed, less corrections 1,560.00 Written off, less recoveries 960.00 Paid 600.00 Owed EUR 0.00",
-        3: "0.00 Merger 1,560.00 Billed, less corrections 1,500.00 Paid 0.00 Owed EUR 3,060.00",
+        1: "250.00 Charged, less credit notes 1,560.00 Paid 1,000.00 Owed EUR 810.00",
+        2: "0.00 Charged, less credit notes 1,560.00 Written off, less recoveries 960.00 Paid 600.00 Owed EUR 0.00",
+        3: "0.00 Merger 1,560.00 Charged, less credit notes 1,500.00 Paid 0.00 Owed EUR 3,060.00",
     }
     for key, sums in expected.items():
         text = pdf_text(staff.get(f"/members/{key}/contribution/pdf").data)

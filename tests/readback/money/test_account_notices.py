@@ -33,7 +33,7 @@ pytestmark = pytest.mark.ci
 
 TODAY = date(2026, 6, 10)
 """102 days after the due date."""
-SUSPENDED = "Hotel Aurora has had its vote suspended"
+SUSPENDED = "Voting rights suspended for Hotel Aurora"
 BACK = "Hotel Aurora can vote again"
 
 
@@ -69,17 +69,18 @@ def test_a_write_off_and_a_deferral_and_taking_each_back(hotels):
     factories.staff()  # who proposes
     staff = secretariat()
     form = staff.get(f"/dues/statements/{aurora.id}/reduce")
-    assert "told by email. The member's vote is suspended. A payment of EUR 1,000.00 or more will restore" in text_in(
-        form, "effect"
+    assert (
+        "notified by email. The member's voting rights are suspended. A payment of EUR 1,000.00 or more will restore"
+        in text_in(form, "effect")
     )
     part = aurora.is_proposed(ReliefKind.WRITE_OFF, amount_minor=400_00).id
     whole = aurora.is_proposed(ReliefKind.WRITE_OFF, amount_minor=1000_00).id
     deferral = aurora.is_proposed(ReliefKind.WAIVER, date(2026, 9, 30), percent=100).id
     assert {mail.kind for mail in Mailbox().take()} == {"second-person-asked"}
     page = staff.get("/dues/reliefs")
-    assert "The member's vote will remain suspended." in text_in(page, f"effect-{part}")
-    assert "The member's vote will be restored." in text_in(page, f"effect-{whole}")
-    assert "The member's vote will be restored." in text_in(page, f"effect-{deferral}")
+    assert "The member's voting rights will remain suspended." in text_in(page, f"effect-{part}")
+    assert "The member's voting rights will be restored." in text_in(page, f"effect-{whole}")
+    assert "The member's voting rights will be restored." in text_in(page, f"effect-{deferral}")
 
     confirm(staff, f"/dues/reliefs/{part}/approve")
     mail = the_notice(aurora)
@@ -98,7 +99,7 @@ def test_a_write_off_and_a_deferral_and_taking_each_back(hotels):
     mail.says("You owe EUR 600.00 in total.")
 
     address = f"/dues/movements/{last_movement()}/reverse"
-    assert "The member's vote will then be suspended" in text_in(staff.get(address), "effect")
+    assert "The member's voting rights will then be suspended" in text_in(staff.get(address), "effect")
     confirm(staff, address)
     mail = the_notice(aurora)
     assert (mail.subject, mail.outcomes) == ("The deferral of EUR 600.00 has been withdrawn", [SUSPENDED])
@@ -114,7 +115,7 @@ def test_a_credit_note_is_sent_at_once_and_is_the_notice(hotels):
     aurora.pays(700_00)
     staff = secretariat()
     reduce = f"/dues/statements/{aurora.id}/reduce?invoice=1"
-    assert "A payment of EUR 300.00 or more will restore it" in text_in(staff.get(reduce), "effect")
+    assert "A payment of EUR 300.00 or more will restore them" in text_in(staff.get(reduce), "effect")
     confirm(staff, reduce, cause="credit", amount="350")
     mail = the_notice(aurora)
     assert (mail.subject, mail.outcomes) == ("Credit note 2026-0003: EUR 350.00", [BACK])
@@ -124,7 +125,9 @@ def test_a_credit_note_is_sent_at_once_and_is_the_notice(hotels):
     confirm(staff, "/dues/invoices/3/send")
     assert the_notice(aurora).outcomes == []
 
-    assert "The member's vote will then be suspended" in text_in(staff.get("/dues/invoices/3/cancel"), "effect")
+    assert "The member's voting rights will then be suspended" in text_in(
+        staff.get("/dues/invoices/3/cancel"), "effect"
+    )
     confirm(staff, "/dues/invoices/3/cancel")
     mail = the_notice(aurora)
     assert (mail.subject, mail.outcomes) == ("Debit note 2026-0004: EUR 350.00", [SUSPENDED])
@@ -147,14 +150,16 @@ def test_a_failed_debit_is_told_once(hotels, go_to, how):
     if how == "in the ledger":
         address = f"/dues/payments/{debit.payment_id}/return"
     staff = secretariat()
-    assert "told by email. The member's vote will then be suspended" in text_in(staff.get(address), "effect")
+    assert "notified by email. The member's voting rights will then be suspended" in text_in(
+        staff.get(address), "effect"
+    )
     confirm(staff, address, on=day.isoformat(), reason="AM04", returned="y", charges="3.50", pass_on="y")
     mail = the_notice(aurora)
     assert (mail.subject, mail.outcomes) == ("The direct debit of EUR 1,000.00 has failed", [SUSPENDED])
     assert (mail.facts["Amount"], mail.facts["Account"]) == ("EUR 1,000.00", ACCOUNT)
     mail.says("bill 2026-0001", "AM04")
     if how == "returned":
-        mail.says("We are billing you EUR 3.50", "You owe EUR 1,003.50 in total.")
+        mail.says("We are passing onEUR 3.50", "You owe EUR 1,003.50 in total.")
 
 
 @pytest.mark.slow
@@ -197,7 +202,7 @@ def test_a_merger_that_costs_the_successor_its_vote(hotels):
     aurora.pays(1000_00)
     staff = secretariat()
     said = text_in(staff.get(f"/members/{borealis.id}/leaving"), "effect")
-    assert "takes over the debt of EUR 1,000.00 and is told by email. The debt is 102 days overdue." in said
+    assert "takes over the debt of EUR 1,000.00 and is notified by email. The debt is 102 days overdue." in said
     assert "suspended" in said
     confirm(staff, f"/members/{borealis.id}/leaving", how="merged", into=aurora.id, document="Deed")
     mailbox = Mailbox()

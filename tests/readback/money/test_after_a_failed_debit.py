@@ -72,7 +72,7 @@ def test_transfers_are_asked_for_from_a_failed_debit_until_the_next_one():
     bill()
     batch = collect()
     refuse_debit(SYSTEM, list_debits(batch)[0], on=ISSUED, reason="AC04 account closed")
-    sent(1).says("The bill says that we will collect the amount. That no longer applies")
+    sent(1).says("The invoice says that we will collect the amount. That no longer applies")
     aurora.pays(1000_00)
     assert (promises_a_debit(aurora), promises_a_debit(borealis)) == (False, True)
     withdraw_batch(SYSTEM, get_batch(1), on=ISSUED)
@@ -95,7 +95,7 @@ def test_a_reminder_encloses_its_fee_which_a_late_member_transfers(go_to):
     go_to(date(2026, 3, 20))
     send_in_worker({"run": ask_sending(SYSTEM).id})
     (mail,) = Mailbox().take()
-    mail.says("is EUR 5.00. It has a bill of its own, 2026-0003. Pay that by Sun 19 Apr 2026.")
+    mail.says("is EUR 5.00. It has a bill of its own, 2026-0003. Pay it by Sun 19 Apr 2026.")
     assert f"Pay into account {ACCOUNT}" in plain(mail.files["invoice-2026-0003.pdf"].decode())
     assert 3 not in [invoice.id for invoice in list_unsent(2026, today_here())]
     assert not promises_a_debit(aurora)
@@ -113,7 +113,7 @@ def test_a_refused_debit_is_not_said_to_be_booked_and_charges_are_enclosed(go_to
     debit = list_debits(get_batch(1))[1]
     return_debit(SYSTEM, debit, on=DUE, reason="AM04", charges_minor=3_50, pass_on=True)
     (mail,) = Mailbox().take()
-    mail.says("We are billing you EUR 3.50 for the bank's charges. This is bill 2026-0003.")
+    mail.says("We are passing onEUR 3.50 for the bank's charges. This is bill 2026-0003.")
     assert f"Pay into account {ACCOUNT}" in plain(mail.files["invoice-2026-0003.pdf"].decode())
 
 
@@ -124,7 +124,7 @@ def test_a_refund_that_is_asked_back_is_sent():
     record_return(SYSTEM, payment, on=ISSUED, reason="No funds")
     mail = Mailbox().one("invoice-sending")
     assert (mail.subject, list(mail.files)) == ("Invoice 2026-0001: EUR 200.00", ["invoice-2026-0001.pdf"])
-    mail.says("Refund asked back", "We refunded this amount to you")
+    mail.says("Refund reclaimed", "We refunded this amount to you")
 
 
 def test_the_paper_offers_a_discount_only_for_a_transfer():
@@ -141,7 +141,7 @@ def test_the_email_says_that_the_account_has_changed():
     sent(1).never_says("has changed")
     set_billing(SYSTEM, replace(SENDER, iban="DE89370400440532013000"), from_day=ISSUED)
     mail = sent(1)
-    mail.says("Our bank account has changed since the bill was issued.")
+    mail.says("Our bank account has changed since the invoice was issued.")
     assert mail.facts["Account"] == "DE89 3704 0044 0532 0130 00"
 
 

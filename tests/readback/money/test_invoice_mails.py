@@ -78,7 +78,7 @@ def test_the_invoice_asks_for_what_is_open_whatever_has_happened(go_to):
     assert mail.subject == "Invoice 2026-0001: EUR 820.00 to pay"
     assert mail.facts["Pay by"] == "Sat 28 Feb 2026"
     assert list(mail.files) == ["invoice-2026-0001.pdf"]
-    mail.says("Hotel Aurora: Dues 2026", "The bill is for EUR 1,000.00, of which EUR 820.00 is outstanding.")
+    mail.says("Hotel Aurora: Dues 2026", "The invoice is for EUR 1,000.00, of which EUR 820.00 is outstanding.")
 
     go_to(date(2026, 3, 10))
     aurora.pays(20_00)
@@ -114,7 +114,7 @@ def test_a_discount_is_taken_off_only_where_paying_that_amount_earns_it(go_to):
     charge_costs(SYSTEM, borealis.member, amount_minor=30_00, text="Costs", issued_on=date(2026, 1, 5))
     mail = sent(other, borealis)
     assert mail.facts["Amount"] == "EUR 1,000.00", "950.00 would pay the older invoice first, and earn nothing"
-    mail.says("You owe EUR 30.00 on other bills.")
+    mail.says("You owe EUR 30.00 on other invoices.")
 
 
 def test_home_asks_for_the_same_as_the_email():
@@ -136,7 +136,7 @@ def test_an_email_that_waited_asks_for_what_is_open_when_it_leaves(go_to):
     mail = mailbox.one("invoice-sending", to=aurora.email)
     assert (mail.subject, mail.facts["Amount"]) == ("Invoice 2026-0001: EUR 700.00 to pay", "EUR 700.00")
     mail = mailbox.one("invoice-sending", to=borealis.email)
-    mail.says("Bill 2026-0002 has been cancelled. You do not need to pay.")
+    mail.says("Invoice 2026-0002 has been cancelled. You do not need to pay.")
     assert mail.facts == {}
 
 
@@ -148,7 +148,7 @@ def test_after_a_merger_the_successor_is_asked(go_to):
     go_to(date(2026, 2, 2))
     merge_member(SYSTEM, aurora.member, borealis.member, on=today_here(), reason="One owner", document="Deed")
     waited = Mailbox().one("invoice-sending", to=aurora.email)
-    waited.says("Another member now owes the balance of bill 2026-0001.")
+    waited.says("Another member now owes the balance of invoice 2026-0001.")
     assert waited.facts == {}
     mail = asks(invoice, borealis, "1,000.00")
     assert mail.button.endswith(f"/dues/invoices/{again(invoice).id}?as=member:{borealis.id}")
@@ -163,7 +163,7 @@ def test_an_invoice_that_credit_pays_in_full_is_sent_too():
     assert len(get_year(2026).unsent) == 2
     send_invoices(SYSTEM, list_unsent(2026, ISSUED), on=ISSUED)
     mail = Mailbox().one("invoice-sending", to=aurora.email)
-    mail.says("The bill is for EUR 1,000.00. Nothing is outstanding, so you do not need to pay.")
+    mail.says("The invoice is for EUR 1,000.00. Nothing is outstanding, so you do not need to pay.")
     assert (list(mail.files), get_year(2026).unsent) == (["invoice-2026-0001.pdf"], [])
 
 
@@ -230,7 +230,7 @@ def test_a_reminder_asks_for_what_is_late_when_it_leaves(go_to):
     borealis.pays(1005_00)
     (mail,) = Mailbox().take("dunning")  # Borealis paid while its reminder waited
     assert (mail.to, mail.subject) == (aurora.email, "Reminder: EUR 900.00 of your dues is late")
-    assert mail.items == ["- Dues 2026, bill 2026-0001, due on Sat 28 Feb 2026: EUR 900.00", "- Pay online"]
+    assert mail.items == ["- Dues 2026, invoice 2026-0001, due on Sat 28 Feb 2026: EUR 900.00", "- Pay online"]
     assert (mail.facts["Amount"], mail.facts["Account"], mail.facts["Reference"]) == ("EUR 900.00", ACCOUNT, REFERENCE)
     mail.says("To Hotel Aurora", "The fee for this reminder is EUR 5.00.")
     (enclosed,) = mail.files
@@ -257,4 +257,4 @@ def test_a_reminder_without_a_fee_attaches_the_oldest_late_bill_that_was_issued_
     mail = Mailbox().one("dunning", to=aurora.email)
     (enclosed,) = mail.files
     assert "2026-0001" in enclosed
-    mail.says("Do not use the account or the codes on the bill.")
+    mail.says("Do not use the account or the codes on the invoice.")

@@ -72,7 +72,7 @@ def test_an_invoice_states_the_credit_of_its_day_and_asks_for_the_rest():
     assert terms_of(get_xml_from_pdf(content)[1], *sums) == ["1000.00", "180.25", "819.75"]
 
     content = staff.get("/dues/invoices/2/pdf").data
-    says(content, "To pay EUR 0.00", "Your credit covers this bill in full. You do not need to pay.")
+    says(content, "To pay EUR 0.00", "Your credit covers this invoice in full. You do not need to pay.")
     assert scanned(content) == []
     assert terms_of(get_xml_from_pdf(content)[1], *sums) == ["1000.00", "1000.00", "0.00"]
 

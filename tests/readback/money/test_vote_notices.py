@@ -33,7 +33,7 @@ pytestmark = pytest.mark.ci
 LAST_DAY = date(2026, 5, 29)
 """90 days after the due date."""
 TOO_LATE = date(2026, 5, 30)
-SUSPENDED = "Hotel Aurora has had its vote suspended"
+SUSPENDED = "Voting rights suspended for Hotel Aurora"
 BACK = "Hotel Aurora can vote again"
 
 
@@ -82,11 +82,11 @@ def test_a_payment_that_is_recorded_late_is_not_called_late(go_to):
     assert daily() == []
     go_to(TOO_LATE)
     (suspended,) = daily()
-    suspended.says("If you have already paid, your vote will be restored when we record the payment.")
+    suspended.says("If you have already paid, your voting rights will be restored when we record the payment.")
     go_to(date(2026, 6, 1))
     record_payment(SYSTEM, aurora.member, received_on=ISSUED, amount_minor=1000_00, reference="")
     (back,) = daily()
-    back.says("If you paid on time, we had not yet recorded your payment.")
+    back.says("If you paid on time, they were suspended only because we had not yet recorded your payment.")
 
 
 def test_old_suspensions_are_no_news(go_to):
@@ -126,9 +126,9 @@ def test_reminders_after_the_day_say_that_the_vote_is_suspended(go_to):
         go_to(day)
         send_in_worker({"run": ask_sending(SYSTEM).id})
         mail = Mailbox().one("dunning", to=aurora.email)
-        mail.says("Your vote is suspended until you have paid")
+        mail.says("Your voting rights are suspended until you pay")
         mail.never_says("29 May")
-    assert mail.subject == "Last reminder: your vote is suspended until you have paid"
+    assert mail.subject == "Final reminder: your voting rights are suspended until you pay"
 
 
 def test_the_end_of_a_deferral_is_no_surprise(go_to):
@@ -138,9 +138,8 @@ def test_the_end_of_a_deferral_is_no_surprise(go_to):
     set_terms(SYSTEM, Terms((Level(15),), bank_days=None))
     go_to(TOO_LATE)
     warning = (
-        "If the deferred amount is not paid by Wed 30 Sep 2026, it will count as overdue from its due date, "
-        "Sat 28 Feb 2026. "
-        "The vote can then be suspended after Wed 30 Sep 2026."
+        "If the deferred amount is not paid by Wed 30 Sep 2026, it will count as overdue from its due date, Sat 28 "
+        "Feb 2026. Voting rights can then be suspended after Wed 30 Sep 2026."
     )
     factories.staff()  # who proposes
     staff = secretariat()
@@ -185,7 +184,7 @@ def test_a_refund_is_told():
     aurora.pays(1300_00)
     staff = secretariat()
     address = f"/dues/statements/{aurora.id}/refund"
-    assert "told by email" in text_in(staff.get(address), "effect")
+    assert "notified by email" in text_in(staff.get(address), "effect")
     staff.post(address, data={"on": ISSUED.isoformat(), "amount": "200", "reason": "Paid twice"})
     mail = Mailbox().one("account-notice", to=aurora.email)
     assert mail.subject == "We have refunded EUR 200.00 to you"

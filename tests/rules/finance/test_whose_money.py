@@ -26,7 +26,7 @@ def test_a_payer_named_only_in_the_text_is_found():
     found = proposed("TRF CLINIC NORTH QUOTA 2026", invoices=[("2026-0001", NORTH, 1920_00)])
     assert found.parts == ((NORTH, 1920_00),)
     assert found.reasons == (
-        "the text contains the member's name",
+        "the description contains the member's name",
         "the amount matches what is outstanding on 2026-0001",
     )
     assert not found.certain

@@ -86,7 +86,7 @@ def call(days=7, reason="", items=1, participants=3, state=MeetingState.PREPARED
 
 def test_notice_is_counted_in_full_days():
     call(days=7)
-    with pytest.raises(RuleBrokenError, match=r"The by-laws require 7 days' notice\. This date gives 6"):
+    with pytest.raises(RuleBrokenError, match=r"The statutes require 7 days' notice\. This date gives 6"):
         call(days=6)
     call(days=0, reason="All holders agreed by telephone.")
     with pytest.raises(RuleBrokenError, match="has passed"):

@@ -55,7 +55,7 @@ def test_a_correction_is_asked_for_until_the_approval(minutes, text, refusal):
         (CIRCULATED, {}, ALLOWED),
         (APPROVED, {}, "Correction requests can be answered only"),
         (CIRCULATED, {"answered": True}, "This correction request has already"),
-        (CIRCULATED, {"lacks_text": True}, "Write the corrected text"),
+        (CIRCULATED, {"lacks_text": True}, "Enter the corrected text"),
         (CIRCULATED, {"accepted": False}, "Say why you are refusing"),
         (CIRCULATED, {"accepted": False, "answer": "It was said.", "lacks_text": True}, ALLOWED),
     ],

@@ -45,7 +45,7 @@ def test_a_miscount_is_repeated_before_anything_builds_on_it(counted, other, all
         (START, item(), ALLOWED),
         (START - SECOND, item(), "You can vote here only while the meeting is in progress. Prepare … it to this item."),
         (START, item("Any other business"), "Nothing can be decided under “Any other business”"),
-        (START, item(SHARES), "This item must be allowed first"),
+        (START, item(SHARES), "This item needs competition clearance first"),
         (START, item(SHARES, released_at=START), ALLOWED),
     ],
 )

@@ -183,10 +183,10 @@ def test_instalments_and_weights():
             {"rules": [{"components": [{"fixed": 1, "captain": 5}]}]},
             r"rules\[1\].components\[1\]: 'captain' is not known",
         ),
-        ({"rulez": []}, "'rulez' is not known; did you mean 'rules'"),
+        ({"rulez": []}, "'rulez' is not recognised; did you mean 'rules'"),
         (
             {"rules": [{"components": [{"fixed": "600 +"}]}]},
-            r"rules\[1\].components\[1\].fixed: .*ends too early \(at character 6\)",
+            r"rules\[1\].components\[1\].fixed: .*is incomplete \(at character 6\)",
         ),
         ({"rules": [{"components": [{"fixed": True}]}]}, "a number or a formula is expected, not true"),
         (

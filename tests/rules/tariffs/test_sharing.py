@@ -58,7 +58,7 @@ def test_a_total_is_shared_by_votes_that_the_rules_give():
 
 def test_one_missing_figure_is_named_once_and_stops_the_run():
     found = run(BUDGET, HEADER, "A,HOS,100,,2019-01-01,", "B,HOS,,,2019-01-01,", "C,CLI,,3,2019-01-01,")
-    assert found.faults == ("B: no count of beds for 2026. Record it, then try again.",)
+    assert found.faults == ("B: no number of beds for 2026. Record it, then try again.",)
     empty = run(BUDGET, HEADER, "A,HOS,0,,2019-01-01,")
     assert empty.faults == ("Nobody counts anything by which Running costs could be shared.",)
 

@@ -90,13 +90,16 @@ def split_account(actor: Actor, account: BankAccount, *, on: date, balance_minor
 
 def _check_split(account: BankAccount, on: date) -> None:
     if _count_booking_on(account.ledger_account) == 1:
-        raise RuleBrokenError(_("This bank account already has its own account in the books."))
+        raise RuleBrokenError(_("This bank account already has its own ledger account."))
     if on >= today_here():
         raise RuleBrokenError(_("Choose a date before today, so that the balance is final."))
     booked_until = last_booked_day(account)
     if booked_until is not None and on < booked_until:
         raise RuleBrokenError(
-            _("Its transactions are booked up to %(day)s. Choose that date or a later one.", day=booked_until)
+            _(
+                "This account's transactions are recorded up to %(day)s. Choose that date or a later one.",
+                day=booked_until,
+            )
         )
 
 

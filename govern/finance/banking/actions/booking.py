@@ -111,7 +111,7 @@ def _lock_open_line(line: BankLine) -> LineRow:
     lock_accounts()
     rows = open_among([line.id])
     if not rows:
-        raise RuleBrokenError(_("This transaction has already been booked."))
+        raise RuleBrokenError(_("This transaction has already been matched."))
     return rows[0]
 
 
@@ -119,7 +119,7 @@ def _check_currency(row: LineRow) -> None:
     if row.movement.currency != get_cluster().currency:
         raise RuleBrokenError(
             _(
-                "The account is in %(currency)s, but the books are in %(currency2)s.",
+                "The bank account is in %(currency)s, but the cluster's accounts are in %(currency2)s.",
                 currency=row.movement.currency,
                 currency2=get_cluster().currency,
             )

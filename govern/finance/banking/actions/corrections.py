@@ -57,7 +57,7 @@ def correct_line(
         row = load_row(line.id)
         booked_parts = list_booked_parts(line)
         if not booked_parts:
-            raise RuleBrokenError(_("This transaction has not been booked."))
+            raise RuleBrokenError(_("This transaction has not been matched."))
         if parts:
             check_parts(parts, line.amount_minor, row.movement.currency)
         new = list(parts)

@@ -32,7 +32,10 @@ def check_kept_fee(actor: Actor, parts: Sequence[Part], booked: Sequence[Part] =
         raise RuleBrokenError(explain_own_member(get_member(fee.member_id).name))
     if verdict is Verdict.WAITS:
         raise RuleBrokenError(
-            _("This bank fee needs a second person. Book the payment without it, then press Reduce on the bill.")
+            _(
+                "This bank fee needs a second person's approval. Record the payment without it, then select "
+                "Reduce on the invoice."
+            )
         )
 
 

@@ -25,7 +25,9 @@ def follow_typed_payment(actor: Actor, entry: Entry, legs: Sequence[LegDraft]) -
     if not may_match_bank(actor) or not Limits(actor).is_own_entry(entry, legs):
         return
     if has_treasurers_limits(actor):
-        raise RuleBrokenError(_("This may be a payment to you or your member, so the secretariat must record it."))
+        raise RuleBrokenError(
+            _("This may be a payment to you or your organisation, so the secretariat must record it.")
+        )
     amount = Money(sum(leg.minor for leg in legs if leg.minor > 0), get_cluster().currency)
     tell_of_own_payment(actor, entry.text, amount, entry.booked_on, path=f"/ledger/entries/{entry.id}")
 

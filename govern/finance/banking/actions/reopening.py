@@ -41,7 +41,7 @@ def remove_parts(actor: Actor, line: BankLine, parts: Sequence[BookedPart]) -> l
         booking.undone_at = clock.now()
         entry_id = entry_of(booking)
         if entry_id is not None and not only_confirms(booking):
-            unpost(actor, entry_id, in_cluster_language(_("The bank transaction was booked incorrectly")))
+            unpost(actor, entry_id, in_cluster_language(_("The bank transaction was matched incorrectly")))
             made.append(entry_id)
     db.session.flush()
     forget_payers(line.counter_account)

@@ -38,6 +38,7 @@ from govern.finance.ledger.rules.chart import BANK_CHARGES, DUES_FUND, DUES_INCO
 from govern.finance.ledger.rules.entries import Use
 from govern.kernel import messages
 from govern.kernel.errors import InputError
+from govern.kernel.messages import pgettext
 from govern.people.members.queries.register import list_names
 from govern.people.members.rules.lookup import index_by_code_and_name
 from govern.services.cluster.queries import get_cluster
@@ -62,8 +63,8 @@ class PartForm(Form):
     amount = StringField(_l("Amount"), [Length(max=40)])
     fund = SelectField(_l("Fund"), validate_choice=False)
     use = SelectField(_l("Budget line"), validate_choice=False)
-    text = StringField(_l("What it is"), [Length(max=LONG)])
-    invoice = StringField(_l("Invoice number"), [Length(max=LONG)])
+    text = StringField(_l("Description"), [Length(max=LONG)])
+    invoice = StringField(pgettext("tax invoice", "Invoice number"), [Length(max=LONG)])
     supplier = HiddenField(validators=[Length(max=LONG)])
 
     def read(self, direction: int, payee: str) -> MemberPart | AccountPart | None:
@@ -107,12 +108,12 @@ def _read_signed(text: str) -> int:
 class BookingForm(FlaskForm):
     """Boxes for what Govern knows already, and rows for the rest."""
 
-    known = CheckboxList(_l("Is it one of these?"))
-    others = CheckboxList(_l("Other entries in the books"))
+    known = CheckboxList(_l("Does it match one of these?"))
+    others = CheckboxList(_l("Other entries in the accounts"))
     rows = FieldList(FormField(PartForm), max_entries=MOST_PARTS)
     kept = StringField(_l("Bank charges deducted"), [Length(max=40)])
     withheld = StringField(_l("Tax withheld by the payer"), [Length(max=40)])
-    file = FileField(_l("Document file"))
+    file = FileField(_l("Supporting document"))
     fees = CheckboxList(_l("Cancel these fees"), validate_choice=False)
     fees_asked = HiddenField()
     seen = HiddenField()
@@ -172,7 +173,7 @@ class BookingForm(FlaskForm):
             row.use.choices = with_chosen_use(use_choices, row.use.data)
             row.fund.choices = [SelectChoice(fund.code, fund.name) for fund in funds]
             if row.fund.data and row.fund.data not in {fund.code for fund in funds}:
-                row.fund.choices.append(SelectChoice(row.fund.data, _("As booked")))
+                row.fund.choices.append(SelectChoice(row.fund.data, _("As recorded")))
 
     def read_line(self, line: BankLine) -> list[Part]:
         """Return the parts for a line. A row without an amount takes what the others leave."""
@@ -191,7 +192,7 @@ class BookingForm(FlaskForm):
 
         open_rows = [row for row in rows if not row.minor]
         if len(open_rows) > 1:
-            raise InputError(_("Enter the amount of each part. You can leave one empty, for the rest."))
+            raise InputError(_("Enter the amount of each part. You can leave one empty to give it the remainder."))
         for row in open_rows:
             parts = [*_with_rest(row, parts, total_minor, ticked), *parts]
         returned = [offer.parts[0] for offer in ticked if offer.is_return]
@@ -220,8 +221,8 @@ class BookingForm(FlaskForm):
                     amount = formats.current().money(abs(open_minor), get_cluster().currency)
                     self.ask_once(
                         _(
-                            "The other %(amount)s will no longer be owed, and will be taken off what you chose "
-                            "below. If that is right, press the button again.",
+                            "The remaining %(amount)s will no longer be owed, and will be deducted from what you "
+                            "chose below. To confirm, press the button again.",
                             amount=amount,
                         )
                     )
@@ -263,7 +264,10 @@ class BookingForm(FlaskForm):
         members |= {offer.member_id for offer in ticked if offer.member_id}
         if len(members) != 1:
             raise InputError(
-                _("Tax can be withheld by one member only. Otherwise record it on each member's statement.")
+                _(
+                    "You can record withheld tax here for only one member. For several members, record it on "
+                    "each member's statement."
+                )
             )
         return [WithheldPart(members.pop(), tax_minor)]
 
@@ -273,7 +277,7 @@ class BookingForm(FlaskForm):
         self.seen.data = str(newest_booking_id)
         if seen != self.seen.data:
             raise InputError(
-                _("This booking has changed since you opened the page. Cancel to see it, or save again to replace it.")
+                _("This entry has changed since you opened the page. Cancel to see it, or save again to replace it.")
             )
 
     def fees_to_cancel(self) -> list[int] | None:
@@ -290,7 +294,7 @@ class BookingForm(FlaskForm):
 class TypedForm(BookingForm):
     """The same form for typed money, where no line fixes the day, the account and the sum."""
 
-    on = DateField(_l("Day"), [Required(), until_today])
+    on = DateField(_l("Date"), [Required(), until_today])
     account = MoneyAccountField(_l("Paid into"))
     reference = StringField(_l("Reference"), [Length(max=LONG)])
     charges = StringField(_l("Bank charges"), [Length(max=40)])
@@ -310,12 +314,12 @@ class TypedForm(BookingForm):
 def _ask_about_rest(missing: str, *, settles: bool) -> str:
     if settles:
         return messages.gettext(
-            "This is %(amount)s less than you ticked. If that is a discount, choose its budget line or account too. "
-            "If the rest is still owed, press the button again.",
+            "This is %(amount)s less than the items you ticked. If that is a discount, choose its budget line or "
+            "account too. If the rest is still owed, press the button again.",
             amount=missing,
         )
     return messages.gettext(
-        "This is %(amount)s less than you ticked. If that is a fee, enter it as bank charges. If the "
+        "This is %(amount)s less than the items you ticked. If that is a fee, enter it as bank charges. If the "
         "rest is still to come, press the button again.",
         amount=missing,
     )
@@ -335,9 +339,9 @@ def _with_rest(
         return []
     if ticked:
         raise InputError(
-            _("What you ticked already covers this transaction. Clear the member or account, or remove the tick.")
+            _("The items you ticked already cover this transaction. Clear the member or account, or untick them.")
         )
-    raise InputError(_("Nothing is left for the part without an amount. Clear it, or change the other parts."))
+    raise InputError(_("Nothing is left for the part without an amount. Clear that part, or change the others."))
 
 
 def _name_members() -> dict[int, str]:

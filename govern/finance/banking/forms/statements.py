@@ -31,7 +31,9 @@ class StatementForm(FlaskForm):
 
 
 def account_names(accounts: Iterable[Any]) -> dict[int, str]:
-    return {0: _("As stated in the file")} | {account.id: f"{account.name}, {account.number}" for account in accounts}
+    return {0: _("Use the account named in the file")} | {
+        account.id: f"{account.name}, {account.number}" for account in accounts
+    }
 
 
 BANK_FIELDS = {
@@ -58,7 +60,7 @@ BANK_FIELDS = {
 PAST_FIELDS = {
     "member": _l("Member code"),
     "invoice": _l("Invoice number"),
-    "date": _l("Day"),
+    "date": _l("Date"),
     "amount": _l("Amount"),
     "currency": _l("Currency"),
     "reference": _l("Reference"),
@@ -75,12 +77,12 @@ class ImportForm(FlaskForm):
 
 def directions_form(questions: Sequence[Question], **options: Any) -> FlaskForm:
     """Return a form with a field ``way_KEY`` for each question. Only an answer that was given before is chosen."""
-    choices = [SelectChoice("1", _("It came in")), SelectChoice("-1", _("It went out"))]
+    choices = [SelectChoice("1", _("Money in")), SelectChoice("-1", _("Money out"))]
     fields = {}
     for question in questions:
         fields[f"way_{question.key}"] = RadioField(
             _("Money in or out"),
-            [InputRequired(_("Say whether the money came in or went out."))],
+            [InputRequired(_("Choose whether this is money in or money out."))],
             choices=choices,
             default=str(question.answer),
         )
@@ -90,7 +92,7 @@ def directions_form(questions: Sequence[Question], **options: Any) -> FlaskForm:
 
 class RecordForm(FlaskForm):
     account = MoneyAccountField(_l("Paid into"))
-    skip_refused = BooleanField(_l("Continue without the refused rows"))
+    skip_refused = BooleanField(_l("Continue without the rows that have errors"))
 
 
 class NameForm(EditForm):
@@ -99,22 +101,22 @@ class NameForm(EditForm):
 
 class AccountForm(FlaskForm):
     name = StringField(_l("Name"), [InputRequired(_l("Enter a name, such as Main account.")), Length(max=LONG)])
-    number = StringField(_l("IBAN or number"), [Required(), Length(max=60)])
-    ledger_account = SelectField(_l("Account in the books"), default="")
+    number = StringField(_l("IBAN or account number"), [Required(), Length(max=60)])
+    ledger_account = SelectField(_l("Ledger account"), default="")
 
     def offer(self, free_accounts: Iterable[Any]) -> AccountForm:
         choices = [SelectChoice(account.code, account_label(account.code, account.name)) for account in free_accounts]
-        self.ledger_account.choices = [SelectChoice("", _("The next free account")), *choices]
+        self.ledger_account.choices = [SelectChoice("", _("Next available account")), *choices]
         return self
 
 
 class SplitForm(FlaskForm):
-    on = DateField(_l("Day"), [Required()])
+    on = DateField(_l("Date"), [Required()])
     balance = StringField(_l("Balance"), [Required(), Length(max=40)])
 
 
 class AsideForm(FlaskForm):
-    reason = StringField(_l("What it is"), [Length(max=LONG)])
+    reason = StringField(_l("Description"), [Length(max=LONG)])
 
 
 class MoveForm(FlaskForm):

@@ -41,10 +41,10 @@ def describe_doubt(comparison: Comparison) -> str:
     """Say why the bank does not vouch for the books of an account, or return an empty text."""
     name = comparison.name
     if comparison.on is None:
-        return _("%(name)s: not compared with the books. %(why)s", name=name, why=comparison.obstacle)
+        return _("%(name)s: not reconciled. %(why)s", name=name, why=comparison.obstacle)
     if comparison.unexplained_minor:
         return _(
-            "%(name)s: the books and the bank differ by %(amount)s on %(day)s.",
+            "%(name)s: the accounts and the bank differ by %(amount)s on %(day)s.",
             name=name,
             amount=Money(abs(comparison.unexplained_minor), comparison.currency),
             day=comparison.on,
@@ -52,7 +52,7 @@ def describe_doubt(comparison: Comparison) -> str:
     if comparison.unconfirmed:
         return ngettext(
             "%(name)s: %(num)s entry of %(amount)s is not yet on a statement.",
-            "%(name)s: %(num)s entries, together %(amount)s, are not yet on a statement.",
+            "%(name)s: %(num)s entries totalling %(amount)s are not yet on a statement.",
             len(comparison.unconfirmed),
             name=name,
             amount=Money(sum(money.minor for money in comparison.unconfirmed), comparison.currency),
@@ -62,9 +62,9 @@ def describe_doubt(comparison: Comparison) -> str:
 
 def _describe_agreement(comparison: Comparison) -> str:
     if comparison.books_minor == comparison.bank_minor:
-        return _("%(name)s: the books agree with the bank on %(day)s.", name=comparison.name, day=comparison.on)
+        return _("%(name)s: the accounts agree with the bank on %(day)s.", name=comparison.name, day=comparison.on)
     return _(
-        "%(name)s: the books agree with the bank on %(day)s, apart from %(amount)s that is accounted for.",
+        "%(name)s: the accounts agree with the bank on %(day)s, apart from an explained difference of %(amount)s.",
         name=comparison.name,
         day=comparison.on,
         amount=Money(abs(comparison.books_minor - comparison.bank_minor), comparison.currency),
@@ -75,10 +75,10 @@ def _describe_open_lines(last_on: date) -> ClosingPoint:
     waiting = count_open(BankMovement.booked_on <= last_on)
     if waiting:
         text = ngettext(
-            "%(num)s bank transaction in this period has not been booked.",
-            "%(num)s bank transactions in this period have not been booked.",
+            "%(num)s bank transaction in this period has not been matched.",
+            "%(num)s bank transactions in this period have not been matched.",
             waiting,
         )
     else:
-        text = _("Every bank transaction has been booked.")
+        text = _("Every bank transaction has been matched.")
     return ClosingPoint(text, not waiting)

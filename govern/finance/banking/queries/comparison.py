@@ -100,16 +100,16 @@ def _find_obstacle(row: AccountRow, code: str, day: date, first_days: Mapping[in
     """Say why the bank's balance of an account is not known for a day, or return an empty text."""
     account = row.account
     if row.last_day is None:
-        return _("%(name)s has no statements.", name=account.name)
+        return _("There are no statements for %(name)s.", name=account.name)
     if day < first_days[account.id]:
-        return _("The statements of %(name)s begin after %(day)s.", name=account.name, day=day)
+        return _("The statements for %(name)s begin after %(day)s.", name=account.name, day=day)
     if _holder(account, day) != code:
-        return _("%(name)s has had no statement since it was separated.", name=account.name)
+        return _("There are no statements for %(name)s since it got its own ledger account.", name=account.name)
     if row.balance_minor is None:
-        return _("The statements of %(name)s give no balance.", name=account.name)
+        return _("The statements for %(name)s do not show a balance.", name=account.name)
     if account.currency != get_cluster().currency:
         return _(
-            "The account is in %(currency)s, but the books are in %(currency2)s.",
+            "The bank account is in %(currency)s, but the cluster's accounts are in %(currency2)s.",
             currency=account.currency,
             currency2=get_cluster().currency,
         )

@@ -47,7 +47,7 @@ def propose_settlements(
         if row.line.id in proposals or (other is not None and (other.likely or other.may_be_entered)):
             continue
         if fitting := fit_line(row, left).debts:
-            reason = _("it may settle an unpaid cost: %(text)s, %(day)s", text=fitting[0].name, day=fitting[0].on)
+            reason = _("it may settle an unpaid expense: %(text)s, %(day)s", text=fitting[0].name, day=fitting[0].on)
             proposals[row.line.id] = ProposedBooking(
                 row.line.id, parts=(), invoices=(), score=0, reasons=(reason,), may_be_entered=True
             )
@@ -57,10 +57,10 @@ def propose_settlements(
 def _propose_shares(row: LineRow, shares: Sequence[Share]) -> ProposedBooking:
     reasons = [_("settles %(text)s, %(day)s", text=debt.name, day=debt.on) for debt, _minor in shares]
     if open_minor := sum(debt.minor - minor for debt, minor in shares):
-        reasons.append(_("%(amount)s stays open", amount=Money(abs(open_minor), row.movement.currency)))
+        reasons.append(_("%(amount)s remains outstanding", amount=Money(abs(open_minor), row.movement.currency)))
     has_rest = sum(share.minor for share in shares) != -row.line.amount_minor
     if has_rest:
-        reasons.append(_("but open it to say what the rest is for"))
+        reasons.append(_("but open it to choose what the rest is for"))
     return ProposedBooking(
         line_id=row.line.id,
         parts=(),

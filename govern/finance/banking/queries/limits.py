@@ -41,8 +41,8 @@ from govern.people.members.models import Member
 from govern.services.cluster.queries import uses
 from govern.services.cluster.rules.settings import Extra
 
-MEMBERS_MONEY = _("This may be a member's money, so the secretariat must match it.")
-OWN_PAYMENT = _("This may be a payment to you or your member, so the secretariat must match it.")
+MEMBERS_MONEY = _("This may be a payment from a member, so the secretariat must match it.")
+OWN_PAYMENT = _("This may be a payment to you or your organisation, so the secretariat must match it.")
 
 
 OfEntry = EntryPart | SettlingPart

@@ -31,8 +31,8 @@ class Misread:
     @property
     def warning(self) -> str:
         return _(
-            "A transaction in %(file)s was read wrongly. It is %(meant)s on %(day)s, but was imported as "
-            "%(stored)s on %(stored_day)s. Reverse its entry, undo that import, then import the file again.",
+            "A transaction in %(file)s was read incorrectly. It should be %(meant)s on %(day)s, but was imported "
+            "as %(stored)s on %(stored_day)s. Reverse its entry, undo that import, then import the file again.",
             meant=Money(self.meant.amount_minor, self.movement.currency),
             day=self.meant.day,
             file=self.file,

@@ -117,7 +117,7 @@ def _offer_debts(row: LineRow, parts: Sequence[Part], debts: Sequence[Debt], *, 
 
 
 def _offer_entry(part: EntryPart, text: str, day: date, currency: str) -> Offer:
-    note = _("%(amount)s, already in the books on %(day)s.", amount=Money(part.minor, currency), day=day)
+    note = _("%(amount)s, already recorded on %(day)s.", amount=Money(part.minor, currency), day=day)
     return Offer(f"entry-{part.entry_id}", text, (note,), (part,))
 
 
@@ -140,9 +140,9 @@ def _offer_returns(row: LineRow, unconfirmed: Sequence[Unconfirmed], *, may_tick
         notes: list[str] = []
         if charges := -row.line.amount_minor - payment.amount_minor:
             amount = Money(charges, get_cluster().currency)
-            notes.append(_("The other %(amount)s is bank charges.", amount=amount))
+            notes.append(_("The remaining %(amount)s is for bank charges.", amount=amount))
         if payment.reversed_on:
-            notes.append(_("The return is already in the books on %(day)s.", day=payment.reversed_on))
+            notes.append(_("The return was already recorded on %(day)s.", day=payment.reversed_on))
         else:
             notes += forecast.of_return(payment, payment.amount_minor).sentences
         offer = _offer_return(payment, found.name, parts_of_return(row, payment, unconfirmed), notes)

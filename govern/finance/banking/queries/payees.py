@@ -152,7 +152,10 @@ def _propose(
         parts=(),
         invoices=(),
         score=LIKELY if recalled.is_steady and not doubts else LIKELY - 1,
-        reasons=(_("a refund of this supplier's last cost") if recalled.is_refund else _("as last time"), *doubts),
+        reasons=(
+            _("a refund of this supplier's last expense") if recalled.is_refund else _("same as last time"),
+            *doubts,
+        ),
         account=part,
         account_label=", ".join(names),
     )

@@ -163,7 +163,7 @@ def _with_recoveries(proposal: ProposedBooking, row: LineRow, debtors: Mapping[i
             proposal = replace(proposal, reasons=(*proposal.reasons, reason))
         elif not debtor.named_in(text):
             # Only a person can tell whether it is for the open invoices or for the old debt.
-            reason = _("it goes towards unpaid bills, although the member has a debt that was written off")
+            reason = _("it goes towards unpaid invoices, although the member has a debt that was written off")
             proposal = replace(proposal, reasons=(*proposal.reasons, reason), score=min(proposal.score, CERTAIN - 1))
     return proposal
 

@@ -66,7 +66,7 @@ def _propose(row: LineRow, other: BankAccount, halves: Sequence[Half]) -> Propos
     # Both halves may be ticked at once, so the money going out is the one that is posted.
     has_to_wait = line.amount_minor > 0 and any(half.is_open for half in opposite)
     if has_to_wait:
-        reason = _("a transfer between your accounts: book the money going out of %(name)s first", name=other.name)
+        reason = _("a transfer between your accounts: match the money going out of %(name)s first", name=other.name)
         return ProposedBooking(line.id, parts=(), invoices=(), score=0, reasons=(reason,), may_be_entered=True)
     is_likely = is_named and all(half.is_open for half in near)
     reason = _("a transfer between your accounts") if is_likely else _("it may be a transfer between your accounts")

@@ -90,7 +90,7 @@ def _saved(form: BookingForm, read: Callable[[], list[Part]], save: Callable[...
         flash_recoveries(posted, parts, text)
         _point_out_new_members(after_id)
         if count_open() > waiting:
-            reopened = _("A bank transaction is waiting to be booked again.")
+            reopened = _("A bank transaction is waiting to be matched again.")
             flash_message(reopened, kind="info", href=url_for("banking.queue"), href_text=_("Payments to match"))
 
     return submitted(form, act, _("Entry corrected"))
@@ -101,10 +101,13 @@ def _point_out_new_members(after_id: int) -> None:
     for member_id in {change.member_id for change in list_activations(after_id) if owes_first_dues(change)}:
         member = get_member(member_id)
         if member.status is MemberStatus.ADMITTED:
-            flash_message(_("%(name)s is not active until it pays its first dues.", name=member.name), kind="info")
+            flash_message(
+                _("%(name)s will become an active member only when it pays its first dues.", name=member.name),
+                kind="info",
+            )
         elif member.status is MemberStatus.ACTIVE:
             warning = _(
-                "%(name)s became an active member through this payment, and still is. Check its status.",
+                "%(name)s became an active member through this payment, and is still active. Check its status.",
                 name=member.name,
             )
             flash_message(warning, kind="warn")
@@ -163,7 +166,7 @@ def _point_out_unconfirmed(entry_ids: Sequence[int]) -> None:
     """Say that typed money still counts, although its line has let go of it."""
     without_line = Entry.id.not_in(select(select_cleared().subquery().c.entry_id))
     for entry in list_unconfirmed(Entry.id.in_(entry_ids), without_line, others_from=date.min)[:MOST_NAMED]:
-        text = _("This entry is still in the books: %(text)s. If it is wrong, correct it too.", text=str(entry.text))
+        text = _("This entry is still in the accounts: %(text)s. If it is wrong, correct it too.", text=str(entry.text))
         flash_message(text, kind="warn", href=url_for(".correct", entry_id=entry.entry_id), href_text=_("Correct"))
 
 

@@ -61,7 +61,7 @@ def book_form(line: LineRow) -> Response:
     allowed = _offer(line, form)
     if "more" in request.form:
         form.add_row()
-    elif not form.form_errors and submitted(form, lambda: _book_form(line, form, file), _("Bank transaction booked")):
+    elif not form.form_errors and submitted(form, lambda: _book_form(line, form, file), _("Bank transaction matched")):
         return _after_booking(line)
     return _show(load_row(line.line.id), form, allowed, list_bookings(line.line))
 
@@ -118,7 +118,7 @@ def _show(row: LineRow, form: BookingForm, allowed: Allowed, bookings: Sequence[
             left={entry.entry_id: entry.minor for entry in unconfirmed if not entry.is_transfer},
         )
     if row.line.id in allowed.barred:
-        reason = allowed.barred[row.line.id] or _("This transaction has not been booked.")
+        reason = allowed.barred[row.line.id] or _("This transaction has not been matched.")
         return page("banking/line.html", fragment="booking", form=form, row=row, bookings=[], barred=reason)
     manages = may_manage_bank(actor())
     form.prepare()
@@ -156,8 +156,8 @@ def _book_parts(row: LineRow, parts: Sequence[Part]) -> list[Posted]:
     has_typed_cost = row.line.amount_minor < 0 and any(one.kind is BookingKind.KNOWN for one in posted)
     if has_typed_cost and any(one.kind is BookingKind.CHARGE and one.minor > 0 for one in posted):
         warning = _(
-            "The bank charged less than you recorded, so the cost has been corrected. If you billed the "
-            "charges to the member, issue a correction for the difference."
+            "The bank charged less than you recorded, so the expense has been corrected. If you passed the "
+            "charges on to the member, issue a credit note for the difference."
         )
         flash_message(warning, kind="warn")
     return posted
@@ -183,6 +183,6 @@ def _after_booking(row: LineRow) -> Response:
 def aside(line: LineRow) -> Response:
     form = AsideForm()
     act = partial(set_aside, actor(), line.line, reason=text_value(form.reason))
-    if submitted(form, act, _("The transaction has been marked as not ours.")):
+    if submitted(form, act, _("The transaction has been marked as “Not ours”.")):
         return _after_booking(line)
     return line_page(load_row(line.line.id), [error for errors in form.errors.values() for error in errors])

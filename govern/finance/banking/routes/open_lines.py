@@ -70,7 +70,7 @@ def book_certain() -> Response:
         return redirect(url_for("banking.queue"), code=303)
     if "all" in request.form:
         start_booking(actor())
-        flash_message(_("The certain matches are being booked. Reload this page to see the rest."))
+        flash_message(_("The exact matches are being recorded. Reload this page to see the remaining transactions."))
         return redirect(url_for("banking.queue"), code=303)
     # A tick carries the proposal that the person saw, so that nothing else is booked if it has changed since.
     ticked = {}
@@ -89,11 +89,11 @@ def book_certain() -> Response:
         count = book_chosen(actor(), ticked, accounts, differences)
     if wants_fragment() and len(ticked) == 1:
         return _show_row(next(iter(ticked)), is_booked=count == 1)
-    flash_message(ngettext("%(num)s transaction booked.", "%(num)s transactions booked.", count))
+    flash_message(ngettext("%(num)s transaction matched.", "%(num)s transactions matched.", count))
     if left := len(ticked) - count:
         refused = ngettext(
-            "%(num)s transaction was not booked. Open it to see why.",
-            "%(num)s transactions were not booked. Open them to see why.",
+            "%(num)s transaction was not matched. Open it to see why.",
+            "%(num)s transactions were not matched. Open them to see why.",
             left,
         )
         flash_message(refused, kind="warn")
@@ -118,17 +118,17 @@ def _show_row(line_id: int, *, is_booked: bool) -> Response:
     row = load_row(line_id)
     bookings = name_bookings([line_id])
     if is_booked:
-        said = _("Bank transaction booked")
+        said = _("Bank transaction matched")
     elif bookings:
-        said = _("Somebody else has booked it in the meantime.")
+        said = _("Somebody else has just matched this transaction.")
     elif request.form.get("only") == f"{line_id}:" and not request.form.get(f"account-{line_id}"):
         said = _("Choose an account, or open the transaction.")
     elif request.form.get(f"difference-{line_id}") == "":
-        said = _("Choose why it is short")
+        said = _("Choose the reason for the shortfall")
     elif request.form.get(f"difference-{line_id}") == Difference.FEE and (refusals := _list_refused_fees([line_id])):
         said = refusals[0]
     else:
-        said = _("It was not booked. Open it to see why.")
+        said = _("The transaction was not matched. Open it to see why.")
     still_open = [] if bookings else [row]
     allowed = keep_allowed(actor(), still_open, propose_bookings(still_open))
     return page(

@@ -20,7 +20,10 @@ def plain_number(text: str) -> str:
     # The account at a payment service is an e-mail address, and needs no digits.
     if "@" not in number and len(re.findall(r"\d", number)) < FEWEST_DIGITS:
         raise InputError(
-            _("%(text)s is not an account number. Type the IBAN, or the number on the statements.", text=text.strip())
+            _(
+                "%(text)s is not an account number. Enter the IBAN, or the number shown on your bank statements.",
+                text=text.strip(),
+            )
         )
     if re.match(r"[A-Z]{2}\d{2}", number):
         # The same check as on invoices, so that the account which they name can be added.

@@ -39,10 +39,10 @@ EQUAL_AMOUNT = 40
 LIKELY = BY_NAME + EQUAL_AMOUNT
 HINTS = (
     ("account", BY_ACCOUNT, _("the member has paid from this account before")),
-    ("code", BY_CODE, _("the text contains the member's code")),
-    ("order", BY_CODE, _("the text contains the purchase order")),
+    ("code", BY_CODE, _("the description contains the member's code")),
+    ("order", BY_CODE, _("the description contains the purchase order number")),
     ("name", BY_NAME, _("the sender's name matches the member's")),
-    ("text", BY_NAME, _("the text contains the member's name")),
+    ("text", BY_NAME, _("the description contains the member's name")),
 )
 LARGEST_SET = 10
 _GIFT = pattern_of("payment_texts", "gift")
@@ -200,7 +200,7 @@ def propose(
 
 def as_confirming(proposal: ProposedBooking | None, line_id: int, entry: Unconfirmed) -> ProposedBooking:
     """Propose that a line confirms an entry of its amount. ``proposal`` is what the line would be otherwise."""
-    reason = _("already in the books: %(text)s, %(day)s", text=entry.text, day=entry.on)
+    reason = _("already recorded: %(text)s, %(day)s", text=entry.text, day=entry.on)
     if proposal is None or not proposal.named_members:
         return ProposedBooking(line_id, parts=(), invoices=(), score=LIKELY, reasons=(reason,), known=entry)
     score = proposal.score if proposal.is_doubted else min(100, proposal.score + EQUAL_AMOUNT)
@@ -238,7 +238,7 @@ def with_older_debts(
             left_minor -= debt.open_minor
     if not older:
         return proposal
-    reason = _("but it does not quote exactly one unpaid bill, so it will go to %(invoices)s first", invoices=older)
+    reason = _("but it does not quote exactly one unpaid invoice, so it will go to %(invoices)s first", invoices=older)
     return replace(proposal, reasons=(*proposal.reasons, reason))
 
 
@@ -264,7 +264,7 @@ def with_opening_days(proposal: ProposedBooking, day: date, opening_days: Mappin
 def with_unconfirmed(proposal: ProposedBooking | None, line_id: int, entry: Unconfirmed) -> ProposedBooking:
     """Leave a line to a person, because an unconfirmed entry may be the same money."""
     proposal = proposal or ProposedBooking(line_id, parts=(), invoices=(), score=0, reasons=())
-    reason = _("it may already be in the books: %(text)s, %(day)s", text=entry.text, day=entry.on)
+    reason = _("it may already be recorded: %(text)s, %(day)s", text=entry.text, day=entry.on)
     return _doubt(replace(proposal, may_be_entered=True), reason, most=LIKELY - 1)
 
 
@@ -274,7 +274,7 @@ def with_paid_invoices(proposal: ProposedBooking, payable: Collection[str]) -> P
         return proposal
     if any(number in payable for number in proposal.invoices):
         return proposal
-    return _doubt(proposal, _("but that bill has already been paid"), most=LIKELY - 1)
+    return _doubt(proposal, _("but that invoice has already been paid"), most=LIKELY - 1)
 
 
 def with_purpose_in_doubt(proposal: ProposedBooking, owed_minor: int) -> ProposedBooking:
@@ -287,7 +287,7 @@ def with_purpose_in_doubt(proposal: ProposedBooking, owed_minor: int) -> Propose
         return _doubt(proposal, _("but the member owes less, so the rest would be held as credit"), most=LIKELY - 1)
     if proposal.is_doubted or proposal.invoices:
         return proposal
-    return _doubt(proposal, _("but it matches no bill, so check that it is for dues"), most=CERTAIN - 1)
+    return _doubt(proposal, _("but it matches no invoice, so check that it is for dues"), most=CERTAIN - 1)
 
 
 def _build_index(invoices: Sequence[OpenInvoice], members: Sequence[Known], senders: Sequence[Sender]) -> _Index:
@@ -329,10 +329,10 @@ def _propose(index: _Index, line: Received) -> ProposedBooking | None:
     if proposal is None:
         return None
     if named.is_ambiguous:
-        proposal = _doubt(proposal, _("the number matches two bills"), most=CERTAIN - 1)
+        proposal = _doubt(proposal, _("the number matches two invoices"), most=CERTAIN - 1)
     # The word may also be part of the sender's name.
     if _GIFT.search(line.text) and not _GIFT.search(line.name) and not named.invoices:
-        proposal = _doubt(proposal, _("but the text mentions a gift"), most=LIKELY - 1)
+        proposal = _doubt(proposal, _("but the description mentions a donation"), most=LIKELY - 1)
     payers = hints["name"] or hints["text"]
     if payers and payers.isdisjoint(member_id for member_id, _minor in proposal.parts):
         # One member may pay for another, but it may also have quoted a wrong number. Only a person can find out.
@@ -450,7 +450,7 @@ def _score(index: _Index, line: Received, member_id: int, named: _Named, hints: 
         reasons.append(_("the payment reference matches %(invoices)s", invoices=numbers))
     elif own_invoices:
         score += BY_NUMBER if named.has_our_shape else BY_OLD_NUMBER
-        reasons.append(_("the text points to %(invoices)s", invoices=numbers))
+        reasons.append(_("the description refers to %(invoices)s", invoices=numbers))
     for hint, points, reason in HINTS:
         if member_id in hints[hint]:
             score += points

@@ -52,7 +52,7 @@ def prepare_batch(actor: Actor, *, scheme: Scheme, collect_on: date, version: st
     _check_sender(sender_on(today), version)
     due = list_collectable(scheme, collect_on, today)
     if not due:
-        raise RuleBrokenError(_("There is nothing to collect by that date."))
+        raise RuleBrokenError(_("Nothing is due for collection by that date."))
     items = for_one_file(due)
     if not items:
         # Banks would refuse all of it. Each member is named once, however many of its instalments are due.
@@ -183,7 +183,7 @@ def withdraw_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
     booked = select(Debit.id).where(Debit.batch_id == batch.id, Debit.payment_id.is_not(None)).limit(1)
     is_over = batch.state not in {BatchState.PREPARED, BatchState.SENT}
     if is_over or db.session.scalar(booked) is not None:
-        raise RuleBrokenError(_("This batch has already been booked or withdrawn."))
+        raise RuleBrokenError(_("This batch has already been recorded as paid or withdrawn."))
     members = _withdraw(actor, batch, min(on, today_here()))
     tell_withdrawn(batch, members)
 

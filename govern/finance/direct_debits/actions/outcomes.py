@@ -42,7 +42,7 @@ def book_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
     if min(on, today_here()) < batch.collect_on:
         raise RuleBrokenError(
             _(
-                "The bank will collect the money on %(collect_on)s. Book it on or after that date.",
+                "The bank will collect the money on %(collect_on)s. Record it on or after that date.",
                 collect_on=batch.collect_on,
             )
         )
@@ -99,7 +99,7 @@ def _note_booked(actor: Actor, batch: DebitBatch, on: date) -> None:
 def uncredit_debit(actor: Actor, debit: Debit, *, on: date, reason: str) -> None:
     """Let a debit whose credit was something else wait for the bank again. The caller reverses its payment."""
     if debit.payment_id is None:
-        raise RuleBrokenError(_("This debit has not been booked."))
+        raise RuleBrokenError(_("This debit has not been recorded as paid."))
     debit.payment_id = None
     debit.batch.booked_on = None
     db.session.flush()
@@ -123,7 +123,9 @@ def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
     lock_accounts()
     db.session.refresh(debit)
     if debit.payment_id is None or debit.ended_on is not None:
-        raise RuleBrokenError(_("Only a booked debit can be returned. If no money arrived, mark it as refused."))
+        raise RuleBrokenError(
+            _("Only a debit recorded as paid can be returned. If no money arrived, mark it as refused.")
+        )
     if charges_minor < 0:
         raise RuleBrokenError(_("Charges cannot be negative."))
     invoice = debit.invoice
@@ -167,7 +169,9 @@ def refuse_debit(actor: Actor, debit: Debit, *, on: date, reason: str) -> None:
     db.session.refresh(debit)
     db.session.refresh(batch)
     if batch.sent_on is None or debit.ended_on is not None or debit.payment_id is not None:
-        raise RuleBrokenError(_("Only a debit that has been sent to the bank and not yet booked can be refused."))
+        raise RuleBrokenError(
+            _("You can only mark a debit as refused if it has been sent to the bank and is not yet recorded as paid.")
+        )
     if not batch.sent_on <= on <= today_here():
         raise RuleBrokenError(
             _("Choose a date between %(day)s, when the batch was sent, and today.", day=batch.sent_on)

@@ -45,11 +45,11 @@ class Collectable:
     def refused(self) -> str:
         """Return why banks would refuse the whole file because of this item, or "" if they take it."""
         if not MANDATE.fullmatch(self.mandate.reference):
-            return _("Banks do not accept its mandate reference, %(text)s.", text=self.mandate.reference)
+            return _("Banks do not accept the mandate reference %(text)s.", text=self.mandate.reference)
         if self.mandate.lacks_address:
             return _(
-                "Its account is outside the European Economic Area, so banks require its street, town and"
-                " country, each in its own field."
+                "The member's account is outside the European Economic Area, so banks require the member's "
+                "street, town and country, each in its own field."
             )
         return ""
 

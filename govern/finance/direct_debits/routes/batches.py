@@ -177,7 +177,7 @@ def remake_batch(batch: DebitBatch) -> Response:
 @allow(may_manage_dues, batch=get_batch)
 def book_batch(batch: DebitBatch) -> Response:
     """Book a batch by hand, where its credit is not matched from a statement."""
-    done = _("Every debit has been booked as a payment.")
+    done = _("Every debit has been recorded as a payment.")
     if any(debit.ended_on for debit in list_debits(batch)):
-        done = _("The debits have been booked as payments, except those that the bank refused or returned.")
+        done = _("The debits have been recorded as payments, except those that the bank refused or returned.")
     return _change_state(batch, outcomes.book_batch, done)

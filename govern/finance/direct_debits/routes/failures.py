@@ -71,7 +71,7 @@ def undo_refusal(debit: Debit) -> Response:
     """Let a debit that was marked as refused by mistake wait for the bank again."""
     form = PlainForm()
     if form.validate_on_submit() and accepted(form, lambda: outcomes.undo_refusal(actor(), debit)):
-        flash_message(_("The debit is waiting for the bank again."))
+        flash_message(_("The debit is now marked as pending again."))
     elif form.form_errors:
         flash_message(str(form.form_errors[0]), kind="warn")
     return redirect(url_for("direct_debits.batch", batch_id=debit.batch_id), code=303)

@@ -80,7 +80,7 @@ def _easter_sunday(year: int) -> date:
 
 WRONG_STATE = {
     BatchState.PREPARED: _("This batch has already been sent or withdrawn."),
-    BatchState.SENT: _("Only a batch that has been sent to the bank can be booked, and only once."),
+    BatchState.SENT: _("You can record a batch as paid only once, and only after it has been sent to the bank."),
 }
 
 

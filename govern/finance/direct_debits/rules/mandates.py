@@ -50,7 +50,7 @@ def check_mandate(reference: str, signed_on: date, today: date) -> None:
 def check_collected_before(collected_on: date, signed_on: date, today: date, *, one_off: bool) -> None:
     """Refuse a day on which a mandate cannot have been used, and a one-off mandate that is used up."""
     if one_off:
-        raise InputError(_("A one-off mandate cannot be used again. Have a new one signed."))
+        raise InputError(_("A one-off mandate cannot be used again. Ask the member to sign a new one."))
     if not signed_on <= collected_on <= today:
         raise InputError(
             _("The last collection must be between the date of signature, %(day)s, and today.", day=signed_on)

@@ -104,7 +104,9 @@ def _match_by_reference(waiting: _Waiting, line: Received) -> _Match | None:
             # The text names one debit. If that no longer waits, another of the same amount is not meant.
             chosen = [debit for debit in debits if debit.position == int(position)]
         if name == message and sum(debit.amount_minor for debit in chosen) == line.amount_minor:
-            reason = _("matches the exact total of our direct debit %(batch)s, which the text mentions", batch=message)
+            reason = _(
+                "matches the exact total of our direct debit %(batch)s, which the description mentions", batch=message
+            )
             return _Match(chosen, reason, 100)
     return None
 

@@ -211,8 +211,8 @@ def _check_whole_years(valid_from: date, valid_to: date) -> None:
         if tariff is not None and not engine_of(tariff).is_yearly:
             raise RuleBrokenError(
                 _(
-                    "This relief lowers a whole year's dues. "
-                    "Enter 1 January to 31 December, or press Reduce on the bill."
+                    "This concession applies to a whole year's dues. Enter 1 January to 31 December, or select "
+                    "Reduce on the invoice."
                 )
             )
 
@@ -270,7 +270,7 @@ def propose_plan(actor: Actor, invoice: Invoice, parts: Parts, *, document: str)
     lock_accounts()
     check_plan(invoice, parts, document)
     if has_waiting_plan(invoice):
-        raise RuleBrokenError(_("Another plan for this bill is waiting for approval. Refuse it first."))
+        raise RuleBrokenError(_("Another plan for this invoice is waiting for approval. Refuse it first."))
     relief = propose_relief(
         actor,
         get_member(invoice.member_id),

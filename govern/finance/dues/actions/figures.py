@@ -108,7 +108,9 @@ def take_back_listed(made_ids: Collection[int], replaced_ids: Collection[int]) -
             corrected.append(declaration)
     if corrected:
         what = get_member(corrected[0].member_id).name
-        raise RuleBrokenError(_("Changed again since this import: %(what)s. Correct these by hand instead.", what=what))
+        raise RuleBrokenError(
+            _("These have changed since the import: %(what)s. Correct them manually instead.", what=what)
+        )
     for declaration in replaced:
         declaration.state = APPROVED
     db.session.flush()

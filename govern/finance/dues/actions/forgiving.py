@@ -70,12 +70,12 @@ def finish_alone(actor: Actor, relief: Relief) -> Reduction:
     """Withdraw one's own request, which nobody is left to answer, and book it alone."""
     lock_accounts()
     if relief.kind is not ReliefKind.WRITE_OFF or actor.user_id != relief.proposed_by_id:
-        raise RuleBrokenError(_("A second person has to approve the relief."))
+        raise RuleBrokenError(_("A second person has to approve the concession."))
     verdict = judge_reduction(actor, relief.member_id, relief.amount_minor)
     if verdict is Verdict.REFUSED:
         raise RuleBrokenError(explain_own_member(relief.member.name))
     if verdict is Verdict.WAITS:
-        raise RuleBrokenError(_("A second person has to approve the relief."))
+        raise RuleBrokenError(_("A second person has to approve the concession."))
     refuse_relief(actor, relief)
     reduction = check_still_wanted(relief)
     _forgive(actor, reduction, relief_id=relief.id)

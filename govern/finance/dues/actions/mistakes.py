@@ -28,7 +28,9 @@ def cancel_dues(actor: Actor, member_id: int, *, reason: str) -> None:
     for invoice in list_to_cancel(member_id):
         cancel_invoice(actor, invoice, reason=reason, on=today_here())
     if any(balances_by_member(account).get(member_id) for account in (RECEIVABLES, PREPAYMENTS)):
-        raise RuleBrokenError(_("Its account would not be empty. Reverse the other entries on its statement first."))
+        raise RuleBrokenError(
+            _("The member's account would still have entries. Reverse the other entries on its statement first.")
+        )
     # Dues that stayed calculated would be invoiced again, and count as income in a budget.
     assessed = select(Assessment.id).where(Assessment.member_id == member_id)
     db.session.execute(delete(AssessmentVotes).where(AssessmentVotes.assessment_id.in_(assessed)))

@@ -145,7 +145,7 @@ def _record_movement(
 def check_within_debt(member: Member, minor: int, owed_minor: int) -> None:
     if not 0 < minor <= owed_minor:
         raise RuleBrokenError(
-            _("%(name)s owes %(amount)s. The amount cannot be higher.", name=member.name, amount=_money(owed_minor))
+            _("%(name)s owes %(amount)s. You cannot enter more than that.", name=member.name, amount=_money(owed_minor))
         )
 
 
@@ -217,7 +217,7 @@ def start_deferral(actor: Actor, relief: Relief) -> None:
     asked_minor = standing.owed_minor - standing.deferred_minor
     minor = sum_to_defer(asked_minor, relief.percent, relief.amount_minor)
     if not minor or relief.valid_to < first_day:
-        raise RuleBrokenError(_("There is nothing left to defer, or the end date has passed. Refuse this relief."))
+        raise RuleBrokenError(_("There is nothing left to defer, or the end date has passed. Refuse this concession."))
     defer(actor, relief, first_day, minor)
 
 
@@ -246,7 +246,7 @@ def undo_movement(actor: Actor, movement: AccountMovement, *, on: date, reason: 
         raise RuleBrokenError(_("This entry cannot be reversed, or has already been reversed."))
     # A deferral can be approved for the future, and taken back before it begins.
     if on < movement.on and movement.kind is not MovementKind.DEFERRAL:
-        raise RuleBrokenError(_("Choose the date of the entry or a later date."))
+        raise RuleBrokenError(_("Choose a date on or after the date of the entry."))
     day = max(on, movement.on)
     counter = AccountMovement(
         member_id=movement.member_id,

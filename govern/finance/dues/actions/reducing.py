@@ -23,18 +23,18 @@ def check_reduction(reduction: Reduction) -> None:
     if reduction.minor <= 0:
         raise RuleBrokenError(_("The amount must be more than 0."))
     if invoice is not None and is_cancelled(invoice):
-        raise RuleBrokenError(_("Bill %(number)s has already been cancelled.", number=invoice.number))
+        raise RuleBrokenError(_("Invoice %(number)s has already been cancelled.", number=invoice.number))
     if reduction.cause is Cause.CREDIT:
         _check_credit(reduction)
         return
     if reduction.cause is Cause.BANK_FEE and reduction.payment is None:
-        raise RuleBrokenError(_("First record the payment that the bank kept a fee of."))
+        raise RuleBrokenError(_("First record the payment from which the bank deducted its fee."))
     open_minor = sum(item.open_minor for item in list_reducible(reduction))
     if invoice is not None and reduction.minor > open_minor:
         unpaid = Money(open_minor, invoice.currency)
         raise RuleBrokenError(
             _(
-                "%(amount)s of bill %(number)s is unpaid. The amount cannot be higher.",
+                "%(amount)s of invoice %(number)s is outstanding. You cannot enter more than that.",
                 amount=unpaid,
                 number=invoice.number,
             )
@@ -49,12 +49,12 @@ def check_reduction(reduction: Reduction) -> None:
 def _check_credit(reduction: Reduction) -> None:
     invoice = reduction.invoice
     if invoice is None:
-        raise RuleBrokenError(_("Choose the bill."))
+        raise RuleBrokenError(_("Choose the invoice."))
     check_credit_note(invoice, reduction.minor)
     most_minor = remainder_of(invoice).amount_minor
     if reduction.minor > most_minor:
         most = Money(most_minor, invoice.currency)
-        raise RuleBrokenError(_("The correction must be for more than 0 and at most %(amount)s.", amount=most))
+        raise RuleBrokenError(_("The credit note must be for more than 0 and no more than %(amount)s.", amount=most))
 
 
 def check_still_wanted(relief: Relief) -> Reduction:

@@ -84,7 +84,7 @@ def keep_invoices(actor: Actor, year: int, seen: Collection[str], *, reason: str
 def _lock_chosen(year: int, seen: Collection[str]) -> list[Difference]:
     """Return the differences with these fingerprints; RuleBrokenError if any is no longer as it was shown."""
     if not 0 < len(seen) <= MOST_AT_ONCE:
-        raise RuleBrokenError(_("Select between 1 and %(most)s bills.", most=MOST_AT_ONCE))
+        raise RuleBrokenError(_("Select between 1 and %(most)s invoices.", most=MOST_AT_ONCE))
     lock_accounts()
     chosen = [difference for difference in list_differences(year) if difference.fingerprint in seen]
     if len(chosen) != len(seen):
@@ -102,7 +102,7 @@ def _replace(actor: Actor, invoice: Invoice, basis: Basis, reason: str, on: date
     bill = planned.bills[basis]
     is_live = not is_cancelled(invoice)
     if not is_live and not bill.draft.amount_minor:
-        raise RuleBrokenError(_("Nothing is owed for this year, so no bill will be issued."))
+        raise RuleBrokenError(_("Nothing is owed for this year, so no invoice will be issued."))
     year = invoice.fiscal_year
     if basis is not Basis.SAME and invoice.kind == DUES and planned.dues:
         store_assessment(actor, tariff_of_year(year), planned.dues, year, reason=f"Replaces invoice {invoice.number}")

@@ -63,13 +63,13 @@ def ask_relief(  # noqa: PLR0913 - the fields of a request
     """
     lock_accounts()
     if not standing_of(member.id, today).overdue_minor:
-        raise RuleBrokenError(_("Nothing is overdue, so there is nothing to request."))
+        raise RuleBrokenError(_("You cannot make this request, because nothing is overdue."))
     if find_waiting(member.id) is not None:
         raise RuleBrokenError(
-            _("You have a request that has not been answered yet. Withdraw it to ask for something else.")
+            _("You already have a request waiting for an answer. Withdraw it before you make another.")
         )
     if kind not in ASKED_FOR or not reason.strip():
-        raise RuleBrokenError(_("Give a reason. Those making the decision will read it."))
+        raise RuleBrokenError(_("Enter a reason. It will be shown to the people who decide on your request."))
     if kind is ReliefKind.PLAN:
         check_plan(parts, valid_from, today)
         last_day = months_from(valid_from, parts)[-1]

@@ -46,14 +46,16 @@ def send_invoice(actor: Actor, invoice: Invoice, *, on: date) -> InvoiceSending:
     """
     if is_cancelled(invoice):
         raise RuleBrokenError(
-            _("Bill %(number)s has been cancelled. Send the correction instead.", number=invoice.number)
+            _("Invoice %(number)s has been cancelled. Send the credit note instead.", number=invoice.number)
         )
     if invoice.kind in NOTES:
         sending = send_note(actor, invoice, had_vote=has_vote(invoice.member_id, invoice.issued_on))
     else:
         (sending,) = send_invoices(actor, [invoice], on=on)
     if not sending.sent_to:
-        raise RuleBrokenError(_("This member has no dues contact, no delegate and no email address. Print the bill."))
+        raise RuleBrokenError(
+            _("This member has no dues contact, no voting representative and no email address. Print the invoice.")
+        )
     return sending
 
 

@@ -37,7 +37,9 @@ def start_small_amount(actor: Actor, small: SmallAmount) -> None:
 def ask_small_amount(actor: Actor, minor: int) -> None:
     lock_accounts()
     if find_requested_amount() is not None:
-        raise RuleBrokenError(_("Another amount is waiting for a second person. Withdraw or refuse it first."))
+        raise RuleBrokenError(
+            _("Another write-off limit is waiting for a second person's approval. Withdraw or refuse it first.")
+        )
     small = SmallAmount(amount_minor=minor, asked_by_id=actor.user_id, asked_by=actor.name)
     db.session.add(small)
     db.session.flush()

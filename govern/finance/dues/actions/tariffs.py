@@ -45,13 +45,13 @@ def read_valid_tariff(text: str, from_year: int) -> engine.Tariff:
     if document.currency != currency:
         raise InputError(
             _(
-                "currency: the cluster's books are in %(currency)s, not in %(other)s.",
+                "currency: the cluster's accounts are in %(currency)s, not in %(other)s.",
                 currency=currency,
                 other=document.currency,
             )
         )
     if document.year_start.month != 1 or document.year_start.day != 1:
-        raise InputError(_("year_start: financial years begin on 1 January here."))
+        raise InputError(_("year_start: financial years in Govern begin on 1 January."))
     if document.valid_from and document.valid_from.year > from_year:
         raise InputError(_("valid_from: the fee scale begins after %(year)s. Enter its first year.", year=from_year))
     if document.valid_to and document.valid_to.year < from_year:
@@ -79,7 +79,7 @@ def adopt_document(actor: Actor, text: str, *, from_year: int, adopted_by: str, 
     """
     document = read_valid_tariff(text, from_year)
     if not adopted_by.strip():
-        raise RuleBrokenError(_("Name the decision that adopted the fee scale."))
+        raise RuleBrokenError(_("Enter the decision that adopted the fee scale."))
     # The system acts only for a vote. A person cannot replace by hand what a vote has adopted.
     if actor != SYSTEM:
         check_not_voted(from_year)
@@ -132,7 +132,7 @@ def _check_not_asked(draft: TariffDraft) -> None:
     """Keep a draft as it is while a second person is asked to agree to it."""
     lock_accounts()
     if find_waiting_correction(draft.id):
-        raise RuleBrokenError(_("This draft is waiting for a second person. Withdraw that request first."))
+        raise RuleBrokenError(_("This draft is waiting for a second person's approval. Withdraw that request first."))
 
 
 def _store_bands(tariff: Tariff, document: engine.Tariff) -> None:

@@ -17,9 +17,9 @@ class DraftForm(EditForm):
 
 
 class DecisionForm(FlaskForm):
-    adopted_by = StringField(_l("Adopted by"), [InputRequired(_l("Name the decision.")), Length(max=LONG)])
+    adopted_by = StringField(_l("Adopted by"), [InputRequired(_l("Enter the decision.")), Length(max=LONG)])
 
 
 class CorrectionForm(FlaskForm):
-    adopted_by = StringField(_l("Adopted by"), [InputRequired(_l("Name the decision.")), Length(max=LONG)])
+    adopted_by = StringField(_l("Adopted by"), [InputRequired(_l("Enter the decision.")), Length(max=LONG)])
     reason = StringField(_l("Reason"), [Required(), Length(max=LONG)])

@@ -14,8 +14,8 @@ from govern.web.forms import CheckboxList, EditForm
 
 
 class EarlierBillingForm(EditForm):
-    members = CheckboxList(_l("Billed before Govern"), coerce=int)
-    resumes_on = SelectField(_l("Govern bills them from"), choices=[])
+    members = CheckboxList(_l("Already charged before Govern"), coerce=int)
+    resumes_on = SelectField(_l("Start charging in Govern from"), choices=[])
 
     def offer(self, payers: Sequence[Payer]) -> None:
         self.members.choices = [SelectChoice(payer.member_id, payer.name) for payer in payers]

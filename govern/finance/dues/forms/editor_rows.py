@@ -29,7 +29,7 @@ from govern.web.choices import SelectChoice
 JOINING = "joining_fee-amount"
 AMOUNTS = ("fixed", "each", "floor", "cap", JOINING)
 LONGEST_LABEL = 60
-SAME_COUNT = (("yes", _l("Yes, keep the members' figures")), ("no", _l("No, ask for new figures")))
+SAME_COUNT = (("yes", _l("Yes, keep the members' billing units")), ("no", _l("No, ask for new billing units")))
 
 
 @dataclass(slots=True)
@@ -124,7 +124,7 @@ def _add_bands(walk: Walk, row: FeeRow) -> None:
         walk.fields[f"{place}-limit"] = _cell(_l("Up to and including"), limit_text(step))
         walk.fields[f"{place}-amount"] = _cell(_l("Amount"), number_for_form(step.get("amount", "")))
         if row.has_rates:
-            walk.fields[f"{place}-rate"] = _cell(_l("Amount for each"), number_for_form(step.get("rate", "")))
+            walk.fields[f"{place}-rate"] = _cell(_l("Amount per unit"), number_for_form(step.get("rate", "")))
     walk.fields[f"{row.bands}-pasted"] = TextAreaField(
         _l("Or paste the table"),
         description=_l("One band on each line, with its amount last. This replaces the rows."),
@@ -141,7 +141,7 @@ def _add_label(walk: Walk, row: FeeRow, labels: Labels) -> None:
     name = f"{row.name}-counts"
     shown = labels.shown(fee_table.count_of(rule))
     row.cells["counts"] = name
-    walk.fields[name] = _cell(_l("What is counted"), shown)
+    walk.fields[name] = _cell(_l("Billing unit"), shown)
     if walk.sent is None or name not in walk.sent:
         return
     typed = " ".join(walk.sent[name].split())
@@ -160,7 +160,7 @@ def _take_label(walk: Walk, row: FeeRow, labels: Labels, label: str) -> None:
     key = labels.find(label, old)
     if not key and labels.has_figures(old):
         name = f"{row.name}-same"
-        question = _("Is “%(new)s” the same count as “%(old)s”?", new=label, old=labels.shown(old))
+        question = _("Is “%(new)s” the same billing unit as “%(old)s”?", new=label, old=labels.shown(old))
         choices = [SelectChoice(*choice) for choice in SAME_COUNT]
         answer = walk.sent.get(name) if walk.sent else None
         if answer not in dict(SAME_COUNT):

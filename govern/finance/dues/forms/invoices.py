@@ -22,7 +22,9 @@ from govern.web.forms import Required, text_value
 
 class PlanForm(FlaskForm):
     parts = TextAreaField(_l("Instalments"), [InputRequired(_l("Write one instalment on each line."))])
-    document = StringField(_l("Document"), [InputRequired(_l("Name the document that contains the agreement."))])
+    document = StringField(
+        _l("Document"), [InputRequired(_l("Enter the name of the document that contains the agreement."))]
+    )
 
     def read(self, currency: str) -> list[tuple[date, int]]:
         """(due day, minor units) of each line "2027-01-31 225.00"; InputError naming the lines that are not so."""
@@ -46,7 +48,7 @@ class YearIssueForm(FlaskForm):
     """The day on which a year is billed and, while Govern does not know it, the number from which it goes on."""
 
     issued_on = DateField(_l("Issue date"), [Required(), until_today])
-    last_number = IntegerField(_l("Last bill number"), [Optional(), NumberRange(0, HIGHEST_NUMBER)])
+    last_number = IntegerField(_l("Last invoice number"), [Optional(), NumberRange(0, HIGHEST_NUMBER)])
 
 
 class FirstIssueForm(YearIssueForm, SenderForm):

@@ -51,11 +51,11 @@ class MarkForm(OnceForm):
 
 
 class NamedInvoiceForm(FlaskForm):
-    invoice = SelectField(_l("Bill"))
+    invoice = SelectField(_l("Invoice"))
 
 
 class UndoForm(OnceForm):
-    on = DateField(_l("Day"), [Required(), until_today])
+    on = DateField(_l("Date"), [Required(), until_today])
     reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
 

@@ -112,7 +112,7 @@ def _check_rates(part: editing.Node, path: str) -> dict[str, list[str]]:
     if not any(step.get("rate") for step in part["steps"]):
         return {}
     if not part.get("mode"):
-        return {f"{path}-mode": [_("Choose which units the amount for each is charged for.")]}
+        return {f"{path}-mode": [_("Choose which units the amount per unit applies to.")]}
     if part["mode"] != "excess":
         return {}
     # Each band's amount stands for all below it. With a lower one, a member would pay less for one room more.
@@ -120,7 +120,7 @@ def _check_rates(part: editing.Node, path: str) -> dict[str, list[str]]:
     for number, step in enumerate(part["steps"], 1):
         amount = read_formula(step.get("amount") or "0", "", Faults()).number or Fraction(0)
         if step.get("rate") and amount < highest:
-            fault = _("A larger member would pay less. Raise this amount, or empty it and choose “Band by band”.")
+            fault = _("A larger member would pay less. Raise this amount, or clear it and choose “Band by band”.")
             return {f"{path}-steps-{number}-amount": [_in_row(number, InputError(fault))]}
         highest = max(highest, amount)
     return {}

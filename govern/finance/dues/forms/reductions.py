@@ -14,26 +14,26 @@ from govern.web.choices import SelectChoice
 from govern.web.forms import Required
 
 CAUSES = {
-    Cause.BANK_FEE: _l("A bank kept a fee"),
-    Cause.CREDIT: _l("We are asking for less, or cancelling the bill"),
-    Cause.WRITE_OFF: _l("It will never be paid"),
+    Cause.BANK_FEE: _l("A bank deducted a fee"),
+    Cause.CREDIT: _l("We are reducing or cancelling the invoice"),
+    Cause.WRITE_OFF: _l("The debt cannot be recovered"),
 }
 
 
 class ReduceForm(OnceForm):
     cause = RadioField(
-        _l("Why is it being reduced?"),
+        _l("Reason for the reduction"),
         [InputRequired(_l("Choose why the amount is being reduced."))],
         choices=[SelectChoice(cause.value, name) for cause, name in CAUSES.items()],
     )
     # The route checks it: the bill may have been paid since the form was shown, or by its first press.
-    bill = SelectField(_l("Bill"), validate_choice=False, choices=[])
+    bill = SelectField(_l("Invoice"), validate_choice=False, choices=[])
     amount = StringField(_l("Amount"), [Required(), Length(max=LONG)])
     reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
     def offer_bills(self, bills: Sequence[Invoice]) -> None:
         self.bill.choices = [
-            SelectChoice("", _l("The oldest first")),
+            SelectChoice("", _l("Oldest invoice first")),
             *(SelectChoice(str(bill.id), f"{bill.number} {bill.title}") for bill in bills),
         ]
 

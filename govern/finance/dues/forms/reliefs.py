@@ -22,7 +22,7 @@ RELIEF_KINDS = {
     ReliefKind.ZERO: _l("No dues"),
     ReliefKind.IN_KIND: _l("Contribution in kind"),
     ReliefKind.WAIVER: _l("Deferral: pay later"),
-    ReliefKind.HOLD: _l("Vote despite arrears"),
+    ReliefKind.HOLD: _l("Keep voting rights despite arrears"),
     ReliefKind.PLAN: _l("Monthly instalments"),
     ReliefKind.WRITE_OFF: _l("Write-off"),
 }
@@ -32,11 +32,11 @@ PROPOSED = tuple(kind for kind in RELIEF_KINDS if kind not in (ReliefKind.PLAN, 
 
 class ReliefForm(FlaskForm):
     member = StringField(_l("Member"), [InputRequired(_l("Enter the member's name or code."))])
-    kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, RELIEF_KINDS[kind]) for kind in PROPOSED])
+    kind = SelectField(_l("Type"), choices=[SelectChoice(kind.value, RELIEF_KINDS[kind]) for kind in PROPOSED])
     percent = PercentField(_l("Percentage"), [Optional(), NumberRange(0, 100)])
     amount = StringField(_l("Amount"))
     valid_from = DateField(_l("From"), [Required()])
-    valid_to = DateField(_l("Until"), [InputRequired(_l("Choose the end date; a relief ends automatically."))])
+    valid_to = DateField(_l("Until"), [InputRequired(_l("Choose an end date. The concession will end automatically."))])
     reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
 
@@ -47,9 +47,13 @@ RELIEF_LASTS = timedelta(days=182)
 
 class PlanRequestForm(FlaskForm):
     parts = RadioField(_l("Number of instalments"), coerce=int, default=3, validators=[Required()])
-    first_on = DayToCome(_l("First instalment on"), [Required()])
+    first_on = DayToCome(_l("First instalment date"), [Required()])
     why = TextAreaField(
-        _l("Why"), [InputRequired(_l("Give a reason. Those making the decision will read it.")), Length(max=LONG)]
+        _l("Reason"),
+        [
+            InputRequired(_l("Enter a reason. It will be shown to the people who decide on your request.")),
+            Length(max=LONG),
+        ],
     )
 
     def fill_choices(self, late_minor: int, currency: str, today: date) -> PlanRequestForm:
@@ -71,10 +75,14 @@ class PlanRequestForm(FlaskForm):
 
 
 class ReliefRequestForm(FlaskForm):
-    percent = RadioField(_l("How much"), coerce=int, validators=[Required()])
-    valid_to = DayToCome(_l("Until"), [InputRequired(_l("Choose the end date; a relief ends automatically."))])
+    percent = RadioField(_l("Amount"), coerce=int, validators=[Required()])
+    valid_to = DayToCome(_l("Until"), [InputRequired(_l("Choose an end date. The concession will end automatically."))])
     reason = TextAreaField(
-        _l("Reason"), [InputRequired(_l("Give a reason. Those making the decision will read it.")), Length(max=LONG)]
+        _l("Reason"),
+        [
+            InputRequired(_l("Enter a reason. It will be shown to the people who decide on your request.")),
+            Length(max=LONG),
+        ],
     )
 
     def fill_choices(self, standing: Standing, currency: str, today: date) -> ReliefRequestForm:

@@ -5,21 +5,21 @@ from typing import Any, NamedTuple
 from flask_babel import lazy_gettext as _l
 
 MODES = (
-    ("", _l("To the minor unit, half up")),
-    ("half_up", _l("Nearest, half up")),
-    ("half_even", _l("Nearest, half even")),
-    ("half_down", _l("Nearest, half down")),
+    ("", _l("To the smallest currency unit (halves round up)")),
+    ("half_up", _l("To the nearest (halves round up)")),
+    ("half_even", _l("To the nearest (halves round to even)")),
+    ("half_down", _l("To the nearest (halves round down)")),
     ("up", _l("Round up")),
     ("down", _l("Round down")),
 )
 PERIODS = (
-    ("", _l("Not pro rata: the whole fee")),
+    ("", _l("No pro rata: charge the full fee")),
     ("day", _l("By the day")),
     ("month", _l("By the month")),
     ("quarter", _l("By the quarter")),
     ("half_year", _l("By the half-year")),
 )
-RARE_CHOICES = {"none": _l("Never shared"), "steps": _l("By the dates listed")}
+RARE_CHOICES = {"none": _l("Never pro rata"), "steps": _l("By the dates listed")}
 """Offered only in a scale that has them."""
 FEE_PERIODS = (
     ("", _l("A year")),
@@ -81,7 +81,7 @@ STEPS = Rows(
     _l("Add a band"),
     Shape(
         (
-            Spot("end", _l("Ends"), "choice", ENDS),
+            Spot("end", _l("Band boundary"), "choice", ENDS),
             Spot("limit", _l("Limit")),
             Spot("amount", _l("Amount")),
             Spot("rate", _l("Per unit")),
@@ -91,39 +91,43 @@ STEPS = Rows(
     _l("Band"),
 )
 COMPONENT_MORE = (
-    Spot("label", _l("Text on the bill")),
+    Spot("label", _l("Text on the invoice")),
     Spot("when", _l("Only when"), hint=_l("A condition, such as category == 'HOS'.")),
-    Spot("times", _l("Times"), "names"),
+    Spot("times", _l("Multiplied by"), "names"),
     Spot("floor", _l("At least")),
     Spot("cap", _l("At most")),
     *ROUNDING,
     Spot(
         "part",
-        _l("For reliefs"),
+        _l("Treatment in concessions"),
         "choice",
-        (("", _l("As usual")), ("fixed", _l("Fixed part")), ("variable", _l("Variable part"))),
+        (("", _l("Default")), ("fixed", _l("Fixed part")), ("variable", _l("Variable part"))),
     ),
     Spot("indexed", _l("Increases with the index"), "choice", YES_NO),
     Spot("prorated", _l("Pro rata in the first year"), "choice", YES_NO),
 )
-COUNTS = (("", _l("Exactly")), ("started", _l("Started blocks")), ("completed", _l("Completed blocks")))
+COUNTS = (
+    ("", _l("Exactly")),
+    ("started", _l("Round up to whole blocks")),
+    ("completed", _l("Round down to whole blocks")),
+)
 MODE = Spot(
     "mode",
-    _l("The amount for each is charged"),
+    _l("Apply the amount per unit"),
     "choice",
     (
-        ("", _l("For all units, at the price of the member's band")),
-        ("excess", _l("Only for the units above the band before")),
-        ("sliced", _l("Band by band, adding up all that the member reaches")),
+        ("", _l("To all units, at the rate of the member's band")),
+        ("excess", _l("Only to units above the previous band")),
+        ("sliced", _l("Band by band, each at its own rate")),
     ),
 )
 ASKED_MODE = MODE._replace(choices=(("", _l("Choose")), ("whole", MODE.choices[0][1]), *MODE.choices[1:]))
 """In the table nothing is chosen in advance, because each way gives another fee."""
 PER = (
     Spot("per", _l("Charged per"), hint=_l("For example, 1000.")),
-    Spot("count", _l("How these are counted"), "choice", COUNTS),
+    Spot("count", _l("How to count part blocks"), "choice", COUNTS),
 )
-PERCENT = Spot("of", _l("Of"), "names", hint=_l("A unit; leave empty for the fee so far."))
+PERCENT = Spot("of", _l("Of"), "names", hint=_l("Enter a billing unit, or leave empty to use the fee so far."))
 COMPONENTS = {
     "fixed": Shape((Spot("fixed", _l("Amount")),), more=COMPONENT_MORE),
     "per_unit": Shape(
@@ -157,13 +161,22 @@ COMPONENTS = {
         COMPONENT_MORE,
     ),
     "percent": Shape((Spot("percent", _l("Percentage")), PERCENT), more=COMPONENT_MORE),
-    "discount": Shape((Spot("discount", _l("Percentage taken off")), PERCENT), more=COMPONENT_MORE),
-    "surcharge": Shape((Spot("surcharge", _l("Percentage added")), PERCENT), more=COMPONENT_MORE),
+    "discount": Shape((Spot("discount", _l("Discount percentage")), PERCENT), more=COMPONENT_MORE),
+    "surcharge": Shape((Spot("surcharge", _l("Surcharge percentage")), PERCENT), more=COMPONENT_MORE),
     "share_of": Shape(
         (
-            Spot("share_of", _l("Total that members share")),
-            Spot("by", _l("Shared by"), "names", hint=_l("A unit, a formula, or votes; leave empty for equal shares.")),
-            Spot("label", _l("Text on the bill"), hint=_l("Shares with the same text belong to the same total.")),
+            Spot("share_of", _l("Total to share between members")),
+            Spot(
+                "by",
+                _l("Divide according to"),
+                "names",
+                hint=_l("Enter a billing unit, a formula or votes. Leave empty for equal shares."),
+            ),
+            Spot(
+                "label",
+                _l("Text on the invoice"),
+                hint=_l("Shares with the same invoice text are part of the same total."),
+            ),
         ),
         more=tuple(spot for spot in COMPONENT_MORE if spot.key in ("when", "part", "indexed", "prorated")),
     ),
@@ -172,7 +185,7 @@ COMPONENTS = {
 KIND_NAMES = {
     "fixed": _l("Fixed amount"),
     "per_unit": _l("Per unit"),
-    "bands": _l("Bands by count"),
+    "bands": _l("Bands by number of units"),
     "table": _l("Table by attribute"),
     "percent": _l("Percentage"),
     "discount": _l("Discount"),
@@ -194,21 +207,21 @@ OTHERS = Rows(
 )
 JOINING_AMOUNT = Spot("joining_fee-amount", _l("Joining fee"))
 JOINING_PERCENT = Spot("joining_fee-percent", _l("Percentage of an annual fee"))
-JOINING_FEES = Spot("joining_fee-annual_fees", _l("Annual fees on joining"))
+JOINING_FEES = Spot("joining_fee-annual_fees", _l("Number of annual fees due on joining"))
 FIRST_YEAR = Spot("proration-by", _l("First year"), "choice", PERIODS)
 SHARING = (
     Spot(
         "proration-apply",
-        _l("Shared"),
+        _l("Apply pro rata to"),
         "choice",
         (
-            ("", _l("Reduce each part first, then apply the highest amount")),
+            ("", _l("Each part, before the cap")),
             ("after_cap", _l("The whole fee, after the cap")),
         ),
     ),
-    Spot("proration-until_day", _l("Last day of a month that counts")),
-    Spot("proration-started", _l("A part period is counted"), "choice", YES_NO),
-    Spot("proration-on_leaving", _l("The last year is pro rata too"), "choice", NO_YES),
+    Spot("proration-until_day", _l("Cut-off day for counting a month")),
+    Spot("proration-started", _l("Count part periods"), "choice", YES_NO),
+    Spot("proration-on_leaving", _l("Apply pro rata in the last year too"), "choice", NO_YES),
 )
 SHARES = Rows(
     "proration-steps",
@@ -217,27 +230,27 @@ SHARES = Rows(
     Shape(
         (
             Spot("edge", _l("Who"), "choice", EDGES),
-            Spot("day", _l("Day"), "day", hint=_l("For example, 1 March.")),
+            Spot("day", _l("Date"), "day", hint=_l("For example, 1 March.")),
             Spot("share", _l("Pays"), hint=_l("For example, half or 3/4.")),
         )
     ),
-    _l("Day"),
+    _l("Date"),
 )
 UNIT = Spot("unit", _l("Unit"), "names", hint=COUNT_HINT, quiet=True)
 RULE = Shape(
     (
         Spot("fixed", _l("Fixed amount")),
-        Spot("each", _l("Amount for each")),
-        Spot("floor", _l("Minimum in total")),
-        Spot("cap", _l("Maximum in total")),
+        Spot("each", _l("Amount per unit")),
+        Spot("floor", _l("Minimum total")),
+        Spot("cap", _l("Maximum total")),
         JOINING_AMOUNT,
     ),
     more=(
-        Spot("category", _l("For the categories"), "categories", quiet=True),
+        Spot("category", _l("Applies to these categories"), "categories", quiet=True),
         Spot("name", _l("Name"), quiet=True),
         UNIT,
         Spot("when", _l("Only when"), hint=_l("A condition, such as beds > 200.")),
-        Spot("votes", _l("Votes, regardless of what it pays")),
+        Spot("votes", _l("Number of votes, regardless of dues paid")),
         Spot("sites-count", _l("Multiplied by the number of sites"), "names"),
         Spot("sites-first", _l("First site pays")),
         Spot("sites-others", _l("Each additional site pays")),
@@ -251,9 +264,9 @@ RULE = Shape(
             "exempt-as",
             _l("Exempt"),
             "choice",
-            (("", _l("No, it pays")), ("zero", _l("Pays nothing")), ("in_kind", _l("Contributes in kind"))),
+            (("", _l("No, dues are payable")), ("zero", _l("Pays nothing")), ("in_kind", _l("Contributes in kind"))),
         ),
-        Spot("exempt-reason", _l("Why it is exempt")),
+        Spot("exempt-reason", _l("Reason for exemption")),
         Spot("exempt-approved_by", _l("Exemption approved by")),
     ),
     more_rows=(
@@ -267,17 +280,17 @@ RELIEF = Shape(
     (
         Spot("name", _l("Name")),
         Spot("when", _l("Only when"), hint=_l("A condition, such as start_up.")),
-        Spot("annual_fees", _l("For this many annual fees")),
+        Spot("annual_fees", _l("Duration in annual fees")),
         Spot("share", _l("Share of the fee to pay"), hint=_l("For example, 1/2 or 0.")),
     ),
     more=(
-        Spot("category", _l("For the categories"), "categories"),
-        Spot("months", _l("For this many months")),
-        Spot("until", _l("Until"), hint=_l("A condition that ends it.")),
+        Spot("category", _l("Applies to these categories"), "categories"),
+        Spot("months", _l("Duration in months")),
+        Spot("until", _l("Until"), hint=_l("A condition that ends the concession.")),
         Spot("fixed", _l("Share of the fixed part to pay")),
         Spot("variable", _l("Share of the variable part to pay")),
-        Spot("amount", _l("Pays instead")),
-        Spot("votes", _l("Votes in the meantime")),
+        Spot("amount", _l("Amount to pay instead")),
+        Spot("votes", _l("Votes during the concession")),
         Spot("joining_fee-asked", _l("Joining fee"), "choice", ASKED),
         Spot("joining_fee-amount", _l("Amount on joining")),
     ),
@@ -290,12 +303,12 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
         _l("Fee scale"),
         Shape(
             (
-                Spot("period", _l("The amounts are for"), "choice", FEE_PERIODS),
+                Spot("period", _l("Period the amounts cover"), "choice", FEE_PERIODS),
                 Spot("name", _l("Name")),
                 Spot("due", _l("Due"), "day", hint=_l("For example, 1 March. For monthly dues, a day such as 10.")),
                 Spot(
                     "vote_suspended_after",
-                    _l("Days overdue before the vote is suspended"),
+                    _l("Days overdue before voting rights are suspended"),
                     hint=_l("Leave empty for %(days)s.", days=90),
                 ),
             ),
@@ -312,8 +325,8 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
     ),
     (
         "starting",
-        _l("Temporary reliefs"),
-        Shape(more_rows=(Rows("reliefs", "", _l("Add a relief"), RELIEF, _l("Relief")),)),
+        _l("Temporary concessions"),
+        Shape(more_rows=(Rows("reliefs", "", _l("Add a concession"), RELIEF, _l("Concession")),)),
     ),
     (
         "joining",
@@ -321,7 +334,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
         Shape(
             (
                 JOINING_AMOUNT,
-                Spot("joining_months", _l("Or in months of dues"), "months"),
+                Spot("joining_months", _l("Or number of months' dues"), "months"),
                 FIRST_YEAR,
             ),
             more=(JOINING_FEES._replace(quiet=True), JOINING_PERCENT, *SHARING),
@@ -332,7 +345,13 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
         "paying",
         _l("Instalments"),
         Shape(
-            more=(Spot("instalments-from_amount", _l("For fees from"), hint=_l("Leave empty for all.")),),
+            more=(
+                Spot(
+                    "instalments-from_amount",
+                    _l("Minimum fee for instalments"),
+                    hint=_l("Leave empty to apply to all fees."),
+                ),
+            ),
             more_rows=(
                 Rows(
                     "instalments-parts",
@@ -360,10 +379,10 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
                     _l("Add a discount"),
                     Shape(
                         (
-                            Spot("until", _l("All paid by"), "day", hint=_l("For example, 1 March.")),
-                            Spot("days", _l("Or days after the bill date")),
-                            Spot("percent", _l("Percentage taken off")),
-                            Spot("amount", _l("Or an amount off")),
+                            Spot("until", _l("Paid in full by"), "day", hint=_l("For example, 1 March.")),
+                            Spot("days", _l("Or days after the invoice date")),
+                            Spot("percent", _l("Discount percentage")),
+                            Spot("amount", _l("Or a fixed discount")),
                         )
                     ),
                     _l("Discount"),
@@ -378,7 +397,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
             more=(
                 Spot(
                     "indexation-of",
-                    _l("What increases"),
+                    _l("Increase applies to"),
                     "choice",
                     (("", _l("Every amount")), ("fee", _l("The fee as a whole"))),
                 ),
@@ -408,7 +427,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
         _l("Votes by dues"),
         Shape(
             more=(
-                Spot("votes-category_cap", _l("No category above"), hint=_l("A share of all votes, such as 1/3.")),
+                Spot("votes-category_cap", _l("Maximum per category"), hint=_l("A share of all votes, such as 1/3.")),
                 Spot("votes-member_cap", _l("Maximum per member")),
                 Spot("votes-formula", _l("Formula instead of bands"), hint=_l("For example, ceil(paid^0.7/1000).")),
             ),
@@ -431,7 +450,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
     ),
     (
         "counted",
-        _l("Facts and figures about members"),
+        _l("Billing units and member attributes"),
         Shape(
             more_rows=(
                 Rows(
@@ -439,12 +458,12 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
                     _l("Units"),
                     _l("Add a unit"),
                     Shape(
-                        (Spot("name", _l("Name"), "names"), Spot("label", _l("In the singular"))),
+                        (Spot("name", _l("Name"), "names"), Spot("label", _l("Singular"))),
                         more=(
-                            Spot("plural", _l("In the plural")),
-                            Spot("fractions", _l("Kind"), "choice", KINDS_OF_UNIT),
-                            Spot("least", _l("Lowest possible")),
-                            Spot("most", _l("Highest possible")),
+                            Spot("plural", _l("Plural")),
+                            Spot("fractions", _l("Type"), "choice", KINDS_OF_UNIT),
+                            Spot("least", _l("Minimum value")),
+                            Spot("most", _l("Maximum value")),
                         ),
                     ),
                     _l("Unit"),
@@ -454,7 +473,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
                     "attributes",
                     _l("Attributes"),
                     _l("Add an attribute"),
-                    Shape((Spot("name", _l("Name"), "names"), Spot("default", _l("If no information is available")))),
+                    Shape((Spot("name", _l("Name"), "names"), Spot("default", _l("Default value")))),
                     _l("Attribute"),
                     quiet=True,
                 ),

@@ -10,13 +10,13 @@ from govern.web.base_form import FlaskForm
 from govern.web.forms import Required
 
 MEANING = _l(
-    "A member with no more than this overdue in total gets no reminder, keeps its vote and is not proposed for "
-    "exclusion. One person can write off this much per member each year."
+    "A member whose total overdue amount is within this limit gets no reminder, keeps its voting rights and is "
+    "not proposed for exclusion. One person can write off up to this amount per member each year."
 )
 
 
 def small_amount_field(*validators: Any) -> StringField:
-    return StringField(_l("Small amount"), [*validators, Length(max=40)], description=MEANING)
+    return StringField(_l("Write-off limit"), [*validators, Length(max=40)], description=MEANING)
 
 
 class SmallAmountForm(FlaskForm):

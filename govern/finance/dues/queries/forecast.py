@@ -58,9 +58,9 @@ class Effect:
         if self.is_successor:
             sentences.append(_("This member has merged, so the change applies to its successor."))
         if self.is_reached:
-            sentences.append(_("The member will be told by email."))
+            sentences.append(_("The member will be notified by email."))
         else:
-            sentences.append(_("The member has no email address, so you need to tell them yourself."))
+            sentences.append(_("The member has no email address, so you need to contact them yourself."))
         if self.may_vote:
             sentences.append(self._vote_sentence())
         if self.may_vote and self.afterwards:
@@ -70,16 +70,19 @@ class Effect:
     def _vote_sentence(self) -> str:
         """Say what a planned change of the account would do to the member's vote."""
         if self.had_vote and self.has_vote:
-            return _("The member will keep its vote.")
+            return _("The member will keep its voting rights.")
         if self.had_vote:
-            return _("The member's vote will then be suspended, because it will have been in arrears for too long.")
+            return _(
+                "The member's voting rights will then be suspended, because it will have been in arrears for too long."
+            )
         if not self.has_vote:
-            return _("The member's vote will remain suspended.")
+            return _("The member's voting rights will remain suspended.")
         if self.needed is not None:
             return _(
-                "The member's vote is suspended. A payment of %(amount)s or more will restore it.", amount=self.needed
+                "The member's voting rights are suspended. A payment of %(amount)s or more will restore them.",
+                amount=self.needed,
             )
-        return _("The member's vote will be restored.")
+        return _("The member's voting rights will be restored.")
 
 
 class Forecast:

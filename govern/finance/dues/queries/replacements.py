@@ -62,23 +62,26 @@ def check_correctable(invoice: Invoice) -> None:
     """Refuse an invoice that cannot be replaced, and say what to do instead."""
     number = invoice.number
     if invoice.kind not in (DUES, JOINING, CHARGE) or (invoice.kind == CHARGE and asks_refund_back(invoice)):
-        raise RuleBrokenError(_("Only a bill for dues, a joining fee or a charge can be corrected."))
+        raise RuleBrokenError(_("Only an invoice for dues, a joining fee or a charge can be corrected."))
     if is_cancelled(invoice):
         later = select(Invoice.number).filter_by(
             member_id=invoice.member_id, fiscal_year=invoice.fiscal_year, kind=invoice.kind
         )
         newest = db.session.scalar(later.order_by(Invoice.id.desc()).limit(1))
         if invoice.kind == CHARGE:
-            raise RuleBrokenError(_("Bill %(number)s has already been cancelled.", number=number))
+            raise RuleBrokenError(_("Invoice %(number)s has already been cancelled.", number=number))
         if newest != number:
-            raise RuleBrokenError(_("Bill %(number)s has been replaced by %(other)s.", number=number, other=newest))
+            raise RuleBrokenError(_("Invoice %(number)s has been replaced by %(other)s.", number=number, other=newest))
     elif sum_movements(invoice, MovementKind.WRITE_OFF):
         raise RuleBrokenError(
-            _("Bill %(number)s has a write-off. Reverse that on the member's statement first.", number=number)
+            _("Invoice %(number)s has a write-off. Reverse that on the member's statement first.", number=number)
         )
     elif has_waiting_plan(invoice):
         raise RuleBrokenError(
-            _("A payment plan for bill %(number)s is waiting. Approve or refuse it first.", number=number)
+            _(
+                "A payment plan for invoice %(number)s is waiting for approval. Approve or refuse it first.",
+                number=number,
+            )
         )
 
 

@@ -32,8 +32,8 @@ NAMES = {
     MovementKind.WITHHELD: _("Tax withheld"),
     MovementKind.BANK_FEE: _("Bank fee"),
     MovementKind.MOVE: _("Merger"),
-    MovementKind.RECLAIMED: _("Refund moved to bill"),
-    MovementKind.RECOVERY: _("Recovery of written-off bill"),
+    MovementKind.RECLAIMED: _("Refund moved to invoice"),
+    MovementKind.RECOVERY: _("Recovery of written-off invoice"),
     MovementKind.OPENING: _("Opening credit"),
 }
 
@@ -134,7 +134,7 @@ def _invoices(members: Collection[int]) -> Iterator[StatementLine]:
         if invoice.kind not in NOTES:
             text = _("%(first)s %(second)s", first=invoice.number, second=invoice.title)
         if invoice.known_date is None:
-            text = _("%(text)s (bill date not known)", text=text)
+            text = _("%(text)s (invoice date not known)", text=text)
         if invoice.id in void_ids:
             text = _("Void: %(invoice)s", invoice=text)
         heading = Heading.INVOICED
@@ -145,7 +145,7 @@ def _invoices(members: Collection[int]) -> Iterator[StatementLine]:
         yield StatementLine(
             member_id=invoice.member_id,
             on=invoice.issued_on,
-            name=_("Correction") if invoice.kind in NOTES else _("Bill"),
+            name=_("Correction") if invoice.kind in NOTES else _("Invoice"),
             text=text,
             minor=invoice.amount_minor,
             heading=heading,
@@ -177,7 +177,7 @@ def _payments(members: Collection[int]) -> Iterator[StatementLine]:
         if payment.reversed_on is None:
             continue
         if is_discount:
-            name = _("Taken back: %(text)s", text=line.name)
+            name = _("Reversed: %(text)s", text=line.name)
         elif is_mistake:
             name = _("Payment reversed")
         else:
@@ -203,7 +203,7 @@ def _movements(members: Collection[int]) -> Iterator[StatementLine]:
     for movement in db.session.scalars(statement):
         name = NAMES[movement.kind]
         if movement.reverses_id:
-            name = _("Taken back: %(text)s", text=name)
+            name = _("Reversed: %(text)s", text=name)
         line = StatementLine(
             member_id=movement.member_id,
             on=movement.on,

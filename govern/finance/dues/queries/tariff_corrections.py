@@ -44,8 +44,8 @@ def _check_resuming_days(document: engine.Tariff, year: int) -> None:
         if earlier.resumes_on and earlier.resumes_on not in list_resuming_days(document, year):
             raise RuleBrokenError(
                 _(
-                    "Govern bills from %(day)s, so a period has to begin on that day. "
-                    "Change the period from next year.",
+                    "Govern charges dues from %(day)s, so a billing period must begin on that date. Change the "
+                    "period from next year instead.",
                     day=earlier.resumes_on,
                 )
             )
@@ -58,7 +58,7 @@ def preview_correction(document: engine.Tariff, years: Sequence[int]) -> list[Ch
         if is_closed_year(year):
             raise RuleBrokenError(
                 _(
-                    "The books for %(year)s are closed, so its fee scale cannot change. Choose a later first year.",
+                    "The accounts for %(year)s are closed, so its fee scale cannot change. Choose a later first year.",
                     year=year,
                 )
             )

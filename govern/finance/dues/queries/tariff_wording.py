@@ -66,8 +66,8 @@ def text_of_draft(draft: TariffDraft) -> str:
     with translated_for():
         tariff_words = _words(terms_in_force(document), document)
         begins = _(
-            "The tariff %(name)s is in force from %(year)s on. Amounts are in %(currency)s a year; the first line that "
-            "fits a member counts.",
+            "The fee scale %(name)s is in force from %(year)s. Amounts are in %(currency)s a year. The first "
+            "line that matches a member applies.",
             name=document.name,
             year=str(draft.from_year),
             currency=document.currency,
@@ -75,8 +75,8 @@ def text_of_draft(draft: TariffDraft) -> str:
         # The sentence for a yearly tariff is stored in motions, and so cannot be reworded to serve both.
         if not document.is_yearly:
             begins = _(
-                "The fee scale %(name)s is in force from %(year)s on. It has %(amounts)s; the first line that fits a "
-                "member counts.",
+                "The fee scale %(name)s is in force from %(year)s. It shows %(amounts)s. The first line that "
+                "matches a member applies.",
                 name=document.name,
                 year=str(draft.from_year),
                 amounts=tariff_words.amounts,
@@ -86,7 +86,9 @@ def text_of_draft(draft: TariffDraft) -> str:
         small = find_drafted_amount(draft)
         if small and small.amount_minor:
             amount = shown(Money(small.amount_minor, document.currency))
-            terms.append((_("Small amount"), f"{amount}. {_('Arrears up to this total do not affect the vote.')!s}"))
+            terms.append(
+                (_("Write-off limit"), f"{amount}. {_('Arrears up to this total do not affect voting rights.')!s}")
+            )
         lists = ((_("Who pays what"), pays), (_("Votes by dues"), tariff_words.votes), (_("Terms"), terms))
         parts = [f"# {name}\n\n" + "\n".join(f"- {key}: {text}" for key, text in rows) for name, rows in lists if rows]
         return "\n\n".join([str(begins), *parts])
@@ -148,19 +150,22 @@ def _terms(tariff: Tariff, document: engine.Tariff) -> Iterator[tuple[str, str]]
         yield _("Due"), ", ".join(parts) or (document.due or YearDay(tariff.due_month, tariff.due_day)).words
     else:
         yield _("Due"), words.due_in_words(document)
-    yield from ((_("Paying early"), words.early_in_words(offer, document)) for offer in document.early)
+    yield from ((_("Early payment discount"), words.early_in_words(offer, document)) for offer in document.early)
     late = tariff.suspend_after_days
-    yield _("Vote suspended"), ngettext("after more than %(num)s day late", "after more than %(num)s days late", late)
+    yield (
+        _("Voting rights suspended"),
+        ngettext("when more than %(num)s day overdue", "when more than %(num)s days overdue", late),
+    )
     late = tariff.exclude_after_days
-    yield _("Exclusion proposed"), ngettext("after %(num)s day late", "after %(num)s days late", late)
+    yield _("Exclusion proposed"), ngettext("when %(num)s day overdue", "when %(num)s days overdue", late)
     yield from ((relief.name, words.relief_in_words(relief, document)) for relief in document.reliefs)
     yield _("First year"), words.first_year_in_words(document.proration)
     yield _("Joining fee"), words.joining_in_words(document.joining, document)
-    yield from ((_("Amounts rise"), words.rise_in_words(rise)) for rise in document.indexation.rises)
+    yield from ((_("Increases"), words.rise_in_words(rise)) for rise in document.indexation.rises)
     if document.votes:
         yield _("Votes"), document.votes.formula.text if document.votes.formula else ""
         cap = document.votes.category_cap
-        yield _("No category above"), _("%(cap)s of the votes", cap=cap) if cap else ""
+        yield _("Maximum per category"), _("%(cap)s of the votes", cap=cap) if cap else ""
 
 
 def list_changed_terms(draft: TariffDraft) -> list[tuple[str, str, str]]:

@@ -58,7 +58,7 @@ from govern.web.forms import (
 from govern.web.pages import page
 from govern.web.years import asked_year
 
-ASKED = _l("Your request is with the secretariat. You will get the answer by email.")
+ASKED = _l("Your request has been sent to the secretariat. You will get the answer by email.")
 
 
 def _own_member_id() -> int:
@@ -132,7 +132,7 @@ def declare_units() -> Response:
 @bp.post("/units/<int:declaration_id>/approve")
 @allow(may_manage_dues, declaration=queries.get_declaration)
 def approve_units(declaration: UnitDeclaration) -> Response:
-    run_and_flash(lambda: actions.approve_units(actor(), declaration, on=today_here()), _("Declared figure approved"))
+    run_and_flash(lambda: actions.approve_units(actor(), declaration, on=today_here()), _("Billing units approved"))
     warn_of_differences(declaration.year)
     return redirect(url_for("dues.units"), code=303)
 
@@ -145,7 +145,7 @@ def query_units(declaration: UnitDeclaration) -> Response:
     if submitted(
         form,
         lambda: actions.query_units(actor(), declaration, remark=text_value(form.remark), on=today_here()),
-        _("Saved. The member can read your question beside its figure, but gets no email."),
+        _("Saved. The member will see your question next to its figure, but will not get an email."),
     ):
         return redirect(url_for("dues.units"), code=303)
     return _units_page(_offered(UnitsForm(formdata=None)), query=form)
@@ -206,7 +206,7 @@ def _effects(rows: Sequence[Any]) -> dict[int, Effect]:
 def propose_relief() -> Response:
     """Propose a relief for a member, which a second person must approve."""
     form = ReliefForm()
-    if submitted(form, lambda: _propose(form), _("A second person has to approve the relief.")):
+    if submitted(form, lambda: _propose(form), _("A second person has to approve the concession.")):
         return redirect(url_for("dues.reliefs"), code=303)
     return _reliefs_page(form)
 
@@ -236,10 +236,13 @@ def approve_relief(relief: Relief) -> Response:
             flash_message(_("The debt has been reduced."))
             point_out_credit_note(reduction_of(relief))
         elif earlier_invoice is None:
-            flash_message(_("The relief is in force."))
+            flash_message(_("The concession is in force."))
         else:
             flash_message(
-                _("The relief is in force. Bill %(number)s was issued without it.", number=earlier_invoice.number),
+                _(
+                    "The concession is in force. Invoice %(number)s was issued without it.",
+                    number=earlier_invoice.number,
+                ),
                 kind="warn",
                 href=url_for("dues.correct", invoice_id=earlier_invoice.id) if may_manage_dues(actor()) else None,
                 href_text=_("Correct"),
@@ -353,7 +356,7 @@ def withdraw_request() -> Response:
 def take_up(asked: DuesRequest) -> Response:
     """The first of two persons is for it."""
     act = partial(actions.take_up, actor(), asked, asked.member)
-    run_and_flash(act, _("A second person has to approve the relief."))
+    run_and_flash(act, _("A second person has to approve the concession."))
     return redirect(url_for("dues.reliefs"), code=303)
 
 

@@ -315,7 +315,7 @@ def adopt_draft(draft: TariffDraft) -> Response:
         flash_message(
             _("The fee scale is in force from %(year)s.", year=draft.from_year),
             href=invoices,
-            href_text=_("Send bills"),
+            href_text=_("Send invoices"),
         )
         return to_next_step("tariff", url_for("dues.tariffs"))
     return _draft_page(draft, form)

@@ -45,7 +45,7 @@ def warn_of_differences(year: int) -> None:
     """Say after the change of a figure that invoices no longer agree with it."""
     if db.session.get(YearToCorrect, year):
         flash_message(
-            _("Bills for %(year)s differ from the fee scale", year=year),
+            _("Invoices for %(year)s differ from the fee scale", year=year),
             kind="warn",
             href=url_for("dues.differences", year_id=year),
             href_text=_("Correct"),

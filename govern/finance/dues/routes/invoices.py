@@ -108,7 +108,7 @@ def send_invoice(invoice: Invoice) -> Response:
     sent = attempt(form, lambda: send_one(actor(), invoice, on=today_here())) if form.validate_on_submit() else None
     if sent is None:
         return _invoice_page(invoice, form)
-    flash_message(_("The bill will be sent to %(address)s.", address=sent.sent_to))
+    flash_message(_("The invoice will be sent to %(address)s.", address=sent.sent_to))
     return _to(invoice.id)
 
 
@@ -127,7 +127,7 @@ def plan(invoice: Invoice) -> Response:
         declarations.propose_plan(actor(), invoice, form.read(invoice.currency), document=text_value(form.document))
 
     if submitted(
-        form, act, _("A second person has to approve the payment plan. It will apply from the day it is approved.")
+        form, act, _("A second person has to approve the payment plan. It will apply from the date it is approved.")
     ):
         return _to(invoice.id)
     return page("dues/plan.html", form=form, invoice=invoice)

@@ -62,7 +62,7 @@ def mark_paid() -> Response:
 
     def act() -> Response:
         if not chosen:
-            raise InputError(_("Select the bills first."))
+            raise InputError(_("Select the invoices first."))
         marked = mark_as_paid(
             actor(),
             chosen,
@@ -94,15 +94,16 @@ def _show_for_day_received(form: MarkForm, chosen: set[int], marked: Marked) -> 
     """Lead to the list with the amounts of the day received, and with all that was entered."""
     day = date_value(form.received_on)
     other = _(
-        "Nothing is marked yet: check the amounts, which are now those for %(day)s, and press Mark as paid again.",
+        "Nothing has been marked as paid yet. The amounts have been updated for %(day)s. Check them, then select "
+        "Mark as paid again.",
         day=formats.current().day(day),
     )
     flash_message(other, kind="warn")
     _flash_left(marked)
     if marked.paid_that_month:
         ahead = _(
-            "No longer ticked, because that month's payment is already recorded: %(numbers)s. "
-            "Tick again if more money came.",
+            "These invoices have been unticked, because that month's payment is already recorded: %(numbers)s. "
+            "Tick them again if you have received another payment.",
             numbers=", ".join(invoice.number for invoice in marked.paid_that_month),
         )
         flash_message(ahead, kind="warn")
@@ -144,28 +145,31 @@ def _flash_marked(marked: Marked) -> None:
             href = url_for("corrections.correct", entry_id=first.entry_id)
             flash_message(f"{first.member.name}: {done}", href=href, href_text=_("Correct"))
     elif not (marked.stale or marked.doubted or marked.just_paid):
-        flash_message(_("These bills have already been settled."), kind="info")
+        flash_message(_("These invoices have already been settled."), kind="info")
 
 
 def _flash_left(marked: Marked) -> None:
     """Name the invoices that were not marked, with the reason and the way on."""
     if marked.stale:
         changed = _(
-            "Not marked: %(numbers)s. What is due has changed since you opened the list. Check it, then try again.",
+            "Not marked as paid: %(numbers)s. The amount due has changed since you opened the list. Check it, "
+            "then try again.",
             numbers=", ".join(invoice.number for invoice in marked.stale),
         )
         flash_message(changed, kind="warn")
     if marked.just_paid:
         days = [f"{invoice.number} ({formats.current().day(day)})" for invoice, day in marked.just_paid.items()]
         recorded = _(
-            "Not marked, because a payment is already recorded: %(numbers)s. Record another only if more money came.",
+            "Not marked as paid, because a payment is already recorded: %(numbers)s. Record another only if you "
+            "have received more money.",
             numbers=", ".join(days),
         )
         href = url_for("dues.new_payment", invoice=next(iter(marked.just_paid)).number, list=1)
         flash_message(recorded, kind="warn", href=href, href_text=_("Record a payment"))
     if marked.doubted:
         doubt = _(
-            "Not marked: %(numbers)s. The money may already be recorded, or is being collected by direct debit.",
+            "Not marked as paid: %(numbers)s. The money may already be recorded, or is being collected by direct "
+            "debit.",
             numbers=", ".join(invoice.number for invoice in marked.doubted),
         )
         href = url_for("dues.new_payment", invoice=marked.doubted[0].number, list=1)
@@ -189,7 +193,7 @@ def named_invoice(payment: Payment) -> Response:
     named = list_named([payment.entry_id]).get(payment.entry_id)
     form = prefilled(NamedInvoiceForm, invoice=str(named.id) if named else "")
     form.invoice.choices = [
-        SelectChoice("", _("The oldest first")),
+        SelectChoice("", _("Oldest invoice first")),
         *(SelectChoice(key, f"{invoice.number} {invoice.title}") for key, invoice in invoices.items()),
     ]
     back = url_for("dues.statement", member_id=payment.member_id)
@@ -199,8 +203,11 @@ def named_invoice(payment: Payment) -> Response:
     return page(
         "layouts/form.html",
         form=form,
-        title=_("Which bill does %(amount)s pay?", amount=amount),
-        lead=_("The member will be told by email. It can lose its vote if an older bill becomes unpaid."),
+        title=_("Which invoice is the payment of %(amount)s for?", amount=amount),
+        lead=_(
+            "The member will be notified by email. It may lose its voting rights if this leaves an older invoice "
+            "unpaid."
+        ),
         crumbs=[(_("Invoices"), url_for("dues.index")), (payment.member.name, back)],
         submit=_("Save"),
         back=back,

@@ -29,7 +29,7 @@ def new_account() -> Response:
     sendings = send_invoices(actor(), invoices, on=today) if invoices else []
     by_post = [parties[sending.invoice_id].name for sending in sendings if not sending.sent_to]
     reached = len(sendings) - len(by_post)
-    flash_message(ngettext("%(num)s bill is on its way.", "%(num)s bills are on their way.", reached))
+    flash_message(ngettext("%(num)s invoice is on its way.", "%(num)s invoices are on their way.", reached))
     if by_post:
         flash_message(_("No email address: %(names)s", names=", ".join(by_post)), kind="warn")
     return redirect(url_for("dues.index"), code=303)

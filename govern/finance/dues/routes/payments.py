@@ -141,7 +141,10 @@ def refund(member: Member) -> Response:
 
     if submitted(form, act, _("Saved.")):
         return _to_statement(member.id)
-    lead = _("For credit that the cluster has refunded. Govern will recognise it on the bank statement.")
+    lead = _(
+        "Use this when the cluster has refunded a member's credit. Govern will recognise the refund on the bank "
+        "statement."
+    )
     # The page points out a written-off debt of this member, if there is one.
     debtor = find_debtor(member.id)
     # Only credit is paid back, so no debt comes of it and the forecast is that of no change.
@@ -171,7 +174,7 @@ def withheld(member: Member) -> Response:
 
     if submitted(form, act, _("Saved.")):
         return _to_statement(member.id)
-    lead = _("For any part of the dues that the member paid to the tax office. It counts as paid.")
+    lead = _("Use this if the member paid part of its dues to the tax office. That part counts as paid.")
     return _movement_page(form, member, title=_("Tax withheld by the payer"), lead=lead, submit=_("Record the tax"))
 
 
@@ -196,10 +199,11 @@ def reverse_movement(movement: AccountMovement) -> Response:
     title = _("Reverse: %(what)s, %(amount)s", what=NAMES[movement.kind], amount=amount)
     lead = _("The entry will stay on the statement, and a reversing entry will be added.")
     if is_money:
-        lead += " " + _("It counts until the date below. To correct a mistake, keep that date.")
+        lead += " " + _("The entry applies until the date below. To correct a mistake, leave the date unchanged.")
     if movement.kind is MovementKind.RECOVERY:
         lead = _(
-            "The money will then go towards unpaid bills or be held as credit, and the debt will count as a loss again."
+            "The money will then go towards unpaid invoices or be held as credit, and the debt will count as a "
+            "loss again."
         )
     return _movement_page(form, member, title=title, lead=lead, submit=_("Reverse"), effect=_undoing(movement))
 

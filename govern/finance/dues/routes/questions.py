@@ -42,19 +42,19 @@ def _list_facts(relief: Relief, plan: InvoicePlan | None) -> list[Fact]:
     if relief.kind is ReliefKind.WRITE_OFF:
         reduction = reduction_of(relief)
         return [
-            Fact(_("Why"), CAUSE_NAMES[reduction.cause]),
+            Fact(_("Reason"), CAUSE_NAMES[reduction.cause]),
             Fact(_("Amount"), Money(reduction.minor, currency)),
-            Fact(_("Bill"), reduction.invoice.number if reduction.invoice else ""),
+            Fact(_("Invoice"), reduction.invoice.number if reduction.invoice else ""),
         ]
-    facts = [Fact(_("Relief"), str(RELIEF_KINDS[relief.kind]))]
+    facts = [Fact(_("Concession"), str(RELIEF_KINDS[relief.kind]))]
     if relief.percent:
         facts.append(Fact(_("Amount"), formats.current().percent(relief.percent, 100)))
     if relief.amount_minor:
         facts.append(Fact(_("Amount"), Money(relief.amount_minor, currency)))
-    facts.append(Fact(_("First day"), relief.valid_from))
+    facts.append(Fact(_("Start date"), relief.valid_from))
     facts.append(Fact(_("Last day"), relief.valid_to))
     facts.append(Fact(_("Instalments"), relief.parts))
     if plan is not None:
-        facts.append(Fact(_("Bill"), get_invoice(plan.invoice_id).number))
+        facts.append(Fact(_("Invoice"), get_invoice(plan.invoice_id).number))
         facts += [Fact(shown(due_on), Money(minor, currency)) for due_on, minor in plan.instalments]
     return facts

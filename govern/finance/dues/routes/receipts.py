@@ -54,5 +54,5 @@ def send_and_say(payments: Sequence[Payment]) -> None:
         flash_message(ngettext("%(num)s receipt is on its way.", "%(num)s receipts are on their way.", mailed))
     if unreached:
         names = ", ".join(dict.fromkeys(payment.member.name for payment in unreached))
-        text = _("There is no email address for %(names)s. Print the receipt from the bill's page.", names=names)
+        text = _("There is no email address for %(names)s. Print the receipt from the invoice's page.", names=names)
         flash_message(text, kind="warn")

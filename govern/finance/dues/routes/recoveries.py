@@ -33,7 +33,7 @@ def recovery(payment: Payment) -> Response:
         key = form.key("recovery", actor().user_id, payment.id)
         count_as_recovery(actor(), payment, amount_minor=minor, key=key)
 
-    if submitted(form, act, _("The recovery has been booked against the loss.")):
+    if submitted(form, act, _("The recovery has been recorded against the written-off debt.")):
         return redirect(url_for("dues.statement", member_id=payment.member_id), code=303)
     # What that money had paid is then owed again, which may cost the member its vote.
     effect = Forecast([payment.member_id], today_here()).of_return(payment, most)
@@ -65,11 +65,11 @@ def flash_recovery(payment: Payment, text: str) -> None:
         amount = money(debtor.lost_minor, payment.currency)
         flash_message(
             _(
-                "The payment went towards unpaid bills. Was it meant for the %(amount)s written off for %(name)s?",
+                "The payment went towards unpaid invoices. Was it meant for the %(amount)s written off for %(name)s?",
                 amount=amount,
                 name=name,
             ),
             kind="warn",
             href=url_for("dues.recovery", payment_id=payment.id),
-            href_text=_("Count as a recovery"),
+            href_text=_("Record as a recovered debt"),
         )

@@ -75,7 +75,7 @@ def _read(form: ReduceForm, member: Member, invoice: Invoice | None) -> Reductio
     if invoice is None and form.bill.data:
         invoice = _find_bill(member, form.bill.data)
         if invoice is None:
-            raise InputError(_("Choose the bill."))
+            raise InputError(_("Choose the invoice."))
     cause = Cause(form.cause.data)
     minor = minor_typed(text_value(form.amount), get_cluster().currency)
     payment = find_short_payment(list_family(member.id), invoice) if cause is Cause.BANK_FEE else None

@@ -96,7 +96,7 @@ def _name_choices(planned: Replacements) -> dict[str, str]:
     names = {
         Basis.SAME: _("Keep the amount"),
         Basis.TARIFF: _("Recalculate"),
-        Basis.NEW_TAX: _("Recalculate with today's tax"),
+        Basis.NEW_TAX: _("Recalculate with the current tax rate"),
     }
     return {basis.value: names[basis] for basis in planned.bills}
 

@@ -38,7 +38,7 @@ def send_chosen() -> Response:
     """Mail the invoices that were ticked in a list, or note that they went by post."""
     invoices = list_live(set(request.form.getlist("invoice", type=int)))
     if not PlainForm().validate_on_submit() or not invoices:
-        flash_message(_("Select the bills first."), kind="warn")
+        flash_message(_("Select the invoices first."), kind="warn")
     elif request.form.get("do") == "posted":
         note_posted(actor(), invoices)
         flash_message(_("Saved."))
@@ -52,17 +52,17 @@ def say_sent(invoices: Sequence[Invoice]) -> None:
     """Say how many of these have just been mailed, and lead to those that have to be printed."""
     mailed = count_mailed(invoices)
     if mailed:
-        flash_message(ngettext("%(num)s bill is on its way.", "%(num)s bills are on their way.", mailed))
+        flash_message(ngettext("%(num)s invoice is on its way.", "%(num)s invoices are on their way.", mailed))
     if unreached := len(invoices) - mailed:
         flash_message(
             ngettext(
-                "%(num)s bill has no email address to go to.",
-                "%(num)s bills have no email address to go to.",
+                "%(num)s invoice cannot be emailed, because there is no address.",
+                "%(num)s invoices cannot be emailed, because there is no address.",
                 unreached,
             ),
             kind="warn",
             href=url_for("dues.unsent"),
-            href_text=_("Bills to print and post"),
+            href_text=_("Invoices to print and post"),
         )
 
 

@@ -32,7 +32,7 @@ def small_amount() -> Response:
     def act() -> None:
         actions.ask_small_amount(actor(), minor_typed(text_value(form.amount), currency))
 
-    if submitted(form, act, _("A second person must now agree.")):
+    if submitted(form, act, _("A second person must now approve this.")):
         return _back()
     requested = find_requested_amount()
     asked = describe_small_amount(requested) if requested else None
@@ -70,6 +70,6 @@ def ask_about_small_amount(small_id: int) -> Question:
         _("Approve"),
         agree=lambda actor: actions.agree_small_amount(actor, small_id),
         refuse=lambda actor: actions.refuse_small_amount(actor, small_id),
-        facts=[Fact(_("Small amount"), amount)],
+        facts=[Fact(_("Write-off limit"), amount)],
         notes=[str(MEANING)],
     )

@@ -75,7 +75,7 @@ def ask_correction(draft: TariffDraft) -> Response:
     def act() -> None:
         actions.ask_correction(actor(), draft, adopted_by=text_value(form.adopted_by), reason=text_value(form.reason))
 
-    if submitted(form, act, _("The fee scale will be corrected once a second person agrees.")):
+    if submitted(form, act, _("The fee scale will be corrected once a second person approves.")):
         return redirect(url_for("dues.draft", draft_id=draft.id), code=303)
     return correction_page(draft, form)
 

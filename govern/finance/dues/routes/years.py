@@ -205,7 +205,7 @@ def _bill(year: FiscalYear, form: YearIssueForm) -> ExportJob:
     # Figures or reliefs may have changed since the dues were calculated.
     renew_unbilled(actor(), year.year)
     arguments = {"year": year.year, "issued_on": date_value(form.issued_on).isoformat(), "joining_for": joining_for}
-    title = messages.gettext("Bills for %(year)s", year=str(year.year))
+    title = messages.gettext("Invoices for %(year)s", year=str(year.year))
     export = start_export(actor(), YEARS_BILLS, title, arguments=arguments, total=total, back=back, for_staff=True)
     _open(year)
     return export
@@ -227,7 +227,7 @@ def _continue_numbers(form: YearIssueForm) -> None:
     if not awaits_numbering(this_year):
         return
     if form.last_number.data is None:
-        raise InputError(messages.gettext("Enter your last bill number, or 0 if there is none."))
+        raise InputError(messages.gettext("Enter your last invoice number, or 0 if there is none."))
     confirm_numbering(actor(), this_year, form.last_number.data, invoices_only=True)
 
 
@@ -270,7 +270,7 @@ def zip_invoices(year: FiscalYear) -> Response:
 
 
 def _zip(year: FiscalYear) -> ExportJob:
-    title = messages.gettext("Bills for %(year)s as PDF", year=str(year.year))
+    title = messages.gettext("Invoices for %(year)s as PDF", year=str(year.year))
     back = url_for("dues.year", year_id=year.year)
     total = count_issued(year.year)
     return start_export(actor(), INVOICES_ZIP, title, arguments={"year": year.year}, total=total, back=back)

@@ -154,7 +154,10 @@ def upper_ends(bands: Sequence[Limits]) -> list[End | None]:
         return []
     first = bands[0].low
     if first is not None and first.number > 1:
-        gap = _("Nothing is said about less than %(number)s. Add a band, or begin at 0.", number=figure(first.number))
+        gap = _(
+            "No band covers values below %(number)s. Add a band, or start the first one at 0.",
+            number=figure(first.number),
+        )
         raise BandError(0, gap)
     ends: list[End | None] = []
     for index, (band, following) in enumerate(pairwise(bands)):
@@ -162,7 +165,7 @@ def upper_ends(bands: Sequence[Limits]) -> list[End | None]:
         if end is None and following.low is not None:
             end = End(following.low.number, not following.low.is_included)
         if end is None:
-            raise BandError(index, _("Enter the limit. Only the last band can be without one."))
+            raise BandError(index, _("Enter a limit. You can leave it empty only for the last band."))
         if band.low is not None and end.number < band.low.number:
             raise BandError(index + 1, _("Each band must be higher than the one before."))
         _check_follows(end, following, index + 1)
@@ -184,5 +187,5 @@ def _check_follows(end: End, band: Limits, index: int) -> None:
     may_skip = 1 if end.is_included and band.low.is_included else 0
     is_in_neither = not (end.is_included or band.low.is_included)
     if band.low.number > end.number + may_skip or is_in_neither:
-        gap = _("There is a gap after the band before, which ends at %(number)s.", number=figure(end.number))
+        gap = _("There is a gap after the previous band, which ends at %(number)s.", number=figure(end.number))
         raise BandError(index, gap)

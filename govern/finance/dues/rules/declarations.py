@@ -82,13 +82,13 @@ def check_relief(kind: ReliefKind, percent: int, amount_minor: int, first: date,
         raise RuleBrokenError(_("Enter either a percentage or an amount."))
     may_have_size = kind in (*SIZED, ReliefKind.PLAN, ReliefKind.WRITE_OFF)
     if not may_have_size and (percent or amount_minor):
-        raise RuleBrokenError(_("This kind of relief cannot have a percentage or an amount."))
+        raise RuleBrokenError(_("This kind of concession cannot have a percentage or an amount."))
     if not 0 <= percent <= 100:  # noqa: PLR2004 - percent
         raise RuleBrokenError(_("The percentage must be between 1 and 100."))
     if last < first:
-        raise RuleBrokenError(_("A relief must end after it begins."))
+        raise RuleBrokenError(_("A concession must end after it begins."))
     if (last - first).days > LONGEST_RELIEF_DAYS:
-        raise RuleBrokenError(_("A relief can last three years at most; it can be proposed again."))
+        raise RuleBrokenError(_("A concession can last up to three years. After that, it can be proposed again."))
 
 
 def sum_to_defer(asked_minor: int, percent: int, amount_minor: int) -> int:

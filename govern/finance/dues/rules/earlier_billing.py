@@ -47,6 +47,6 @@ def less_earlier(
     left_minor = dues.amount_minor * len(periods_to_bill(document, payer, year, resumes_on)) // len(own)
     if left_minor == dues.amount_minor:
         return dues
-    text = _("Less the time up to %(day)s, which was billed separately", day=resumes_on - timedelta(days=1))
+    text = _("Less the period up to %(day)s, which was charged separately", day=resumes_on - timedelta(days=1))
     lines = (*dues.lines, Line(text, left_minor - dues.amount_minor))
     return replace(dues, lines=lines, amount_minor=left_minor)

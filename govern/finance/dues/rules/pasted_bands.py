@@ -161,7 +161,7 @@ def _read_heading(heading: dict[int, str], terms: Terms) -> int:
     unclear = amount if times else " ".join(cells)
     number = max(heading)
     if LARGE.search(unclear) or pattern_of("budget_units", "large").search(unclear):
-        fault = _("Write thousands and millions in each row, and delete this heading.")
+        fault = _("Write the amounts in full in each row, not in thousands or millions, and delete this heading.")
         raise InputError(_in_row(number, heading[number], fault))
     if limits and (other_period := _other_period(amount, terms)):
         raise InputError(_in_row(number, heading[number], other_period))
@@ -171,7 +171,7 @@ def _read_heading(heading: dict[int, str], terms: Terms) -> int:
 def _other_period(text: str, terms: Terms) -> str:
     """Return a fault if the words about an amount name another period than the scale's, or else ""."""
     stated = next((period for period in PERIODS if pattern_of("bands", period).search(text)), terms.period)
-    return "" if stated == terms.period else _("This is for another period than you chose above the table.")
+    return "" if stated == terms.period else _("This is for a different period from the one you chose above the table.")
 
 
 def _without_numbering(lines: dict[int, str]) -> dict[int, str]:
@@ -238,7 +238,7 @@ def _check_beside_amount(text: str, terms: Terms) -> None:
         if currency is None or not same_currency(currency, terms.currency):
             raise InputError(
                 _(
-                    "“%(word)s” cannot stand beside an amount in %(currency)s. If this is a price for each unit, "
+                    "“%(word)s” cannot appear next to an amount in %(currency)s. If this is a price per unit, "
                     "type the bands instead.",
                     word=word,
                     currency=terms.currency,

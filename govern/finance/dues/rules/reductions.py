@@ -17,7 +17,7 @@ class Cause(StrEnum):
     WRITE_OFF = "write_off"
 
 
-CAUSE_NAMES = {Cause.BANK_FEE: _("Bank fee"), Cause.CREDIT: _("Lower bill"), Cause.WRITE_OFF: _("Write-off")}
+CAUSE_NAMES = {Cause.BANK_FEE: _("Bank fee"), Cause.CREDIT: _("Invoice reduction"), Cause.WRITE_OFF: _("Write-off")}
 
 
 class Verdict(Enum):
@@ -46,7 +46,7 @@ class Leeway:
 def explain_own_member(name: str) -> str:
     """Say why a reduction is refused, and what to do instead."""
     return _(
-        "You act for %(name)s, so you cannot reduce its debt, and nobody else could agree. "
-        "Leave the amount as still owed, or first appoint a treasurer under People.",
+        "You act for %(name)s, so you cannot reduce its debt, and there is nobody else to approve it. Leave the "
+        "amount as still owed, or first appoint a treasurer under People.",
         name=name,
     )

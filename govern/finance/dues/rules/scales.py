@@ -61,14 +61,16 @@ def check_bands(bands: Sequence[Band]) -> None:
     """Refuse a table of votes unless its limits rise, its votes never fall, and only its last band has no limit."""
     limits = [band.below_minor for band in bands]
     if not bands or limits[-1] is not None or None in limits[:-1]:
-        raise RuleBrokenError(_("In the table of votes, the last band, and only that band, must have no limit."))
+        raise RuleBrokenError(
+            _("In the table of votes, every band except the last must have a limit. Leave the last limit empty.")
+        )
     upper_limits = [limit for limit in limits if limit is not None]
     rise_strictly = upper_limits == sorted(set(upper_limits))
     if not rise_strictly or any(limit <= 0 for limit in upper_limits):
         raise RuleBrokenError(_("In the table of votes, each limit must be higher than the one before."))
     votes = [band.votes for band in bands]
     if votes != sorted(votes) or min(votes) < 0:
-        raise RuleBrokenError(_("Higher dues cannot result in fewer votes."))
+        raise RuleBrokenError(_("A member that pays higher dues cannot have fewer votes."))
 
 
 def votes_for(amount_minor: int, bands: Sequence[Band]) -> int:

@@ -46,7 +46,7 @@ def ask_sending(actor: Actor) -> DunningRun:
     if outlook.stopped:
         raise RuleBrokenError(outlook.stopped)
     if not outlook.due:
-        raise RuleBrokenError(_("Nobody is due a reminder today."))
+        raise RuleBrokenError(_("No reminders are due today."))
     if any(step.fee_minor for step in outlook.due):
         check_numbering(today_here().year)
     if db.session.scalar(select(DunningRun.id).where(DunningRun.ended_at.is_(None))) is not None:

@@ -25,7 +25,7 @@ def set_terms(actor: Actor, terms: Terms) -> None:
     check_terms(terms)
     small_minor = find_small_amount(today_here())
     if small_minor is not None and terms.tolerance_minor not in (0, small_minor):
-        raise RuleBrokenError(_("The small amount now decides who is reminded. Change that instead."))
+        raise RuleBrokenError(_("The write-off limit now determines who gets a reminder. Change that instead."))
     levels = levels_text(terms.levels)
     values = {"tolerance_minor": terms.tolerance_minor, "bank_days": terms.bank_days, "gap_days": terms.gap_days}
     row = DunningTerms(levels=levels, **values, user_id=actor.user_id or 0, recorded_at=clock.now())
@@ -66,7 +66,7 @@ def set_override(actor: Actor, member: Member, *, extra_days: int, language: str
 def pause_reminders(actor: Actor, member: Member, *, until_on: date, reason: str, today: date) -> DunningHold:
     """Send ``member`` no reminder up to ``until_on``. Its vote is not touched: that needs a relief by two people."""
     if not reason.strip():
-        raise InputError(_("Say why reminders are being paused."))
+        raise InputError(_("Enter a reason for pausing reminders."))
     if until_on < today:
         raise InputError(_("Choose a date after today."))
     values = {"member_id": member.id, "until_on": until_on, "reason": reason.strip()[:LONGEST]}

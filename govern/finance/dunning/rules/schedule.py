@@ -109,13 +109,14 @@ def why_bank_is_behind(accounts: BankDays, waiting: int, terms: Terms, on: date)
         without_statement = [name for name, last_day in accounts if last_day is None]
         if without_statement:
             return _(
-                "There are no bank statements for %(accounts)s. Import those up to %(day)s before you send reminders.",
+                "There are no bank statements for %(accounts)s. Import statements up to %(day)s before you send "
+                "reminders.",
                 accounts=without_statement,
                 day=needed_until,
             )
         name, last_day = behind[0]
         return _(
-            "Nothing is known about %(account)s after %(last)s. Import its statements up to %(day)s before "
+            "Govern has no statements for %(account)s after %(last)s. Import its statements up to %(day)s before "
             "you send reminders.",
             account=name,
             last=last_day,
@@ -154,7 +155,9 @@ def decide_step(case: Case, terms: Terms, on: date, currency: str) -> DunningSte
         next_day = min(_next_level_day(part, case, terms) for part in with_levels_left)
         return DunningStep(case, why_not=_("Next reminder on %(day)s.", day=max(next_day, gap_ends_on)))
     if on < gap_ends_on:
-        why_not = _("Reminded on %(last)s. Next reminder from %(day)s.", last=last_sent_on, day=gap_ends_on)
+        why_not = _(
+            "Last reminder sent on %(last)s. The next can be sent from %(day)s.", last=last_sent_on, day=gap_ends_on
+        )
         return DunningStep(case, why_not=why_not)
 
     # Each instalment goes up by one level and skips none. The notice has the words and the fee of the highest.

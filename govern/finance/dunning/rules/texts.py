@@ -17,11 +17,11 @@ PLAIN_TEXT = _(
 )
 TEXTS = (
     (
-        _("Reminder: {amount} of your dues is late"),
+        _("Reminder: {amount} of your dues is overdue"),
         PLAIN_TEXT,
     ),
     (
-        _("Second reminder: {amount} of your dues is late"),
+        _("Second reminder: {amount} of your dues is overdue"),
         _(
             "To {member}\n\nPlease pay:\n\n{items}\n\n"
             "If you cannot pay now, ask for instalments: after {suspended_on} you cannot vote until you have paid "
@@ -30,7 +30,7 @@ TEXTS = (
         ),
     ),
     (
-        _("Last reminder: after {suspended_on} you cannot vote until you have paid"),
+        _("Final reminder: pay by {suspended_on} to keep your voting rights"),
         _(
             "To {member}\n\nPlease pay:\n\n{items}\n\n"
             "After {suspended_on} you cannot vote until you have paid or agreed on instalments.\n\n"
@@ -39,14 +39,14 @@ TEXTS = (
     ),
 )
 """Subject and text of each level where the cluster has written none of its own."""
-SUSPENDED = _("Your vote is suspended until you have paid or agreed on instalments.")
+SUSPENDED = _("Your voting rights are suspended until you pay or agree a payment plan.")
 TEXTS_WHEN_SUSPENDED = (
     (
-        _("Second reminder: {amount} of your dues is late"),
+        _("Second reminder: {amount} of your dues is overdue"),
         PLAIN_TEXT,
     ),
     (
-        _("Last reminder: your vote is suspended until you have paid"),
+        _("Final reminder: your voting rights are suspended until you pay"),
         PLAIN_TEXT,
     ),
 )
@@ -76,14 +76,14 @@ def check_language(code: str) -> str:
     """Return the language that a typed code means; InputError where it means none."""
     language = find_language(code)
     if not language:
-        raise InputError(_("%(text)s is not the code of a language, such as pt.", text=code))
+        raise InputError(_("%(text)s is not a language code, such as pt.", text=code))
     return language
 
 
 def check_text(subject: str, body: str) -> None:
     """Refuse a reminder without subject or text, or with a placeholder that would reach the member unfilled."""
     if not subject.strip() or not body.strip():
-        raise InputError(_("Write a subject and a text."))
+        raise InputError(_("Enter a subject and a message."))
     unknown = set(PLACE.findall(subject + body)).difference(PLACEHOLDERS)
     if unknown:
         known = ", ".join("{" + name + "}" for name in PLACEHOLDERS)
@@ -96,7 +96,7 @@ def default_text(level: int, *, is_suspended: bool = False, may_vote: bool = Tru
     if not may_vote:
         # It has left, or has no vote whatever it pays.
         second, (_subject, last) = TEXTS_WHEN_SUSPENDED
-        texts[1:] = [second, (_("Last reminder: {amount} of your dues is late"), last)]
+        texts[1:] = [second, (_("Final reminder: {amount} of your dues is overdue"), last)]
     elif is_suspended:
         # The later levels warn of the day on which the vote is lost, and that has passed.
         texts[1:] = TEXTS_WHEN_SUSPENDED

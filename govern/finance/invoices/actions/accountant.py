@@ -9,13 +9,16 @@ from govern.finance.invoices.rules.references import key_of_number
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.kernel.messages import pgettext
 from govern.services.audit.actions import record
 
 
 def set_accountant_number(actor: Actor, invoice: Invoice, number: str) -> None:
     """Store the number, so that payments which quote it are recognised; "" removes it."""
     if not invoice.is_notice:
-        raise RuleBrokenError(_("Only a payment notice can have the number of a separate tax invoice."))
+        raise RuleBrokenError(
+            pgettext("tax invoice", "Only a payment notice can have the number of a separate tax invoice.")
+        )
     before = find_accountant_number(invoice)
     if number == before:
         return
@@ -32,7 +35,7 @@ def _check_number(invoice: Invoice, number: str) -> None:
     """Refuse mere words, and the number of another member's invoice."""
     key = key_of_number(number)
     if not any(character.isdigit() for character in key):
-        raise InputError(_("Enter the number as it is on the invoice, such as FT 2027/15."))
+        raise InputError(pgettext("tax invoice", "Enter the number as it is on the invoice, such as FT 2027/15."))
     # One invoice can cover several notices of a member, and a series can start again each year.
     of_others = (
         select(Invoice.number, AccountantNumber.number)
@@ -41,4 +44,4 @@ def _check_number(invoice: Invoice, number: str) -> None:
     )
     for bill_number, taken in db.session.execute(of_others):
         if key_of_number(taken) == key:
-            raise InputError(_("You have already entered this number for bill %(number)s.", number=bill_number))
+            raise InputError(_("You have already entered this number for invoice %(number)s.", number=bill_number))

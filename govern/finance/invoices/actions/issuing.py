@@ -322,7 +322,7 @@ def issue_note(actor: Actor, invoice: Invoice, *, reason: str, on: date, amount_
         raise RuleBrokenError(_("Choose %(day)s or later.", day=remainder.since))
     if not answers_note and not 0 < amount_minor <= remainder.amount_minor:
         most = Money(remainder.amount_minor, invoice.currency)
-        raise RuleBrokenError(_("The correction must be for more than 0 and at most %(amount)s.", amount=most))
+        raise RuleBrokenError(_("The credit note must be for more than 0 and no more than %(amount)s.", amount=most))
 
     after: dict[str, object] = {"reason": reason}
     if amount_minor == remainder.amount_minor:
@@ -369,13 +369,13 @@ def issue_note(actor: Actor, invoice: Invoice, *, reason: str, on: date, amount_
 def _check_answerable(invoice: Invoice, reason: str) -> None:
     """Refuse a note without a reason, or for something that is cancelled or is itself a cancellation."""
     if invoice.cancels_id is not None:
-        raise RuleBrokenError(_("A correction cannot be cancelled. Issue a new bill instead."))
+        raise RuleBrokenError(_("A credit or debit note cannot be cancelled. Issue a new invoice instead."))
     # A credit note for a part cannot be taken back either once its invoice is cancelled.
     for affected in (invoice, invoice.corrects):
         if affected is not None and is_cancelled(affected):
-            raise RuleBrokenError(_("Bill %(number)s has already been cancelled.", number=affected.number))
+            raise RuleBrokenError(_("Invoice %(number)s has already been cancelled.", number=affected.number))
     if not reason.strip():
-        raise RuleBrokenError(_("Say why the bill is being cancelled. The reason will be printed on the correction."))
+        raise RuleBrokenError(_("Enter a reason for cancelling the invoice. It will be printed on the credit note."))
 
 
 def _book_note(actor: Actor, note: Invoice, answered: Invoice) -> Entry:
@@ -395,9 +395,9 @@ def _book_note(actor: Actor, note: Invoice, answered: Invoice) -> Entry:
 def check_plan(invoice: Invoice, parts: Parts, document: str) -> None:
     """Refuse a payment plan for an invoice that asks for nothing, without a document, or with parts that do not fit."""
     if invoice.kind in NOTES or is_cancelled(invoice):
-        raise RuleBrokenError(_("There is nothing left to credit on bill %(number)s.", number=invoice.number))
+        raise RuleBrokenError(_("There is nothing left to credit on invoice %(number)s.", number=invoice.number))
     if not document.strip():
-        raise RuleBrokenError(_("Name the document that contains the agreement."))
+        raise RuleBrokenError(_("Enter the name of the document that contains the agreement."))
     # A replacement keeps due days from before its issue.
     first_day = min(invoice.issued_on, list_current_instalments(invoice)[0].due_on)
     check_instalments(parts, invoice.amount_minor, invoice.currency, first_day)

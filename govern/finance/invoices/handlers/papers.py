@@ -163,17 +163,17 @@ def _without_how_to_pay(html: str) -> str:
 def _note_text(answered: Invoice, note: Invoice) -> str:
     """Say what a later note means for the invoice or credit note that it answers."""
     if note.undoes_import:
-        return messages.gettext("This bill is void: its import was undone. Do not pay it.")
+        return messages.gettext("This invoice is void: its import was undone. Do not pay it.")
     if answered.kind in NOTES:
-        return messages.gettext("This correction has been reversed by %(number)s.", number=note.number)
+        return messages.gettext("This document has been reversed by %(number)s.", number=note.number)
     if note.cancels_id == answered.id:
         return messages.gettext(
-            "This bill has been cancelled by correction %(number)s. Do not pay it.", number=note.number
+            "This invoice has been cancelled by credit note %(number)s. Do not pay it.", number=note.number
         )
     amount = Money(abs(note.amount_minor), note.currency)
     if note.amount_minor < 0:
         return messages.gettext(
-            "Correction %(number)s takes %(amount)s off this bill.", number=note.number, amount=amount
+            "Credit note %(number)s reduces this invoice by %(amount)s.", number=note.number, amount=amount
         )
     return messages.gettext("%(number)s reverses a credit of %(amount)s.", number=note.number, amount=amount)
 

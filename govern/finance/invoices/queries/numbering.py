@@ -55,7 +55,7 @@ def check_numbering(year: int) -> None:
     """Refuse to give a number of ``year`` that an invoice on paper may have."""
     if awaits_numbering(year):
         raise StepMissingError(
-            _("Govern does not know your last bill number for %(year)s, and could reuse a number.", year=str(year)),
+            _("Govern does not know your last invoice number for %(year)s, and could reuse a number.", year=str(year)),
             link=link_to("overview.numbering", year=year),
-            label=_("Enter your last bill number"),
+            label=_("Enter your last invoice number"),
         )

@@ -135,7 +135,7 @@ class InvoiceDocument:
         if invoice.is_notice:
             raise RuleBrokenError(_("This is not a tax document, so it has no Factur-X file."))
         if invoice.kind == OPENING or invoice.known_date is None:
-            raise RuleBrokenError(_("Only the unpaid amount of this bill was imported, so it has no Factur-X file."))
+            raise RuleBrokenError(_("Only the unpaid amount of this invoice was imported, so it has no Factur-X file."))
         original = self.original
         return EInvoice(
             number=invoice.number,

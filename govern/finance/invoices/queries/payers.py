@@ -39,7 +39,7 @@ def get_payer(text: str) -> Member:
         raise InputError(_("Several members are called %(text)s. Enter the member code.", text=text))
     if near := [member.name for member in members if key and key in key_of(member.name)][:MOST_NAMED]:
         raise InputError(_("No member is called %(text)s. Did you mean: %(names)s?", text=text, names=", ".join(near)))
-    raise InputError(_("No member has the name or code %(text)s, and no bill has this number.", text=text))
+    raise InputError(_("No member has the name or code %(text)s, and no invoice has this number.", text=text))
 
 
 def _find_billed(text: str) -> int | None:
@@ -49,7 +49,9 @@ def _find_billed(text: str) -> int | None:
     numbers += list_referenced(text)
     members = set(db.session.scalars(select(Invoice.member_id).where(Invoice.number.in_([text, *numbers]), NOT_UNDONE)))
     if len(members) > 1:
-        raise InputError(_("Bills of several members have the number %(text)s. Enter the member's name.", text=text))
+        raise InputError(
+            _("More than one member has an invoice numbered %(text)s. Enter the member's name.", text=text)
+        )
     return members.pop() if members else None
 
 

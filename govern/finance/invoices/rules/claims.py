@@ -10,7 +10,7 @@ from typing import Any
 from govern.kernel.canonical import canonical_text
 from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
-from govern.kernel.messages import Message, packed, unpacked
+from govern.kernel.messages import Message, packed, pgettext, unpacked
 from govern.kernel.messages import gettext as _
 
 DUES = "dues"
@@ -72,12 +72,12 @@ def name_of(kind: str, number: str, *, is_notice: bool = False) -> str:
         return _("Payment notice %(number)s", number=number)
     if kind == OPENING:
         # It was issued elsewhere, and nobody has said as what.
-        return _("Bill %(number)s", number=number)
+        return _("Invoice %(number)s", number=number)
     if kind == CREDIT_NOTE:
-        return _("Credit note %(number)s", number=number)
+        return pgettext("tax invoice", "Credit note %(number)s", number=number)
     if kind == DEBIT_NOTE:
         return _("Debit note %(number)s", number=number)
-    return _("Invoice %(number)s", number=number)
+    return pgettext("tax invoice", "Invoice %(number)s", number=number)
 
 
 def lines_of(computation: str) -> list[Line]:
@@ -130,7 +130,7 @@ def check_instalments(parts: Parts, amount_minor: int, currency: str, issued_on:
     if total != amount_minor:
         raise RuleBrokenError(
             _(
-                "The instalments add up to %(sum)s, but the bill is for %(amount)s.",
+                "The instalments add up to %(sum)s, but the invoice is for %(amount)s.",
                 sum=Money(total, currency),
                 amount=Money(amount_minor, currency),
             )

@@ -121,9 +121,7 @@ def has_e_invoice(currency: str) -> bool:
 def check_ready(invoice: EInvoice) -> None:
     """Refuse an invoice that the standard cannot express: it lacks a country, or its currency has three decimals."""
     if not invoice.sender.country:
-        raise RuleBrokenError(
-            _("Enter your billing details under Money > Dues > More > Billing before you send Factur-X files.")
-        )
+        raise RuleBrokenError(_("Enter your billing details under Settings > Billing before you send Factur-X files."))
     if not has_e_invoice(invoice.currency):
         raise RuleBrokenError(
             _("Factur-X allows two decimal places, but %(currency)s has more.", currency=invoice.currency)
@@ -134,7 +132,7 @@ def check_ready(invoice: EInvoice) -> None:
     if country:
         why = _("%(text)s is not in the list of countries", text=repr(country))
     else:
-        why = _("It is missing")
+        why = _("No country is recorded")
     raise RuleBrokenError(
         _(
             "A Factur-X file must state the country for %(name)s. %(why)s: choose it in the register.",
@@ -331,7 +329,9 @@ def _terms(settlement: ET.Element, invoice: EInvoice) -> None:
             instalments.append(str(_("%(amount)s by %(day)s", amount=_sum(minor, invoice), day=day.isoformat())))
         sentences.append("; ".join(instalments))
     for day, minor in invoice.early:
-        sentences.append(str(_("%(amount)s by %(day)s pays all", amount=_sum(minor, invoice), day=day.isoformat())))
+        sentences.append(
+            str(_("Pay %(amount)s by %(day)s to settle in full", amount=_sum(minor, invoice), day=day.isoformat()))
+        )
     if invoice.sender.terms:
         sentences.append(invoice.sender.terms)
     if sentences:

@@ -15,6 +15,7 @@ from govern.finance.invoices.rules.tax import OUTSIDE, TAXED, WHOLE_RATE
 from govern.kernel.countries import country_names
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.kernel.messages import pgettext
 from govern.kernel.texts import in_fours
 
 LIKE_IBAN = re.compile(r"[A-Z]{2}\d{2}[A-Z0-9]*")
@@ -121,14 +122,14 @@ def _identity_faults(sender: Sender) -> Iterator[str]:
     if sender.tax_category == OUTSIDE and sender.vat_id:
         yield _("You do not need a VAT number if dues are outside the scope of VAT: leave it empty, or choose exempt.")
     if sender.tax_category == OUTSIDE and not sender.registration:
-        yield _("Enter the registration number: an invoice without VAT must identify its sender.")
+        yield pgettext("tax invoice", "Enter the registration number: an invoice without VAT must identify its sender.")
     if sender.tax_category != OUTSIDE and not sender.vat_id:
-        yield _("Enter the tax number: a taxable or tax-exempt invoice must show it.")
+        yield pgettext("tax invoice", "Enter the tax number: a taxable or tax-exempt invoice must show it.")
 
 
 def _tax_faults(sender: Sender) -> Iterator[str]:
     if sender.tax_category != TAXED and not sender.exemption:
-        yield _("Say why no VAT is charged. This will be printed on every bill.")
+        yield _("Enter the reason for not charging VAT. This will be printed on every invoice.")
     if sender.tax_category == TAXED and not (sender.tax_name and 0 < sender.tax_rate < WHOLE_RATE):
         yield _("Enter the name of the tax and its rate, such as GST and 18.")
 
@@ -141,4 +142,4 @@ def may_be_paid(sender: Sender) -> bool:
 def check_payable(sender: Sender) -> None:
     """Refuse to issue invoices that would not say who bills and how to pay."""
     if not may_be_paid(sender):
-        raise RuleBrokenError(_("Enter your billing details and bank account first: bills must show both."))
+        raise RuleBrokenError(_("Enter your billing details and bank account first: invoices must show both."))

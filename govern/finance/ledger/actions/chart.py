@@ -79,7 +79,9 @@ def close_account(actor: Actor, account: Account, *, on: date) -> None:
     if account.code in {code for code, _name, _kind in CHART}:
         raise RuleBrokenError(_("This account is required and cannot be closed."))
     if account.code in signals.bank_accounts.get()(on):
-        raise RuleBrokenError(_("A bank account is booked to this account. Close that first, under Bank."))
+        raise RuleBrokenError(
+            _("A bank account is linked to this account. Close the bank account first, under Dues > Payments.")
+        )
     # Income and expense begin every year with 0, so their balance does not have to be booked away.
     if account.kind not in RESULT:
         _check_empty(balance_of(account.code))
@@ -147,14 +149,14 @@ def delete_fund(actor: Actor, fund: Fund) -> None:
 def close_fund(actor: Actor, fund: Fund, *, on: date) -> None:
     """Close a fund for entries by hand, once it holds no money and none is promised for it."""
     if fund.code == DUES_FUND:
-        raise RuleBrokenError(_("Dues are booked to this fund. It cannot be closed."))
+        raise RuleBrokenError(_("Dues are recorded in this fund. It cannot be closed."))
     if fund.closed_on is not None:
         raise RuleBrokenError(_("This fund has already been closed."))
     _check_empty(sum(row.minor for row in cash_by_fund(date.max) if row.fund_code == fund.code))
     for promised in list_promises(actor, on):
         if promised.promise.fund_code == fund.code and not promised.came_on:
             raise RuleBrokenError(
-                _("Money promised to this fund is still outstanding. Close the fund once the money has arrived.")
+                _("A grant for this fund is still outstanding. Close the fund once the money has arrived.")
             )
     fund.closed_on = on
     db.session.flush()

@@ -29,6 +29,7 @@ from govern.finance.ledger.rules.entries import LegDraft, balance_on
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.kernel.messages import pgettext
 from govern.services.cluster.queries import today_here
 from govern.services.files.actions.storage import put_file
 from govern.services.files.rules.uploads import CheckedUpload
@@ -59,7 +60,7 @@ def _check(cost: TypedCost) -> None:
     if cost.on > today_here():
         raise InputError(_("Choose today or an earlier date."))
     if cost.deposit_minor and cost.booked_minor * cost.minor <= 0:
-        raise InputError(_("The deposit must be less than the amount of the bill."))
+        raise InputError(pgettext("tax invoice", "The deposit must be less than the amount of the invoice."))
     if cost.paid_from and cost.paid_from not in {account.code for account in list_money_accounts()}:
         raise InputError(_("There is no open account %(code)s.", code=cost.paid_from))
 
@@ -79,7 +80,7 @@ def correct_cost(
     # A late bill moves to its own day once that period is reopened.
     stays = first_bookable_day(max(cost.on, not_before)) >= entry.booked_on
     if stays and typed == cost and file is None:
-        raise InputError(_("You have not changed anything."))
+        raise InputError(_("You have not made any changes."))
     if stays and typed is not None and replace(typed, line=cost.line or typed.line) == cost:
         # A cost that a statement has claimed cannot change its line, and is replaced instead.
         with suppress(RuleBrokenError):
@@ -114,7 +115,7 @@ def pay_with_booked(
         # It has been recorded as a payment before, so only its scan is new.
         return join_booked(actor, payment, booked, file)
     if len(debts) > 1 or not all(may_be_payment(payment, each) for each in booked):
-        raise RuleBrokenError(_("You have ticked more than this cost. Remove a tick."))
+        raise RuleBrokenError(_("The items you ticked add up to more than this expense. Untick one."))
     bill = get_entry(debts[0].entry_id)
     _turn_into_payments(actor, booked, bill, debts[0].leg_id, payment.minor)
     if file is not None:
@@ -132,10 +133,14 @@ def join_booked(actor: Actor, cost: TypedCost, booked: Sequence[Booked], file: C
         return _add_bill(actor, get_entry(first.entry_id), cost, file)
     if len(booked) == 1 and not may_be_payment(cost, first):
         raise RuleBrokenError(
-            _("That bill is in the books with another amount. Correct entry %(number)s.", number=str(first.entry_id))
+            pgettext(
+                "tax invoice",
+                "That invoice is recorded with a different amount. Correct entry %(number)s.",
+                number=str(first.entry_id),
+            )
         )
     if not all(may_be_payment(cost, payment) for payment in booked):
-        raise RuleBrokenError(_("You have ticked more than this cost. Remove a tick."))
+        raise RuleBrokenError(_("The items you ticked add up to more than this expense. Untick one."))
 
     # A deposit of an earlier year stays a cost of that year, whose accounts and statements may be out already.
     deposits = list_earlier_deposits(cost, booked)
@@ -146,7 +151,7 @@ def join_booked(actor: Actor, cost: TypedCost, booked: Sequence[Booked], file: C
         _note_deposits(actor, entry, deposits)
         return entry
     if payments:
-        raise RuleBrokenError(_("You have ticked more than this cost. Remove a tick."))
+        raise RuleBrokenError(_("The items you ticked add up to more than this expense. Untick one."))
     return _name_deposits(actor, cost, deposits, file)
 
 
@@ -189,7 +194,7 @@ def _turn_into_payments(actor: Actor, payments: Sequence[Booked], cost: Entry, d
     left_minor = most_minor
     for payment in payments:
         if not left_minor:
-            raise RuleBrokenError(_("You have ticked more than this cost. Remove a tick."))
+            raise RuleBrokenError(_("The items you ticked add up to more than this expense. Untick one."))
         minor = min(payment.minor, left_minor, key=abs)
         _turn_into_payment(actor, get_entry(payment.entry_id), cost, settling_leg(debt_id, minor))
         left_minor -= minor
@@ -218,7 +223,7 @@ def _turn_into_payment(actor: Actor, booked: Entry, cost: Entry, settling: LegDr
     legs = _read_legs(booked.id)
     if legs[cost_id].fund != settling.fund:
         raise RuleBrokenError(
-            _("That payment is booked in another fund. Correct entry %(number)s.", number=str(booked.id))
+            _("That payment is recorded in another fund. Correct entry %(number)s.", number=str(booked.id))
         )
     legs[cost_id] = replace(legs[cost_id], minor=legs[cost_id].minor - settling.minor)
     new_legs = [settling, *(leg for leg in legs.values() if leg.minor)]

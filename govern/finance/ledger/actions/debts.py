@@ -23,7 +23,7 @@ def settling_leg(debt_id: int, minor: int) -> LegDraft:
     db.session.execute(select(Leg.id).where(Leg.id == debt_id).with_for_update())
     debt = find_debts([debt_id]).get(debt_id)
     if debt is None or minor * debt.minor <= 0:
-        raise RuleBrokenError(_("This cost has been paid or corrected in the meantime. Choose again."))
+        raise RuleBrokenError(_("This expense has been paid or corrected in the meantime. Choose again."))
     if abs(minor) > abs(debt.minor):
         raise too_much(debt.minor)
     return LegDraft(debt.account, minor, fund=debt.fund, settles=debt_id)
@@ -31,7 +31,9 @@ def settling_leg(debt_id: int, minor: int) -> LegDraft:
 
 def too_much(open_minor: int) -> RuleBrokenError:
     amount = Money(abs(open_minor), get_cluster().currency)
-    return RuleBrokenError(_("Only %(amount)s is open of what you ticked. Record the rest by itself.", amount=amount))
+    return RuleBrokenError(
+        _("Only %(amount)s is outstanding on the items you ticked. Record the rest separately.", amount=amount)
+    )
 
 
 def note_debts(actor: Actor, entry: Entry, legs: Sequence[LegDraft]) -> None:
@@ -78,7 +80,7 @@ def _list_heirs(leg_id: int, replacement: Entry) -> Sequence[int]:
 
 def _already_paid(payment_id: int) -> RuleBrokenError:
     return RuleBrokenError(
-        _("Entry %(number)s has paid this cost. Correct that payment first.", number=str(payment_id))
+        _("This expense was paid by entry %(number)s. Correct that payment first.", number=str(payment_id))
     )
 
 

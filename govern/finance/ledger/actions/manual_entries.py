@@ -58,9 +58,9 @@ def book_by_hand(  # noqa: PLR0913 - the fields of a booking
     if not isinstance(text, BookingText):  # stripping a composed text would drop its kind
         text = text.strip()
     if not text:
-        raise InputError(_("Say what is being booked."))
+        raise InputError(_("Enter a description of the entry."))
     if not document.strip():
-        raise InputError(_("Name the document."))
+        raise InputError(_("Enter the name of the document."))
     check_by_hand(legs)
     _check_accounts_and_funds(legs)
     if source != OPENING:
@@ -102,7 +102,7 @@ def _check_no_dues(legs: Sequence[LegDraft]) -> None:
     )
     if is_money_in and db.session.scalar(invoiced.limit(1)) is not None:
         raise RuleBrokenError(
-            _("Dues count as income when they are billed. Book this money to the members who paid it instead.")
+            _("Dues count as income when they are charged. Record this money as payments from the members instead.")
         )
 
 
@@ -189,8 +189,8 @@ def _check_not_dated_back(entry: Entry, replacement: Entry) -> None:
     if reversal is not None and replacement.booked_on < reversal.booked_on:
         raise RuleBrokenError(
             _(
-                "This was corrected while its period was closed, so the first entry counts until %(day)s. Choose that "
-                "day or a later one.",
+                "This was corrected while its period was closed, so the original entry applies until %(day)s. "
+                "Choose that date or a later one.",
                 day=reversal.booked_on,
             )
         )
@@ -200,16 +200,16 @@ def _reverse(actor: Actor, entry: Entry, booked_on: date, reason: str) -> Entry:
     # Only entries by hand have a voucher. Reversing any other would set the books apart from invoices and payments.
     if find_voucher(entry) is None:
         raise RuleBrokenError(
-            _("This is not a manual entry. Reverse the bill, payment or bank transaction that created it.")
+            _("This is not a manual entry. Reverse the invoice, payment or bank transaction that created it.")
         )
     if find_reversal(entry) is not None:
         raise RuleBrokenError(_("This entry has already been reversed."))
     if entry.reverses_id is not None:
         raise RuleBrokenError(_("This entry cannot be reversed, or has already been reversed."))
     if not reason.strip():
-        raise InputError(_("Say why the entry is being reversed."))
+        raise InputError(_("Enter a reason for reversing the entry."))
     if booked_on < entry.booked_on:
-        raise RuleBrokenError(_("Choose the date of the entry or a later date."))
+        raise RuleBrokenError(_("Choose a date on or after the date of the entry."))
     text = compose_text("reversal", number=entry.id, why=reason.strip())
     reversal = reverse_entry(actor, entry, booked_on=booked_on, text=text, currency=get_cluster().currency)
     _add_voucher(actor, Voucher(entry_id=reversal.id, document=reason.strip()))

@@ -27,7 +27,7 @@ from govern.finance.ledger.rules.periods import check_open
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
-from govern.kernel.messages import gettext as _
+from govern.kernel.messages import pgettext
 from govern.services.audit.actions import record
 
 AT_ONCE = 500
@@ -188,7 +188,11 @@ def reverse_entry(actor: Actor, entry: Entry, *, booked_on: date, text: str, cur
     """Undo ``entry`` by its opposite; IntegrityError when it was reversed already."""
     if bill_id := find_deducting_bill(entry.id):
         raise RuleBrokenError(
-            _("Entry %(number)s has taken this off as a deposit. Correct that bill first.", number=str(bill_id))
+            pgettext(
+                "tax invoice",
+                "This has been deducted as a deposit in entry %(number)s. Correct that invoice first.",
+                number=str(bill_id),
+            )
         )
     return post_entry(
         actor,

@@ -24,13 +24,13 @@ def record_promise(  # noqa: PLR0913 - the fields of a promise
 ) -> list[Promise]:
     """Record what a department promised. ``parts`` are (day, minor units), with 0 for help in kind."""
     if not what.strip() or not document.strip():
-        raise InputError(_("Say what was promised, and where."))
+        raise InputError(_("Enter what was awarded, and the document that confirms it."))
     if not parts or any(minor < 0 for _day, minor in parts):
         raise InputError(_("Enter the date and amount of each instalment."))
     # What a department has paid is read from the income of its funds. Help in kind needs no fund of its own.
     if get_fund(fund).department_id != department_id and any(minor for _day, minor in parts):
         raise InputError(
-            _("Choose a fund that belongs to this payer, so that the books show what it paid. Add one under Funds.")
+            _("Choose a fund that belongs to this funder, so that the accounts show what it paid. Add one under Funds.")
         )
     common = {"department_id": department_id, "fund_code": fund, "what": what.strip(), "document": document.strip()}
     currency = get_cluster().currency
@@ -51,7 +51,7 @@ def note_delivery(actor: Actor, promise: Promise, *, on: date, proof: str, today
     Money is not marked this way: it counts as received when it is booked as income of its fund.
     """
     if not is_by_hand(promise, get_fund(promise.fund_code)):
-        raise RuleBrokenError(_("Book this money as income to its fund. It will then count as received."))
+        raise RuleBrokenError(_("Record this money as income in the grant's fund. It will then count as received."))
     if promise.delivered_on is not None:
         raise RuleBrokenError(_("This has already been received."))
     if on > today:
@@ -83,7 +83,7 @@ def change_promise(actor: Actor, promise: Promise, *, what: str, document: str, 
 
 def deletion_of_promise(promise: Promise) -> Deletion:
     is_received = exists().where(Promise.id == promise.id, Promise.delivered_on.is_not(None))
-    return Deletion(promise, promise.what, uses=[(_("The note that it was received"), is_received)])
+    return Deletion(promise, promise.what, uses=[(_("Confirmation of receipt"), is_received)])
 
 
 def delete_promise(actor: Actor, promise: Promise) -> None:

@@ -22,6 +22,7 @@ from govern.kernel import messages
 from govern.kernel.canonical import digest
 from govern.kernel.currency import Money
 from govern.kernel.errors import InputError, QuestionError
+from govern.kernel.messages import pgettext
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.jobs.actions.submissions import find_made
 from govern.services.jobs.rules import submission_key
@@ -62,7 +63,7 @@ def with_chosen_use(choices: list[SelectChoice], key: str | None) -> list[Select
     """Keep a cost's use among the choices, although it is on offer no longer, such as an order that has ended."""
     if not key or key in {choice.value for choice in choices}:
         return choices
-    return [*choices, SelectChoice(value=key, label=_("As booked"))]
+    return [*choices, SelectChoice(value=key, label=_("As recorded"))]
 
 
 class MoneyAccountField(SelectField):
@@ -111,8 +112,8 @@ class MoneyForm(OnceForm):
         self.asks_if_another = True
         raise QuestionError(
             messages.gettext(
-                "The books already have %(amount)s on %(day)s (%(text)s). If this is other money, tick "
-                "Record it anyway.",
+                "The accounts already show %(amount)s on %(day)s (%(text)s). If this is a different payment, "
+                "tick “Record it anyway”.",
                 amount=Money(abs(int(found.minor)), get_cluster().currency),
                 day=found.Entry.booked_on,
                 text=read_text(found.Entry.text, found.Entry.text_wording),
@@ -123,12 +124,12 @@ class MoneyForm(OnceForm):
 class EntryForm(MoneyForm):
     """An entry written by hand; empty lines are left out."""
 
-    booked_on = DateField(_l("Booked on"), [Required()])
-    text = StringField(_l("What is being booked"), [Length(max=LONG)])
+    booked_on = DateField(_l("Entry date"), [Required()])
+    text = StringField(_l("Description"), [Length(max=LONG)])
     document = StringField(_l("Document"), [Length(max=LONG)])
     supplier = StringField(_l("Supplier"), [Length(max=LONG)])
-    invoice = StringField(_l("Invoice number"), [Length(max=LONG)])
-    file = FileField(_l("Document file"))
+    invoice = StringField(pgettext("tax invoice", "Invoice number"), [Length(max=LONG)])
+    file = FileField(_l("Supporting document"))
     lines = FieldList(FormField(LineForm), min_entries=LINES, max_entries=MOST)
 
     def offer(self, accounts: Iterable[Any], funds: Iterable[Any], uses: Iterable[tuple[str, str]]) -> EntryForm:
@@ -160,10 +161,10 @@ class EntryForm(MoneyForm):
             credit = text_value(line.credit)
             if not debit and not credit:
                 if account:
-                    faults.append(_("Line %(number)s: type an amount.", number=number))
+                    faults.append(_("Line %(number)s: enter an amount.", number=number))
                 continue
             if not account or (debit and credit):
-                faults.append(_("Line %(number)s: choose an account and type one amount.", number=number))
+                faults.append(_("Line %(number)s: choose an account and enter one amount.", number=number))
                 continue
             try:
                 minor = minor_typed(debit or credit, currency)
@@ -180,7 +181,7 @@ class EntryForm(MoneyForm):
 
 
 class ReasonForm(OnceForm):
-    on = DateField(_l("Day"), [Required()])
+    on = DateField(_l("Date"), [Required()])
     reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
 
@@ -195,8 +196,8 @@ class AskForm(FlaskForm):
 class AccountForm(FlaskForm):
     code = StringField(_l("Code"), [InputRequired(_l("Enter a code, such as %(code)s.", code="6210"))])
     name = StringField(_l("Name"), [Required()])
-    kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, name) for kind, name in KINDS.items()])
-    cash = BooleanField(_l("It is a bank or cash account"))
+    kind = SelectField(_l("Type"), choices=[SelectChoice(kind.value, name) for kind, name in KINDS.items()])
+    cash = BooleanField(_l("This is a bank or cash account"))
 
 
 class NameForm(EditForm):
@@ -206,7 +207,7 @@ class NameForm(EditForm):
 class FundForm(FlaskForm):
     code = StringField(_l("Code"), [InputRequired(_l("Enter a code, such as %(code)s.", code="G-TOURISM"))])
     name = StringField(_l("Name"), [Required()])
-    kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, name) for kind, name in FUND_KINDS.items()])
+    kind = SelectField(_l("Type"), choices=[SelectChoice(kind.value, name) for kind, name in FUND_KINDS.items()])
     department = SelectField(_l("Department"), coerce=int, default=0)
 
     def offer(self, departments: Iterable[Any]) -> FundForm:
@@ -216,9 +217,9 @@ class FundForm(FlaskForm):
 
 
 class EditPromiseForm(EditForm):
-    what = StringField(_l("What"), [Required(), Length(max=LONG)])
+    what = StringField(_l("Description"), [Required(), Length(max=LONG)])
     document = StringField(_l("Document"), [Required(), Length(max=LONG)])
-    promised_on = DateField(_l("Promised for"), [Required()])
+    promised_on = DateField(_l("Expected on"), [Required()])
 
     def values(self) -> dict[str, Any]:
         return {
@@ -231,14 +232,14 @@ class EditPromiseForm(EditForm):
 class PromiseForm(FlaskForm):
     department = SelectField(_l("Department"), [Required()], validate_choice=False)
     fund = SelectField(_l("Fund"), validate_choice=False)
-    what = StringField(_l("What"), [Required(), Length(max=LONG)])
+    what = StringField(_l("Description"), [Required(), Length(max=LONG)])
     document = StringField(_l("Document"), [Required(), Length(max=LONG)])
     parts = TextAreaField(_l("Instalments"), [InputRequired(_l("Write one instalment on each line."))])
 
     def offer(self, departments: Iterable[Any], funds: Iterable[Any]) -> PromiseForm:
         self.department.choices = [SelectChoice(value=str(d.id), label=d.name) for d in departments]
         choices = [SelectChoice(fund.code, fund.name) for fund in funds]
-        self.fund.choices = [SelectChoice("", _("The payer's own fund")), *choices]
+        self.fund.choices = [SelectChoice("", _("The funder's own fund")), *choices]
         return self
 
     def read_parts(self, currency: str) -> list[tuple[date, int]]:
@@ -292,4 +293,4 @@ class CloseForm(FlaskForm):
 
 
 class ScanForm(FlaskForm):
-    file = FileField(_l("Document file"), [FileRequired(_l("Choose a file."))])
+    file = FileField(_l("Supporting document"), [FileRequired(_l("Choose a file."))])

@@ -17,6 +17,7 @@ from govern.finance.ledger.rules.debts import Debt, Fit, describe_debt
 from govern.kernel import messages
 from govern.kernel.currency import Money
 from govern.kernel.errors import InputError, QuestionError
+from govern.kernel.messages import pgettext
 from govern.services.cluster.queries import get_cluster
 from govern.web.amounts import minor_typed, read_amount
 from govern.web.choices import SelectChoice
@@ -35,16 +36,16 @@ class CostForm(MoneyForm):
 
     refund = HiddenField()
     debt = HiddenField()
-    on = DateField(_l("Day"), [Required()])
+    on = DateField(_l("Date"), [Required()])
     supplier = StringField(_l("Supplier"), [Required(), Length(max=LONG)])
     amount = StringField(_l("Amount"), [Required(), Length(max=40)])
-    deposit = StringField(_l("Less the deposit of an earlier year"), [Length(max=40)])
-    invoice = StringField(_l("Invoice number"), [Length(max=LONG)])
+    deposit = StringField(_l("Less the deposit paid in an earlier year"), [Length(max=40)])
+    invoice = StringField(pgettext("tax invoice", "Invoice number"), [Length(max=LONG)])
     line = SelectField(_l("Budget line"), validate_choice=False)
     account = SelectField(_l("Account"), validate_choice=False)
     paid = SelectField(_l("Paid from"), [Required()], validate_choice=False)
-    file = FileField(_l("Document file"))
-    known = CheckboxList(_l("Is it one of these?"), validate_choice=False)
+    file = FileField(_l("Supporting document"))
+    known = CheckboxList(_l("Does it match one of these?"), validate_choice=False)
     offered = HiddenField()
     proposed = HiddenField()
 
@@ -60,7 +61,9 @@ class CostForm(MoneyForm):
     def prepare(self) -> None:
         """Fill in the budget lines and the accounts to choose from."""
         self.line.choices = with_chosen_use(offer_use(offer_uses()), self.line.data)
-        cost_accounts = [SelectChoice("", _("As usual for the budget line") if self.line.choices else _("Choose"))]
+        cost_accounts = [
+            SelectChoice("", _("Usual account for this budget line") if self.line.choices else _("Choose"))
+        ]
         money_accounts = [SelectChoice("", _("Choose"))]
         for account in list_accounts(usable=True):
             choice = SelectChoice(account.code, account_label(account.code, account.name))
@@ -106,7 +109,7 @@ class CostForm(MoneyForm):
             self.booked[key] = booked
             self.labels[key] = booked.name
             amount = Money(abs(booked.minor), currency)
-            note = messages.gettext("%(amount)s, already in the books on %(day)s.", amount=amount, day=booked.on)
+            note = messages.gettext("%(amount)s, already recorded on %(day)s.", amount=amount, day=booked.on)
             self.meanings[key] = str(note)
         self.known.offer(self.labels)
         self.likely = [f"debt-{share.debt.leg_id}" for share in fit.shares]
@@ -118,7 +121,7 @@ class CostForm(MoneyForm):
         self.needs_answer = bool(self.labels)
         # The form for a payment has no budget line, so it cannot record anything else.
         if self.labels and not self.debt.data:
-            self.known.offer(self.labels | {NEW: _("No, it is something else")})
+            self.known.offer(self.labels | {NEW: _("No, none of these")})
 
     def is_as_shown(self) -> bool:
         """Return whether the page has these boxes and this proposal already."""
@@ -145,15 +148,15 @@ class CostForm(MoneyForm):
         is_unanswered = self.needs_answer and not (ticked or is_new)
         if is_unanswered or not keys <= set(text_value(self.offered).split()):
             self.tick_likely()
-            raise QuestionError(_("Nothing has been saved yet. Say whether it is one of the entries below."))
+            raise QuestionError(_("Nothing has been saved yet. Choose whether this is one of the entries below."))
         if not ticked <= keys:
             self.tick_likely()
-            raise QuestionError(_("What you ticked no longer fits. Check the form and send it again."))
+            raise QuestionError(_("The items you ticked no longer match. Check the form and submit it again."))
         debts = [debt for key, debt in self.debts.items() if key in ticked]
         booked = [each for key, each in self.booked.items() if key in ticked]
         if booked and not debts and self.debt.data:
             # Whatever is ticked on the form for a payment is that payment.
             debts = [debt for debt in self.debts.values() if str(debt.leg_id) == self.debt.data]
         if ticked and is_new:
-            raise InputError(_("You have ticked more than this cost. Remove a tick."))
+            raise InputError(_("The items you ticked add up to more than this expense. Untick one."))
         return sorted(debts, key=lambda debt: (debt.on, debt.leg_id)), booked

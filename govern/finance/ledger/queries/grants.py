@@ -92,7 +92,7 @@ def check_grants(
         if accepted is not None and deferral.key not in accepted:
             grant = deferral.grant
             text = _(
-                "%(name)s: %(amount)s is unspent at the end of %(year)s, but the books show %(books)s.",
+                "%(name)s: %(amount)s is unspent at the end of %(year)s, but the accounts show %(books)s.",
                 name=grant.name,
                 amount=Money(grant.unspent, get_cluster().currency),
                 year=str(grant.day.year),
@@ -100,6 +100,8 @@ def check_grants(
             )
             points.append(ClosingPoint(text, holds=False))
     if grants and has_grants_without_payer(date(year_ends[0].year, 1, 1), year_ends[-1]):
-        text = _("Some grants are booked to a fund without a payer, so Govern cannot tell what is unspent of them.")
+        text = _(
+            "Some grants are recorded in a fund that has no funder, so Govern cannot tell how much of them is unspent."
+        )
         points.append(ClosingPoint(text, holds=False))
     return deferrals, points

@@ -17,6 +17,7 @@ from govern.finance.ledger.rules.periods import ClosingPoint
 from govern.kernel.canonical import digest
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
+from govern.kernel.messages import pgettext
 from govern.services.cluster.queries import get_cluster
 
 
@@ -88,9 +89,9 @@ def points_of_books(last_on: date) -> list[ClosingPoint]:
         # Opening balances cannot be booked any more, so asking for them would not help.
         return points
     if opening_legs:
-        text = _("Opening balances have been booked.")
+        text = _("Opening balances have been recorded.")
     else:
-        text = _("No opening balances have been booked. This is correct only if every account started at zero.")
+        text = _("No opening balances have been recorded. This is correct only if every account started at zero.")
     return [*points, ClosingPoint(text, holds=opening_legs > 0, is_about_opening=True)]
 
 
@@ -107,9 +108,10 @@ def _point_out_rests(last_on: date) -> list[ClosingPoint]:
     points = []
     for debt in list_debts():
         if debt.is_partly_paid and debt.on <= last_on:
-            text = _(
-                "%(amount)s of entry %(number)s is still open. If that was paid as withheld tax or as a deposit, "
-                "correct that payment and tick the bill.",
+            text = pgettext(
+                "tax invoice",
+                "%(amount)s of entry %(number)s is still outstanding. If that was paid as withheld tax or as a "
+                "deposit, correct that payment and tick the invoice.",
                 amount=Money(abs(debt.minor), get_cluster().currency),
                 number=str(debt.entry_id),
             )
@@ -130,9 +132,10 @@ def _point_out_late_bills(last_on: date) -> list[ClosingPoint]:
     points = []
     for entry, dated_on in db.session.execute(statement).all():
         if find_late_reversal(entry.id) is None:
-            text = _(
-                "Entry %(number)s is a bill of %(day)s that was booked later. To count it in this period, correct "
-                "the entry and save it unchanged.",
+            text = pgettext(
+                "tax invoice",
+                "Entry %(number)s is a supplier's invoice dated %(day)s that was posted later. To count it in "
+                "this period, correct the entry and save it unchanged.",
                 number=str(entry.id),
                 day=dated_on,
             )
@@ -162,7 +165,7 @@ def compare_balances(real: Mapping[Account, int], last_on: date, currency: str) 
     for account, real_minor in real.items():
         books_minor = balance_of(account.code, until=last_on)
         text = _(
-            "%(name)s: the actual balance is %(real)s and the books show %(books)s, a difference of %(amount)s.",
+            "%(name)s: the actual balance is %(real)s and the accounts show %(books)s, a difference of %(amount)s.",
             name=account.name,
             real=Money(real_minor, currency),
             books=Money(books_minor, currency),

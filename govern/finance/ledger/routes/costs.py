@@ -25,6 +25,7 @@ from govern.finance.ledger.rules.bills import Words, are_other_numbers
 from govern.finance.ledger.rules.costs import Same, TypedCost, find_same, list_without_bill
 from govern.finance.ledger.rules.debts import Debt, Fit, fit_payment, share_out
 from govern.kernel.errors import InputError, NotFoundError
+from govern.kernel.messages import pgettext
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.rules.uploads import CheckedUpload, check_upload
 from govern.services.jobs.actions.submissions import find_made, note_made
@@ -86,7 +87,11 @@ def create_cost() -> Response:
             flash_message(_("Payment recorded"))
         elif booked:
             entry = actions.join_booked(actor(), cost, booked, file)
-            flash_message(_("The bill has been joined to what was in the books. It counts once."))
+            flash_message(
+                pgettext(
+                    "tax invoice", "The invoice has been linked to the existing entry, so it is counted only once."
+                )
+            )
             _point_out_rest(entry)
         else:
             if cost.paid_from and not form.known.choices:
@@ -198,7 +203,7 @@ def _point_out_rest(entry: Entry) -> None:
     """Say what the payments of a joined bill do not cover."""
     if open_minor := sum(debt.minor for debt in list_debts() if debt.entry_id == entry.id):
         text = _(
-            "%(amount)s of it is still open. If that is a discount, correct the amount.",
+            "%(amount)s is still outstanding. If that is a discount, correct the amount.",
             amount=formats.current().money(abs(open_minor), get_cluster().currency),
         )
         flash_message(text, kind="info")
@@ -207,7 +212,7 @@ def _point_out_rest(entry: Entry) -> None:
 def _point_out_closed(day: date, entry: Entry) -> None:
     if entry.booked_on != day:
         written = formats.current().day(entry.booked_on)
-        text = _("Because of a closing, this has gone into the books on %(day)s.", day=written)
+        text = _("The period is closed, so this has been posted with the date %(day)s.", day=written)
         flash_message(text, kind="info")
 
 

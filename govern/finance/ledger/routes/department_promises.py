@@ -47,7 +47,7 @@ def promises() -> Response:
 def create_promise() -> Response:
     form = PromiseForm()
     if submitted(
-        form, lambda: _record(form), _("The promise has been recorded. The board and the department can see it.")
+        form, lambda: _record(form), _("The grant has been recorded. The board and the department can see it.")
     ):
         return redirect(url_for("ledger.promises"), code=303)
     return _promises_page(form)

@@ -25,8 +25,8 @@ from govern.finance.ledger.routes.blueprint import bp
 from govern.finance.ledger.rules.access import may_manage_books, may_read_books
 from govern.finance.ledger.rules.chart import KEPT_BY_DUES, NO_PAYABLES, OPENING_BALANCES, AccountKind
 from govern.finance.ledger.rules.entries import LegDraft, Use, source_of
-from govern.kernel import messages
 from govern.kernel.errors import InputError, NotFoundError
+from govern.kernel.messages import pgettext
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.services.files.actions.storage import put_file
 from govern.services.files.queries import get_file
@@ -174,7 +174,7 @@ def _book(form: EntryForm, wrong: Entry | None) -> Entry:
     paper = text_value(form.document)
     if not paper and text_value(form.invoice):
         # The supplier's bill is the document, and need not be typed twice.
-        bill = in_cluster_language(messages.gettext("Invoice %(number)s", number=text_value(form.invoice)))
+        bill = in_cluster_language(pgettext("tax invoice", "Invoice %(number)s", number=text_value(form.invoice)))
         paper = ", ".join(filter(None, (bill, text_value(form.supplier))))
 
     def post() -> Entry:
@@ -187,7 +187,7 @@ def _book(form: EntryForm, wrong: Entry | None) -> Entry:
         _ask_if_known(form, key, legs, legs_of(wrong) if wrong else [])
     if wrong is not None and find_made(key) is None:
         if file is None and _is_unchanged(wrong, on, text_value(form.text), paper, legs):
-            raise InputError(_("You have not changed anything."))
+            raise InputError(_("You have not made any changes."))
         return correct_by_hand(actor(), wrong, post)
     return post()
 

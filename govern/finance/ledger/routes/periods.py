@@ -156,7 +156,7 @@ def ask_reopen_create(closing: Closing) -> Response:
     if form.validate_on_submit() and accepted(
         form, lambda: ask_reopening(actor(), closing, reason=text_value(form.reason))
     ):
-        flash_message(_("A second person must now agree."), kind="info")
+        flash_message(_("A second person must now approve this."), kind="info")
         return redirect(url_for("ledger.closings"), code=303)
     return page("ledger/reopen.html", form=form, closing=closing)
 

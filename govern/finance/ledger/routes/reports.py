@@ -24,8 +24,8 @@ from govern.web.pages import page
 from govern.web.paging import cut, keyset
 
 SIDES = {
-    AccountKind.ASSET: _l("What the cluster owns"),
-    AccountKind.LIABILITY: _l("What the cluster owes"),
+    AccountKind.ASSET: _l("Assets"),
+    AccountKind.LIABILITY: _l("Liabilities"),
     AccountKind.EQUITY: _l("Equity"),
 }
 

@@ -52,10 +52,10 @@ CHART = (
     (RECEIVABLES, _("Receivables from members"), AccountKind.ASSET),
     (TAX_WITHHELD, _("Tax withheld by members"), AccountKind.ASSET),
     (OTHER_RECEIVABLES, _("Other receivables"), AccountKind.ASSET),
-    (BETWEEN_FUNDS, _("Between funds"), AccountKind.ASSET),
+    (BETWEEN_FUNDS, _("Inter-fund transfers"), AccountKind.ASSET),
     (PAYABLES, _("Payables"), AccountKind.LIABILITY),
     (PREPAYMENTS, _("Prepayments by members"), AccountKind.LIABILITY),
-    (LATER_DUES, _("Dues of later years"), AccountKind.LIABILITY),
+    (LATER_DUES, _("Dues for future years"), AccountKind.LIABILITY),
     (TAX_ON_DUES, _("Tax on dues"), AccountKind.LIABILITY),
     (GRANTS_IN_ADVANCE, _("Grants received in advance"), AccountKind.LIABILITY),
     (OPENING_BALANCES, _("Opening balances"), AccountKind.EQUITY),
@@ -68,7 +68,7 @@ CHART = (
     ("4900", _("Other income"), AccountKind.INCOME),
     ("6000", _("Staff"), AccountKind.EXPENSE),
     ("6100", _("Meetings and travel"), AccountKind.EXPENSE),
-    ("6200", _("Services bought"), AccountKind.EXPENSE),
+    ("6200", _("Purchased services"), AccountKind.EXPENSE),
     (PROJECTS, _("Projects and campaigns"), AccountKind.EXPENSE),
     (BANK_CHARGES, _("Bank charges"), AccountKind.EXPENSE),
     (WRITTEN_OFF, _("Debts written off"), AccountKind.EXPENSE),
@@ -94,7 +94,7 @@ def check_code(code: str) -> str:
     """Return the typed code of an account or fund in capitals; InputError when it is no valid code."""
     plain = code.strip().upper()
     if not CODE.fullmatch(plain):
-        raise InputError(_("A code has up to 12 capitals, digits or hyphens, such as 6210 or G-TOURISM."))
+        raise InputError(_("A code can have up to 12 capital letters, digits or hyphens, such as 6210 or G-TOURISM."))
     return plain
 
 

@@ -71,8 +71,8 @@ def check_balanced(legs: Sequence[LegDraft], currency: str) -> None:
         if fund_total:
             raise RuleBrokenError(
                 _(
-                    "Debits and credits must be equal in each fund. In fund %(fund)s they differ by "
-                    "%(amount)s. To transfer between funds, book to account %(account)s in both.",
+                    "Debits and credits must be equal in each fund. In fund %(fund)s they differ by %(amount)s. "
+                    "To transfer between funds, post to account %(account)s in both.",
                     fund=fund,
                     amount=Money(abs(fund_total), currency),
                     account=BETWEEN_FUNDS,
@@ -151,7 +151,7 @@ def check_by_hand(legs: Sequence[LegDraft]) -> None:
     if reserved:
         raise RuleBrokenError(
             _(
-                "Bills and payments are booked to account %(value)s automatically. Record one of those instead.",
+                "Invoices and payments are posted to account %(value)s automatically. Record one of those instead.",
                 value=min(reserved),
             )
         )

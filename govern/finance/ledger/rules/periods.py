@@ -50,8 +50,8 @@ def check_open(booked_on: date, closed_through: date | None) -> None:
     if closed_through is not None and booked_on <= closed_through:
         raise RuleBrokenError(
             _(
-                "The books are closed up to %(closed)s, so you cannot book on %(day)s. Choose a later "
-                "date, or ask to reopen the period.",
+                "The accounts are closed up to %(closed)s, so you cannot post an entry on %(day)s. Choose a "
+                "later date, or ask to reopen the period.",
                 closed=closed_through,
                 day=booked_on,
             )
@@ -86,7 +86,7 @@ def check_closing(points: Sequence[ClosingPoint], last_on: date, today: date, cl
         raise RuleBrokenError(_("You can only close a period after its last day."))
     if closed_through is not None and last_on <= closed_through:
         raise RuleBrokenError(
-            _("The books are already closed up to %(closed_through)s.", closed_through=closed_through)
+            _("The accounts are already closed up to %(closed_through)s.", closed_through=closed_through)
         )
     failed = [str(point.text) for point in points if point.blocking and not point.holds]
     if failed:

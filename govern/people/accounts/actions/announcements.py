@@ -72,7 +72,7 @@ def _word_ending(actor: Actor, ended: Appointment, successor: str) -> tuple[str,
             label=label,
         )
     return subject, _(
-        "%(actor)s has recorded the end of your appointment for %(label)s.", actor=actor.signature, label=label
+        "%(actor)s has recorded that your appointment for %(label)s has ended.", actor=actor.signature, label=label
     )
 
 
@@ -147,7 +147,7 @@ def tell_duties(user: User) -> None:
             queue_mail(
                 key=f"duties:{user.id}:{today}:{reader.id}",
                 to=reader.email,
-                subject=_("%(name)s is leaving, and a vote is affected", name=user.name),
+                subject=_("%(name)s is leaving, which affects a vote", name=user.name),
                 text=[_("%(name)s leaves", name=user.name) + ":", listing, closing],
                 user_id=reader.id,
             )
@@ -197,7 +197,7 @@ def _tell(actor: Actor, reader: User, began: Sequence[Appointment], ended: Seque
         queue_mail(
             key=f"posts:{token_hex(8)}:{reader.id}",
             to=reader.email,
-            subject=_("Change to who acts for %(label)s", label=get_appointment_label(first)),
+            subject=_("Change of representatives for %(label)s", label=get_appointment_label(first)),
             text=[_("%(actor)s has recorded:", actor=actor.signature), Listing(items)],
             button=(_("See current appointments"), overview),
             user_id=reader.id,

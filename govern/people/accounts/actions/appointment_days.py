@@ -83,8 +83,8 @@ def tell_after_deputy(arguments: Mapping[str, Any]) -> None:
             ballots = list_ballots(delegate, held)
             if ballots:
                 label = get_appointment_label(appointment)
-                subject = _("You are once again the only person voting on behalf of %(label)s", label=label)
-                said = _("%(name)s no longer stands in for you.", name=appointment.user.name)
+                subject = _("You are now the only person voting on behalf of %(label)s again", label=label)
+                said = _("%(name)s is no longer your deputy.", name=appointment.user.name)
                 _write(f"back:{appointment.id}", delegate, subject, said, *ballots)
 
 

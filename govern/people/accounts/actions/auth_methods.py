@@ -38,7 +38,10 @@ def start_second_step(actor: Actor, user: User, *, secret: str, code: str) -> li
     step = keys.totp_step(secret, keys.plain_code(code), clock.now())
     if step is None:
         raise RuleBrokenError(
-            _("This is not your authenticator's current code. Check its clock and enter the next code.")
+            _(
+                "This code is incorrect. Check the time on your device, then enter the next code from your "
+                "authenticator."
+            )
         )
     user.totp_secret = secret
     user.totp_last_step = step

@@ -15,7 +15,7 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 
 ACCOUNT_CLOSED = _(
-    "Your account has been closed and you have been signed out on all devices. You no longer act for anybody."
+    "Your account has been closed and you have been signed out on all devices. You no longer have any roles."
 )
 
 

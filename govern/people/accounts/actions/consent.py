@@ -61,10 +61,10 @@ def ask_secretariat(actor: Actor, appointment: Appointment) -> None:
             queue_mail(
                 key=f"seen:{appointment.id}:{reader.id}",
                 to=reader.email,
-                subject=_("Have you seen the document? %(name)s for %(label)s", name=person.name, label=label),
+                subject=_("Check the appointment document: %(name)s for %(label)s", name=person.name, label=label),
                 text=_(
-                    "%(actor)s has named %(name)s as %(role)s of %(label)s. %(name)s can vote once somebody "
-                    "in the secretariat has seen the document.\n\nDocument: %(document)s",
+                    "%(actor)s has named %(name)s as %(role)s of %(label)s. %(name)s can vote once somebody in "
+                    "the secretariat has checked the document.\n\nDocument: %(document)s",
                     actor=actor.signature,
                     name=person.name,
                     role=ROLE_NAMES[appointment.role],

@@ -102,7 +102,10 @@ def _hand_over(actor: Actor, duplicate: User, person: User, appointments: Sequen
     for appointment in appointments:
         if (capacity_of(appointment), appointment.role) in held:
             raise RuleBrokenError(
-                _("%(name)s already has this role at the right address. End it here.", name=person.name)
+                _(
+                    "%(name)s already has this role under the correct email address. End this appointment.",
+                    name=person.name,
+                )
             )
         check_other(appointment.role, actor, person.id)
         if appointment.member_id is not None and appointment.role in CASTS_VOTES:
@@ -149,7 +152,7 @@ def _check_correction(actor: Actor, user: User, email: str, appointments: Sequen
     if has_used_address(user):
         raise RuleBrokenError(explain_fixed_address(user))
     if any(appointment.role not in roles_to_give(actor) for appointment in appointments):
-        raise RuleBrokenError(_("Only a system administrator can correct the address of another one."))
+        raise RuleBrokenError(_("Only a system administrator can correct the address of another system administrator."))
     is_staff_mailbox = not list_staff().isdisjoint(other.id for other in list_people_at(email))
     if is_staff_mailbox and any(appointment.kind is not Capacity.STAFF for appointment in appointments):
         raise RuleBrokenError(_("This address belongs to the secretariat. Enter the person's own address."))
@@ -157,8 +160,9 @@ def _check_correction(actor: Actor, user: User, email: str, appointments: Sequen
 
 def explain_fixed_address(user: User) -> str:
     return _(
-        "%(name)s has used this address, so only they can change it, under “My account”. If they have lost it,"
-        " choose “Replace or end” on their page, and enter them as the successor with the new address.",
+        "%(name)s has used this address, so only they can change it, under “My account”. If they no longer have "
+        "access to it, choose “Replace or end” on their page, and enter them as the successor with the new "
+        "address.",
         name=user.name,
     )
 

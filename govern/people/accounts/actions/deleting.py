@@ -31,7 +31,7 @@ def deletion_of_person(user: User) -> Deletion:
         or_(Appointment.valid_to.is_(None), Appointment.valid_to >= vote.record_date),
     )
     was_counted = (elector.c.vote_id == vote.id) & elector.c.seat_id.in_(sat_then)
-    uses = [(_("What this person has done in Govern"), has_acted), *uses_in(elector, was_counted)]
+    uses = [(_("This person's activity in Govern"), has_acted), *uses_in(elector, was_counted)]
     return Deletion(user, user.name, PARTS, uses)
 
 

@@ -74,8 +74,8 @@ def relieve_predecessors(actor: Actor, appointment_ids: Collection[int], *, by_d
             if backdated and not by_decision and is_elected_term(earlier):
                 raise RuleBrokenError(
                     _(
-                        "%(name)s was elected, so it takes two people to end that term in the past. "
-                        "Record these rows as an election.",
+                        "%(name)s was elected, so ending that term on a past date needs two people. Record these "
+                        "rows as an election.",
                         name=earlier.user.name,
                     )
                 )

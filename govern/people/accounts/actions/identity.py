@@ -64,7 +64,7 @@ def ask_address(user: User, email: str) -> None:
     """
     email = email.strip().lower()
     if email == user.email:
-        raise RuleBrokenError(_("This is already your address."))
+        raise RuleBrokenError(_("This is already your email address."))
     if find_person(email, user.name) is not None:
         raise RuleBrokenError(_("Somebody with your name already has this address. Ask the secretariat."))
     _ask(user, email, to=email)

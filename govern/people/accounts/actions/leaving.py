@@ -122,7 +122,7 @@ def change_seats(actor: Actor, user: User, vacancy: Vacancy, *, document: str) -
 
 def _fill_vacant_seat(actor: Actor, user: User, vacancy: Vacancy, document: str) -> Handover:
     if vacancy.valid_to is not None and vacancy.valid_to < today_here():
-        raise RuleBrokenError(_("The last day has passed. Choose a later one."))
+        raise RuleBrokenError(_("The end date has passed. Choose a later one."))
     handover = Handover()
     departure = Departure(appointment_ids=(), last_day=today_here(), document=document)
     _appoint_successor(actor, user, [vacancy], departure, handover)
@@ -150,9 +150,9 @@ def _check(actor: Actor, offices: Sequence[Sequence[Appointment]], departure: De
     if departure.last_day.year not in YEARS:
         raise InputError(_("Check the year."))
     if departure.last_day < today and not actor.is_staff:
-        raise RuleBrokenError(_("The last day has passed. Choose a later one."))
+        raise RuleBrokenError(_("The end date has passed. Choose a later one."))
     if departure.is_mistake and departure.last_day != today:
-        raise InputError(_("An invitation that was a mistake has no last day. Leave today's date."))
+        raise InputError(_("If the invitation was a mistake, there is no last day to enter. Leave today's date."))
     for first, *_renewals in offices:
         if departure.is_mistake and first.awaits is None:
             raise RuleBrokenError(
@@ -187,7 +187,7 @@ def _vacate(actor: Actor, office: Sequence[Appointment], departure: Departure, h
     vacancy = Vacancy(first, first_day, *last.full_term)
     if departure.term_ends_on is not None:
         if departure.term_ends_on < first_day:
-            raise InputError(_("The last day is before the first. Change one of them."))
+            raise InputError(_("The end date is before the start date. Change one of them."))
         vacancy = Vacancy(first, first_day, departure.term_ends_on, None)
 
     if departure.successor is not None and first.id not in departure.left_vacant and is_last_one(first):
@@ -264,8 +264,12 @@ def _ask_to_check(new: Appointment) -> str:
     name = new.user.name
     dates = dates_of_term(new)
     if dates.last is None:
-        return _("Check the term of %(name)s: it begins on %(day)s and has no last day.", name=name, day=dates.first)
-    return _("Check the term of %(name)s: %(days)s.", name=name, days=dates.words)
+        return _(
+            "Check the term of office for %(name)s: it begins on %(day)s and has no end date.",
+            name=name,
+            day=dates.first,
+        )
+    return _("Check the term of office for %(name)s: %(days)s.", name=name, days=dates.words)
 
 
 def _has_other_dates(new: Appointment, vacancy: Vacancy, departure: Departure) -> bool:
@@ -312,7 +316,7 @@ def _announce(actor: Actor, user: User, handover: Handover) -> None:
         passed_on = [
             Item(detail) for detail in dict.fromkeys(belonging.for_successor for belonging in handover.passed_on)
         ]
-        listings = [Listing(given_up, _("You give up:")), Listing(passed_on, _("You also take over:"))]
+        listings = [Listing(given_up, _("You are giving up:")), Listing(passed_on, _("You are also taking over:"))]
         tell_successor(actor, user, handover.began, listings)
     ended = [*handover.ended, *handover.given_up, *handover.stand_ins]
     if ended or settled:

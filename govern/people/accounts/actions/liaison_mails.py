@@ -73,7 +73,7 @@ def _facts(post: Appointment) -> Facts:
     return Facts(
         [
             Fact(_("Email address"), post.user.email),
-            Fact(_("First day"), post.valid_from),
+            Fact(_("Start date"), post.valid_from),
             Fact(_("Last day"), post.valid_to),
             Fact(_("Document"), post.document, wraps=True),
         ]

@@ -26,9 +26,9 @@ def name_deputy(  # noqa: PLR0913 - the fields of the form
     """Ask the secretariat to confirm this person as a deputy of the actor's department; it hears of it only then."""
     today = today_here()
     if last is not None and last < first:
-        raise RuleBrokenError(_("The last day is before the first. Change one of them."))
+        raise RuleBrokenError(_("The end date is before the start date. Change one of them."))
     if last is not None and last < today:
-        raise RuleBrokenError(_("The last day has passed. Choose a later one."))
+        raise RuleBrokenError(_("The end date has passed. Choose a later one."))
     # The lock keeps a form that is sent twice from naming the person twice.
     department = db.session.get_one(Department, actor.department_id, with_for_update=True)
     user = find_person(email, name) or add_user(actor, email=email, name=name.strip())

@@ -19,7 +19,8 @@ def tell_apart(actor: Actor, newcomer: User) -> None:
         if user.id != newcomer.id and not has_own_proof(user):
             with written_for(user):
                 said = _(
-                    "%(name)s uses this mailbox too. A link sent here no longer shows which of you is signing in.",
+                    "%(name)s also uses this mailbox, so a link sent here can no longer identify which of you is "
+                    "signing in.",
                     name=newcomer.name,
                 )
             send_password_link(actor, user, said=said)

@@ -25,7 +25,7 @@ from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Part
 
 ROLE_NAMES = {
-    Role.DELEGATE: _l("delegate"),
+    Role.DELEGATE: _l("voting representative"),
     Role.ALTERNATE: _l("deputy"),
     Role.DUES_CONTACT: _l("dues contact"),
     Role.MEMBER_ADMIN: _l("member administrator"),
@@ -36,15 +36,15 @@ ROLE_NAMES = {
     Role.TREASURER: _l("treasurer"),
     Role.AUDITOR: _l("auditor"),
     Role.OBSERVER: _l("observer"),
-    Role.LIAISON: _l("department liaison"),
+    Role.LIAISON: _l("government liaison"),
 }
 WORK = {
     Role.DELEGATE: _l(
         "You will vote on behalf of your organisation and get notices of meetings. We will email "
         "you when you need to do something."
     ),
-    Role.ALTERNATE: _l("You can vote on behalf of your organisation when its delegate does not."),
-    Role.DUES_CONTACT: _l("You will get your organisation's bills and can see what it has paid."),
+    Role.ALTERNATE: _l("You can vote on behalf of your organisation when its voting representative does not."),
+    Role.DUES_CONTACT: _l("You will get your organisation's invoices and can see what it has paid."),
     Role.LIAISON: _l(
         "You will respond on behalf of your department when a decision concerns its money or its licences."
     ),
@@ -256,7 +256,7 @@ def invitation_reminder(user: User, held: Appointment, token: str) -> None:
         facts = [
             Fact(_("Acts for"), get_appointment_label(held), wraps=True),
             Fact(_("Role"), Writer(get_locale()).capitalize(_name_roles_of(held)), wraps=True),
-            Fact(_("First day"), held.valid_from),
+            Fact(_("Start date"), held.valid_from),
             Fact(_("Last day"), held.valid_to),
         ]
         queue_mail(
@@ -301,7 +301,7 @@ def appointed(
             key=key,
             to=user.email,
             subject=subject,
-            text=[text, Listing(old_seats, _("You give up:"))],
+            text=[text, Listing(old_seats, _("You are giving up:"))],
             button=(_("Sign in"), config.address("/sign-in")),
             more=list_ballots(user, appointment),
             user_id=user.id,
@@ -337,7 +337,7 @@ def address_withdrawn(user: User, old_email: str) -> None:
                 "The secretariat has replaced this address with another one, so the links in our earlier emails no"
                 " longer work."
             ),
-            more=_("If those emails were meant for you, tell the secretariat. If not, please delete them."),
+            more=_("If those emails were meant for you, tell the secretariat. If not, delete them."),
             user_id=user.id,
         )
 

@@ -148,7 +148,7 @@ def invite(  # noqa: PLR0913 - what an invitation says
     if role is Role.CHAIR:
         check_is_chairs_seat(db.session.get_one(Seat, target))
     if last_day is not None and last_day < day:
-        raise RuleBrokenError(_("The last day has passed. Choose a later one."))
+        raise RuleBrokenError(_("The end date has passed. Choose a later one."))
     if since is not None and (kind not in {Capacity.SEAT, Capacity.OFFICE} or since > day):
         raise RuleBrokenError(
             _("“In office since” is for a seat or office that the person already holds. Leave it empty.")
@@ -272,12 +272,12 @@ def check_invitation(actor: Actor, role: Role, kind: Capacity, target: int | Non
     if (target is not None) is not (kind in appointments.KINDS_WITH_TARGET):
         raise RuleBrokenError(
             _(
-                "Choose who this role is for: a member, a department or a seat (also for a chair). For other "
-                "offices, choose nothing."
+                "Choose the member, department or seat that this role is for. A chair needs a seat. For other "
+                "offices, leave this empty."
             )
         )
     if appointments.needs_document(role) and not document.strip():
-        raise RuleBrokenError(_("Name the document that appoints this person."))
+        raise RuleBrokenError(_("Enter the document that appoints this person."))
 
 
 def _find_same_appointment(
@@ -348,8 +348,8 @@ def check_seat_owner(user: User, seat_id: int, day: date) -> None:
     if owner is not None and acts_for and owner.member_id not in acts_for:
         raise RuleBrokenError(
             _(
-                "This seat belongs to %(owner)s, but %(name)s acts for another member. Choose somebody "
-                "from %(owner)s, or change who the seat belongs to under Bodies.",
+                "This seat belongs to %(owner)s, but %(name)s acts for another member. Choose somebody from "
+                "%(owner)s, or change who the seat belongs to under Board and committees.",
                 owner=owner.name,
                 name=user.name,
             )

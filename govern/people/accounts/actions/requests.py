@@ -18,7 +18,9 @@ def ask_second_person(request: OpenRequest, *details: Part, urgent: bool = False
     occasion = token_hex(8)
     for user, role, _oversees in Answerers().list_for(request):
         with translated_for(user):
-            opening = _("%(name)s needs a second person to agree. Nothing changes until then.", name=request.asked_by)
+            opening = _(
+                "%(name)s needs a second person's approval. Nothing will change until then.", name=request.asked_by
+            )
             queue_mail(
                 key=f"second-person-asked:{occasion}:{user.id}",
                 to=user.email,
@@ -36,7 +38,7 @@ def ask_second_person(request: OpenRequest, *details: Part, urgent: bool = False
 
 
 def tell_asker_of_agreement(actor: Actor, request: OpenRequest) -> None:
-    opening = _("%(name)s has agreed to your request.", name=actor.name)
+    opening = _("%(name)s has approved your request.", name=actor.name)
     _tell_asker(request, key=f"second-person-agreed:{token_hex(8)}", subject=_("Request confirmed"), opening=opening)
 
 

@@ -38,14 +38,14 @@ def report_lost(user: User) -> None:
     )
     if not has_two_rescuers(user):
         said = _(
-            "%(name)s cannot sign in. Call them on a number you know to check that this is true. "
-            "Nobody could confirm your request, so whoever runs the server must help.",
+            "%(name)s cannot sign in. Call them on a number you know to check that this is true. Nobody is "
+            "available to confirm your request, so ask the person who runs the server to help.",
             name=user.name,
         )
     for reader in Answerers().list_for(describe_loss(user)):
         _ask(reader.user, user, key=f"lost:{user.id}:{today_here()}", said=said)
     mails.account_changed(
-        user, _("Somebody started to sign in as you, and reported your phone and recovery codes as lost.")
+        user, _("Somebody tried to sign in as you and reported your phone and recovery codes as lost.")
     )
 
 
@@ -68,8 +68,8 @@ def ask_rescue(actor: Actor, user: User, *, reason: str) -> Rescue:
     record(actor, "second_step.rescue_asked", "user", user.id, after={"request": made.id})
     ask_second_person(describe_rescue(made), urgent=True)
     told = _(
-        "%(actor)s has been told that you have lost your authenticator and your recovery codes. "
-        "You will be able to sign in without them one day after a second person confirms this.",
+        "%(actor)s has been notified that you have lost your authenticator and your recovery codes. You will be "
+        "able to sign in without them one day after a second person confirms this.",
         actor=actor.signature,
     )
     _tell_owner(user, made, told)

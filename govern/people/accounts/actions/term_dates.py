@@ -69,7 +69,7 @@ def agree_to_dates(actor: Actor, appointment: Appointment, *, seen: str) -> None
     request = _get_waiting(appointment, seen)
     check_second_person(actor.user_id, request.asked_by_id)
     if actor.user_id == appointment.user_id:
-        raise RuleBrokenError(_("This is your own term. Somebody else must do this."))
+        raise RuleBrokenError(_("This is your own term of office, so somebody else must make this change."))
     if request.term_was != dates_of_term(appointment).mark:
         raise RuleBrokenError(_("The term has changed since this was requested. Refuse the request."))
     # Again, because somebody else may have been given the seat since.
@@ -100,7 +100,7 @@ def _get_waiting(appointment: Appointment, seen: str) -> TermRequest:
     if request is None:
         raise RuleBrokenError(NOTHING_WAITS)
     if request.dates.mark != seen:
-        raise RuleBrokenError(_("The request has changed. Read it, then send this form again."))
+        raise RuleBrokenError(_("The request has changed. Read it, then submit this form again."))
     return request
 
 
@@ -122,7 +122,7 @@ def _check(actor: Actor, appointment: Appointment, new: TermDates) -> None:
         )
     for added in list_added_days(old, new):
         if actor.user_id == appointment.user_id:
-            raise RuleBrokenError(_("This is your own term. Somebody else must do this."))
+            raise RuleBrokenError(_("This is your own term of office, so somebody else must make this change."))
         if appointment.seat_id is not None:
             _check_seat(appointment, db.session.get_one(Seat, appointment.seat_id), added)
         else:
@@ -141,7 +141,7 @@ def _check_role(actor: Actor, appointment: Appointment, added: TermDates) -> Non
     if role is Role.ADMIN and not actor.has(Role.ADMIN):
         raise RuleBrokenError(_("You cannot invite somebody to this role."))
     if must_confirm(role, actor, appointment.user_id, list_staff()):
-        raise RuleBrokenError(_("The member must confirm this person's vote. Appoint them again instead."))
+        raise RuleBrokenError(_("The member must confirm this person's right to vote. Appoint them again instead."))
     check_sole_holder(appointment, added)
     if appointment.member_id is not None:
         check_mandate(appointment.user, role, appointment.member_id, added)
@@ -152,11 +152,11 @@ def _check_member_stayed(appointment: Appointment, dates: TermDates) -> None:
     day = min(dates.end, max(today_here(), dates.first))
     if db.session.scalar(select(Appointment.id).where(Appointment.id == appointment.id, lost_by(day))) is not None:
         if appointment.member_id is not None:
-            raise RuleBrokenError(_("This role ended when the member left. It cannot run past that day."))
+            raise RuleBrokenError(_("This role ended when the member left. It cannot continue after that date."))
         raise RuleBrokenError(
             _(
-                "This seat fell vacant when a member left. A term cannot run past that day. "
-                "Invite the person again instead."
+                "This seat fell vacant when a member left. A term cannot continue after that date. Invite the "
+                "person again instead."
             )
         )
 
@@ -173,7 +173,7 @@ def _check_seat(appointment: Appointment, seat: Seat, added: TermDates) -> None:
         held = TermDates(term.first, term.ends)
         if held.overlaps(added):
             raise RuleBrokenError(
-                _("%(name)s has this seat %(days)s. Correct that term first.", name=term.user.name, days=held.words)
+                _("%(name)s holds this seat %(days)s. Correct that term first.", name=term.user.name, days=held.words)
             )
     # An organisation can pass its limit of seats on any day on which another term begins.
     for day in sorted(days):
@@ -259,7 +259,9 @@ def _announce(actor: Actor, appointment: Appointment, old: TermDates, new: TermD
         if reader.id == actor.user_id:
             continue
         with translated_for(reader):
-            opening = _("%(actor)s has corrected the term of %(name)s.", actor=actor.name, name=appointment.user.name)
+            opening = _(
+                "%(actor)s has corrected the term of office for %(name)s.", actor=actor.name, name=appointment.user.name
+            )
             queue_mail(
                 key=f"term-corrected:{occasion}:{reader.id}",
                 to=reader.email,

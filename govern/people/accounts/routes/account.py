@@ -122,11 +122,11 @@ def _new_hash(form: PasswordForm) -> str:
     release()
     asked = has_one and asks_present_password(*describe_sign_in())
     if asked and not check_password(email, secret(form.current), visitor=visitor(), only=key):
-        form.current.errors = [_("This is not your current password.")]
+        form.current.errors = [_("The current password you entered is incorrect.")]
         return ""
     if not has_one and not sign_in.is_fresh(*describe_sign_in()):
         raise NotAllowedError(
-            _("First sign in again using a link. You can set your first password within half an hour of signing in.")
+            _("Sign in again using a link first. You can then set your first password within half an hour.")
         )
     try:
         sign_in.check_password(secret(form.password), email=email, name=name)

@@ -36,7 +36,7 @@ def remind_and_say(invitations: Sequence[Invitation]) -> None:
     elif invitations:
         flash_message(_("They have already been reminded today. You can remind them again tomorrow."), kind="warn")
     else:
-        flash_message(_("There are no invitations left to accept."))
+        flash_message(_("No invitations are waiting to be accepted."))
 
 
 @people_bp.route("/people/uninvited", methods=["GET", "POST"])

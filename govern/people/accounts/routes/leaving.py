@@ -108,7 +108,7 @@ def _say_what_was_done(user: User, handover: Handover, last_day: date) -> None:
     if last_day > today_here():
         sentences.append(_("The last day is %(day)s.", day=shown(last_day)))
     if handover.is_closed:
-        sentences.append(_("The account of %(name)s has been closed.", name=user.name))
+        sentences.append(_("The account for %(name)s has been closed.", name=user.name))
     if handover.began:
         taken = "; ".join(map(appointment_text, handover.began))
         sentences.append(_("%(name)s takes over: %(what)s.", name=handover.began[0].user.name, what=taken))
@@ -125,12 +125,14 @@ def warn_of_what_is_left(handover: Handover) -> None:
     warnings = []
     for appointment in handover.kept:
         if appointment.ended_at is None:
-            warnings.append(_("%(name)s stays until the successor has accepted.", name=appointment.user.name))
+            warnings.append(_("%(name)s stays in post until the successor has accepted.", name=appointment.user.name))
     for appointment in handover.given_up:
         label = get_appointment_label(appointment)
         warnings.append(_("%(name)s gives up the seat %(seat)s.", name=appointment.user.name, seat=label))
     if handover.asks_second_person:
-        warnings.append(_("The elected term has ended today. A second person must agree to the earlier last day."))
+        warnings.append(
+            _("The elected term has been ended as of today. A second person must approve the earlier end date.")
+        )
     warnings += handover.warnings
     for warning in dict.fromkeys(warnings):
         flash_message(warning, kind="warn")
@@ -185,7 +187,7 @@ def _describe_consequence(appointment: Appointment) -> Any:
     if appointment.seat_id and (term_ends_on := appointment.valid_to or appointment.term_to):
         return _("The current term ends on %(day)s.", day=shown(term_ends_on))
     if is_last_one(appointment):
-        return _("%(name)s stays until the successor has accepted.", name=appointment.user.name)
+        return _("%(name)s stays in post until the successor has accepted.", name=appointment.user.name)
     if appointment.department_id and not appointment.rank:
         return _(
             "The department's deputies will stay in post, so that somebody can respond. End their appointments"
@@ -199,7 +201,7 @@ def _describe_consequence(appointment: Appointment) -> Any:
         if other.role is Role.ALTERNATE and other.valid_to is None and user.id != appointment.user_id
     ]
     if others:
-        return _("%(names)s can vote until there is a new delegate.", names=", ".join(others))
+        return _("%(names)s can vote until there is a new voting representative.", names=", ".join(others))
     return _("Without a successor, nobody can vote on this member's behalf.")
 
 

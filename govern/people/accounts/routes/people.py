@@ -212,7 +212,7 @@ def _invite(form: InvitationForm) -> Appointment:
     role = Role(form.role.data)
     if key and appointments.KIND_OF[role] is not Capacity(kind):
         raise RuleBrokenError(
-            _("This role does not match your selection. Choose a member, a seat or a department that goes with it.")
+            _("This role does not go with your selection. Choose a member, seat or department that suits the role.")
         )
     target = None
     target_name = ""
@@ -238,7 +238,7 @@ def _invite(form: InvitationForm) -> Appointment:
 def export() -> Response:
     words = request.args.get("q", "").strip()
     found = people_statement(actor(), today_here(), words=words, awaited=True)
-    head = [_("Name"), _("E-mail"), _("Role"), _("Acts for"), _("Since"), _("Until"), _("Document"), _("Status")]
+    head = [_("Name"), _("Email"), _("Role"), _("Acts for"), _("Since"), _("Until"), _("Document"), _("Status")]
     rows: list[list[Cell]] = [
         [
             row.User.name,

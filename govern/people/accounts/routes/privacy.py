@@ -54,7 +54,7 @@ def privacy(user: User) -> Response:
     if submitted(
         form,
         lambda: erasure_actions.request_erasure(actor(), user, reason=text_value(form.reason)),
-        _("A second person must now agree."),
+        _("A second person must now approve this."),
     ):
         return redirect(url_for("people.privacy", user_id=user.id), code=303)
     return _erasure_page(user, form)

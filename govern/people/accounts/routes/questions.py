@@ -41,7 +41,9 @@ def ask_about_rescue(rescue_id: int) -> Question:
         agree=lambda actor: confirm_rescue(actor, rescue),
         refuse=lambda actor: stop_rescue(actor, rescue),
         facts=[Fact(_("Email address"), rescue.user.email)],
-        notes=[_("A day after you confirm, this person can sign in without a code. They will get a link to stop it.")],
+        notes=[
+            _("A day after you confirm, this person can sign in without a code. They will get a link to cancel this.")
+        ],
     )
 
 

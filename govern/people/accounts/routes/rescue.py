@@ -46,8 +46,8 @@ def _say_what_follows(user: User) -> None:
         flash_message(message)
     else:
         message = _(
-            "This requires two other people, but there are not enough. "
-            "Whoever runs the server can do it at once with this command:"
+            "This needs two other people, but there are not enough available. The person who runs the server can "
+            "do it straight away with this command:"
         )
         flash_message(f"{message} govern unlock {user.email}", kind="warn")
 

@@ -40,7 +40,7 @@ def correct_term(appointment: Appointment) -> Response:
         new = TermDates(date_value(form.first_day), form.last_day.data)
         actions.correct_term(actor(), appointment, new, reason=text_value(form.reason))
 
-    if submitted(form, act, _("A second person must now agree.") if elected else _("Term of office corrected")):
+    if submitted(form, act, _("A second person must now approve this.") if elected else _("Term of office corrected")):
         if elected:
             return _to_request(appointment)
         today = today_here()
@@ -49,7 +49,7 @@ def correct_term(appointment: Appointment) -> Response:
         has_stopped = not appointment.valid_from <= today <= (appointment.valid_to or today)
         if dates.first <= today <= dates.end and has_stopped:
             text = _(
-                "With these dates %(name)s is not in office today. If that is wrong, correct them again.",
+                "With these dates, %(name)s is not in office today. If that is wrong, correct the dates again.",
                 name=appointment.user.name,
             )
             flash_message(text, kind="warn")

@@ -31,8 +31,8 @@ class Ending(StrEnum):
 
 
 ENDINGS = {
-    Ending.SERVED: _("They held it until it was ended"),
-    Ending.DECLINED: _("They declined, and never held it"),
+    Ending.SERVED: _("They held the position until it ended"),
+    Ending.DECLINED: _("They declined and never held the position"),
     Ending.MISTAKE: _("The invitation was a mistake"),
 }
 AGREED_FIRST = frozenset({Awaits.MEMBER, Awaits.SECRETARIAT})
@@ -116,7 +116,8 @@ def check_mandate(role: Role, *, votes_for: Iterable[str], delegate: str) -> Non
     if role is Role.DELEGATE and delegate:
         raise RuleBrokenError(
             _(
-                "%(delegate)s is already the delegate. End that appointment first, or replace the delegate.",
+                "%(delegate)s is already the voting representative. End that appointment first, or replace the "
+                "voting representative.",
                 delegate=delegate,
             )
         )

@@ -45,14 +45,14 @@ def may_end_deputy(actor: Actor, member: object, appointment: Post) -> bool:
 def check_absence(first: date, last: date, today: date) -> None:
     """Refuse days for a deputy that are in the wrong order, have passed, or are too many for an absence."""
     if last < first:
-        raise RuleBrokenError(_("The last day is before the first. Change one of them."))
+        raise RuleBrokenError(_("The end date is before the start date. Change one of them."))
     if last < today:
-        raise RuleBrokenError(_("The last day has passed. Choose a later one."))
+        raise RuleBrokenError(_("The end date has passed. Choose a later one."))
     if not _is_short(first, last):
         raise RuleBrokenError(
             _(
-                "A deputy can vote on your behalf for up to %(days)s days. If you will be away for "
-                "longer, ask the secretariat to appoint another delegate.",
+                "A deputy can vote on your behalf for up to %(days)s days. If you will be away for longer, ask "
+                "the secretariat to appoint another voting representative.",
                 days=LONGEST_ABSENCE.days,
             )
         )

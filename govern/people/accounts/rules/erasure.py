@@ -7,9 +7,9 @@ from govern.kernel.messages import gettext as _
 def check_erasure(*, acts: bool) -> None:
     """Refuse to erase somebody who still ``acts`` in a role."""
     if acts:
-        raise RuleBrokenError(_("This person still acts for somebody. End or replace the appointments first."))
+        raise RuleBrokenError(_("This person still has active roles. End or replace their appointments first."))
 
 
 def pseudonym(user_id: int) -> tuple[str, str]:
     """Return the name and address that replace those of an erased person. Nobody can own the address (RFC 2606)."""
-    return _("Former person %(number)s", number=str(user_id)), f"erased-{user_id}@erased.invalid"
+    return _("Anonymised person %(number)s", number=str(user_id)), f"erased-{user_id}@erased.invalid"

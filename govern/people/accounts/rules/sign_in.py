@@ -85,4 +85,4 @@ def check_password(password: str, *, email: str, name: str) -> None:
 def check_not_own(user_id: int, actor: Actor) -> None:
     """Refuse to take away one's own second step through the secretariat's procedure, which asks for no code."""
     if actor.user_id == user_id:
-        raise RuleBrokenError(_("This is your own account. Two other people must do it."))
+        raise RuleBrokenError(_("This is your own account, so two other people must make this change."))

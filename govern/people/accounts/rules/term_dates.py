@@ -50,7 +50,7 @@ def check_new_dates(old: TermDates, new: TermDates) -> None:
     if any(day.year not in YEARS for day in new if day):
         raise InputError(_("Check the year of both dates."))
     if new.end < new.first:
-        raise InputError(_("The last day is before the first. Change one of them."))
+        raise InputError(_("The end date is before the start date. Change one of them."))
     if new == old:
         raise InputError(_("The term already has these dates."))
 

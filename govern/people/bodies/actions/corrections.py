@@ -69,7 +69,7 @@ def agree_to_correction(actor: Actor, seat: Seat, *, seen: str) -> None:
     request = _get_waiting(seat, seen)
     check_second_person(actor.user_id, request.asked_by_id)
     if actor.user_id in describe_seat_request(request).conflicted_ids:
-        raise RuleBrokenError(_("This is your own term. Somebody else must do this."))
+        raise RuleBrokenError(_("This is your own term of office, so somebody else must make this change."))
     # Again, because the seat may have been filled since, or another one made the chair's.
     _check(seat, request.facts, request.first_day)
     _store(actor, seat, request.facts, request.first_day, request.reason)
@@ -108,7 +108,7 @@ def _get_waiting(seat: Seat, seen: str) -> SeatRequest:
     if request is None:
         raise RuleBrokenError(NOTHING_WAITS)
     if request.fingerprint != seen:
-        raise RuleBrokenError(_("The request has changed. Read it, then send this form again."))
+        raise RuleBrokenError(_("The request has changed. Read it, then submit this form again."))
     return request
 
 
@@ -124,7 +124,7 @@ def _check(seat: Seat, facts: SeatFacts, first_day: date) -> None:
     day_ends = last_instant_of(first_day)
     changes_later = any(each.begins_at and each.begins_at > day_ends for each in queries.list_versions(seat.id))
     if facts == facts_on(seat, first_day) and not changes_later:
-        raise InputError(_("You have not changed anything."))
+        raise InputError(_("You have not made any changes."))
 
 
 def check_one_holder(seat: Seat) -> None:
@@ -139,7 +139,7 @@ def _check_vacant(seat: Seat, first_day: date) -> None:
     if holders:
         raise RuleBrokenError(
             _(
-                "%(name)s holds this seat on or after that day. Only a vacant seat can be abolished.",
+                "%(name)s holds this seat on or after that date. Only a vacant seat can be abolished.",
                 name=holders[0].name,
             )
         )

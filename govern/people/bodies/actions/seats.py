@@ -162,7 +162,7 @@ def remove_unused_seats(actor: Actor, seat_ids: Collection[int]) -> None:
         if seat.id in referred:
             raise RuleBrokenError(
                 _(
-                    "This import cannot be undone, because the following came into use after it: %(what)s.",
+                    "You cannot undo this import, because the following have been used since: %(what)s.",
                     what=seat.label,
                 )
             )

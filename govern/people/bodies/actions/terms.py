@@ -44,9 +44,9 @@ def renew_terms(
     """
     ending = queries.list_ending(body.id, today_here())
     if not ending:
-        raise RuleBrokenError(_("No terms of office are ending soon."))
+        raise RuleBrokenError(_("No terms of office are due to end soon."))
     if not document.strip():
-        raise RuleBrokenError(_("Name the decision that gives them another term."))
+        raise RuleBrokenError(_("Enter the decision that reappoints them."))
     began: dict[int, Appointment] = {}
     # A chair of earlier releases holds the seat by two appointments, which are one term.
     terms = {(old.seat_id, user.id): (old, user, ends_on) for old, user, ends_on in ending}
@@ -67,7 +67,7 @@ def _renew(actor: Actor, old: Appointment, dates: TermDates, document: str) -> A
     if until is not None and until.year not in YEARS:
         raise InputError(_("Check the year."))
     if dates.end < first_day:
-        raise InputError(_("The last day is before the first. Change one of them."))
+        raise InputError(_("The end date is before the start date. Change one of them."))
     stays = old.valid_to is None
     has_lapsed = not stays and first_day <= today
     if has_lapsed:
@@ -88,7 +88,7 @@ def _renew(actor: Actor, old: Appointment, dates: TermDates, document: str) -> A
         renewed.valid_to = None
         renewed.term_to = until
     if renewed.valid_to is not None and renewed.valid_to < today:
-        raise RuleBrokenError(_("The last day has passed. Choose a later one."))
+        raise RuleBrokenError(_("The end date has passed. Choose a later one."))
     if has_lapsed:
         check_sole_holder(renewed, TermDates(first_day, renewed.valid_to))
         past_corrected.send(renewed)

@@ -51,7 +51,7 @@ def new() -> Response:
         return actions.add_body(actor(), code=form.code.data or "", name=form.name.data or "", kind=kind)
 
     if form.validate_on_submit() and (body := attempt(form, act)):
-        flash_message(_("Body added"))
+        flash_message(_("Governing body added"))
         return redirect(url_for(".show", body_id=body.id), code=303)
     return page("bodies/new.html", form=form)
 

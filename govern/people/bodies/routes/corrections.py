@@ -42,7 +42,7 @@ def _correction_page(seat: Seat, form: AbolishForm, read_facts: Callable[[], Sea
     def act() -> Response:
         first_day = date_value(form.first_day)
         if actions.correct_seat(actor(), seat, read_facts(), first_day=first_day, reason=text_value(form.reason)):
-            flash_message(_("A second person must now agree."))
+            flash_message(_("A second person must now approve this."))
             return _to_request(seat)
         flash_message(_("The seat has been changed. Votes that are already open are not affected."))
         return redirect(url_for(".edit_seat", seat_id=seat.id), code=303)

@@ -22,7 +22,7 @@ def find_mail_warning() -> MailWarning | None:
     outage = find_shown_outage()
     if outage is None:
         return None
-    headline = _("Some emails are not going out") if outage is Outage.HELD else _("Emails are not going out")
+    headline = _("Some emails are not being sent") if outage is Outage.HELD else _("Emails are not being sent")
     if not (current_user.is_authenticated and current_user.actor.is_staff):
         # What is held may be a few mistyped addresses, which are the secretariat's business alone.
         return None if outage is Outage.HELD else MailWarning(headline)

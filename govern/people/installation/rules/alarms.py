@@ -29,11 +29,11 @@ ALARMS = {
         _("Keep the older backups. Deal with the errors under Settings > System, and back up again."),
     ),
     Event.CHECK_FAILED: (
-        _("The check found errors in the record"),
+        _("The check found errors in the records"),
         _("Keep all backups. The errors are listed under Settings > System."),
     ),
     Event.WITNESS_FAILED: (
-        _("The check against a saved head found errors"),
+        _("The check against a saved checkpoint found errors"),
         _("Keep all backups. To see the errors, run on the server: govern check --witness FILE"),
     ),
     Event.RESTORED: (

@@ -17,7 +17,7 @@ def warning_stage(expires_on: date, today: date) -> int | None:
 
 def expiry_advice(day: date) -> str:
     return _(
-        "The expiry date of the secret for Microsoft 365 is %(day)s. Without a new one, no email goes out from then "
-        "on. The administrator enters it, with its date, under Settings > Email.",
+        "The secret for Microsoft 365 expires on %(day)s. After that, no emails will be sent until it is "
+        "replaced. The administrator can enter the new secret and its expiry date under Settings > Email.",
         day=day,
     )

@@ -78,7 +78,7 @@ def _advice(error: Exception, answer: str) -> str:
         return _("Google needs an app password here, not the account password.")
     if isinstance(error, ssl.SSLCertVerificationError):
         if error.verify_code in WRONG_NAME:
-            return _("Its certificate is not valid for this name. Enter the name given by your provider.")
+            return _("The mail server's certificate is not valid for this name. Enter the name given by your provider.")
         return _("The mail server's certificate cannot be trusted: %(reason)s.", reason=error.verify_message)
     cause = cause_in(answer)
     if cause in {Cause.LIMIT, Cause.PACE}:

@@ -19,5 +19,5 @@ REASONS = {
     Outage.NO_SERVER: _("The administrator has not set up email yet."),
     Outage.PAUSED: _("The mail server is not accepting them."),
     Outage.HELD: _("The mail server is not accepting them."),
-    Outage.NO_WORKER: _("The worker, which sends them, is not running."),
+    Outage.NO_WORKER: _("The background service that sends them is not running."),
 }

@@ -37,7 +37,7 @@ class Series:
 SERIES = {
     series.name: series
     for series in (
-        Series("invoice", _("Last bill or correction"), prefix="", digits=4, is_gapless=True),
+        Series("invoice", _("Last invoice or credit note"), prefix="", digits=4, is_gapless=True),
         Series("decision", _("Last decision"), prefix="", digits=3, is_gapless=True),
         Series("application", _("Last application"), prefix="A-", digits=3),
         Series("case", _("Last complaint"), prefix="C-", digits=3),

@@ -63,9 +63,11 @@ def zone_sign(here: str, packaged: str, today: date) -> Sign:
     """Judge the age of the time-zone rules, from the releases (such as 2026f) of the system and of Govern's package."""
     newest = max(here, packaged)
     if int(newest[:4]) < today.year - 1:
-        text = _("The time-zone rules are version %(release)s: deadlines may be wrong. Upgrade Govern.", release=newest)
+        text = _(
+            "The time zone data is version %(release)s, so deadlines may be wrong. Upgrade Govern.", release=newest
+        )
         return Sign(WARN, "time zones", text)
-    return Sign(OK, "time zones", _("The time-zone rules are version %(release)s.", release=newest))
+    return Sign(OK, "time zones", _("The time zone data is version %(release)s.", release=newest))
 
 
 def paper_sign(*, able: bool) -> Sign:
@@ -80,8 +82,8 @@ def unsealed_sign(reason: str) -> Sign:
 
 def old_database_sign(file: str) -> Sign:
     text = _(
-        "%(file)s is left from the move to PostgreSQL. Delete it when all works: "
-        "erasing personal data does not reach it.",
+        "%(file)s is left over from the move to PostgreSQL. Delete it once everything works, because erasing "
+        "personal data does not affect this file.",
         file=file,
     )
     return Sign(WARN, "old database", text)
@@ -101,10 +103,10 @@ def backup_sign(last: datetime | None, now: datetime) -> Sign:
 def worker_sign(round_at: datetime | None, started_at: datetime | None, now: datetime) -> Sign:
     """Judge whether the worker runs, from its last round and from when it was started."""
     if round_at is not None and now - round_at <= ROUND_AGE:
-        return Sign(OK, "worker", _("The worker is running."))
+        return Sign(OK, "worker", _("The background service is running."))
     if started_at is not None and abs(now - started_at) <= START_AGE:
-        return Sign(OK, "worker", _("The worker is starting."))
-    text = _("The worker is not running, so no emails are going out. On the server, run: govern work")
+        return Sign(OK, "worker", _("The background service is starting."))
+    text = _("The background service is not running, so no emails are going out. On the server, run: govern work")
     return Sign(WARN, "worker", text)
 
 
@@ -128,7 +130,7 @@ def waiting_sign(since: datetime, reason: str) -> Sign:
 
 def paused_sign(since: datetime, remedy: str, reason: str) -> Sign:
     text = _(
-        "No email has gone out since %(time)s. %(remedy)s The reason given: %(reason)s",
+        "No email has been sent since %(time)s. %(remedy)s Reason given: %(reason)s",
         time=since,
         remedy=remedy,
         reason=reason,

@@ -68,7 +68,7 @@ def send_answer(application: Application, address: str, appeal_on: date) -> None
             outcome = _(
                 "%(name)s has been admitted as a member of %(cluster)s.", name=application.name, cluster=cluster.name
             )
-            begins = _("Membership begins when the first dues are paid. The bill will be sent separately.")
+            begins = _("Membership begins when the first dues are paid. The invoice will be sent separately.")
             text = [Outcome(outcome, good=True), begins]
         else:
             outcome = _("The application from %(name)s has been refused.", name=application.name)

@@ -277,7 +277,7 @@ def tell_applicant(actor: Actor, application: Application, *, reasons: str, link
     check_state(state_of(application), ApplicationState.ADMITTED, ApplicationState.REFUSED)
     check_reasons(application.outcome, reasons)
     if application.told_on is not None:
-        raise RuleBrokenError(_("The answer was already written on %(day)s.", day=application.told_on))
+        raise RuleBrokenError(_("The reply was already written on %(day)s.", day=application.told_on))
     application.reasons = reasons.strip()
     application.told_on = today_here()
     # The deadline is stored, so that a later change of the by-laws does not move what the applicant was told.
@@ -291,7 +291,7 @@ def note_refusal_posted(actor: Actor, application: Application) -> None:
     """Start the days to appeal today, on the secretariat's word that it has sent the refusal by letter."""
     check_state(state_of(application), ApplicationState.REFUSED)
     if application.told_on is None or application.appeal_on is None or find_appeal_period(application):
-        raise RuleBrokenError(_("This step is not possible in the current state of the application."))
+        raise RuleBrokenError(_("You cannot take this step at the application's current stage."))
     today = today_here()
     application.appeal_on += today - application.told_on
     application.told_on = today
@@ -308,7 +308,7 @@ def appeal(actor: Actor, application: Application, *, grounds: str) -> None:
     period = find_appeal_period(application)
     check_appeal(period.last_day if period else None, today)
     if not grounds.strip():
-        raise RuleBrokenError(_("Say what the assembly should reconsider."))
+        raise RuleBrokenError(_("Explain what the assembly should reconsider."))
     application.appealed_on = today
     application.appeal_grounds = grounds.strip()
     db.session.flush()
@@ -322,8 +322,8 @@ def propose_appeal(actor: Actor, application: Application) -> int:
         raise RuleBrokenError(_("This appeal is already before the assembly."))
     text = in_cluster_language(
         _(
-            "The assembly admits %(name)s against the board's refusal of %(day)s.\n\n"
-            "The board's reasons: %(reasons)s\n\nThe applicant's grounds: %(grounds)s",
+            "The assembly admits %(name)s, overturning the board's refusal of %(day)s.\n\nThe board's reasons: "
+            "%(reasons)s\n\nThe applicant's grounds: %(grounds)s",
             name=application.name,
             day=application.decided_on,
             reasons=application.reasons,

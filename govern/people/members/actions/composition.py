@@ -18,7 +18,7 @@ from govern.services.cluster.queries import in_cluster_language, today_here
 def add_minimum(actor: Actor, *, label: str, category: Category, least: int, scope: str = "") -> None:
     """Require at least ``least`` members of ``category``; with ``scope``, only holders of such a licence count."""
     if least < 1:
-        raise RuleBrokenError(_("A minimum must be at least 1."))
+        raise RuleBrokenError(_("The minimum must be 1 or more."))
     minimum = CompositionMinimum(label=label.strip(), category_id=category.id, least=least, scope=scope.strip())
     db.session.add(minimum)
     db.session.flush()

@@ -32,7 +32,7 @@ def name_deputy(actor: Actor, member: Member, user: User, *, first: date, last: 
                     last=deputy.valid_to,
                 )
             )
-    document = in_cluster_language(_("Named by the delegate, %(name)s", name=actor.name))
+    document = in_cluster_language(_("Named by the voting representative, %(name)s", name=actor.name))
     return appoint_representative(
         actor, member, user, role=Role.ALTERNATE, valid_from=first, valid_to=last, document=document
     )
@@ -40,4 +40,8 @@ def name_deputy(actor: Actor, member: Member, user: User, *, first: date, last: 
 
 def end_deputy(actor: Actor, appointment: Appointment) -> None:
     """End a deputy's appointment, because the delegate is back early or wants somebody else."""
-    dismiss(actor, appointment, document=in_cluster_language(_("Ended by the delegate, %(name)s", name=actor.name)))
+    dismiss(
+        actor,
+        appointment,
+        document=in_cluster_language(_("Ended by the voting representative, %(name)s", name=actor.name)),
+    )

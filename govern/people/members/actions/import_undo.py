@@ -104,7 +104,9 @@ def _refuse_changed_since(updates: Sequence[ImportChange]) -> None:
     if names:
         distinct = dict.fromkeys(names)
         what = _first_names(distinct, len(distinct))
-        raise RuleBrokenError(_("Changed again since this import: %(what)s. Correct these by hand instead.", what=what))
+        raise RuleBrokenError(
+            _("These have changed since the import: %(what)s. Correct them manually instead.", what=what)
+        )
 
 
 def _refuse_in_use(created_ids: Mapping[str, set[int]]) -> None:
@@ -124,7 +126,7 @@ def _refuse_in_use(created_ids: Mapping[str, set[int]]) -> None:
         names = (_name_of(kind, key) for kind, key in distinct)  # lazy, because each name costs a query
         what = _first_names(names, len(distinct))
         raise RuleBrokenError(
-            _("This import cannot be undone, because the following came into use after it: %(what)s.", what=what)
+            _("You cannot undo this import, because the following have been used since: %(what)s.", what=what)
         )
 
 

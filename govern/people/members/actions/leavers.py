@@ -33,9 +33,12 @@ def list_addresses(actor: Actor, user: User) -> Iterator[Belonging]:
         if is_contact or user.email in _split(member.email):
             yield Belonging(
                 key=f"address:{member.id}",
-                label=_("Bills for %(member)s can go to %(email)s", member=member.name, email=user.email),
-                detail=_("This address will be removed. A successor who acts for this member gets them instead."),
-                for_successor=_("The bills for %(member)s", member=member.name),
+                label=_("Invoices for %(member)s are sent to %(email)s", member=member.name, email=user.email),
+                detail=_(
+                    "This address will be removed. If a successor acts for this member, they will get the "
+                    "invoices instead."
+                ),
+                for_successor=_("The invoices for %(member)s", member=member.name),
                 pass_on=partial(_replace_address, actor, member, user.email),
                 member_id=member.id,
                 gets_invoices=True,

@@ -46,7 +46,7 @@ class ApplicationForm(ApplicantForm):
     licence = StringField(_l("Licence number"), [Length(max=SHORT)])
     units = FigureField(_l("Quantity"), [Optional(), NumberRange(0)])
     inside_territory = BooleanField(_l("We operate within the cluster's territory"), default=True)
-    statement = TextAreaField(_l("Why you want to join"), [Length(max=MOST_TEXT)])
+    statement = TextAreaField(_l("Why do you want to join?"), [Length(max=MOST_TEXT)])
 
     def values(self) -> dict[str, Any]:
         """Return the arguments of ``submit_application``, without category and answers."""
@@ -106,7 +106,7 @@ class AnswerForm(FlaskForm):
 
 class AppealForm(FlaskForm):
     grounds = TextAreaField(
-        _l("Grounds"), [InputRequired(_l("Say what the assembly should reconsider.")), Length(max=MOST_TEXT)]
+        _l("Grounds"), [InputRequired(_l("Explain what the assembly should reconsider.")), Length(max=MOST_TEXT)]
     )
 
 

@@ -14,7 +14,7 @@ class BillingFields(Form):
     billing_name = StringField(_l("Billing name"), [Length(max=LONG)])
     billing_address = TextAreaField(_l("Billing address"), [Length(max=LONG)])
     billing_country = SelectField(_l("Country of the billing address"), [Optional()], choices=countries, default="")
-    billing_tax_number = StringField(_l("Tax number for bills"), [Length(max=SHORT)])
+    billing_tax_number = StringField(_l("Tax number for invoices"), [Length(max=SHORT)])
 
     def billing_values(self) -> dict[str, str]:
         return {name: text_value(self[name]) for name in BILLING_FIELDS}

@@ -22,7 +22,7 @@ class CategoryForm(EditForm):
         _l("Code"), [InputRequired(_l("Enter a code, such as %(code)s.", code="HOS")), Length(max=SHORT)]
     )
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
-    unit = StringField(_l("Unit for dues"), [Length(max=SHORT)])
+    unit = StringField(_l("Billing unit"), [Length(max=SHORT)])
     college = SelectField(_l("College"), default="")
 
     def offer(self, colleges: Iterable[Any]) -> CategoryForm:

@@ -20,8 +20,8 @@ FIELD_NAMES = {
     "email": _l("Email address"),
     "contact": _l("Contact person"),
     "phone": _l("Phone"),
-    "delegate": _l("Who votes (delegate)"),
-    "delegate_email": _l("Email address of the delegate"),
+    "delegate": _l("Who votes (voting representative)"),
+    "delegate_email": _l("Email address of the voting representative"),
     "dues_contact": _l("Who pays (dues contact)"),
     "dues_email": _l("Email address of the dues contact"),
     "address": _l("Address as one text"),
@@ -36,8 +36,8 @@ FIELD_NAMES = {
     "public_body": _l("Public body"),
     "start_up": _l("Start-up"),
     "needs_mandate": _l("Votes only with a resolution of its own council"),
-    "units": _l("Declared count"),
-    "year": _l("Year of the count"),
+    "units": _l("Number of billing units"),
+    "year": _l("Year of the billing units"),
 }
 
 
@@ -46,7 +46,7 @@ class UploadForm(FlaskForm):
 
 
 class ApplyForm(FlaskForm):
-    skip_refused = BooleanField(_l("Continue without the refused rows"))
+    skip_refused = BooleanField(_l("Continue without the rows that have errors"))
     leave_out = CheckboxList(_l("Which of these are duplicates?"), coerce=int, choices=[], validate_choice=False)
 
     def ask_about_duplicates(self, plan: Plan, most: int) -> None:

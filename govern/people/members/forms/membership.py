@@ -74,10 +74,10 @@ class AssignForm(FlaskForm):
 
 
 class RestrictForm(FlaskForm):
-    valid_from = DateField(_l("First day"), [Required()])
+    valid_from = DateField(_l("Start date"), [Required()])
     valid_to = DateField(_l("Last day"), [Optional()])
     reason = StringField(_l("Reason"), [Required(), Length(max=LONG)], description=WHO_READS)
-    document = StringField(_l("Decision"), [InputRequired(_l("Name the decision.")), Length(max=LONG)])
+    document = StringField(_l("Decision"), [InputRequired(_l("Enter the decision.")), Length(max=LONG)])
 
 
 class LiftForm(FlaskForm):

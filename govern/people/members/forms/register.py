@@ -37,7 +37,7 @@ class MemberForm(EditForm):
     country = SelectField(_l("Country"), default="")
     tax_number = StringField(_l("Tax number"), [Length(max=SHORT)])
     tax_exemption = StringField(_l("Reason for tax exemption"), [Length(max=LONG), a_reason])
-    buyer_reference = StringField(_l("Reference on bills"), [Length(max=LONG)])
+    buyer_reference = StringField(_l("Reference on invoices"), [Length(max=LONG)])
     public_body = BooleanField(_l("Public body"))
     needs_mandate = BooleanField(_l("Votes only with a resolution of its own council"))
     start_up = BooleanField(_l("Start-up"))
@@ -79,10 +79,10 @@ class UnitsForm(FlaskForm):
 class LicenceForm(EditForm):
     number = StringField(_l("Number"), [Required(), Length(max=SHORT)])
     issuer = StringField(_l("Issued by"), [Length(max=LONG)])
-    scope = StringField(_l("What it allows"), [Length(max=LONG)])
-    kind = SelectField(_l("Kind"), choices=[SelectChoice(*one) for one in LICENCE_KINDS.items()], default="licence")
+    scope = StringField(_l("Scope of the licence"), [Length(max=LONG)])
+    kind = SelectField(_l("Type"), choices=[SelectChoice(*one) for one in LICENCE_KINDS.items()], default="licence")
     document = StringField(_l("Document"), [Length(max=LONG)])
-    valid_from = DateField(_l("First day"), [Optional()])
+    valid_from = DateField(_l("Start date"), [Optional()])
     valid_to = DateField(_l("Last day"), [Optional()])
 
     def values(self) -> dict[str, Any]:

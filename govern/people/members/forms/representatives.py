@@ -16,15 +16,15 @@ from govern.web.dates import DateField
 from govern.web.forms import Required, text_value
 
 ROLE_NAMES = {
-    Role.DELEGATE: _l("Delegate"),
+    Role.DELEGATE: _l("Voting representative"),
     Role.ALTERNATE: _l("Deputy"),
     Role.DUES_CONTACT: _l("Dues contact"),
     Role.MEMBER_ADMIN: _l("Administrator"),
 }
 ROLE_MEANINGS = {
     Role.DELEGATE.value: _l("Casts the member's vote and speaks for it. One person at a time."),
-    Role.ALTERNATE.value: _l("Votes when the delegate does not."),
-    Role.DUES_CONTACT.value: _l("Sees what is owed and gets the bills. No vote."),
+    Role.ALTERNATE.value: _l("Votes when the voting representative does not."),
+    Role.DUES_CONTACT.value: _l("Sees what is owed and gets the invoices. No vote."),
     Role.MEMBER_ADMIN.value: _l("Manages the member's own people and data. No vote."),
 }
 
@@ -36,24 +36,26 @@ class RepresentativeForm(WhoseForm):
         _l("Role"), [Required()], choices=[SelectChoice(role.value, name) for role, name in ROLE_NAMES.items()]
     )
     rank = IntegerField(_l("Order of precedence among deputies"), [Optional(), NumberRange(1, 99)])
-    valid_from = DateField(_l("First day"), [Required()])
+    valid_from = DateField(_l("Start date"), [Required()])
     valid_to = DateField(_l("Last day"), [Optional()])
-    document = StringField(_l("Document"), [InputRequired(_l("Name the document that appoints this person."))])
+    document = StringField(_l("Document"), [InputRequired(_l("Enter the document that appoints this person."))])
 
 
 class InvitationsForm(FlaskForm):
-    document = StringField(_l("Document"), [InputRequired(_l("Name the document that appoints these people."))])
+    document = StringField(_l("Document"), [InputRequired(_l("Enter the document that appoints these people."))])
 
 
 class DeputyForm(WhoseForm):
     """A deputy for the days of an absence: a colleague's user id, or 0 with a typed name and address."""
 
     deputy = RadioField(
-        _l("Who votes on your behalf"), [InputRequired(_l("Choose who will vote on your behalf."))], coerce=int
+        _l("Person who will vote on your behalf"),
+        [InputRequired(_l("Choose who will vote on your behalf."))],
+        coerce=int,
     )
     email = StringField(_l("Email address"))
     name = StringField(_l("Full name"), [Length(max=LONG)])
-    valid_from = DateField(_l("First day"), [Required()])
+    valid_from = DateField(_l("Start date"), [Required()])
     valid_to = DateField(_l("Last day"), [Required()])
 
     def offer(self, colleagues: Mapping[int, str]) -> DeputyForm:

@@ -149,7 +149,7 @@ def complete_application(application: Application) -> Response:
 @bp.post("/applications/<int:application_id>/propose")
 @allow(may_manage_members, application=load)
 def propose_application(application: Application) -> Response:
-    return _step(application, actions.propose, _("The motion has been drafted and the vote prepared."))
+    return _step(application, actions.propose, _("The motion and the vote have been drafted."))
 
 
 @bp.post("/applications/<int:application_id>/propose-appeal")

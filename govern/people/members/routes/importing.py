@@ -171,7 +171,7 @@ def apply(run: ImportRun) -> Response:
     message = ngettext("%(num)s member imported.", "%(num)s members imported.", count)
     # Rows that were refused must be seen before going on.
     if not plan.refused and (next_page := next_setup_page.get()("members")):
-        flash_message(message, href=_at(run).location, href_text=_("See what was imported"))
+        flash_message(message, href=_at(run).location, href_text=_("View the imported records"))
         return redirect(next_page, code=303)
     if plan.people:
         flash_message(message, href=url_for("members.invitations"), href_text=_("Invite people"))

@@ -215,7 +215,7 @@ def _vote(late: Any, *, suspended: bool, voteless: bool) -> str:
         return str(_("No vote"))
     # That a member is late but may still vote is not for its competitors to see.
     if late and _may_see_all_dues():
-        return str(_("Late"))
+        return str(_("Overdue"))
     return str(_("In good standing"))
 
 

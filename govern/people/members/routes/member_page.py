@@ -206,8 +206,8 @@ def _ask_for_new_count(member: Member) -> None:
     this_year = today_here().year
     has_former_count = any(report.former_count for report in member.unit_reports if report.year >= this_year)
     if has_former_count and (grid := signals.declared_figures.get().find_grid(member.id)):
-        text = _("The new category counts something else.")
-        flash_message(text, kind="warn", href=grid, href_text=_("Enter or correct figures"))
+        text = _("The new category uses a different billing unit.")
+        flash_message(text, kind="warn", href=grid, href_text=_("Enter or correct billing units"))
 
 
 def _warn_of_invoices(member: Member) -> None:
@@ -217,9 +217,9 @@ def _warn_of_invoices(member: Member) -> None:
         if invoice.kind != "dues" or invoice.fiscal_year < this_year or not invoice.live:
             continue
         warning = _(
-            "Bill %(number)s was calculated for the old category and has not changed. "
-            "If you correct it, the new category holds for the whole year.",
+            "Invoice %(number)s was calculated for the old category and has not changed. If you correct it, the "
+            "new category will apply to the whole year.",
             number=invoice.number,
         )
         href = url_for("dues.invoice", invoice_id=invoice.id)
-        flash_message(warning, kind="warn", href=href, href_text=_("See the bill"))
+        flash_message(warning, kind="warn", href=href, href_text=_("See the invoice"))

@@ -49,7 +49,7 @@ def _edit(person: User | Contact, *, back: str, why_fixed: str = "", is_invited:
 
     done = _("Saved.")
     if has_new_address and is_invited:
-        done = _("Saved. What is waiting will be sent again to %(email)s.", email=email)
+        done = _("Saved. Any undelivered emails will be sent again to %(email)s.", email=email)
     if submitted(form, act, done):
         if isinstance(person, User) and has_new_address:
             kept = find_person(email, person.name) or person

@@ -85,7 +85,7 @@ def appeal_by(told_on: date, days: int) -> date:
 def check_state(state: ApplicationState, *allowed: ApplicationState) -> None:
     """Refuse a step unless the application is in one of the ``allowed`` states."""
     if state not in allowed:
-        raise RuleBrokenError(_("This step is not possible in the current state of the application."))
+        raise RuleBrokenError(_("You cannot take this step at the application's current stage."))
 
 
 def check_findings(findings: Iterable[tuple[str, Finding, str]]) -> None:
@@ -96,7 +96,7 @@ def check_findings(findings: Iterable[tuple[str, Finding, str]]) -> None:
     faults: list[str] = []
     for question, finding, reason in findings:
         if finding is Finding.OPEN:
-            faults.append(_("Say whether this criterion is met: %(question)s", question=question))
+            faults.append(_("Choose whether this criterion is met: %(question)s", question=question))
         elif finding is Finding.NOT_MET and not reason.strip():
             faults.append(_("Give the reason why this criterion is not met: %(question)s", question=question))
     if faults:
@@ -118,13 +118,15 @@ def ended_on(application: Dates) -> date | None:
 def check_reasons(outcome: str, reasons: str) -> None:
     """Refuse to send a refusal without reasons."""
     if outcome == REFUSED and not reasons.strip():
-        raise RuleBrokenError(_("A refusal needs reasons in writing: say which criterion is not met and why."))
+        raise RuleBrokenError(
+            _("You must give written reasons for a refusal. State which criterion is not met and why.")
+        )
 
 
 def check_appeal(last_day: date | None, today: date) -> None:
     """Refuse an appeal after the last day that the applicant was given. One who was never told is never late."""
     if last_day is not None and today > last_day:
-        raise RuleBrokenError(_("The time to appeal ended on %(day)s.", day=last_day))
+        raise RuleBrokenError(_("The deadline to appeal was %(day)s.", day=last_day))
 
 
 def motion_text(  # noqa: PLR0913 - what a board must know of an applicant
@@ -139,7 +141,7 @@ def motion_text(  # noqa: PLR0913 - what a board must know of an applicant
     """Write the motion to admit, in the language now in force: who applies, and what was found on each criterion."""
     sentences = [_("The board admits %(name)s as a member of the category %(category)s.", name=name, category=category)]
     if licence:
-        sentences.append(_("It holds the licence %(number)s.", number=licence))
+        sentences.append(_("It holds licence %(number)s.", number=licence))
     sentences.append(_("Application %(number)s: answer in writing by %(day)s.", number=number, day=answer_on))
     introduction = " ".join(map(str, sentences))
     if not findings:

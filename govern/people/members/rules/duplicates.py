@@ -16,7 +16,7 @@ LEGAL_FORMS = frozenset(
 SIGNS = {
     "name": _("name"),
     "tax_number": _("tax number"),
-    "delegate": _("delegate"),
+    "delegate": _("voting representative"),
     "email": _("email address"),
     "street": _("street"),
 }

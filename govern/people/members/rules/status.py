@@ -42,7 +42,7 @@ def check_notice(notice_on: date | None, on: date, months: int) -> None:
 def check_document(document: str) -> None:
     """Refuse an exclusion, its end, a merger or a restriction that names no decision or contract."""
     if not document.strip():
-        raise RuleBrokenError(_("Identify the decision or contract behind it, for example by its number."))
+        raise RuleBrokenError(_("Enter the decision or contract behind this change, for example its number."))
 
 
 def check_succession(absorbed_id: int, successor_id: int, *, gone: bool) -> None:
@@ -83,7 +83,7 @@ TRANSITIONS: dict[MemberStatus, frozenset[MemberStatus]] = {
 def check_move(now: MemberStatus, to: MemberStatus) -> None:
     """Refuse a change from the status ``now`` to the status ``to`` unless ``TRANSITIONS`` allows it."""
     if to not in TRANSITIONS[now]:
-        raise RuleBrokenError(_("The member's status does not allow this change."))
+        raise RuleBrokenError(_("You cannot make this change because of the member's current status."))
 
 
 def check_real(name: str, status: MemberStatus) -> None:

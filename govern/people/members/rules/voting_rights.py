@@ -62,7 +62,7 @@ class RollMember:
 def why_no_vote(member: RollMember) -> str:
     """Say why ``member`` has no vote on the record date, and whom to ask; "" when its membership gives it one."""
     if member.status not in ON_THE_ROLL:
-        return _("It does not belong to the cluster, so it has no vote.")
+        return _("This organisation is not a member of the cluster, so it has no vote.")
     return why_no_vote_by_rights(
         member.rights,
         suspended=member.status is MemberStatus.SUSPENDED,

@@ -105,7 +105,7 @@ def check_changing(place: Place) -> None:
 def check_annex(place: Place) -> None:
     """Refuse to replace or remove the main document as if it were an annex."""
     if place.is_main(place.paper):
-        raise RuleBrokenError(_("This is the document that is voted on. To replace it, edit the text of the vote."))
+        raise RuleBrokenError(_("This is the document being voted on. To replace it, edit the text of the vote."))
 
 
 def check_removing(place: Place) -> None:

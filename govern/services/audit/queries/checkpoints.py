@@ -33,7 +33,7 @@ def sign_checkpoint(head: Head | None) -> tuple[str, Key]:
     if head is None or key is None:
         raise RuleBrokenError(_("Nothing has been sealed yet. New entries are sealed within seconds."))
     if head.public_key != key.public or not is_signed(head):
-        raise RuleBrokenError(_("The newest head was not signed by this installation. Run govern check."))
+        raise RuleBrokenError(_("The newest checkpoint was not signed by this installation. Run govern check."))
     checkpoint = Checkpoint(key.name, head.size, head.root)
     return replace(checkpoint, signature=signing_key().sign(checkpoint.body.encode())).note(key), key
 
@@ -48,14 +48,14 @@ def check_mail(checkpoint: Checkpoint) -> tuple[bool, str]:
     signed_root = db.session.scalar(select(AuditHead.root).where(AuditHead.size == size))
     db.session.rollback()
     if checkpoint.signer(our_keys) not in our_keys:
-        return False, _("No: this email is from another cluster, or this record and its key have been replaced.")
+        return False, _("No: this email is from another cluster, or the audit log and its key have been replaced.")
     # An equal root in the table proves nothing until the entries are found to give that root.
     if signed_root == checkpoint.root and verify_log().holds:
         return True, _(
             "Yes: the current audit log follows on from this email, and no entry that the email "
             "covers has been changed."
         )
-    return False, _("No: since this email was sent, the record has been changed or restored from an older backup.")
+    return False, _("No: since this email was sent, the records have been changed or restored from an older backup.")
 
 
 def _certifying(decision_id: int) -> Select[int, bytes]:

@@ -60,7 +60,7 @@ def list_altered(connection: Connection, entry_ids: Sequence[int]) -> Iterator[F
             wrong = differing_columns(payload, dict(zip(COLUMNS, values, strict=True)))
             if wrong:
                 text = _(
-                    "Entry %(number)s was altered. These fields are not as recorded: %(fields)s.",
+                    "Entry %(number)s was altered. These fields differ from what was recorded: %(fields)s.",
                     number=str(entry_id),
                     fields=", ".join(wrong),
                 )

@@ -165,7 +165,7 @@ class _Verifier:
             if not is_signed(head):
                 self._fault(
                     _(
-                        "The signed head covering %(size)s entries was altered: its signature is not valid.",
+                        "The audit log checkpoint for %(size)s entries has been altered: its signature is invalid.",
                         size=head.size,
                     )
                 )
@@ -178,8 +178,8 @@ class _Verifier:
             if newest.key_id != own_key_id:
                 self._fault(
                     _(
-                        "The newest head was signed with the key %(key)s, but this installation has the key "
-                        "%(own)s. Copy signing.key from the original server or from a backup.",
+                        "The newest checkpoint was signed with the key %(key)s, but this installation has the "
+                        "key %(own)s. Copy signing.key from the original server or from a backup.",
                         key=newest.key_id[:16],
                         own=own_key_id[:16],
                     )
@@ -196,7 +196,7 @@ class _Verifier:
         if not self.has_misfit:
             self._fault(
                 _(
-                    "The signed head covering %(size)s entries does not match them. The first %(good)s are "
+                    "The checkpoint covering %(size)s entries does not match them. The first %(good)s are "
                     "unchanged since signing.",
                     size=head.size,
                     good=self.good_size,
@@ -207,7 +207,7 @@ class _Verifier:
     def _report_witness_mismatch(self, witness: Head) -> None:
         self._fault(
             _(
-                "The saved head from %(moment)s does not match: the first %(size)s entries were changed "
+                "The saved checkpoint from %(moment)s does not match: the first %(size)s entries were changed "
                 "after it was signed.",
                 moment=witness.signed_at,
                 size=witness.size,
@@ -235,12 +235,12 @@ class _Verifier:
             uncovered = select(AuditSeal.entry_id).where(AuditSeal.position >= signed_size).order_by(AuditSeal.position)
             for entry_id in self.connection.scalars(uncovered):
                 self._fault(
-                    _("Entry %(number)s is sealed, but no signed head covers it.", number=str(entry_id)), entry_id
+                    _("Entry %(number)s is sealed, but no checkpoint covers it.", number=str(entry_id)), entry_id
                 )
         if size < signed_size and not self.has_gap:
             self._fault(
                 _(
-                    "The newest head covers %(signed)s entries, but only %(size)s are sealed.",
+                    "The newest checkpoint covers %(signed)s entries, but only %(size)s are sealed.",
                     signed=signed_size,
                     size=size,
                 )
@@ -250,8 +250,8 @@ class _Verifier:
         if witness and witness.size > size:
             self._fault(
                 _(
-                    "The saved head from %(moment)s covers %(size)s entries, but the log has only %(here)s: "
-                    "the latest entries have been removed.",
+                    "The saved checkpoint from %(moment)s covers %(size)s entries, but the log has only "
+                    "%(here)s: the latest entries have been removed.",
                     moment=witness.signed_at,
                     size=witness.size,
                     here=size,
@@ -295,7 +295,8 @@ class _Verifier:
             self._fault(_("The seal at position %(place)s is missing.", place=str(missing)))
         if position < self.next_position:
             self._fault(
-                _("Entry %(number)s was inserted later: its position is taken.", number=str(entry_id)), entry_id
+                _("Entry %(number)s was inserted later: another entry has its position.", number=str(entry_id)),
+                entry_id,
             )
 
     def _check_entry(self, entry_id: int, leaf: bytes, payload: bytes | None, code: bytes) -> bytes:

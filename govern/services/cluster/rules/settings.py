@@ -40,9 +40,11 @@ def check_department_end(ended_on: date | None, posts: Sequence[str], reason: st
     if ended_on is not None:
         raise RuleBrokenError(_("This department's role ended on %(day)s.", day=ended_on))
     if posts:
-        raise RuleBrokenError(_("End this department's liaison posts first: %(names)s.", names=list(posts)))
+        raise RuleBrokenError(
+            _("End the appointments of this department's liaisons first: %(names)s.", names=list(posts))
+        )
     if not reason.strip():
-        raise RuleBrokenError(_("Say why the department no longer reviews decisions."))
+        raise RuleBrokenError(_("Explain why the department no longer reviews decisions."))
 
 
 class Past(StrEnum):

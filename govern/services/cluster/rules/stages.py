@@ -53,7 +53,7 @@ def check_stage(draft: StageDraft, now_in: Stage | None, since: date | None, tod
     if since is not None and draft.valid_from < since:
         faults.append(_("Choose a date on or after %(day)s, when the previous stage began.", day=since))
     if now_in is Stage.EXPLORING and not draft.document.strip():
-        faults.append(_("Name the statutes that the founding assembly has adopted."))
+        faults.append(_("Enter the statutes that the founding assembly has adopted."))
     if draft.stage in NEEDS_OBSTACLE:
         faults += _obstacle_faults(draft)
     if faults:
@@ -65,7 +65,7 @@ def _obstacle_faults(draft: StageDraft) -> list[str]:
     if not draft.obstacle.strip():
         faults.append(_("Describe the obstacle."))
     if not draft.owner.strip():
-        faults.append(_("Say who is responsible for dealing with the obstacle."))
+        faults.append(_("Enter the person responsible for dealing with the obstacle."))
     if draft.decide_by is None:
         faults.append(_("Choose the deadline for a decision on the obstacle."))
     elif draft.decide_by <= draft.valid_from:
@@ -78,8 +78,7 @@ def check_binding(stage: Stage | None, *, binding: bool) -> None:
     if stage is Stage.EXPLORING and binding:
         raise RuleBrokenError(
             _(
-                "Only consultative votes are possible while the cluster is at the exploring stage. Choose"
-                " a consultative rule, or record the statutes adopted by the founding assembly under "
-                "Settings > Stage."
+                "Only advisory votes are possible while the cluster is at the exploring stage. Choose an "
+                "advisory rule, or record the statutes adopted by the founding assembly under Settings > Stage."
             )
         )

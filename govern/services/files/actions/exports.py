@@ -43,7 +43,7 @@ def start_export(  # noqa: PLR0913 - what an export is
     ``for_staff``: the whole secretariat sees it. RuleBrokenError when there is nothing to do.
     """
     if total <= 0:
-        raise RuleBrokenError(_("There is nothing to do."))
+        raise RuleBrokenError(_("There is nothing to process."))
     export = add_export(actor, kind, title, arguments=arguments)
     export.total = total
     export.back = back

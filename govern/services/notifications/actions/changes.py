@@ -17,7 +17,7 @@ def list_of_changes(changes: Sequence[Item]) -> Listing:
     shown = list(changes[:MOST_CHANGES])
     if others := len(changes) - len(shown):
         shown.append(Item(ngettext("and %(num)s more", "and %(num)s more", others)))
-    return Listing(shown, _("What was changed"))
+    return Listing(shown, _("Changes made"))
 
 
 def quote_difference(difference: Difference) -> Item:

@@ -69,8 +69,8 @@ REMEDIES = {
         " the provider allows it, usually within a day."
     ),
     Cause.ACCOUNT: _(
-        "The mail server is even rejecting email to the cluster's own address. Show the reason it"
-        " gives to the person who looks after the mail account."
+        "The mail server is rejecting emails, even to the cluster's own address. Show the reason it gives to the "
+        "person who looks after the mail account."
     ),
     Cause.HELD: _(
         "The mail server keeps rejecting emails to addresses that may be correct. Show the reason"

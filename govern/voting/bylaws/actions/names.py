@@ -28,4 +28,4 @@ def _check_free(profile: RuleProfile, name: str) -> None:
     for other in list_in_force(today_here()):
         is_beside = other.body_id == profile.body_id and other.code != profile.code
         if is_beside and caseless(other.shown_name) == caseless(name):
-            raise InputError(_("Another rule of this body has this name."))
+            raise InputError(_("This body already has a rule with this name."))

@@ -41,7 +41,7 @@ def enter_rule(actor: Actor, draft: ProfileDraft) -> PaperVote:
     """Draft a version of a rule that waits for the second person."""
     profile = draft_version(actor, draft)
     check_latest(profile)
-    title = in_cluster_language(_("By-laws: %(name)s", name=profile.name))
+    title = in_cluster_language(_("Voting rule: %(name)s", name=profile.name))
     return enter(actor, PaperVote(profile_id=profile.id, title=title, text=text_of_version(profile)), draft.source)
 
 
@@ -183,6 +183,6 @@ def _tell_members(vote: PaperVote, kept_by: Body | None, also_told: Sequence[Use
                 subject=subject,
                 text=[Outcome(subject), message, then, *reader.closing],
                 button=reader.button(_("Read the decision and the minutes"), vote),
-                more=[Quote(vote.text, _("What was decided"))],
+                more=[Quote(vote.text, _("Text of the decision"))],
                 user_id=user.id,
             )

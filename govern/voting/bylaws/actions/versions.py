@@ -84,7 +84,7 @@ def store_version(actor: Actor, draft: ProfileDraft, status: ProfileStatus = Pro
     except CountingError as refused:
         raise InputError([str(fault) for fault in refused.faults]) from refused
     if draft.counting not in {BY_HEADS, BY_WEIGHT}:
-        raise InputError(_("A vote must be counted per head or by weight, not by %(given)s.", given=draft.counting))
+        raise InputError(_("A vote must be counted per voter or by weight, not by %(given)s.", given=draft.counting))
     check_terms(draft.terms)
     check_method(draft.terms)
     check_body(parsed, draft.terms, by_seats=draft.body.kind is not BodyKind.ASSEMBLY)
@@ -163,8 +163,8 @@ def _check_purpose_is_free(draft: ProfileDraft, current: RuleProfile | None, day
         return
     raise RuleBrokenError(
         _(
-            "“%(name)s” is already the rule for this. To replace it, select “New version” on that rule. To keep "
-            "both, use this one for “Other matters”.",
+            "“%(name)s” is already the rule for this purpose. To replace it, select “New version” on that rule. "
+            "To keep both, use this one for “Other matters”.",
             name=holder.shown_name,
         )
     )
@@ -180,7 +180,7 @@ def _check_ordinary_rule_stays(draft: ProfileDraft, current: RuleProfile, day: d
         return
     raise RuleBrokenError(
         _(
-            "%(body)s needs this rule for its ordinary decisions. You can only change what it says.",
+            "%(body)s needs this rule for its ordinary decisions. You can only edit it.",
             body=current.body.name,
         )
     )

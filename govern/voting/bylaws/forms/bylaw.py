@@ -87,7 +87,7 @@ class AdoptionForm(FlaskForm):
     """How a rule is changed or retired, and from when."""
 
     adoption = SelectField(
-        _l("How it is adopted"),
+        _l("How is this rule adopted?"),
         choices=[
             SelectChoice("paper", _l("It is already in our statutes")),
             SelectChoice("recorded", _l("Decided at a meeting: record the decision")),
@@ -109,7 +109,7 @@ class BylawForm(AdoptionForm):
         _l("Code"), description=_l("Leave empty to generate it from the name."), validators=[Length(max=LONGEST_CODE)]
     )
     name = StringField(_l("Name"), validators=[Required(), Length(max=LONGEST_TITLE)])
-    body = SelectField(_l("Who decides"), coerce=int)
+    body = SelectField(_l("Decided by"), coerce=int)
     electorate_class = StringField(_l("Class name"), validators=[Length(max=LONGEST_CODE)])
     meant = StringField()
     keep = StringField()
@@ -300,7 +300,7 @@ def bylaw_form(
         fields |= fields_of(declared, colleges, data or {})
     del fields["reserved"], fields["body"]
     voters = [
-        ("all", _l("all in good standing")),
+        ("all", _l("everybody eligible to vote")),
         *((COLLEGE + code, _l("college %(code)s", code=code)) for code in colleges),
         *((f"category:{code}", _l("category %(code)s", code=code)) for code in categories),
         (CLASS, _l("a class of members, named below")),

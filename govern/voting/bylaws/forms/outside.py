@@ -30,5 +30,7 @@ def outside_form(rules: Sequence[RuleProfile]) -> EditForm:
     }
     for rule in rules:
         checks = [Optional(), NumberRange(0, 366, _l("Enter 0 to 366 days."))]
-        fields[notice_name(rule)] = IntegerField(_l("Days' notice of a meeting"), checks, default=rule.body.notice_days)
+        fields[notice_name(rule)] = IntegerField(
+            _l("Notice period for meetings (days)"), checks, default=rule.body.notice_days
+        )
     return editing(type("OutsideForm", (EditForm,), fields))

@@ -70,4 +70,4 @@ class ShareField(StringField):
                 _("A vote cannot require more than all the votes. To require all of them, choose “at least”.")
             )
         if self.third is not None:
-            raise ValidationError(_("Say below whether this means %(share)s.", share=self.third_words))
+            raise ValidationError(_("Confirm below whether you mean %(share)s.", share=self.third_words))

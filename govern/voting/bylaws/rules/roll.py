@@ -231,7 +231,7 @@ def check_roll(roll: Sequence[RollLine], rule: Rule, cap: Fraction | None) -> No
         commonest_reason = max(reasons, key=reasons.__getitem__, default="")
         raise RuleBrokenError(
             _(
-                "The vote cannot be opened: nobody is entitled to vote on the record date. %(reason)s",
+                "The vote cannot be opened: nobody is eligible to vote on the opening date. %(reason)s",
                 reason=commonest_reason,
             )
         )

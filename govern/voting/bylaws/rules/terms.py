@@ -391,13 +391,20 @@ def check_terms(terms: Terms) -> None:
     faults = [*_days_faults(terms), *_election_faults(terms), *_outside_faults(terms)]
     names_a_group = terms.electorate.startswith(ELECTORATES) and terms.electorate not in ELECTORATES
     if terms.electorate != ALL and not names_a_group:
-        faults.append(_("Who can vote: choose all in good standing, or name a college, a category or a class."))
+        faults.append(
+            _("Under “Who can vote”, choose everybody eligible to vote, or name a college, category or class.")
+        )
     if terms.member_cap is not None and not 0 < terms.member_cap <= 1:
-        faults.append(_("The limit for one member is a share above 0 and at most 1."))
+        faults.append(_("Enter the limit per member as a share above 0 and no more than 1."))
     if terms.ends_early and terms.may_change:
-        faults.append(_("A vote ends when all have voted only if ballots cannot be changed. Untick one of the two."))
+        faults.append(
+            _(
+                "A vote can end as soon as everybody has voted only if ballots cannot be changed. Untick one of "
+                "the two options."
+            )
+        )
     if terms.second_call and terms.second_call.after_minutes and terms.second_call.after_days:
-        faults.append(_("A vote is repeated days or minutes after the first. Enter 0 for one of them."))
+        faults.append(_("Set the wait before a repeat vote in either days or minutes. Enter 0 for the other."))
     if faults:
         raise InputError(faults)
 
@@ -406,13 +413,17 @@ def check_body(rule: Rule, terms: Terms, *, by_seats: bool) -> None:
     """Refuse what a rule promises and its body cannot do. ``by_seats``: seats vote there, and not members."""
     faults: list[str] = []
     if rule.tie == "casting_vote" and not by_seats:
-        faults.append(_("In an assembly nobody has a casting vote. Let a tie reject the motion."))
+        faults.append(
+            _("Nobody has a casting vote in an assembly. Set the rule so that a tie means the motion is rejected.")
+        )
     if terms.proxies and by_seats:
-        faults.append(_("In a body with seats nobody votes by proxy. Set the number of proxies to 0."))
+        faults.append(
+            _("Proxies are not allowed in a body made up of seats, such as a board. Set the number of proxies to 0.")
+        )
     if by_seats and terms.electorate.startswith(("category:", "class:")):
-        faults.append(_("Seats have no category and no class. Let all in good standing vote, or one college."))
+        faults.append(_("Seats do not have a category or class. Choose everybody eligible to vote, or one college."))
     if rule.weight_cap is not None and terms.is_for_elections:
-        faults.append(_("Elections do not limit what one member counts for. Leave that limit out."))
+        faults.append(_("You cannot cap a member's share of the votes in an election. Leave that limit empty."))
     if faults:
         raise InputError(faults)
 
@@ -421,10 +432,16 @@ def _days_faults(terms: Terms) -> list[str]:
     faults: list[str] = []
     if terms.most_days and terms.least_days > terms.most_days:
         figures = {"least": terms.least_days, "most": terms.most_days}
-        faults.append(_("A vote cannot be open at least %(least)s and at most %(most)s days. Change one.", **figures))
+        faults.append(
+            _(
+                "The minimum voting period (%(least)s days) is longer than the maximum (%(most)s days). Change "
+                "one of them.",
+                **figures,
+            )
+        )
     asked = (terms.notice_days, terms.least_days, terms.consultation_days)
     faults += [
-        _("%(days)s days are more than %(most)s. Enter fewer.", days=n, most=MOST_DAYS) for n in asked if n > MOST_DAYS
+        _("%(days)s days is too long. Enter %(most)s or fewer.", days=n, most=MOST_DAYS) for n in asked if n > MOST_DAYS
     ]
     return faults
 
@@ -440,11 +457,13 @@ def _outside_faults(terms: Terms) -> list[str]:
 def _election_faults(terms: Terms) -> list[str]:
     faults: list[str] = []
     if terms.seats > MOST_SEATS:
-        faults.append(_("There are more than %(most)s seats. Enter fewer.", most=MOST_SEATS))
+        faults.append(_("Enter %(most)s seats or fewer.", most=MOST_SEATS))
     if terms.method == "motion" and (terms.seats > 1 or terms.reserved):
-        faults.append(_("Only elections have seats. Choose a method of election, or leave one seat and none reserved."))
+        faults.append(
+            _("Seats apply only to elections. Choose an election method, or enter one seat and no reserved seats.")
+        )
     elif sum(seats for _college, seats in terms.reserved) > terms.seats:
-        faults.append(_("More seats are reserved than the %(seats)s there are.", seats=terms.seats))
+        faults.append(_("You cannot reserve more seats than the total (%(seats)s).", seats=terms.seats))
     return faults
 
 
@@ -461,13 +480,18 @@ def method_faults(method: str, seats: int, *, reserved: bool) -> list[str]:
     if seats > 1 and method in ONE_SEAT:
         faults.append(
             _(
-                "This method fills one seat. For %(seats)s choose plurality, approval, score or single transferable "
-                "vote.",
+                "This method fills only one seat. For %(seats)s seats, choose plurality, approval, score or "
+                "single transferable vote.",
                 seats=seats,
             )
         )
     if reserved and method not in RESERVING:
-        faults.append(_("Seats can be reserved with plurality and approval. Choose one of them, or reserve none."))
+        faults.append(
+            _(
+                "Seats can be reserved only with plurality or approval voting. Choose one of these, or do not "
+                "reserve any seats."
+            )
+        )
     return faults
 
 

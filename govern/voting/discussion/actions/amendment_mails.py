@@ -37,7 +37,7 @@ def tell_secretariat(actor: Actor, vote: Vote, amendment: Amendment) -> None:
             number=amendment.number,
         )
         words: list[Part] = [
-            Quote(plain(readable(amendment.old_text)), _("As it stands")),
+            Quote(plain(readable(amendment.old_text)), _("Current version")),
             Quote(plain(readable(amendment.new_text)) or _("The clause is deleted."), _("Proposed")),
             Quote(amendment.reason, _("Reason")),
         ]

@@ -116,7 +116,7 @@ def _check_words(motion: Motion, clause: texts.Clause, new_text: str) -> str:
     """Return the words as they are stored in the place of a clause, or refuse them."""
     # What a feature stores in the text is not shown, so nobody could see what such an amendment does.
     if not all(readable(passage.text) for passage in texts.split(texts.tidy(new_text))):
-        raise InputError(_("Part of this wording would not be shown to voters. Write it in your own words."))
+        raise InputError(_("Part of this wording would not be shown to voters. Reword it."))
     check_typed(new_text)
     figures.check_line(clause.text, new_text)
     new_text = tidy_amounts(new_text)
@@ -235,7 +235,12 @@ def _adopt(actor: Actor, motion: Motion, amendment: Amendment, how: str) -> None
     """Put the words of an amendment into the motion, or let it lapse if they no longer fit. ``how`` is who decided."""
     clause, amended = _apply(motion, amendment)
     if amended is None:
-        settle(actor, amendment, AmendmentState.FALLEN, _("%(how)s However, its wording had been changed.", how=how))
+        settle(
+            actor,
+            amendment,
+            AmendmentState.FALLEN,
+            _("%(how)s However, the wording it amends had already been changed.", how=how),
+        )
         return
     try:
         text, subjects = read_text(motion, amended)
@@ -271,10 +276,10 @@ def _write_question(amendment: Amendment, motion: Motion) -> str:
         with translated_for():
             return f"{readable(amendment.new_text)}\n\n{document.caution_for(change)}"
     if not amendment.new_text:
-        return _("These words are deleted from the text:\n\n%(old)s\n\nNothing else changes.", old=amendment.old_text)
+        return _("The following wording is deleted:\n\n%(old)s\n\nNothing else changes.", old=amendment.old_text)
     # The new words come first, because a phone and the projector may show only the beginning.
     return _(
-        "The new words are:\n\n%(new)s\n\nThey replace these words:\n\n%(old)s\n\nNothing else changes.",
+        "The new wording is:\n\n%(new)s\n\nIt replaces:\n\n%(old)s\n\nNothing else changes.",
         old=amendment.old_text,
         new=amendment.new_text,
     )

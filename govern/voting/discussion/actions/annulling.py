@@ -19,7 +19,7 @@ from govern.voting.votes.queries.wording import read_text
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
 from govern.voting.votes.rules.main_document import without_amendment
 
-BUILT_ON = _("The same clause has been changed since. Propose a new amendment to put it right.")
+BUILT_ON = _("The same clause has since been changed. Propose a new amendment to put it right.")
 
 
 def undo_amendment(actor: Actor, decision: Decision, _reason: str) -> list[str]:
@@ -33,7 +33,8 @@ def undo_amendment(actor: Actor, decision: Decision, _reason: str) -> list[str]:
     was_adopted = amendment.state is AmendmentState.ADOPTED
     if not is_prepared:
         stays = _(
-            "Its wording is part of the text of: %(title)s. The mover must revise it or move it again.",
+            "The amendment's wording is already part of: %(title)s. The proposer must revise that motion or "
+            "propose it again.",
             title=motion.title,
         )
         return [stays] if was_adopted else []
@@ -46,7 +47,7 @@ def undo_amendment(actor: Actor, decision: Decision, _reason: str) -> list[str]:
         _take_words_out(actor, motion, amendment)
     for undecided in (amendment, *rivals):
         _reopen(actor, motion, undecided)
-    return [_("The amendment is undecided again.")]
+    return [_("The amendment is awaiting a decision again.")]
 
 
 def _take_words_out(actor: Actor, motion: Motion, amendment: Amendment) -> None:
@@ -64,7 +65,9 @@ def _take_words_out(actor: Actor, motion: Motion, amendment: Amendment) -> None:
         raise RuleBrokenError(BUILT_ON)
     text, subjects = read_text(motion, restored)
     amended = texts.find_clause(texts.split(motion.text), amendment.clause_key, texts.hash_of(amendment.new_text))
-    reason = in_cluster_language(_("The result of amendment %(number)s was annulled", number=str(amendment.number)))
+    reason = in_cluster_language(
+        _("The result of the vote on amendment %(number)s was annulled", number=str(amendment.number))
+    )
     adopt_text(actor, motion, text, subjects, rewritten=amended, reason=reason)
 
 

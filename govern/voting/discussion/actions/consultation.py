@@ -92,9 +92,9 @@ def _write_consultation(
         subject = _("Open for your comments")
         sentences.append(_("The department may comment until the vote opens."))
     if vacant:
-        sentences.append(_("The department currently has no representative. Name one."))
+        sentences.append(_("The department currently has no liaison. Appoint one."))
     changes = describe_revision(vote) + tell_changes(get_motion(vote.motion_id))
-    brief = Item(_("The text and its documents as one PDF"), link=link(path_of_brief(vote.id, department.id), ""))
+    brief = Item(_("Text and documents in a single PDF"), link=link(path_of_brief(vote.id, department.id), ""))
     return mails.Letter(
         subject,
         " ".join(sentences),
@@ -114,7 +114,7 @@ def tell_departments_of_withdrawal(vote: Vote, reason: str) -> None:
         return
 
     def write() -> mails.Letter:
-        message = _("The vote on this text has been withdrawn. It needs no more comments from your department.")
+        message = _("The vote on this text has been withdrawn. Your department does not need to comment further.")
         reason_line = _("Reason: %(reason)s", reason=reason)
         return mails.Letter(_("Vote withdrawn"), message, inside=reason_line if reason else "")
 

@@ -51,5 +51,5 @@ def _follow_clause(actor: Actor, amendment: Amendment, clause: Clause | None, nu
     if words is None:
         why = _("Its wording was changed in version %(number)s: %(reason)s.", number=number, reason=reason)
     else:
-        why = _("Version %(number)s already says this.", number=number)
+        why = _("Version %(number)s already contains this wording.", number=number)
     settle(actor, amendment, AmendmentState.FALLEN, why)

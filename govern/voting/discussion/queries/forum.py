@@ -120,7 +120,10 @@ def check_amended_document(vote: Vote, planned: Opening) -> None:
     amended = get_vote_detail(vote.amends_id)
     if amended.differs_from_notice and document_of(amended.text):
         raise StepMissingError(
-            _("Voters cannot read the document that this would amend. Give notice of its vote again first."),
+            _(
+                "Voters cannot read the document that this would amend. Give notice of the vote on that document "
+                "again first."
+            ),
             link=link_to("votes.notice", vote_id=vote.amends_id),
             label=_("Ask for comments"),
         )

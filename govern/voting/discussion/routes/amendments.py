@@ -101,7 +101,7 @@ def accept_amendment(vote: Forum, number: int) -> Response:
     amendment = get_amendment(vote.motion.id, number)
     actions.accept_amendment(actor(), vote, amendment)
     if amendment.state is AmendmentState.ADOPTED and is_to_document(amendment):
-        flash_message(_("The amendment now stands in front of the document."))
+        flash_message(_("The amendment now appears above the document and takes precedence over it."))
     elif amendment.state is AmendmentState.ADOPTED:  # else its page says why it has lapsed
         flash_message(_("The text has been changed. Other amendments to the same wording have lapsed."))
     return _redirect_to_amendment(vote, amendment)
@@ -128,7 +128,7 @@ def withdraw_amendment(vote: Forum, number: int) -> Response:
 def vote_on_amendment(vote: Forum, number: int) -> Response:
     amendment = get_amendment(vote.motion.id, number)
     prepared = actions.put_amendment_to_vote(actor(), vote, amendment)
-    flash_message(_("The vote has been prepared. Check it, then open it."))
+    flash_message(_("The vote has been drafted. Check it, then open it."))
     return redirect(url_for("votes.show", vote_id=prepared.id), code=303)
 
 

@@ -96,7 +96,7 @@ def check_comment(state: VoteState, words: str, *, announced: bool) -> None:
     if state not in {VoteState.PREPARED, VoteState.OPEN}:
         raise RuleBrokenError(_("The discussion of this vote has ended."))
     if not words.strip():
-        raise InputError(_("Write your comment."))
+        raise InputError(_("Enter your comment."))
     if len(words) > LONGEST_COMMENT:
         raise InputError(_("Shorten this to %(most)s characters.", most=LONGEST_COMMENT))
 

@@ -29,7 +29,7 @@ def tell_declined(
         with written_for(reader):
             items = [Item(_("%(name)s was elected, but has declined the seat.", name=option.label))]
             if option.successor:
-                items.append(Item(_("%(name)s moves up.", name=option.successor)))
+                items.append(Item(_("%(name)s takes the seat instead.", name=option.successor)))
             elif kept is not None:
                 names = {"name": kept.appointment.user.name, "seat": bench.seat(seat_id).label}
                 items.append(Item(_("%(name)s keeps the seat %(seat)s.", **names)))

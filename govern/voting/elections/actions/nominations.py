@@ -66,7 +66,7 @@ def withdraw_candidate(actor: Actor, option: ContestOption) -> None:
     def write() -> mails.Letter:
         text = _("%(name)s has withdrawn and cannot be elected.", name=option.label)
         return mails.Letter(
-            _("A candidate has withdrawn"), _("The vote will continue with the other candidates."), inside=text
+            _("Candidate withdrew"), _("The vote will continue with the other candidates."), inside=text
         )
 
     if vote.room is None:

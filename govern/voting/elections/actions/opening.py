@@ -74,8 +74,8 @@ def _write_barred(why: str, *, has_seat: bool) -> mails.Letter:
     if has_seat:
         return mails.Letter(_("You are not a candidate"), why)
     text = _(
-        "The vote has opened. Under the rule for this vote, people can be elected only if all the"
-        " members they act for can vote."
+        "The vote has opened. Under the rule for this vote, people can be elected only if all the members they "
+        "represent can vote."
     )
-    then = _("Once that is settled you can be nominated again.")
+    then = _("Once that is resolved, you can be nominated again.")
     return mails.Letter(_("You are not a candidate"), f"{text}\n\n{why}\n\n{then}")

@@ -93,7 +93,7 @@ def add_nominee(actor: Actor, vote: Vote, nominee: OptionDraft) -> ContestOption
         raise RuleBrokenError(_("Nominations are closed: this vote has opened or been withdrawn."))
     detail = get_contest(vote.id)
     if detail.contest.follows or detail.contest.asked is not OptionKind.PERSONS:
-        raise RuleBrokenError(_("Nobody can be nominated for this vote."))
+        raise RuleBrokenError(_("This vote does not take nominations."))
     draft = _checked(replace(detail.draft, options=[*detail.draft.options, nominee]))
     option = _add_option(vote.id, draft.options[-1], Standing.NOMINATED, answered_at=None)
     record(actor, "contest.revised", "vote", vote.id, before=_audit_values(detail.draft), after=_audit_values(draft))

@@ -49,7 +49,7 @@ def new() -> Response:
     if is_ready_to_save(form):
         vote = attempt(form, lambda: prepare_from_form(form))
         if vote:
-            flash_message(_("The vote has been prepared. Record who accepts their nomination, then open it."))
+            flash_message(_("The vote has been drafted. Record who accepts their nomination, then open it."))
             warn_of_vacant_seats(vote.id)
             return redirect(url_for("votes.show", vote_id=vote.id), code=303)
     return form_page(form, None)
@@ -98,7 +98,7 @@ def warn_of_vacant_seats(vote_id: int) -> None:
         left = " ".join(vacancies(vacant))
         flash_message(
             _(
-                "There are too few options for the seats. %(left)s Add options, or change the number of seats.",
+                "There are not enough options to fill the seats. %(left)s Add options, or change the number of seats.",
                 left=left,
             ),
             kind="warn",

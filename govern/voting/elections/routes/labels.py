@@ -32,7 +32,7 @@ from govern.voting.votes.rules.lifecycle import Choice
 from govern.voting.votes.rules.ties import describe_ties
 
 STANDINGS = {
-    Standing.NOMINATED: Tag("warn", _l("Not answered"), "hourglass"),
+    Standing.NOMINATED: Tag("warn", _l("Unanswered"), "hourglass"),
     Standing.ACCEPTED: Tag("ok", _l("Accepted"), "circle-check"),
     Standing.WITHDRAWN: Tag("mute", _l("Has withdrawn"), "undo-2"),
     Standing.DECLINED: Tag("mute", _l("Declined"), "circle-x"),
@@ -173,7 +173,7 @@ def _ordinary_words(bench: Bench, detail: ContestDetail) -> list[str]:
         sentences.append(_("Seats to be filled: %(seats)s.", seats=", ".join(seat.label for seat in free)))
     if len(free) < detail.contest.seats:
         sentences.append(
-            _("Too few ordinary seats are becoming vacant. A winner without a seat will wait until one is free.")
+            _("Not enough ordinary seats are becoming vacant. A winner without a seat will wait until one is free.")
         )
     for day in dict.fromkeys(map(bench.free_from, free)):
         if day > bench.day:
@@ -255,14 +255,18 @@ def remarks(figures: Mapping[str, Any], ballots: Mapping[str, str] | None = None
         sentences.append(_("Needed: more than half of %(base)s.", base=figures["half_of"]))
     if names := figures.get("passed_over"):
         sentences.append(
-            _("Over the limit of seats for one organisation, so not elected: %(names)s.", names="; ".join(names))
+            _("Not elected because their organisation has reached its seat limit: %(names)s.", names="; ".join(names))
         )
     if names := figures.get("tellers"):
         sentences.append(_("Counted on paper by %(names)s.", names="; ".join(names)))
     if further := figures.get("further"):
         names = "; ".join(further["options"])
         sentences.append(
-            _("A further ballot follows: %(names)s. Seats: %(seats)s.", names=names, seats=further["seats"])
+            _(
+                "A further ballot will be held between: %(names)s. Seats: %(seats)s.",
+                names=names,
+                seats=further["seats"],
+            )
         )
     return sentences
 

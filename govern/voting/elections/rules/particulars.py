@@ -43,9 +43,9 @@ def term_words(candidate: Candidate) -> str:
     if candidate.stays:
         return _("%(name)s has held the seat since %(first)s and stays in office.", name=candidate.name, first=first)
     if not candidate.last_day:
-        return _("The term of %(name)s begins on %(first)s.", name=candidate.name, first=first)
+        return _("%(name)s's term begins on %(first)s.", name=candidate.name, first=first)
     last = date.fromisoformat(candidate.last_day)
-    return _("The term of %(name)s runs from %(first)s to %(last)s.", name=candidate.name, first=first, last=last)
+    return _("%(name)s's term runs from %(first)s to %(last)s.", name=candidate.name, first=first, last=last)
 
 
 def decline_words(candidate: Candidate) -> str:
@@ -53,7 +53,9 @@ def decline_words(candidate: Candidate) -> str:
     if not candidate.declined_on:
         return ""
     if candidate.successor:
-        return _("%(name)s declined the seat, and %(next)s moves up.", name=candidate.name, next=candidate.successor)
+        return _(
+            "%(name)s declined the seat, and %(next)s takes it instead.", name=candidate.name, next=candidate.successor
+        )
     return _("%(name)s declined the seat.", name=candidate.name)
 
 

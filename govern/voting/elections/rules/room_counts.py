@@ -41,8 +41,8 @@ def check_room_count(frozen: Frozen, count: RoomCount, voters: int, *, on_paper:
     if cast > voters:
         faults.append(
             _(
-                "You counted %(counted)s ballots, but the number of voters in the room who can cast one "
-                "is %(voters)s. Count again, or correct the list of those present.",
+                "You counted %(counted)s ballots, but the number of eligible voters in the room is %(voters)s. "
+                "Count again, or correct the attendance list.",
                 counted=cast,
                 voters=voters,
             )

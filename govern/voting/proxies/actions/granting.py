@@ -41,7 +41,9 @@ def grant_proxy(  # noqa: PLR0913 - the parts of a proxy
     vote = lock_vote(vote.id)
     speaks_for_member = actor.member_id == member_id or actor.is_staff
     if not (speaks_for_member and rules.may_grant_proxy(actor, get_vote_detail(vote.id))):
-        raise NotAllowedError(_("Only the member's delegate can give a proxy, and only before the vote closes."))
+        raise NotAllowedError(
+            _("Only the member's voting representative can give a proxy, and only before the vote closes.")
+        )
     if whole_meeting:
         meeting_id = find_meeting_id(vote.id)
         if meeting_id is None:
@@ -85,7 +87,10 @@ def _draft_proxy(  # noqa: PLR0913 - the parts of a proxy
     possible_holders = {user_id for user_id, _person, _member in list_possible_holders(member_id)}
     if holder.id not in possible_holders:
         raise RuleBrokenError(
-            _("%(name)s cannot hold a proxy. Choose a delegate or deputy of another member.", name=holder.name)
+            _(
+                "%(name)s cannot hold a proxy. Choose a voting representative or deputy of another member.",
+                name=holder.name,
+            )
         )
     return Proxy(
         member_id=member_id,
@@ -179,7 +184,7 @@ def answer_proxy(actor: Actor, proxy: Proxy, *, accept: bool) -> None:
 def revoke_proxy(actor: Actor, proxy: Proxy) -> None:
     """Take a proxy back before the vote closes. A ballot cast under it counts until the member casts its own."""
     if not rules.may_revoke_proxy(actor, proxy):
-        raise NotAllowedError(_("Only the member's delegate can revoke its proxy."))
+        raise NotAllowedError(_("Only the member's voting representative can revoke its proxy."))
     if proxy.revoked_at or proxy.declined_at:
         raise RuleBrokenError(_("This proxy is no longer valid."))
     rules.check_meeting_not_over(find_meeting(proxy))

@@ -99,7 +99,7 @@ def _end_acts_of(actor: Actor, decision: Decision) -> list[str]:
         # An act cannot end before it begins, so one dated in the future ends on its first day.
         store_end(actor, act, reason=reason, effective_on=max(today, act.effective_on))
         if act.kind is ActKind.SUPERSEDED:
-            effects.append(_("Decision %(number)s is no longer replaced.", number=number))
+            effects.append(_("The replacement of decision %(number)s no longer applies.", number=number))
         else:
-            effects.append(_("Decision %(number)s is no longer revoked.", number=number))
+            effects.append(_("The revocation of decision %(number)s no longer applies.", number=number))
     return effects

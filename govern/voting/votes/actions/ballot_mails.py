@@ -76,7 +76,7 @@ def queue_reminder(reminder: Reminder, elector: Elector, appointment: Appointmen
     if is_call and (was_amended or (vote.lapsed_notice_at and not vote.announced_at)):
         text.append(_("This vote has changed since notice was given."))
     if reminder.replaced and not is_call:
-        text.append(_("This vote is being held again. Earlier votes on it do not count."))
+        text.append(_("This vote is being held again. Ballots cast earlier do not count."))
     if reminder.reason and not (vote.confidential and appointment.awaits):
         text.append(_("This vote will close later than announced.\n\nReason: %(reason)s", reason=reminder.reason))
     facts = [Fact(_("You are voting on behalf of"), elector.label, wraps=True), Fact(_("Closes"), closing_of(vote))]
@@ -143,8 +143,8 @@ def _words_of_call(title: str, *, is_held_again: bool) -> tuple[str, str]:
     """Return the subject and first paragraph of the first mail about an open vote."""
     if is_held_again:
         lead = _("A vote has opened: %(title)s", title=title)
-        again = _("This vote is being held again. Earlier votes on it do not count.")
-        return _("Please vote again: %(title)s", title=title), f"{lead}\n\n{again}"
+        again = _("This vote is being held again. Ballots cast earlier do not count.")
+        return _("Vote again: %(title)s", title=title), f"{lead}\n\n{again}"
     return _("Vote open: %(title)s", title=title), _("A vote has opened: %(title)s", title=title)
 
 
@@ -153,7 +153,7 @@ def _words_of_reminder(stage: ReminderStage, title: str, until: str) -> tuple[st
     if stage is ReminderStage.EXTENDED:
         return f"{_('Vote extended')}: {title}", _("You have more time to vote: %(title)s", title=title)
     if stage is not ReminderStage.LAST_DAY:
-        subject = _("Please vote by %(until)s: %(title)s", until=until, title=title)
+        subject = _("Vote by %(until)s: %(title)s", until=until, title=title)
         return subject, _("You have not voted yet: %(title)s", title=title)
     subject = _("Last reminder, voting closes %(until)s: %(title)s", until=until, title=title)
     return subject, _("The vote closes soon and you have not voted yet: %(title)s", title=title)

@@ -148,10 +148,14 @@ def open_call(vote_id: int) -> None:
 def _why_no_further_call(call: VoteCall, vote: Vote) -> str:
     """Say how the question has changed since the earlier call; return "" if it is the same."""
     if sha256_hex(get_motion(vote.motion_id).text.encode()) != call.text_hash:
-        return _("The text has changed, so this counts as a new first vote. Open it manually when it is ready.")
+        return _("The text has changed, so this counts as a new vote, not a repeat. Open it manually when it is ready.")
     if has_other_documents(vote.motion_id, get_vote(call.earlier_id).motion_id):
-        return _("The documents have changed, so this counts as a new first vote. Open it manually when it is ready.")
+        return _(
+            "The documents have changed, so this counts as a new vote, not a repeat. Open it manually when it is ready."
+        )
     kind = signals.vote_kinds.find(vote.kind)
     if kind and not kind.repeats(kind.get(vote), call.earlier_id):
-        return _("The options have changed, so this counts as a new first vote. Open it manually when it is ready.")
+        return _(
+            "The options have changed, so this counts as a new vote, not a repeat. Open it manually when it is ready."
+        )
     return ""

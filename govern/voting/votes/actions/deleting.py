@@ -24,7 +24,7 @@ def deletion_of_draft(vote: Vote) -> Deletion:
     decides_application = or_(Application.vote_id == vote.id, Application.appeal_vote_id == vote.id)
     option = table_named("contest_option").c
     uses = [
-        (_("The notice that was given"), exists().where(Vote.motion_id == motion.id, is_known)),
+        (_("Notice already given"), exists().where(Vote.motion_id == motion.id, is_known)),
         (_("Applications"), exists().where(decides_application)),
         (_("Candidates"), exists().where(option.vote_id == vote.id, option.user_id.is_not(None))),
         (_("An earlier vote"), exists().where(Vote.id == vote.id, Vote.follows_id.is_not(None))),

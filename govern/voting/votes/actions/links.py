@@ -61,7 +61,7 @@ def mail_new_link(vote_id: int, appointment: Appointment) -> None:
     user = get_user(appointment.user_id)
     address = make_ballot_link(user, appointment, next_url=f"/votes/{vote.id}", expires_at=vote.closes_at)
     with translated_for(user):
-        text: list[Part] = [_("The link works once, until the vote closes. Do not forward it.")]
+        text: list[Part] = [_("You can use the link once, until the vote closes. Do not forward it.")]
         button_text = _("Open your ballot")
         if appointment.awaits:
             text.append(link_accepts(appointment))
@@ -91,14 +91,14 @@ def mail_receipt(arguments: Mapping[str, Any]) -> None:
         facts = {"member": elector.label, "moment": moment_with_zone(datetime.fromisoformat(arguments["at"]))}
         # A job that 0.6.0 left waiting is about a replacement, and has no receipt.
         if arguments.get("is_first"):
-            subject = _("Your ballot was cast: %(title)s", title=title)
+            subject = _("Your ballot was submitted: %(title)s", title=title)
             happened = _(
-                "The ballot of %(member)s was cast on %(moment)s, using a link that was emailed to you.", **facts
+                "The ballot for %(member)s was submitted on %(moment)s, using a link that was emailed to you.", **facts
             )
         else:
             subject = _("Your ballot was replaced: %(title)s", title=title)
             happened = _(
-                "The ballot of %(member)s was replaced on %(moment)s, using a link that was emailed to you.", **facts
+                "The ballot for %(member)s was replaced on %(moment)s, using a link that was emailed to you.", **facts
             )
         text: list[Part] = [happened, _("If this was not you, tell the secretariat at once.")]
         if "receipt" in arguments:

@@ -72,7 +72,7 @@ def put_main_document(actor: Actor, motion: Motion, old_text: str, file: Checked
     if same is not None:
         # An annex can become the first main document. It cannot also be the next version of another one.
         if old is not None and old is not same:
-            raise InputError(_("%(name)s is already here, as “%(title)s”.", name=file.name, title=same.title))
+            raise InputError(_("%(name)s has already been added as “%(title)s”.", name=file.name, title=same.title))
         return
     if old is not None and not _has_gone_out(motion, old):
         earlier_id = old.earlier_id

@@ -119,7 +119,7 @@ def change_profile(actor: Actor, vote: Vote, profile: RuleProfile) -> None:
     if vote.profile_id == profile.id:
         return
     if vote.amends_id is not None and profile.body_id != vote.body_id:
-        raise RuleBrokenError(_("An amendment is decided by the body that decides its motion."))
+        raise RuleBrokenError(_("An amendment must be decided by the same body as the motion it amends."))
     question = hash_question(vote)
     before = {"rule": vote.profile_id}
     vote.profile_id = profile.id
@@ -190,7 +190,7 @@ def _word_notice(vote: Vote) -> mails.Writer:
         said: list[Part] = [message]
         inside: list[Part] = [*name_documents(documents)]
         if replaced is not None:
-            said.append(_("This vote is being held again. Earlier votes on it do not count."))
+            said.append(_("This vote is being held again. Ballots cast earlier do not count."))
             inside += describe_correction(replaced)
         else:
             inside += describe_revision(vote)

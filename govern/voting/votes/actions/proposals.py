@@ -40,7 +40,7 @@ def draft_with_motion(actor: Actor, draft: ProfileDraft, day: date) -> RuleProfi
     """
     rule = rule_for_bylaws(draft.code, day)
     profile = draft_version(actor, draft)
-    title = in_cluster_language(_("By-laws: %(name)s", name=profile.name))
+    title = in_cluster_language(_("Voting rule: %(name)s", name=profile.name))
     motion = draft_motion(actor, title=title, text=motion_for_version(profile), mover="", subjects=[])
     # This ties the draft to the motion, whose adoption then brings it into force.
     carry_version(profile, motion.id)
@@ -94,7 +94,7 @@ def repeat_proposal(
     ``follows`` is the vote whose conflicts of interest the new one inherits, if any.
     """
     if earlier.vote.amends_id is not None:
-        raise RuleBrokenError(_("This was the vote on an amendment. Put it to the vote again from its motion."))
+        raise RuleBrokenError(_("This was the vote on an amendment. Put it to the vote again from the motion's page."))
     motion = lock_motion(earlier.motion.id)
     repeating_motions = db.select(Motion.id).where(Motion.follows_id == motion.id)
     repeating_ids = db.session.scalars(

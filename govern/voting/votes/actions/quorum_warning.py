@@ -76,9 +76,9 @@ def _write_warning(vote: Vote) -> Words | None:
         Fact(_("Closes"), closing_of(vote)),
     ]
     return Words(
-        subject=_("Too few have voted: %(title)s", title=title),
+        subject=_("Quorum not reached yet: %(title)s", title=title),
         text=[
-            _("This vote does not have its quorum yet. Without it, nothing will be decided."),
+            _("This vote has not reached a quorum yet. Without one, nothing will be decided."),
             Facts(facts),
             *reach_of_vote(vote).sentences,
             _("You can remind those who have not voted, or extend the vote before it closes."),

@@ -89,12 +89,14 @@ def rule_on(actor: Actor, vote: Vote, code: str, *, lifted: bool, reason: str) -
 def _write_ruling(vote: Vote, objection: RecusalContest) -> mails.Letter:
     """Word the mail that tells an elector how the chair has ruled on its objection to being recused."""
     if objection.lifted:
-        ruling = _("The chair has decided that %(name)s may vote.", name=objection.label)
+        ruling = _("The chair has decided that %(name)s can vote.", name=objection.label)
     else:
-        ruling = _("The chair has decided that %(name)s may not vote: conflict of interest.", name=objection.label)
+        ruling = _(
+            "The chair has decided that %(name)s cannot vote because of a conflict of interest.", name=objection.label
+        )
     reason = _("Reason: %(reason)s", reason=objection.ruling)
     path = f"/votes/{vote.id}/recusals"
-    return mails.Letter(_("Your objection has been answered"), f"{ruling}\n\n{reason}", _("See who may not vote"), path)
+    return mails.Letter(_("Your objection has been answered"), f"{ruling}\n\n{reason}", _("See who cannot vote"), path)
 
 
 def skip_mistaken_votes(vote: Vote, motion: Motion) -> None:

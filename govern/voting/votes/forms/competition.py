@@ -21,8 +21,8 @@ class CompetitionForm(FlaskForm):
 
     competition = BooleanField(
         _l(
-            "I confirm that nothing here, apart from items allowed as the cluster's own purchases, concerns members'"
-            " own prices, commissions, wages or capacity, or sharing out patients"
+            "I confirm that nothing here, apart from items cleared as the cluster's own purchases, concerns "
+            "members' own prices, commissions, wages or capacity, or sharing out patients"
         ),
         validators=[
             DataRequired(_l("Confirm that nothing here is a matter that competitors must decide independently."))

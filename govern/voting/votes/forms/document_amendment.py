@@ -13,8 +13,8 @@ LONGEST_CHANGE = 20_000
 
 class DocumentAmendmentForm(PassageForm):
     template = "votes/document_amendment.html"
-    where = StringField(_l("Where in the document"), validators=[Required(), Length(max=LONGEST_TITLE)])
-    what = TextAreaField(_l("What should change"), validators=[Required(), Length(max=LONGEST_CHANGE)])
+    where = StringField(_l("Place in the document"), validators=[Required(), Length(max=LONGEST_TITLE)])
+    what = TextAreaField(_l("Proposed change"), validators=[Required(), Length(max=LONGEST_CHANGE)])
 
     def written(self) -> str:
         return DocumentAmendment(text_value(self.where), text_value(self.what)).stored

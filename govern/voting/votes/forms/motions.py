@@ -53,10 +53,10 @@ class SubjectRow(Form):
     Whoever pays a share of it, or is ticked, reviews it. Budget lines are written in the draft of their budget.
     """
 
-    kind = SelectField(_l("Kind"), choices=[SelectChoice(key, text) for key, text in KINDS.items()], default="other")
+    kind = SelectField(_l("Type"), choices=[SelectChoice(key, text) for key, text in KINDS.items()], default="other")
     code = StringField(_l("Code"), validators=[Length(max=LONGEST_CODE)])
     title = StringField(_l("Title"), validators=[Length(max=LONGEST_TITLE)])
-    own = StringField(_l("Own share"))
+    own = StringField(_l("Cluster's contribution"))
 
     @property
     def is_blank(self) -> bool:
@@ -72,7 +72,7 @@ class MotionForm(EditForm):
     mover = StringField(_l("Proposed by"), validators=[Length(max=LONGEST_TITLE)])
     profile = SelectField(_l("Rule"), validators=[Required()])
     concerned = SelectField(_l("Member concerned"), validators=[Optional()])
-    confidential = BooleanField(_l("Closed to others"))
+    confidential = BooleanField(_l("Confidential"))
     follows = HiddenField()
     part = HiddenField()
     closes_on = DayToCome(_l("Last day of voting"), validators=[Optional()])

@@ -26,7 +26,7 @@ class RecusingForm(FlaskForm):
 
 class ContestForm(FlaskForm):
     code = HiddenField()
-    reason = TextAreaField(_l("Why you dispute the reason given"), validators=[Required()])
+    reason = TextAreaField(_l("Grounds for your objection"), validators=[Required()])
 
 
 class RulingForm(FlaskForm):
@@ -34,8 +34,8 @@ class RulingForm(FlaskForm):
     lifted = RadioField(
         _l("Ruling"),
         choices=[
-            SelectChoice("stands", _l("They may not vote")),
-            SelectChoice("lifted", _l("They may vote")),
+            SelectChoice("stands", _l("Exclude from the vote")),
+            SelectChoice("lifted", _l("Allow to vote")),
         ],
         validators=[Required()],
     )

@@ -18,7 +18,7 @@ from govern.web.forms import CheckboxList, text_value
 
 class SubjectLineForm(PassageForm):
     template = "votes/subject_line.html"
-    own = StringField(_l("Own share"))
+    own = StringField(_l("Cluster's contribution"))
     reviewers = CheckboxList(_l("Reviewed by"))
     subject: SubjectDraft
     payers: Sequence[Department]

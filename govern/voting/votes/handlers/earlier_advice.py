@@ -19,7 +19,9 @@ EARLIER_ADVICE = PendingKind(name="advice", menu_entry="votes", icon="scale", ac
 def _list_items(actor: Actor, _today: date) -> Iterator[PendingItem]:
     if list_unchecked_advice(actor):
         yield PendingItem(
-            EARLIER_ADVICE, _("Do earlier advisory votes need a binding vote?"), link_to("votes.earlier_advice")
+            EARLIER_ADVICE,
+            _("Do any earlier advisory votes need to be confirmed by a binding vote?"),
+            link_to("votes.earlier_advice"),
         )
 
 

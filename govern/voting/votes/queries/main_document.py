@@ -55,11 +55,11 @@ class FileComparison:
             return _("Govern could not compare this document with the earlier text. Read it in full.")
         if not self.differences:
             return _(
-                "Govern found no changed words. It can miss changes in tables, pictures or scanned pages, "
-                "so check those."
+                "Govern found no changes to the wording. It can miss changes in tables, pictures or scanned "
+                "pages, so check those."
             )
         return _(
-            "These words have changed. Govern can miss changes in tables, pictures or scanned pages, so check those."
+            "This wording has changed. Govern can miss changes in tables, pictures or scanned pages, so check those."
         )
 
     @property

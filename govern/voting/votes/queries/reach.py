@@ -143,8 +143,8 @@ def _describe_call_counts(counts: Mapping[str, int], *, is_final: bool) -> list[
     if late := counts.get("late"):
         sentences.append(
             ngettext(
-                "The call to vote was emailed late to %(num)s voter.",
-                "The call to vote was emailed late to %(num)s voters.",
+                "The invitation to vote was emailed late to %(num)s voter.",
+                "The invitation to vote was emailed late to %(num)s voters.",
                 late,
             )
         )
@@ -152,16 +152,16 @@ def _describe_call_counts(counts: Mapping[str, int], *, is_final: bool) -> list[
     if untold and is_final:
         sentences.append(
             ngettext(
-                "The call to vote was never emailed to %(num)s voter.",
-                "The call to vote was never emailed to %(num)s voters.",
+                "The invitation to vote was never emailed to %(num)s voter.",
+                "The invitation to vote was never emailed to %(num)s voters.",
                 untold,
             )
         )
     elif untold:
         sentences.append(
             ngettext(
-                "The call to vote has not been emailed to %(num)s voter yet.",
-                "The call to vote has not been emailed to %(num)s voters yet.",
+                "The invitation to vote has not been emailed to %(num)s voter yet.",
+                "The invitation to vote has not been emailed to %(num)s voters yet.",
                 untold,
             )
         )

@@ -154,7 +154,7 @@ def list_voices(vote: Vote, *, among: ColumnElement[bool] | None = None) -> list
         if with_paper is not None and elector.id not in with_paper:
             trouble = ONLINE
         elif row.mandate is not None:
-            trouble = _("Votes by a resolution of its governing body, on its own page.")
+            trouble = _("Needs a resolution of its own governing body, so votes on its own page.")
         elif user_id and votes_for[user_id] is not elector:
             trouble = _(
                 "%(person)s is already voting on behalf of %(name)s. Somebody else must vote here.",
@@ -278,7 +278,7 @@ def _read_people(vote: Vote, user_ids: Collection[int]) -> dict[int, _Person]:
 def _why_no_hand(row: Any, now: datetime) -> str:
     """Return why no raised hand may be recorded for a person in the room, or "" if one may."""
     if row.bound:
-        return _("Also acts for somebody with a conflict of interest. Another representative must vote.")
+        return _("Also represents somebody with a conflict of interest. Another representative must vote.")
     if is_due(row.asked_at, row.valid_until, now):
         return _("Has not confirmed their interests this year. They must first do so on their own page.")
     return ""

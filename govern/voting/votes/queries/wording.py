@@ -45,7 +45,7 @@ def _row_in_words(row: str, payers: Sequence[Department]) -> str:
     currency = get_cluster().currency
     parts = []
     if subject.own_minor or not subject.shares:
-        parts.append(f"{_('Own share')} {shown(Money(subject.own_minor, currency))}")
+        parts.append(f"{_("Cluster's contribution")} {shown(Money(subject.own_minor, currency))}")
     for payer in payers:
         if minor := subject.shares.get(payer.id):
             parts.append(f"{payer.name} {shown(Money(minor, currency))}")

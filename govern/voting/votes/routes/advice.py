@@ -27,7 +27,7 @@ def describe_footing(vote: VoteDetail) -> str:
     if not is_advice(vote.vote):
         return stricter_words(vote.vote)
     if vote.decision and not vote.decision.advisory:
-        return str(_("This was advice, but an earlier version of Govern treated it as binding."))
+        return str(_("This vote was advisory, but an earlier version of Govern treated it as binding."))
     return str(ONLY_ADVICE)
 
 
@@ -53,8 +53,8 @@ def remark_on_footing(planned: Opening, vote: VoteDetail) -> list[Remark]:
     if terms_of(planned.profile).binding:
         ways.append(_("For a binding vote, put it on the agenda of a meeting and open it there."))
     else:
-        ways.append(_("For a binding vote, choose another rule or change this one under Voting > Rules."))
-    return [Remark(_("This vote is only advice and will settle nothing"), " ".join(ways))]
+        ways.append(_("For a binding vote, choose another rule or change this one under Votes > More > Voting rules."))
+    return [Remark(_("This vote is advisory and not binding"), " ".join(ways))]
 
 
 @bp.route("/earlier-advice", methods=["GET", "POST"])

@@ -99,8 +99,8 @@ def new() -> Response:
     if terms.notice_days or terms.consultation_days:
         flash_message(
             _(
-                "The vote has been prepared. The rule requires notice to be given first: choose the "
-                "closing date when you open the vote."
+                "The vote has been drafted. The rule requires notice to be given first: choose the closing date "
+                "when you open the vote."
             )
         )
         return redirect(url_for("votes.show", vote_id=vote.id), code=303)
@@ -136,9 +136,9 @@ def to_opening(vote: Vote) -> Response:
     detail = get_vote_detail(vote.id)
     terms = terms_of(detail.profile)
     if terms.notice_days or terms.consultation_days:
-        flash_message(_("The vote has been prepared. The secretariat can now give notice of it."))
+        flash_message(_("The vote has been drafted. The secretariat can now give notice of it."))
         return redirect(url_for("votes.show", vote_id=vote.id), code=303)
-    flash_message(_("The vote has been prepared. Check it, then open it."))
+    flash_message(_("The vote has been drafted. Check it, then open it."))
     closes_on = today_here() + timedelta(days=days_proposed(detail))
     return redirect(url_for("votes.opening", vote_id=vote.id, closes_on=closes_on), code=303)
 
@@ -148,12 +148,12 @@ def to_notice_or_opening(vote: Vote) -> Response:
     terms = terms_of(get_vote_detail(vote.id).profile)
     if not terms.notice_days and not terms.consultation_days:
         return to_opening(vote)
-    flash_message(_("The vote has been prepared. The secretariat can now give notice of it."))
+    flash_message(_("The vote has been drafted. The secretariat can now give notice of it."))
     return redirect(url_for("votes.notice", vote_id=vote.id), code=303)
 
 
 def _redirect_to_prepared(vote: Vote) -> Response:
-    flash_message(_("The vote has been prepared. Check it, then open it."))
+    flash_message(_("The vote has been drafted. Check it, then open it."))
     return redirect(url_for("votes.show", vote_id=vote.id), code=303)
 
 
@@ -378,7 +378,7 @@ def _has_decided_nothing(vote: VoteDetail) -> bool:
 def _subjects(form: MotionForm, source: VoteDetail | None) -> list[SubjectDraft]:
     typed = form.drafts(current_user.cluster.currency)
     if any(signals.fixes_words.send(typed)):
-        raise InputError(_("To vote on an exclusion, start from its complaint."))
+        raise InputError(_("To vote on an exclusion, start from the complaint's page."))
     return [*_carried_budget_lines(form, source), *typed]
 
 
@@ -402,7 +402,7 @@ def _form_page(form: MotionForm, vote: VoteDetail | None, source: VoteDetail | N
         carried_lines = write_text("", _carried_budget_lines(form, source))
     why_fixed: str = FIXED_WORDING
     if source and _has_notation(source):
-        why_fixed = _("You can change the text once the vote has been prepared.")
+        why_fixed = _("You can change the text once you have saved the draft vote.")
     draft_links = []
     if source is None:
         draft_links = [link for link in signals.draft_links.send() if uses(link.extra)]

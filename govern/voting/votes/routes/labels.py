@@ -43,7 +43,7 @@ class Tag(NamedTuple):
 
 
 STATES = {
-    VoteState.PREPARED: Tag("plain", _l("Being prepared"), "pencil"),
+    VoteState.PREPARED: Tag("plain", _l("Draft"), "pencil"),
     VoteState.OPEN: Tag("info", _l("Open"), "circle-dot"),
     VoteState.CLOSED: Tag("warn", _l("Closed, not declared"), "lock"),
     VoteState.DECLARED: Tag("mute", _l("Declared"), "stamp"),
@@ -82,7 +82,7 @@ def outcome_tag(outcome: str, *, advisory: bool) -> Tag:
 
 
 def as_advice(result: str) -> str:
-    return str(_("%(result)s (advice only)", result=result))
+    return str(_("%(result)s (advisory)", result=result))
 
 
 def tag_of(vote: Vote, outcome: str | None) -> Tag:
@@ -266,9 +266,11 @@ def _missed_quorum_words(quorum: QuorumResult) -> str:
 def voted(choice: Choice, name: str = "") -> str:
     """``You abstained``; with a name, what that elector answered."""
     if name:
-        wording = {Choice.YES: _("%(name)s voted For"), Choice.NO: _("%(name)s voted Against")}
+        wording = {Choice.YES: _("%(name)s voted in favour"), Choice.NO: _("%(name)s voted against")}
         return str(wording.get(choice, _("%(name)s abstained"))) % {"name": name}
-    return str({Choice.YES: _("You voted For"), Choice.NO: _("You voted Against")}.get(choice, _("You abstained")))
+    return str(
+        {Choice.YES: _("You voted in favour"), Choice.NO: _("You voted against")}.get(choice, _("You abstained"))
+    )
 
 
 def why_no_vote(elector: Elector, vote: Vote) -> str:
@@ -400,11 +402,9 @@ def cast_words(elector: Elector, ballot: object, *, named: object) -> str:
 def seal_words(elector: Elector, ballot: object, *, named: object) -> str:
     """The same for a secret ballot."""
     if named:
-        wording = (
-            _("Change the vote on behalf of %(name)s") if ballot else _("Cast a secret vote on behalf of %(name)s")
-        )
+        wording = _("Change the vote on behalf of %(name)s") if ballot else _("Submit a secret vote for %(name)s")
         return str(wording) % {"name": elector.label}
-    return str(_("Change my vote") if ballot else _("Cast my secret vote"))
+    return str(_("Change my vote") if ballot else _("Submit secret vote"))
 
 
 def fill_words(elector: Elector, ballot: object) -> str:
@@ -423,7 +423,10 @@ def change_words(vote: Vote) -> str:
     if vote.may_change:
         return str(_("You can change your vote until voting closes."))
     return str(
-        _("Under the rule for this vote, your ballot cannot be changed once cast. The page will show your receipt.")
+        _(
+            "Under the rule for this vote, your ballot cannot be changed once submitted. The page will show your "
+            "receipt."
+        )
     )
 
 

@@ -63,7 +63,7 @@ def notice(vote: VoteDetail) -> Response:
     if submitted(
         form,
         lambda: announce_vote(actor(), vote.vote, expires_at=form.expiry(current_user.cluster.zone)),
-        _("Notice has been given. All voters will be told by email."),
+        _("Notice has been given. All voters will be notified by email."),
     ):
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
     return page(
@@ -86,7 +86,7 @@ def extension(vote: VoteDetail) -> Response:
         closes_at = form.closing(current_user.cluster.zone)
         extend_vote(actor(), vote.vote, closes_at=closes_at, reason=form.reason.data or "")
 
-    if submitted(form, act, _("The vote has been extended. All voters will be told by email.")):
+    if submitted(form, act, _("The vote has been extended. All voters will be notified by email.")):
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
     return page("votes/extension.html", vote=vote, form=form, vote_labels=labels)
 

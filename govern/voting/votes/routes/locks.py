@@ -40,7 +40,7 @@ def find_ballot_lock(vote: VoteDetail, own: OwnElector) -> BallotLock | None:
             "If you dispute the reason, write to the secretariat soon: it can withdraw the vote and open it again."
         )
         return BallotLock(
-            _("You may not vote on this: conflict of interest"),
+            _("You cannot vote on this: conflict of interest"),
             f"{cause} {way_out}",
             mailto,
             _("Write to the secretariat"),
@@ -53,19 +53,19 @@ def find_ballot_lock(vote: VoteDetail, own: OwnElector) -> BallotLock | None:
         return None
     if own.elector is None:
         cause = _("Your organisation was not entitled to vote on the day this vote opened.")
-        return BallotLock(_("You cannot vote here"), cause, mailto, _("Write to the secretariat"))
+        return BallotLock(_("You cannot take part in this vote"), cause, mailto, _("Write to the secretariat"))
     if not own.elector.entitled:
         return _lock_without_vote(vote, own)
     if not may_cast_ballot(actor()):
-        cause = _("Only the delegate or a deputy can vote on behalf of %(name)s.", name=own.elector.label)
-        return BallotLock(_("You cannot vote here"), cause, mailto, _("Write to the secretariat"))
+        cause = _("Only the voting representative or a deputy can vote on behalf of %(name)s.", name=own.elector.label)
+        return BallotLock(_("You cannot take part in this vote"), cause, mailto, _("Write to the secretariat"))
     # The member or seat can vote, but this person may be absent, have a conflict, or be outranked.
     return _lock_by_gates(own)
 
 
 def _lock_without_vote(vote: VoteDetail, own: OwnElector) -> BallotLock:
     """Give the reason from the frozen roll. For late dues add how they stand today, so that nobody pays twice."""
-    title = _("You cannot vote here")
+    title = _("You cannot take part in this vote")
     elector = own.elector
     frozen_on = vote.vote.record_date
     if elector is None or frozen_on is None:
@@ -98,19 +98,19 @@ def _lock_by_gates(own: OwnElector) -> BallotLock | None:
             "You have already voted on behalf of %(elsewhere)s. Each person can vote only once.",
             elsewhere=own.gates.elsewhere,
         )
-        return BallotLock(_("You cannot vote here"), cause)
+        return BallotLock(_("You cannot take part in this vote"), cause)
     if own.gates.bound:
         cause = _(
-            "You also act for somebody with a conflict of interest, so you cannot vote here. "
-            "Another representative can."
+            "You also represent somebody with a conflict of interest, so you cannot vote here. Another "
+            "representative can."
         )
-        return BallotLock(_("You cannot vote here"), cause)
+        return BallotLock(_("You cannot take part in this vote"), cause)
     if own.gates.away:
         return BallotLock(_("You are not recorded as present"), str(AWAY), is_temporary=True)
     if has_predecessor_voted(actor(), own.gates):
-        return BallotLock(_("You cannot vote here"), str(PREDECESSOR_VOTED))
+        return BallotLock(_("You cannot take part in this vote"), str(PREDECESSOR_VOTED))
     # A deputy cannot replace the ballot of the delegate or of a higher deputy.
     if may_replace(rank_of(actor()), own.gates.standing_rank, same_person=not by_another(own)):
         return None
-    cause = _("The delegate or another deputy has already voted. You cannot change that vote.")
+    cause = _("The voting representative or another deputy has already voted. You cannot change that vote.")
     return BallotLock(_("%(name)s has voted", name=own.elector.label if own.elector else ""), cause)

@@ -311,7 +311,7 @@ def _remark_on_arrears(planned: Opening) -> list[Remark]:
     read = _("No bank statement has been imported.")
     if known is not None:
         read = _("You have bank statements up to %(day)s.", day=formats.current().day(known))
-    since = _("First book any recent payments, so that these members can vote.")
+    since = _("First record any recent payments, so that these members can vote.")
     return [Remark(title, f"{read} {since}")]
 
 
@@ -335,8 +335,13 @@ def _remark_on_waiting_reductions(planned: Opening) -> list[Remark]:
     names = [line.label for line in suspended if line.member_id in waiting]
     if not names:
         return []
-    title = _("A reduction is waiting for a second person: %(names)s", names=formats.current().value(names))
-    return [Remark(title, _("Get the answer before you open the vote, because it may restore the right to vote."))]
+    title = _("A reduction is waiting for a second person's approval: %(names)s", names=formats.current().value(names))
+    return [
+        Remark(
+            title,
+            _("Get a decision on it before you open the vote, because it may restore the member's right to vote."),
+        )
+    ]
 
 
 def _remark_on_missing_delegates(planned: Opening) -> list[Remark]:
@@ -358,16 +363,19 @@ def _remark_on_missing_delegates(planned: Opening) -> list[Remark]:
     found = []
     if names := [line.label for line in without if line.member_id in invited]:
         title = ngettext(
-            "%(num)s delegate has not accepted the invitation yet",
-            "%(num)s delegates have not accepted the invitation yet",
+            "%(num)s voting representative has not accepted the invitation yet",
+            "%(num)s voting representatives have not accepted the invitation yet",
             len(names),
         )
         advice = _("They can vote once they have accepted: %(names)s.", names=formats.current().value(names))
         found.append(Remark(title, advice))
     if names := [line.label for line in without if line.member_id not in invited]:
-        title = ngettext("%(num)s member has no delegate", "%(num)s members have no delegate", len(names))
+        title = ngettext(
+            "%(num)s member has no voting representative", "%(num)s members have no voting representative", len(names)
+        )
         advice = _(
-            "Nobody can vote on behalf of %(names)s. Invite a delegate: they can vote until the vote closes.",
+            "Nobody can vote on behalf of %(names)s. Invite a voting representative: they can vote until the "
+            "vote closes.",
             names=formats.current().value(names),
         )
         found.append(Remark(title, advice))
@@ -386,8 +394,8 @@ def _remark_on_unreachable(planned: Opening, reviewing: Sequence[str]) -> list[R
     if not reviewing:
         return []
     way_out = _(
-        "Its days to answer will not start until it is told. Appoint a liaison with a working address and no conflict "
-        "of interest, or send it a letter after the vote."
+        "The review period will not start until the department is notified. Appoint a liaison with a working "
+        "email address and no conflict of interest, or send the department a letter after the vote."
     )
     names = signals.unreachable_departments.get()(planned.motion.id)
     return [Remark(_("Cannot be reached by email: %(department)s", department=name), way_out) for name in names]
@@ -399,14 +407,14 @@ def _say_how_to_add_review(planned: Opening) -> str:
     if not planned.terms.binding:
         return ""
     if not planned.profile.review_days:
-        return str(_("The rule of this vote gives departments no time for a review."))
+        return str(_("The rule for this vote does not allow departments any time for a review."))
     if "standard" in kinds:
         return str(
             _(
-                "To have it reviewed, go to the standard, press Edit and tick the department before you open the "
-                "vote. If it is not listed, add it under Settings > Departments."
+                "To have it reviewed, go to the standard, select Edit and tick the department before you open "
+                "the vote. If it is not listed, add it under Settings > Government liaisons."
             )
         )
     if BUDGET_LINE in kinds:
         return str(_("A department reviews the budget lines in which it has a share."))
-    return str(_("A motion that you wrote yourself is reviewed if you edit it and name the department under More."))
+    return str(_("To have a motion you wrote yourself reviewed, edit it and name the department under More."))

@@ -36,7 +36,9 @@ def list_closing_remarks(closes_at: datetime, usual_days: int) -> list[Remark]:
         look = _("Check the date: an open vote can only be extended, not shortened.")
         found.append(Remark(title, f"{usual} {look}"))
     if clock.comes_twice(closes_at, zone):
-        explanation = _("The clocks go back on that day. The vote will close at the first occurrence of this time.")
+        explanation = _(
+            "The clocks go back on that day, so this time occurs twice. The vote will close at the earlier of the two."
+        )
         found.append(Remark(_("This time occurs twice"), explanation))
     return found
 
@@ -47,7 +49,7 @@ def list_notice_remarks(vote: Vote) -> list[Remark]:
     if not sentences:
         return []
     advice = _(
-        "Count the days of notice from the day on which the last email goes out. If you open the vote sooner, the "
-        "result will say so."
+        "Count the notice period from the date the last email is sent. If you open the vote sooner, the result "
+        "will say so."
     )
-    return [Remark(_("Not everybody was told in time"), " ".join([*sentences, str(advice)]))]
+    return [Remark(_("Not everybody was notified in time"), " ".join([*sentences, str(advice)]))]

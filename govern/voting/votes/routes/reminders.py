@@ -29,7 +29,9 @@ def remind(vote: VoteDetail) -> Response:
             )
         )
     if left_out:
-        how_many = ngettext("%(num)s voter gets no reminder.", "%(num)s voters get no reminder.", left_out)
+        how_many = ngettext(
+            "%(num)s voter will not get a reminder.", "%(num)s voters will not get a reminder.", left_out
+        )
         why = _("They have no address, have switched reminders off, or an earlier email to them has not gone out.")
         flash_message(f"{how_many} {why}", kind="warn")
     return back

@@ -66,7 +66,7 @@ def own_vote(elector: Elector | None, choice: Choice | None, ballot: CastBallot 
         return tone, labels.voted(choice, name), icon
     if ballot is None:
         return "mute", str(_("You did not vote")), "minus"
-    return "ok", str(_("%(name)s voted", name=name) if name else _("You voted")), "check"
+    return "ok", str(_("%(name)s has voted", name=name) if name else _("You voted")), "check"
 
 
 @bp.get("/<int:vote_id>/count")

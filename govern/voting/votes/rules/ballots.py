@@ -217,7 +217,7 @@ def parse(paper: BallotPaper, data: bytes) -> Content:
     found = read_fields(paper, fields)
     # Each content has exactly one form in which it may be stored.
     if to_bytes(found) != data.rstrip(b" "):
-        raise InputError(_("This ballot is not in canonical form."))
+        raise InputError(_("This ballot is not in the expected format."))
     return found
 
 

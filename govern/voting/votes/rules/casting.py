@@ -60,9 +60,12 @@ def check_rank(own: int, standing: int | None, *, same_person: bool) -> None:
     if own == PROXY:
         raise RuleBrokenError(_("The member has voted directly. Its own vote counts."))
     if standing == FIRST:
-        raise RuleBrokenError(_("Your delegate has already voted. A deputy cannot change that vote."))
+        raise RuleBrokenError(_("Your voting representative has already voted. A deputy cannot change that vote."))
     raise RuleBrokenError(
-        _("Another deputy has already voted. Only the delegate or a higher-ranking deputy can change that vote.")
+        _(
+            "Another deputy has already voted. Only the voting representative or a higher-ranking deputy can "
+            "change that vote."
+        )
     )
 
 
@@ -90,7 +93,7 @@ def check_caster(actor: Actor, paper: Gates) -> int:
     if paper.bound:
         raise RuleBrokenError(
             _(
-                "You also act for somebody with a conflict of interest, so you cannot vote here. Another "
+                "You also represent somebody with a conflict of interest, so you cannot vote here. Another "
                 "representative can."
             )
         )

@@ -14,9 +14,9 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 
-NOT_COUNTED = _("Recorded, not counted by Govern")
+NOT_COUNTED = _("Recorded result, not counted in Govern")
 """The mark of a decision that was taken outside Govern, wherever it is shown."""
-ONLY_ADVICE = _("The result is advice and not binding.")
+ONLY_ADVICE = _("The result is advisory and not binding.")
 SERIES = "decision"
 """The series from which decisions draw their numbers."""
 TAKES_EFFECT = frozenset({"adopted", "elected", "chosen", "selected"})
@@ -91,7 +91,7 @@ def check_act(  # noqa: PLR0913 - all that an act rests on
     if effective_on < decided_on:
         raise InputError(_("Choose a date on or after the date of the decision."))
     if ends_on is not None and ends_on < effective_on:
-        raise InputError(_("The last day is before the first. Change one of them."))
+        raise InputError(_("The end date is before the start date. Change one of them."))
 
 
 def check_other(*, own: bool, takes_effect: bool, annulled: bool, earlier: bool) -> None:
@@ -101,7 +101,7 @@ def check_other(*, own: bool, takes_effect: bool, annulled: bool, earlier: bool)
     if not takes_effect or annulled:
         raise RuleBrokenError(_("The later decision was never in force. Enter another one."))
     if earlier:
-        raise RuleBrokenError(_("This decision is the older one. Enter the number of the later decision."))
+        raise RuleBrokenError(_("That decision is older than this one. Enter the number of the later decision."))
 
 
 def place_in_series(number: str) -> tuple[int, int] | None:

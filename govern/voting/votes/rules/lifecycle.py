@@ -133,7 +133,7 @@ def check_elector(*, on_roll: bool, entitled: bool, reason: str, recused: bool, 
     if recused:
         raise NotAllowedError(
             _(
-                "You may not vote because of a conflict of interest (%(ground)s). If this is wrong, write to the "
+                "You cannot vote because of a conflict of interest (%(ground)s). If this is wrong, write to the "
                 "secretariat.",
                 ground=ground,
             )

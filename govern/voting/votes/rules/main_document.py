@@ -157,7 +157,9 @@ def check_typed(words: str) -> None:
     words = "\n".join(line.strip() for line in words.splitlines())
     if found := _FILE.search(words) or _AMENDMENT.search(words):
         first_line, *_others = found[0].splitlines()
-        raise InputError(_("Only Govern writes “%(words)s”. Delete this paragraph or reword it.", words=first_line))
+        raise InputError(
+            _("The words “%(words)s” are reserved for Govern. Delete this paragraph or reword it.", words=first_line)
+        )
 
 
 def in_words(text: str) -> str:

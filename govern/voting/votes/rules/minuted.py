@@ -168,7 +168,7 @@ def _check_election(stated: StatedResult, voters: Sequence[Group]) -> None:
     if any(voter.present for voter in voters):
         _count_castable(stated, figures, voters)
     if not figures.yes or figures.no > figures.yes:
-        raise InputError(_("These figures elect nobody. Correct them, or leave them empty."))
+        raise InputError(_("Nobody would be elected with these figures. Correct them, or leave them empty."))
 
 
 def _is_simple_majority(rule: Rule, voters: Sequence[Group]) -> bool:
@@ -253,7 +253,7 @@ def _check_figures(stated: StatedResult, figures: Numbers, rule: Rule, voters: S
 def _adopts_by_weight(rule: Rule, figures: Numbers, voters: Sequence[Group], present_weight: int) -> bool:
     only_weight = all(criterion.count == "weight" and criterion.within is None for criterion in rule.criteria)
     if not only_weight or rule.colleges or rule.blocking_heads or rule.weight_cap:
-        raise InputError(_("This rule does not go by weighted votes alone. Enter the number of voters."))
+        raise InputError(_("This rule is not based on weighted votes alone. Enter the number of voters."))
     one_vote = voters[0]._replace(weight=1, present=True)
     groups = _in_blocks(one_vote, figures)
     if unused := present_weight - figures.together:

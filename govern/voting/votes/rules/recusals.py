@@ -289,7 +289,7 @@ def settle_recusals(proposals: Sequence[ProposedRecusal], by_hand: Mapping[str, 
     lifted = [proposal.code for proposal in proposals if proposal.lifted and proposal.code in by_hand]
     if lifted:
         raise RuleBrokenError(
-            _("The chair has decided that the following may vote: %(names)s. Remove them from the list.", names=lifted)
+            _("The chair has decided that the following can vote: %(names)s. Remove them from the list.", names=lifted)
         )
     proposed = {proposal.code: proposal.ground for proposal in proposals if not proposal.lifted}
     return proposed | dict(by_hand)

@@ -81,7 +81,7 @@ def check_room(terms: Terms, room: Room, *, motion: bool) -> None:
     if motion and terms.secrecy == "secret" and room is not Room.PHONES:
         raise RuleBrokenError(ON_PHONES, ON_PAPER)
     if motion and room is Room.PAPER:
-        raise RuleBrokenError(_("Govern counts a motion by a show of hands or on phones."), ON_PAPER)
+        raise RuleBrokenError(_("In Govern, a motion must be voted on by a show of hands or on phones."), ON_PAPER)
     if terms.secrecy == "secret" and room not in {Room.PHONES, Room.PAPER}:
         raise RuleBrokenError(
             _("This election is secret. Either everybody votes on a phone, or everybody votes on paper.")
@@ -106,8 +106,8 @@ def check_numbers(numbers: Numbers, heads: int) -> None:
     if numbers.together != heads:
         raise InputError(
             _(
-                "You counted %(counted)s, but the number in the room who can raise a hand is %(heads)s. "
-                "Count again, including abstentions, or correct the list of those present.",
+                "You counted %(counted)s, but the number of eligible voters in the room is %(heads)s. Count "
+                "again, including abstentions, or correct the attendance list.",
                 counted=numbers.together,
                 heads=heads,
             )
@@ -121,7 +121,9 @@ def check_list(hands: Mapping[int, object], names: Mapping[int, str], gone: int)
     """
     came = [name for key, name in names.items() if key not in hands]
     if came:
-        raise InputError(_("Now also in the room: %(names)s. Check the list, then count again.", names=came))
+        raise InputError(
+            _("These people have entered the room: %(names)s. Check the list, then count again.", names=came)
+        )
     if gone:
         raise InputError(
             ngettext(

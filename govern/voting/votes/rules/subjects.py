@@ -51,5 +51,5 @@ def check_confidential(subjects: Sequence[SubjectDraft]) -> None:
     """Refuse to close a motion to others if it binds members or a department reviews it: they must read it."""
     if any(subject.kind in {"budget_line", "standard"} or subject.shares for subject in subjects):
         raise RuleBrokenError(
-            _("A vote on budget lines or standards, or one that a department reviews, cannot be closed to others.")
+            _("A vote on budget lines or standards, or one that a department reviews, cannot be confidential.")
         )

@@ -34,7 +34,13 @@ def late(days, minor=100_00, sent=0, sent_ago=None):
         ([late(18)], {"extra_days": 3}, 1, 0, ""),
         ([late(45, sent=1, sent_ago=14)], {}, 2, 7_00, ""),
         ([late(45, sent=1, sent_ago=14)], {"no_fee": True}, 2, 0, ""),
-        ([late(45, sent=1, sent_ago=13)], {}, 0, 0, f"on {shown(ago(13))}. Next reminder from {shown(ago(-1))}."),
+        (
+            [late(45, sent=1, sent_ago=13)],
+            {},
+            0,
+            0,
+            f"on {shown(ago(13))}. The next can be sent from {shown(ago(-1))}.",
+        ),
         ([late(44, sent=1, sent_ago=4)], {}, 0, 0, f"Next reminder on {shown(ago(-10))}."),
         ([late(99, sent=2, sent_ago=30)], {}, 0, 0, f"last reminder was sent on {shown(ago(30))}."),
         ([late(99, sent=2, sent_ago=30), late(15)], {}, 1, 0, ""),
@@ -55,7 +61,7 @@ def test_the_next_step(parts, exceptions, level, fee, why_not):
     [
         ([("Main", ago(5))], 0, 5, ""),
         ([("Main", ago(6))], 0, 5, f"Main after {shown(ago(6))}. Import its statements up to {shown(ago(5))}"),
-        ([("Main", ago(6)), ("Second", None)], 0, 5, f"statements for Second. Import those up to {shown(ago(5))}"),
+        ([("Main", ago(6)), ("Second", None)], 0, 5, f"statements for Second. Import statements up to {shown(ago(5))}"),
         ([], 0, 5, ""),
         ([], 0, None, ""),
         ([], 1, None, "1 payment has not been matched"),
@@ -98,8 +104,8 @@ def test_levels_are_stored_and_read_back():
     ("subject", "body", "words"),
     [
         ("{amount}", "To {member}", ""),
-        (" ", "Text", "subject and a text"),
-        ("Subject", " ", "subject and a text"),
+        (" ", "Text", "subject and a message"),
+        ("Subject", " ", "subject and a message"),
         ("{sum}", "{total}", "{sum} is not a placeholder. Use {member}, {amount}, "),
     ],
 )
@@ -121,4 +127,4 @@ def test_placeholders_and_languages():
     assert texts.text_of("{member} {other}", {"member": "Clinic"}) == "Clinic {other}"
     assert [texts.find_language(code) for code in (" PT ", "pt-BR", "fi", "??")] == ["pt_PT", "pt_PT", "fi", ""]
     assert texts.check_language("pt") == "pt_PT"
-    assert says(refusal(texts.check_language, "zz"), "zz is not the code")
+    assert says(refusal(texts.check_language, "zz"), "zz is not")

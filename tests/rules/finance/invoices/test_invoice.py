@@ -30,7 +30,7 @@ LINK = "https://pay.example/{amount}/{cents}/{currency}/{reference}"
         ({"country": "Portugal"}, "two-letter code"),
         ({"vat_id": "PT1"}, "do not need a VAT number"),
         ({"registration": ""}, "registration number"),
-        ({"exemption": ""}, "why no VAT"),
+        ({"exemption": ""}, "Enter the reason for not charging VAT"),
         ({"tax_category": "E"}, "the tax number"),
         (TAXED | {"registration": "", "tax_rate": 1}, ""),
         *[(TAXED | wrong, "its rate") for wrong in ({"tax_name": ""}, {"tax_rate": 0}, {"tax_rate": 100_00})],
@@ -61,7 +61,7 @@ def test_what_an_invoice_says_of_its_sender(changes, words):
         (
             claims.check_instalments,
             ([(MAY, 1)], 3, "EUR", MAY),
-            f"to {shown(Money(1, 'EUR'))}, but the bill is for {shown(Money(3, 'EUR'))}",
+            f"to {shown(Money(1, 'EUR'))}, but the invoice is for {shown(Money(3, 'EUR'))}",
         ),
     ],
 )
@@ -178,7 +178,7 @@ def test_e_invoices_keep_the_elements_and_the_order_that_payers_programs_read():
     [
         ({"sender": replace(SENDER, country="")}, "billing details"),
         ({"currency": "KWD"}, "KWD has more"),
-        ({"party": replace(PARTY, country="")}, "for Clinic. It is missing"),
+        ({"party": replace(PARTY, country="")}, "for Clinic. No country is recorded"),
         ({"party": replace(PARTY, country="Atlantis")}, "'Atlantis' is not in the list of countries"),
         ({"party": replace(PARTY, country="Atlantis", country_now="PT")}, ""),
     ],

@@ -72,7 +72,7 @@ def test_versions_are_compared_sentence_by_sentence():
         ({}, ""),
         ({"format": "govern-terms/2"}, "terms…terms.format"),
         ({"seats": "many"}, "terms…terms.seats"),
-        ({"seats": 2}, "Only elections have seats"),
+        ({"seats": 2}, "Seats apply only to elections"),
     ],
 )
 def test_stored_terms_are_read_strictly(change, expected):

@@ -106,7 +106,7 @@ def test_recusing():
             None,
             "The vote cannot be opened. Category HOT",
         ),
-        ([replace(LAKE, recused=True)], PLAIN, None, "The vote cannot be opened: nobody is entitled"),
+        ([replace(LAKE, recused=True)], PLAIN, None, "The vote cannot be opened: nobody is eligible"),
         ([replace(LAKE, entitled=False, reason=why) for why in ("A.", "B.", "B.")], PLAIN, None, "The vote…date. B."),
     ],
 )

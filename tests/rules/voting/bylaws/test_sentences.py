@@ -159,9 +159,9 @@ def test_what_is_stored_is_read_back(terms):
 @pytest.mark.parametrize(
     ("given_terms", "said"),
     [
-        ({"least_days": 9, "most_days": 3}, "at least 9 and at most 3"),
-        ({"seats": 3}, "Choose a method of election"),
-        ({"method": "approval", "seats": 2, "reserved": (("II", 3),)}, "More seats are reserved"),
+        ({"least_days": 9, "most_days": 3}, "at least 9 days) is longer than the maximum (3"),
+        ({"seats": 3}, "Choose an election method"),
+        ({"method": "approval", "seats": 2, "reserved": (("II", 3),)}, "You cannot reserve more seats"),
         ({"electorate": "college:"}, "name a college"),
         ({"member_cap": Fraction(0)}, "above 0"),
     ],

@@ -90,7 +90,7 @@ def test_the_author_changes_a_comment_for_a_quarter_of_an_hour(actor, age, expec
         ("closed", True, "Why?", "The discussion of this vote has ended."),
         ("declared", True, "Why?", "The discussion of this vote has ended."),
         ("withdrawn", False, "Why?", "The discussion of this vote has ended."),
-        ("open", True, " \n", "Write your comment."),
+        ("open", True, " \n", "Enter your comment."),
         pytest.param("open", True, "x" * 10_000, "", id="longest"),
         pytest.param("open", True, "x" * 10_001, "Shorten this to 10…000 characters.", id="too long"),
     ],

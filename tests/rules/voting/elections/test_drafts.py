@@ -67,8 +67,11 @@ def test_an_election_within_every_limit_can_be_prepared(changes):
         ({"method": Method.SCORE, "top": 101}, "Enter a highest score from 1 to 100."),
         ({"most": 0}, "A ballot must allow at least one mark."),
         ({"method": Method.PLURALITY, "most": 2}, "With plurality, voters can mark only one option."),
-        ({"method": Method.IRV}, "This method fills one seat. For 2 choose"),
-        ({"method": Method.SCORE, "reserved": {"I": 1}}, "Seats can be reserved with plurality and approval."),
+        ({"method": Method.IRV}, "This method fills only one seat. For 2 choose"),
+        (
+            {"method": Method.SCORE, "reserved": {"I": 1}},
+            "Seats can be reserved only with plurality or approval voting.",
+        ),
         ({"reserved": {"I": -1}}, "The number of reserved seats cannot be negative."),
         ({"reserved": {"I": 2, "II": 1}}, "3 seats are reserved, but the total is only 2."),
         ({"reserved": {"IX": 1}}, "There is no college IX."),

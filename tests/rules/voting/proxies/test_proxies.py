@@ -150,8 +150,8 @@ def test_earlier_proxies_and_ballots_already_cast_come_first(lines, place, befor
     ("entitled", "recused", "reason", "expected"),
     [
         (True, False, "", ""),
-        (True, True, "", "Tarrega may not vote because of a conflict of interest"),
-        (False, True, "It is suspended.", "Tarrega may not vote because of a conflict of interest"),
+        (True, True, "", "Tarrega cannot vote because of a conflict of interest"),
+        (False, True, "It is suspended.", "Tarrega cannot vote because of a conflict of interest"),
         (False, False, "It is suspended.", "Tarrega cannot vote here. It is suspended."),
         (False, False, "", "Tarrega cannot vote here."),
     ],

@@ -85,8 +85,8 @@ def test_each_fault_is_named(paper, query, expected):
 @pytest.mark.parametrize(
     ("stored", "expected"),
     [
-        (b'{"approve":[3,1]}', "This ballot is not in canonical form"),
-        (b'{"approve":[1]}\n', "This ballot is not in canonical form"),
+        (b'{"approve":[3,1]}', "This ballot is not in the expected format"),
+        (b'{"approve":[1]}\n', "This ballot is not in the expected format"),
         (b'{"ranking":[1]}', "This ballot does not belong"),
         (b'{"approve":[1],"other":1}', "This ballot does not belong"),
         (b'{"approve":[true]}', "This ballot does not belong"),

@@ -96,7 +96,7 @@ def test_opening(state, closes_at, expected):
     ("change", "expected"),
     [
         ({}, ""),
-        ({"on_roll": False}, "You cannot vote here"),
+        ({"on_roll": False}, "You cannot take part in this vote"),
         ({"entitled": False}, "Dues are late."),
         ({"recused": True}, "You may not vote…(supplier)…the secretariat."),
     ],
@@ -168,7 +168,7 @@ def test_deputies_rank_between_the_delegate_and_a_proxy(actor, rank):
         (1, 2, False, ""),
         (2, 1, True, ""),
         (2, 2, False, "Another deputy has already voted"),
-        (1, FIRST, False, "Your delegate has already voted"),
+        (1, FIRST, False, "Your voting representative has already voted"),
         (PROXY, 1, False, "The member has voted directly"),
     ],
 )
@@ -201,7 +201,7 @@ def test_the_checks_before_every_ballot(change, passes):
     row = SimpleNamespace(**dict.fromkeys(names) | change)
     words = refusal(casting.check_gates, representative(Role.ALTERNATE), row, OPENS)
     assert (words == "") is passes
-    assert words.startswith("You also act for somebody") is bool(row.bound)
+    assert words.startswith("You also represent somebody") is bool(row.bound)
     assert (words == casting.AWAY) is bool(row.away)
 
 

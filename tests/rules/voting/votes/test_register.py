@@ -52,7 +52,7 @@ def test_the_act_that_counts_on_the_tenth(acts, key):
         ({"annulled": True}, "This decision has been annulled"),
         ({"reason": " "}, "Give a reason"),
         ({"effective_on": may(4)}, "Choose a date on or after the date of the decision"),
-        ({"ends_on": may(4)}, "The last day is before"),
+        ({"ends_on": may(4)}, "The end date is before"),
     ],
 )
 def test_entering_an_act(change, expected):
@@ -68,7 +68,7 @@ def test_entering_an_act(change, expected):
         ({"own": True}, "Enter the number of the later decision"),
         ({"takes_effect": False}, "The later decision was never in force"),
         ({"annulled": True}, "The later decision was never in force"),
-        ({"earlier": True}, "This decision is the older one"),
+        ({"earlier": True}, "That decision is older than this one"),
     ],
 )
 def test_which_decision_can_replace_another(change, expected):

@@ -32,7 +32,7 @@ def test_the_second_call_begins_after_its_minutes(after, waited, is_second):
     [
         (Terms(), "hands", True, ""),
         (Terms(), "paper", False, ""),
-        (Terms(), "paper", True, "Govern counts a motion by a show of hands"),
+        (Terms(), "paper", True, "In Govern, a motion must be voted on by a show of hands"),
         (Terms(least_days=3), "hands", True, "The rule requires this vote to be open for at least 3 days…own page."),
         (SECRET, "phones", True, ""),
         (SECRET, "hands", True, "This vote is secret"),
@@ -65,7 +65,7 @@ def test_hands_are_counted_without_names_only_where_all_are_alike(rule, counting
     [
         ((3, 2, 1), ""),
         ((6, 0, 0), ""),
-        ((3, 2, 0), "You counted 5, but the number in the room who can raise a hand is 6…list of those present."),
+        ((3, 2, 0), "You counted 5, but the number of eligible voters in the room is 6…list of those present."),
         ((-1, 7, 0), "Enter numbers of 0 or more"),
         ((7, -1, 0), "Enter numbers of 0 or more"),
         ((7, 0, -1), "Enter numbers of 0 or more"),
@@ -79,7 +79,7 @@ def test_the_numbers_are_those_of_the_people_in_the_room(numbers, expected):
     ("hands", "gone", "expected"),
     [
         ({1: None}, 0, ""),
-        ({}, 0, "Now also in the room: Lake."),
+        ({}, 0, "These people have entered the room: Lake."),
         ({1: None}, 1, "1 person has left"),
         ({1: None}, 2, "2 people have left"),
     ],
