@@ -135,7 +135,7 @@ def list_task_rows(actor: Actor) -> Iterator[Cells]:
 TASKS = TableKind(
     key="tasks",
     title=_("Open tasks"),
-    lead=_("Tasks that are not done yet, including overdue ones."),
+    lead="",
     columns=COLUMNS,
     may_import=may_assign_tasks,
     plan=plan_tasks,

@@ -61,7 +61,13 @@ def propose_exclusions(actor: Actor, late: Sequence[Exclusion]) -> None:
 
     sentences = [_("In arrears for longer than the fee scale allows: %(names)s.", names=_names(subjects[:NAMED]))]
     if len(subjects) > NAMED:
-        sentences.append(_("%(number)s more are on the reminders page.", number=len(subjects) - NAMED))
+        sentences.append(
+            ngettext(
+                "%(num)s more is on the reminders page.",
+                "%(num)s more are on the reminders page.",
+                len(subjects) - NAMED,
+            )
+        )
     waiting = sum_waiting()
     if names := [payer.name for payer in subjects[:NAMED] if payer.member_id in waiting]:
         sentences.append(_("Wait for a decision on the pending reduction for %(names)s first.", names=names))
@@ -71,7 +77,13 @@ def propose_exclusions(actor: Actor, late: Sequence[Exclusion]) -> None:
             _("Also decide what to do about the debts of former members: %(names)s.", names=_names(former[:NAMED]))
         )
         if len(former) > NAMED:
-            sentences.append(_("%(number)s more are on the reminders page.", number=len(former) - NAMED))
+            sentences.append(
+                ngettext(
+                    "%(num)s more is on the reminders page.",
+                    "%(num)s more are on the reminders page.",
+                    len(former) - NAMED,
+                )
+            )
     assign_task(
         actor,
         title=title,
@@ -89,7 +101,13 @@ def _names(late: Sequence[Exclusion]) -> list[str]:
     for payer in late:
         amount = Money(payer.overdue_minor, currency)
         names.append(
-            _("%(name)s (%(amount)s, %(days)s days overdue)", name=payer.name, amount=amount, days=payer.days_late)
+            ngettext(
+                "%(name)s (%(amount)s, %(num)s day overdue)",
+                "%(name)s (%(amount)s, %(num)s days overdue)",
+                payer.days_late,
+                name=payer.name,
+                amount=amount,
+            )
         )
     return names
 

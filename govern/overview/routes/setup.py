@@ -35,7 +35,7 @@ class Way(NamedTuple):
     """How a step is said and where it is done."""
 
     title: Callable[[], str]
-    why: Callable[[], str]
+    why: Callable[[], str] | None
     endpoint: str
     icon: str
 
@@ -67,13 +67,13 @@ WAYS = {
     ),
     SetupStep.PEOPLE: Way(
         lambda: _("Invite voting representatives"),
-        lambda: _("they vote on behalf of their members"),
+        None,
         "members.invitations",
         "user-plus",
     ),
     SetupStep.TARIFF: Way(
         lambda: _("Set the dues"),
-        lambda: _("what members pay"),
+        None,
         "dues.new_draft",
         "coins",
     ),
@@ -211,7 +211,13 @@ def _row_of(state: StepState) -> SetupRow:
     skip = ""
     if state.step in SKIPPABLE:
         skip = url_for("overview.skip_step", step=state.step.value)
-    return SetupRow(title=title, sub=_left(state) or way.why(), href=url_for(endpoint), icon=way.icon, skip=skip)
+    return SetupRow(
+        title=title,
+        sub=_left(state) or (way.why() if way.why else ""),
+        href=url_for(endpoint),
+        icon=way.icon,
+        skip=skip,
+    )
 
 
 def _left(state: StepState) -> str:

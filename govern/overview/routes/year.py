@@ -102,7 +102,6 @@ def _href(part: YearPart, chosen_year: int) -> str:
 
 def _describe(part: YearPart, chosen_year: int) -> tuple[str, str]:
     """Return the title of a part, and how far it is."""
-    counted = {"done": part.count, "all": part.whole}
     match part.topic:
         case Topic.ASSEMBLY:
             title = part.title or _("General assembly")
@@ -116,10 +115,20 @@ def _describe(part: YearPart, chosen_year: int) -> tuple[str, str]:
             title = _("Billing units for the %(year)s dues", year=chosen_year)
             progress = _("All have been declared")
             if not part.done:
-                progress = _("%(done)s of %(all)s members have declared their billing units", **counted)
+                progress = ngettext(
+                    "%(done)s of %(num)s member has declared its billing units",
+                    "%(done)s of %(num)s members have declared their billing units",
+                    part.whole,
+                    done=part.count,
+                )
         case Topic.INVOICES:
             title = _("Dues %(year)s", year=chosen_year)
-            progress = _("%(done)s of %(all)s members have been sent an invoice", **counted)
+            progress = ngettext(
+                "%(done)s of %(num)s member has been sent an invoice",
+                "%(done)s of %(num)s members have been sent an invoice",
+                part.whole,
+                done=part.count,
+            )
         case Topic.ACCOUNTS:
             title = _("Accounts for %(year)s", year=chosen_year - 1)
             progress = _("The accounts are closed")
@@ -127,10 +136,20 @@ def _describe(part: YearPart, chosen_year: int) -> tuple[str, str]:
                 progress = _("Close the accounts, then present them to the assembly")
         case Topic.TERMS:
             title = _("Expiring terms of office")
-            progress = _("%(done)s of %(all)s seats have been filled for the next term", **counted)
+            progress = ngettext(
+                "%(done)s of %(num)s seat has been filled for the next term",
+                "%(done)s of %(num)s seats have been filled for the next term",
+                part.whole,
+                done=part.count,
+            )
         case Topic.INTERESTS:
             title = _("Declarations of interests")
-            progress = _("%(done)s of %(all)s people have confirmed their interests", **counted)
+            progress = ngettext(
+                "%(done)s of %(num)s person has confirmed their interests",
+                "%(done)s of %(num)s people have confirmed their interests",
+                part.whole,
+                done=part.count,
+            )
     return title, progress
 
 

@@ -13,6 +13,7 @@ from govern.extensions import db
 from govern.kernel.clock import local_day
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
+from govern.kernel.messages import ngettext
 from govern.overview import signals as overview_signals
 from govern.patients.models import PatientNote, PatientRound
 from govern.patients.queries.answers import list_years_lacking_markets
@@ -163,12 +164,13 @@ def _list_sentences(result: Result) -> Iterator[tuple[str, str]]:
     year = str(result.year)
     sums = result.sums
     if sums.patients is not None:
-        sentence = _(
-            "Patients from abroad in %(year)s: %(number)s (%(answered)s of %(asked)s members answered)",
+        sentence = ngettext(
+            "Patients from abroad in %(year)s: %(number)s (%(answered)s of %(num)s member answered)",
+            "Patients from abroad in %(year)s: %(number)s (%(answered)s of %(num)s members answered)",
+            result.patients.asked,
             year=year,
             number=Decimal(sums.patients),
             answered=result.patients.answered,
-            asked=result.patients.asked,
         )
         yield f"patients:{year}", sentence
     for place, (market, number) in enumerate(sums.markets.items()):

@@ -10,9 +10,7 @@ from govern.web.forms import EditForm, Required
 class ProviderForm(EditForm):
     """The secret is never shown; left empty, the stored one stays."""
 
-    name = StringField(
-        _l("Name"), [Required(), Length(max=60)], description=_l("People will see this when they sign in.")
-    )
+    name = StringField(_l("Name"), [Required(), Length(max=60)])
     issuer = StringField(_l("Issuer"), [Required(), Length(max=300)])
     client_id = StringField(_l("Client ID"), [Required(), Length(max=300)])
     secret = PasswordField(_l("Client secret"), [Length(max=1000)])

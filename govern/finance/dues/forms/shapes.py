@@ -124,7 +124,7 @@ MODE = Spot(
 ASKED_MODE = MODE._replace(choices=(("", _l("Choose")), ("whole", MODE.choices[0][1]), *MODE.choices[1:]))
 """In the table nothing is chosen in advance, because each way gives another fee."""
 PER = (
-    Spot("per", _l("Charged per"), hint=_l("For example, 1000.")),
+    Spot("per", _l("Charged per")),
     Spot("count", _l("How to count part blocks"), "choice", COUNTS),
 )
 PERCENT = Spot("of", _l("Of"), "names", hint=_l("Enter a billing unit, or leave empty to use the fee so far."))

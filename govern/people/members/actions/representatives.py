@@ -91,4 +91,10 @@ def follow_succession(appointment: Appointment) -> str:
     if not late:
         return ""
     how_late = ngettext("Reported %(num)s day late: ", "Reported %(num)s days late: ", late)
-    return str(how_late) + str(_("the rules require notice within %(days)s days of the change.", days=allowed))
+    return str(how_late) + str(
+        ngettext(
+            "the rules require notice within %(num)s day of the change.",
+            "the rules require notice within %(num)s days of the change.",
+            allowed,
+        )
+    )

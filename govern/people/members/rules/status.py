@@ -6,6 +6,7 @@ from enum import StrEnum
 
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.kernel.messages import ngettext
 from govern.tariffs.years import add_months
 
 
@@ -26,7 +27,11 @@ def check_notice(notice_on: date | None, on: date, months: int) -> None:
         return
     if notice_on is None:
         raise RuleBrokenError(
-            _("Enter the date notice was given: a resignation takes effect %(months)s months later.", months=months)
+            ngettext(
+                "Enter the date notice was given: a resignation takes effect %(num)s month later.",
+                "Enter the date notice was given: a resignation takes effect %(num)s months later.",
+                months,
+            )
         )
     earliest = add_months(notice_on, months)
     if on < earliest:

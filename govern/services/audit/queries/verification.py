@@ -164,9 +164,10 @@ class _Verifier:
         for head in heads:
             if not is_signed(head):
                 self._fault(
-                    _(
-                        "The audit log checkpoint for %(size)s entries has been altered: its signature is invalid.",
-                        size=head.size,
+                    ngettext(
+                        "The audit log checkpoint for %(num)s entry has been altered: its signature is invalid.",
+                        "The audit log checkpoint for %(num)s entries has been altered: its signature is invalid.",
+                        head.size,
                     )
                 )
             self.known_roots.append(_KnownRoot(head.size, head.root, partial(self._report_head_mismatch, head)))
@@ -195,10 +196,12 @@ class _Verifier:
         # After the first head that does not fit, no later one can. Only the first says where to look.
         if not self.has_misfit:
             self._fault(
-                _(
-                    "The checkpoint covering %(size)s entries does not match them. The first %(good)s are "
+                ngettext(
+                    "The checkpoint covering %(num)s entry does not match it. The first %(good)s are unchanged "
+                    "since signing.",
+                    "The checkpoint covering %(num)s entries does not match them. The first %(good)s are "
                     "unchanged since signing.",
-                    size=head.size,
+                    head.size,
                     good=self.good_size,
                 )
             )
@@ -206,11 +209,13 @@ class _Verifier:
 
     def _report_witness_mismatch(self, witness: Head) -> None:
         self._fault(
-            _(
-                "The saved checkpoint from %(moment)s does not match: the first %(size)s entries were changed "
+            ngettext(
+                "The saved checkpoint from %(moment)s does not match: %(num)s entry, the first, was changed "
                 "after it was signed.",
+                "The saved checkpoint from %(moment)s does not match: the first %(num)s entries were changed "
+                "after it was signed.",
+                witness.size,
                 moment=witness.signed_at,
-                size=witness.size,
             )
         )
 
@@ -239,9 +244,10 @@ class _Verifier:
                 )
         if size < signed_size and not self.has_gap:
             self._fault(
-                _(
-                    "The newest checkpoint covers %(signed)s entries, but only %(size)s are sealed.",
-                    signed=signed_size,
+                ngettext(
+                    "The newest checkpoint covers %(num)s entry, but only %(size)s are sealed.",
+                    "The newest checkpoint covers %(num)s entries, but only %(size)s are sealed.",
+                    signed_size,
                     size=size,
                 )
             )
