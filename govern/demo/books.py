@@ -50,7 +50,7 @@ def _begin(world: World) -> None:
     add_fund(staff, code=CAMPAIGN, name="Autumn campaign", kind=FundKind.JOINT)
     legs = [LegDraft(BANK, 18_250 * MINOR), LegDraft(BANK, 6_000 * MINOR, fund=GRANT)]
     book_opening(
-        treasurer(world), booked_on=world.timeline.on(-325), document="Accounts of the year before, audited", legs=legs
+        treasurer(world), booked_on=world.timeline.on(-325), document="Last year's audited accounts", legs=legs
     )
 
 
@@ -63,14 +63,14 @@ def _promise(world: World) -> None:
         department_id=world.departments["health"].id,
         fund=HEALTH_GRANT,
         what="Grant for the aftercare network",
-        document="Letter of the department",
+        document="Letter from the department",
         parts=[(line.on(-60), 16_800 * MINOR), (line.on(30), 11_200 * MINOR)],
     )
     book_by_hand(
         treasurer(world),
         booked_on=line.on(-40),
-        text="Grant of the Department of Health",
-        document="Letter of the department, first payment",
+        text="Grant from the Department of Health",
+        document="Letter from the department, first payment",
         legs=[LegDraft(BANK, 16_800 * MINOR, fund=HEALTH_GRANT), LegDraft("4200", -16_800 * MINOR, fund=HEALTH_GRANT)],
     )
 
@@ -91,7 +91,7 @@ def _grant(world: World) -> None:
     book_by_hand(
         treasurer(world),
         booked_on=world.timeline.on(-100),
-        text="Grant of the Department of Tourism",
+        text="Grant from the Department of Tourism",
         document="Grant agreement T-118, second payment",
         legs=[LegDraft(BANK, 9_000 * MINOR, fund=GRANT), LegDraft("4200", -9_000 * MINOR, fund=GRANT)],
     )
@@ -105,7 +105,7 @@ def _campaign(world: World) -> None:
         treasurer(world),
         booked_on=world.timeline.on(-50),
         text="Share of dues in the autumn campaign",
-        document="Decision of the board on the campaign",
+        document="Board decision on the campaign",
         legs=[
             LegDraft("1900", given),
             LegDraft(BANK, -given),
@@ -117,7 +117,7 @@ def _campaign(world: World) -> None:
         treasurer(world),
         booked_on=world.timeline.on(-48),
         text="Leaflets and posters",
-        document="Invoice 4711 of Farol Printers",
+        document="Invoice 4711 from Farol Printers",
         legs=[LegDraft("6300", printed, fund=CAMPAIGN), LegDraft(BANK, -printed, fund=CAMPAIGN)],
     )
 

@@ -49,19 +49,19 @@ NEXT_LINES = LINES | {
 }
 
 BUDGET = flow(
-    """The general assembly adopts the budget {year}: eight lines, EUR {total:,} in all. The members carry
+    """The general assembly adopts the budget {year}: eight lines, EUR {total:,} in all. The members pay
 EUR {own:,} of it, the Department of Tourism EUR {tourism:,} and the Department of Health EUR {health:,}.
 
-1. Co-funded lines are executable once the department that funds them has not objected.
-2. Line L8 may be used by the board for unforeseen cost up to EUR 2,000 in all.
+1. Co-funded lines can be spent once the department that funds them has raised no objection.
+2. Line L8 may be used by the board for unforeseen costs of up to EUR 2,000 in total.
 3. The secretariat reports spending by line every quarter."""
 )
 
 LINE_3 = flow(
     """The general assembly replaces line L3 of the budget as follows:
 
-1. Trade fairs and visits by travel agents are awarded by an open call published on the cluster's page for 21 days.
-2. Every member and every operator licensed in Calandria may answer it.
+1. Trade fairs and visits by travel agents are awarded by an open call published on the cluster's website for 21 days.
+2. Every member and every operator licensed in Calandria may bid.
 3. The amount stays at EUR 24,000, half of it from the Department of Tourism."""
 )
 

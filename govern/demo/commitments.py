@@ -24,10 +24,10 @@ class Otherwise(NamedTuple):
 
 OTHERWISE = {
     ("M09", "A-01"): Otherwise(
-        Choice.EXCEPTION, "We are a young house. Two recovery places have seen how we work and answer soon.", 60
+        Choice.EXCEPTION, "We opened recently. Two recovery hotels have visited us and will reply soon.", 60
     ),
     ("M15", "A-04"): Otherwise(
-        Choice.EXCEPTION, "Our night nurse has left. Until two new ones begin, nobody is on call at night.", 45
+        Choice.EXCEPTION, "Our night nurse has left. Until two new nurses start, nobody is on call at night.", 45
     ),
     ("M07", "C-08"): Otherwise(
         Choice.DISSENT, "We write summaries ourselves, in two languages. A translator within 24 hours costs too much."
@@ -124,7 +124,7 @@ def hand_in_evidence(world: World, members: Collection[str]) -> None:
         policy = [line for line in shown if (code, line.clause.code) == POLICY]
         checked = [line for line in shown if line not in policy]
         if checked:
-            _show(world, code, "Self-check of this year", checked, 300)
+            _show(world, code, "This year's self-audit", checked, 300)
         if policy:
             _show(world, code, "Liability policy 88-2210", policy, POLICY_LEFT)
 

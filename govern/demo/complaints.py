@@ -78,7 +78,7 @@ def hear_clinic(world: World) -> None:
     said = Complaint(
         world.members["M09"].id, world.timeline.on(-20), text, tried=True, name="Maud Verlaine", name_shown=True
     )
-    hear(world, said, "M-03", "Consent was given by word of mouth. Our agency only made the light brighter.")
+    hear(world, said, "M-03", "The patient gave verbal consent. Our agency only brightened the picture.")
 
 
 def go_public(world: World) -> None:

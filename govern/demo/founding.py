@@ -251,5 +251,5 @@ def _appointments(world: World, founded: date) -> None:
             Role.LIAISON,
             valid_from=founded,
             department_id=world.departments[department].id,
-            document="Letter of the minister",
+            document="Letter from the minister",
         )

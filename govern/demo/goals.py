@@ -16,10 +16,10 @@ def plan(world: World) -> None:
     line = world.timeline
     tasks = dict[str, Task]()
     line.add_on(-200, 15, lambda: _set(world, tasks))
-    line.add_on(-62, 10, partial(_report, world, tasks, "M21", "312 requests by the end of the season."))
+    line.add_on(-62, 10, partial(_report, world, tasks, "M21", "312 enquiries by the end of the season."))
     line.add_on(-60, 10, lambda: _judge(world, tasks["M21"]))
     line.add_on(-20, 10, lambda: _name_line(world, tasks["M13"]))
-    line.add_on(-2, 10, partial(_report, world, tasks, "M13", "Every guest of class 3 had a hand-over."))
+    line.add_on(-2, 10, partial(_report, world, tasks, "M13", "Every class 3 guest had a hand-over record."))
 
 
 def _set(world: World, tasks: dict[str, Task]) -> None:
@@ -28,7 +28,7 @@ def _set(world: World, tasks: dict[str, Task]) -> None:
     tasks["M21"] = set_goal(
         world.staff(RECORDS),
         title="More patients from abroad find the coast",
-        measure="Requests through the cluster's page",
+        measure="Enquiries through the cluster's website",
         target="At least 500",
         due_on=line.on(-61),
         owner=Owner(member_id=world.members["M21"].id),
@@ -37,7 +37,7 @@ def _set(world: World, tasks: dict[str, Task]) -> None:
     tasks["M13"] = set_goal(
         world.staff(RECORDS),
         title="No guest arrives without a hand-over record",
-        measure="Guests of class 3 with a record in the last quarter",
+        measure="Class 3 guests with a record in the last quarter",
         target="All of them",
         due_on=line.on(20),
         owner=Owner(member_id=world.members["M13"].id),
@@ -55,4 +55,4 @@ def _report(world: World, tasks: dict[str, Task], owner: str, result: str) -> No
 
 
 def _judge(world: World, task: Task) -> None:
-    judge_goal(world.delegate("M23"), task, met=False, finding="The page counted 312 of 500 requests.")
+    judge_goal(world.delegate("M23"), task, met=False, finding="The website received 312 of the 500 enquiries.")

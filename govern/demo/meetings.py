@@ -34,18 +34,18 @@ COMMITTEE_AGENDA = {
 }
 COMMITTEE_MINUTES = (
     "Four members commented. The committee answered each, and recommends the text to the members as it stands.",
-    "Patients ask for forms in their own language. The committee begins with consent and discharge.",
+    "Patients ask for forms in their own language. The committee will start with the consent and discharge forms.",
 )
 # By owner: the number of its agenda item, the task, and its due date relative to D.
 TASKS = {
     "M23": (1, "Publish the answers to the comments", -20),
     GUIDE: (2, "Translate the consent form into German", 8),
-    "M12": (2, "Draft the checklist for discharge", -6),
-    "M14": (2, "Try the discharge summary with ten guests", 21),
+    "M12": (2, "Draft the discharge checklist", -6),
+    "M14": (2, "Test the discharge summary with ten guests", 21),
 }
 ASSEMBLY_AGENDA = {
     "Report of the board": (ItemKind.INFORMATION, "The chair reports on the last twelve months."),
-    "Goals for the next three years": (ItemKind.DISCUSSION, "Say which goals the board should put into its plan."),
+    "Goals for the next three years": (ItemKind.DISCUSSION, "Decide which goals the board should include in its plan."),
 }
 
 
@@ -98,7 +98,7 @@ def _minute_committee(record: Record) -> None:
 
 
 def _answer_tasks(record: Record) -> None:
-    complete_task(record.world.delegate("M23"), record.tasks["M23"], note="They stand beside each comment.")
+    complete_task(record.world.delegate("M23"), record.tasks["M23"], note="The answers are shown next to each comment.")
 
 
 def _call_board(world: World) -> None:

@@ -11,7 +11,7 @@ from govern.people.members.queries.applications import list_criteria
 CRITERIA = (
     ("Do you hold the licence your work needs?", "Number and issuer of the licence"),
     ("Do you work inside the territory of the cluster?", "Address of the site"),
-    ("Is your liability insured?", "Policy and its last day"),
+    ("Do you have liability insurance?", "Policy number and expiry date"),
     ("Do you accept the care standard and the conduct rules?", "A signed statement"),
 )
 ANSWERS = (
@@ -56,6 +56,6 @@ def apply(world: World) -> None:
         country="Calandria",
         licence="CL-0260",
         units=chairs,
-        statement="We treat many visitors and want a safe way to hand them on for aftercare.",
+        statement="We treat many visitors and want a safe way to refer them for aftercare.",
         answers=dict(zip((c.id for c in list_criteria(chosen.id)), ANSWERS, strict=True)),
     )

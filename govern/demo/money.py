@@ -101,7 +101,7 @@ def say_who_bills(world: World) -> None:
         iban=IBAN,
         bic="CGDIPTPL",
         creditor_id="PT45ZZZ100001",
-        terms="Payable without deduction; ask the secretariat for instalments before the day it is due.",
+        terms="Payable in full. To pay in instalments, ask the secretariat before the due date.",
     )
     set_billing(world.staff(FINANCE), sender, from_day=world.timeline.on(-325))
 

@@ -20,7 +20,7 @@ Held on {start.day} {start:%B %Y} from {start:%H:%M} to {end:%H:%M}. Place: {pla
 Present: {present}.
 {chair} chaired the meeting. {secretary} took the minutes.
 # 1. The new office
-The secretariat moves to the university next month. The board thanked the faculty for the room.
+The secretariat will move to the university next month. The board thanked the faculty for the room.
 # 2. Open day for doctors from abroad
 Doctors who refer patients have asked to see the clinics and recovery hotels. Every member may take part.
 The board decided unanimously to hold an open day for doctors from abroad.

@@ -38,7 +38,7 @@ def place_orders(world: World) -> None:
 
 def pay_supplier(world: World, use: str, amount: int, bill: tuple[str, str], proofs: tuple[Path, ...] = ()) -> None:
     text, invoice = bill
-    cost = LegDraft("6300", amount * MINOR, use=Use(use, "Fair of Lisbon", invoice))
+    cost = LegDraft("6300", amount * MINOR, use=Use(use, "Lisbon travel fair", invoice))
     legs = [cost, LegDraft(BANK, -amount * MINOR)]
     who = treasurer(world)
     book_by_hand(who, booked_on=today_here(), text=text, document=f"Invoice {invoice}", legs=legs)

@@ -30,7 +30,7 @@ OBJECTION_TO_FAIRS = LetterDraft(
     text="Award the visits and stands by an open call.\n\nTwo members supply what this line buys.",
     ground=Ground.EQUAL_ACCESS,
 )
-QUESTION_ON_FAIRS = LetterDraft(LetterKind.ASKS, text="May suppliers that are not members answer the open call?")
+QUESTION_ON_FAIRS = LetterDraft(LetterKind.ASKS, text="May suppliers that are not members bid in the open call?")
 REPLY_ON_FAIRS = LetterDraft(
     LetterKind.REPLIES, text="Yes. The call will be public, and a member that bids will not judge the bids."
 )

@@ -124,7 +124,7 @@ def test_whoever_sits_in_the_committee_drafts_the_next_edition(demo_app):
     assert not leads_to(_client(demo_app, "M05").get(page), f"{page}/drafts")
     draft = committee.post(f"{page}/drafts").location
     assert committee.post(f"{page}/drafts").location == draft  # pressed twice, it is one draft
-    assert "Sterilisation and infection are logged" in committee.get(draft).text  # it begins with the text in force
+    assert "Sterilisation and infections are logged" in committee.get(draft).text  # it begins with the text in force
     assert _client(demo_app, "M05").get(draft).status_code == 403
 
     new = {"code": "C-11", "text": "The water is tested.", "binds": ["HOS", "CLI"], "why": "Fever."}
