@@ -139,12 +139,7 @@ OFFERS = {
         forms.AddressForm,
         _("If you enter an email address, a new private link will be sent to it, and the old link will stop working."),
     ),
-    Step.NEW_LINK: Offer(
-        _("Replace the private link"),
-        _("Private link replaced"),
-        forms.OwnDataForm,
-        _("The old link will stop working."),
-    ),
+    Step.NEW_LINK: Offer(_("Replace the private link"), _("Private link replaced"), forms.OwnDataForm),
     Step.ERASE: Offer(
         _("Erase the complainant's data"),
         _("The complainant's data has been erased"),

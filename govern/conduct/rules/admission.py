@@ -4,6 +4,7 @@ import re
 from datetime import date
 
 from govern.kernel.messages import gettext as _
+from govern.kernel.messages import ngettext
 from govern.kernel.texts import fold
 from govern.meetings.rules.competition import sensitive_words
 from govern.tariffs.years import add_months
@@ -36,10 +37,12 @@ def list_doubts(complaint: str, happened_on: date, received_on: date, months: in
         )
     if received_on > add_months(happened_on, months):
         doubts.append(
-            _(
-                "The complaint was received more than %(months)s months after the event. Accept it only if the "
-                "chair of the panel agrees, and give the reason.",
-                months=months,
+            ngettext(
+                "The complaint was received more than %(num)s month after the event. Accept it only if the chair "
+                "of the panel agrees, and give the reason.",
+                "The complaint was received more than %(num)s months after the event. Accept it only if the chair "
+                "of the panel agrees, and give the reason.",
+                months,
             )
         )
     return doubts

@@ -4,6 +4,7 @@ from typing import Any
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
+from flask_babel import ngettext
 from werkzeug.wrappers import Response
 
 from govern.meetings.actions import voting
@@ -131,9 +132,10 @@ def ask_about_missing_ballots(vote: Vote, voices: list[Voice], form: FlaskForm) 
     if silent <= request.form.get("missing", 0, type=int):
         return False
     form.form_errors.append(
-        _(
-            "%(silent)s of %(all)s have not voted. Wait, or select the button again to count the votes without them.",
-            silent=silent,
+        ngettext(
+            "%(num)s of %(all)s has not voted. Wait, or select the button again to count the votes without them.",
+            "%(num)s of %(all)s have not voted. Wait, or select the button again to count the votes without them.",
+            silent,
             all=len(voices),
         )
     )

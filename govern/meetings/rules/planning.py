@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.kernel.messages import ngettext
 from govern.meetings.rules.lifecycle import CAME, MeetingState, MinutesState, Presence
 from govern.meetings.rules.minutes import check_minutable
 from govern.voting.bylaws.rules.days import days_between
@@ -76,10 +77,12 @@ def _check_notice(given: int, asked: int, reason: str) -> None:
     """Refuse fewer days of notice (``given``) than the by-laws ask for, unless there is a ``reason``."""
     if given < asked and not reason.strip():
         raise RuleBrokenError(
-            _(
-                "The statutes require %(asked)s days' notice. This date gives %(given)s. Choose a later date, or "
+            ngettext(
+                "The statutes require %(num)s day's notice. This date gives %(given)s. Choose a later date, or "
                 "say why the notice is shorter. The reason will be recorded.",
-                asked=asked,
+                "The statutes require %(num)s days' notice. This date gives %(given)s. Choose a later date, or "
+                "say why the notice is shorter. The reason will be recorded.",
+                asked,
                 given=given,
             )
         )

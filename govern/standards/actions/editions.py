@@ -10,6 +10,7 @@ from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.kernel.messages import ngettext
 from govern.people.bodies.queries import get_body_by_id
 from govern.services.attachments.queries import read_paper
 from govern.services.audit.actions import record
@@ -166,7 +167,12 @@ def title_of_motion(edition: Edition) -> str:
     if edition.from_on:
         title = _("Adoption of %(name)s, in force from %(day)s", name=name, day=edition.from_on)
     elif edition.months:
-        title = _("Adoption of %(name)s, in force after %(months)s months", name=name, months=edition.months)
+        title = ngettext(
+            "Adoption of %(name)s, in force after %(num)s month",
+            "Adoption of %(name)s, in force after %(num)s months",
+            edition.months,
+            name=name,
+        )
     return in_cluster_language(title)
 
 

@@ -183,9 +183,9 @@ def _naming(draft: Draft) -> dict[str, Any]:
     """Return what the page needs to ask for the name."""
     if not asks_name(draft):
         return {"asks_name": False}
-    hint = _("Check this. The first line of a text is often the organisation's name, or only half the title.")
-    if document_of(draft.text):
-        hint = _("Members will know the standard by this name.")
+    hint = None
+    if not document_of(draft.text):
+        hint = _("Check this. The first line of a text is often the organisation's name, or only half the title.")
     if has_namesake(draft.standard, draft.standard.title):
         hint = _("Another standard has this name. If this text replaces it, draft a new edition of that one instead.")
     return {"asks_name": True, "name_hint": hint}

@@ -14,7 +14,7 @@ from govern.counting.phrases import held
 from govern.counting.rule import Rule
 from govern.finance.dues.rules.standing import Standing
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.kernel.messages import Message
+from govern.kernel.messages import Message, ngettext
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import caseless
 from govern.people.members.rules.voting_rights import SUSPENDED, RollMember, why_no_vote
@@ -270,10 +270,12 @@ def check_mandates(roll: Sequence[RollLine], *, days: int, opens: date, last: da
     bound = [line.code for line in roll if line.needs_mandate and line.entitled and not line.recused]
     if bound:
         raise RuleBrokenError(
-            _(
-                "The vote must be open for at least %(days)s days, because these members need a "
-                "resolution of their own governing body: %(names)s.",
-                days=days,
+            ngettext(
+                "The vote must be open for at least %(num)s day, because these members need a resolution of their "
+                "own governing body: %(names)s.",
+                "The vote must be open for at least %(num)s days, because these members need a resolution of "
+                "their own governing body: %(names)s.",
+                days,
                 names=bound,
             )
         )

@@ -431,12 +431,14 @@ def check_body(rule: Rule, terms: Terms, *, by_seats: bool) -> None:
 def _days_faults(terms: Terms) -> list[str]:
     faults: list[str] = []
     if terms.most_days and terms.least_days > terms.most_days:
-        figures = {"least": terms.least_days, "most": terms.most_days}
         faults.append(
-            _(
-                "The minimum voting period (%(least)s days) is longer than the maximum (%(most)s days). Change "
-                "one of them.",
-                **figures,
+            ngettext(
+                "The minimum voting period (%(least)s days) is longer than the maximum (%(num)s day). Change one "
+                "of them.",
+                "The minimum voting period (%(least)s days) is longer than the maximum (%(num)s days). Change one "
+                "of them.",
+                terms.most_days,
+                least=terms.least_days,
             )
         )
     asked = (terms.notice_days, terms.least_days, terms.consultation_days)

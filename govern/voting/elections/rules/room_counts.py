@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.kernel.messages import ngettext
 from govern.kernel.texts import caseless
 from govern.voting.elections.rules.contests import Method, plain_label
 from govern.voting.elections.rules.freezing import Frozen, paper_of
@@ -40,10 +41,12 @@ def check_room_count(frozen: Frozen, count: RoomCount, voters: int, *, on_paper:
     cast = count.valid + count.blank + count.invalid
     if cast > voters:
         faults.append(
-            _(
-                "You counted %(counted)s ballots, but the number of eligible voters in the room is %(voters)s. "
-                "Count again, or correct the attendance list.",
-                counted=cast,
+            ngettext(
+                "You counted %(num)s ballot, but the number of eligible voters in the room is %(voters)s. Count "
+                "again, or correct the attendance list.",
+                "You counted %(num)s ballots, but the number of eligible voters in the room is %(voters)s. Count "
+                "again, or correct the attendance list.",
+                cast,
                 voters=voters,
             )
         )
@@ -53,7 +56,12 @@ def check_room_count(frozen: Frozen, count: RoomCount, voters: int, *, on_paper:
     most_marks = count.valid * paper.limit
     if max(count.marks.values()) > count.valid or not fewest_marks <= marks <= most_marks:
         faults.append(
-            _("%(valid)s ballots cannot contain %(marks)s marks. Count again.", marks=marks, valid=count.valid)
+            ngettext(
+                "The number of marks (%(marks)s) is not possible with %(num)s ballot. Count again.",
+                "The number of marks (%(marks)s) is not possible with %(num)s ballots. Count again.",
+                count.valid,
+                marks=marks,
+            )
         )
     tellers = {caseless(plain_label(name)) for name in count.tellers} - {""}
     candidates = {caseless(label) for label in paper.labels}

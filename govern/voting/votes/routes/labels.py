@@ -299,8 +299,13 @@ def turnout_meters(turnout: Turnout, noun: str) -> list[tuple[str, int, int, int
     A rule without a quorum gets one meter with None as needed. ``noun`` is "members" or "seats".
     """
     if not turnout.quorums:
-        sentence = _(
-            "%(took)s of %(all)s %(noun)s have voted.", took=turnout.heads, all=turnout.heads_entitled, noun=noun
+        sentence = ngettext(
+            "%(took)s of %(all)s %(noun)s has voted.",
+            "%(took)s of %(all)s %(noun)s have voted.",
+            turnout.heads,
+            took=turnout.heads,
+            all=turnout.heads_entitled,
+            noun=noun,
         )
         return [(sentence, turnout.heads, turnout.heads_entitled, None)]
     return [
@@ -366,12 +371,23 @@ def _passing_words(criterion: Criterion, body: BodyKind) -> str:
 def _turnout_words(quorum: QuorumResult, noun: str) -> str:
     """Say how many have voted so far, as one quorum counts them. ``noun`` is "members" or "seats"."""
     figures = {"took": readable(quorum.took_part), "all": readable(quorum.entitled), "noun": noun}
+    num = 1 if quorum.took_part == 1 else 2  # weights can be fractions, which choose no plural
     if quorum.within is not None:
         college = quorum.within.split(":", 1)[1]
-        return str(_("College %(college)s: %(took)s of %(all)s have voted.", college=college, **figures))
+        return str(
+            ngettext(
+                "College %(college)s: %(took)s of %(all)s has voted.",
+                "College %(college)s: %(took)s of %(all)s have voted.",
+                num,
+                college=college,
+                **figures,
+            )
+        )
     if quorum.count == "weight":
         return str(_("%(took)s of %(all)s votes have been cast.", **figures))
-    return str(_("%(took)s of %(all)s %(noun)s have voted.", **figures))
+    return str(
+        ngettext("%(took)s of %(all)s %(noun)s has voted.", "%(took)s of %(all)s %(noun)s have voted.", num, **figures)
+    )
 
 
 def are_few(voters: int) -> bool:
