@@ -1,6 +1,7 @@
 """What members vote on is what comes into force, and only a vote replaces what a vote adopted."""
 
 import json
+import re
 from dataclasses import replace
 from datetime import date
 from fractions import Fraction
@@ -40,6 +41,7 @@ from govern.voting.votes.actions.closing import withdraw_vote
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.motions import keep_version, revise_motion
 from govern.voting.votes.actions.preparing import announce_vote, change_profile, set_confidential
+from govern.voting.votes.actions.proposals import repeat_vote
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.queries.calls import list_waiting_calls
 from govern.voting.votes.queries.decisions import decisions_statement, get_decision_by_number
@@ -128,17 +130,54 @@ def test_the_words_on_a_rule_cannot_be_edited_nor_its_majority_lowered(house, cl
         propose_amendment(house.staff, get_forum(key), clause_key="p1", new_text="Three quarters.", reason="Safer")
 
 
-def test_a_vote_prepared_by_an_earlier_version_does_not_open_where_it_has_drifted(house, clerk):
+@pytest.fixture
+def rule_vote(house, clerk):
     send_rule(clerk, "1/10", "motion")
     reread(house)
-    sheet = get_vote_detail(newest(Vote).id)
-    words, sheet.motion.text = sheet.motion.text, "The assembly decides by three quarters."
+    return get_vote_detail(newest(Vote).id)
+
+
+def reword(house, motion):
+    """What the form of a motion did in earlier releases, whatever the motion proposed."""
+    words = "The assembly decides by three quarters."
+    keep_version(house.staff, motion, words, reason="Edited", successors={})
+    motion.text = words
+
+
+def test_a_vote_on_a_rule_that_an_earlier_release_reworded_does_not_open(house, rule_vote):
+    reword(house, rule_vote.motion)
     with pytest.raises(RuleBrokenError, match="does not match what would come into force"):
-        story.open_now(house, sheet.vote)
-    sheet.motion.text = words
-    change_profile(house.staff, sheet.vote, find_profile_in_force("ordinary", LATER))
-    with pytest.raises(RuleBrokenError, match="Rule statutes"):
-        story.open_now(house, sheet.vote)
+        story.open_now(house, rule_vote.vote)
+
+
+@pytest.mark.parametrize("repeats", [1, 2])
+def test_nor_does_a_repeated_copy_of_it(house, rule_vote, repeats):
+    reword(house, rule_vote.motion)
+    vote = rule_vote.vote
+    for _ in range(repeats):
+        withdraw_vote(house.staff, vote, reason="Too early")
+        vote = repeat_vote(house.staff, get_vote_detail(vote.id))
+    assert vote.motion_id != rule_vote.motion.id
+    with pytest.raises(RuleBrokenError, match="does not match what would come into force"):
+        story.open_now(house, vote)
+
+
+def test_a_vote_on_a_rule_in_the_sentences_of_an_earlier_release_still_opens(house, rule_vote):
+    old_ending = "in good standing on the record date."
+    text, replaced = re.subn(
+        r"(Who can vote \(.+\): .+) that are eligible when voting opens\.", rf"\1 {old_ending}", rule_vote.motion.text
+    )
+    assert replaced == 1
+    rule_vote.motion.text = text
+    adopted(house, rule_vote.vote)
+    assert old_ending in rule_vote.vote.text
+    assert majority() == "1/10"
+
+
+def test_a_vote_on_a_rule_that_an_earlier_release_put_under_an_easier_rule_does_not_open(house, rule_vote):
+    change_profile(house.staff, rule_vote.vote, find_profile_in_force("ordinary", LATER))
+    with pytest.raises(RuleBrokenError, match="must be decided under the rule Rule statutes"):
+        story.open_now(house, rule_vote.vote)
 
 
 @pytest.fixture
