@@ -16,7 +16,13 @@ ANSWERED = -28
 # Member, clause, comment, and the committee's answer.
 COMMENTS = (
     ("M05", "c-04", "Is an estimate by email enough?", Disposition.NOTED, "Yes, if the patient can keep it."),
-    ("M07", "c-05", "Every month is too often for us.", Disposition.REJECTED, "After three months it is too late to find the cause."),
+    (
+        "M07",
+        "c-05",
+        "Every month is too often for us.",
+        Disposition.REJECTED,
+        "After three months it is too late to find the cause.",
+    ),
     ("M03", "c-09", "Keep the 60 days: joints heal slowly.", Disposition.ACCEPTED, ""),
     ("M23", "c-10", "Let patients report outcomes too.", Disposition.NOTED, "We will cover this in the next edition."),
 )

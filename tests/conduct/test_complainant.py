@@ -59,7 +59,7 @@ def test_a_signed_complaint_reaches_member_and_panel_only_blacked_out(cluster):
 
 
 def test_the_member_gets_evidence_without_its_author_or_what_a_bar_covers(cluster):
-    bill = PdfWriter(clone_from=BytesIO(pdf(["The invoice"])))
+    bill = PdfWriter(clone_from=BytesIO(pdf(["The bill"])))
     bill.add_metadata({"/Author": "Greta Wendelin"})
     bill.xmp_metadata = b"<creator>Greta Wendelin</creator>"
     bill.write(signed := BytesIO())
@@ -72,7 +72,7 @@ def test_the_member_gets_evidence_without_its_author_or_what_a_bar_covers(cluste
     assert [cluster.client("office").get(f"/cases/1/files/{key}").data for key in (1, 2, 3, 4)] == sent
 
     copies = [cluster.client("clinic").get(f"/cases/1/files/{key}").data for key in (1, 2, 3, 4)]
-    assert [PdfReader(BytesIO(copy)).pages[0].extract_text().strip() for copy in copies[:2]] == ["The invoice", ""]
+    assert [PdfReader(BytesIO(copy)).pages[0].extract_text().strip() for copy in copies[:2]] == ["The bill", ""]
     assert read_layout(copies[2]).words == "The letter"
     with ZipFile(BytesIO(copies[2])) as archive:
         copies += map(archive.read, archive.namelist())

@@ -47,7 +47,7 @@ def test_a_member_that_never_signs_in_answers_appeals_and_wins(cluster):
 def test_a_wrong_entry_cannot_shut_a_member_out(cluster):
     case = cluster.complain().admit().enter("member:response", text="We admit it all.").seat()
     assert "recorded your letter" in cluster.mails("clinic")[1].subject
-    assert "response" not in cluster.mails("clinic")[1].subject
+    assert "new response" not in cluster.mails("clinic")[1].subject
     case.do("clinic", "answer", text="We wrote no such letter.")
     assert "draft" in case.offered("judge")
 

@@ -215,7 +215,7 @@ def test_from_the_second_call_to_an_extract_that_verifies(hall):
         True,
         True,
     )
-    assert all(words in part(minutes, "quorum") for words in ("second call", "Of 9 entitled to vote4 were"))
+    assert all(words in part(minutes, "quorum") for words in ("second call", "4 of the 9 entitled to vote were"))
     check_extract(hall)
     assert [fault for check in checks.receivers() for fault in check().faults] == []
 

@@ -74,7 +74,7 @@ def sent(house, client_of):
     facts = written_up(client_of("petra"), hold(house).id, WRONG)
     facts.mark("Decision", "stand", item=1)
     facts.send()
-    facts.client.post("/meetings/items/1/tasks", data={"task1-title": "Record it", "task1-owner": "0"})
+    facts.client.post("/meetings/items/1/tasks", data={"task1-title": "Book it", "task1-owner": "0"})
     facts.client.post("/meetings/1/corrections/sending")
     confirm(client_of("irene"), 1)
     take_mails()
@@ -129,7 +129,7 @@ def test_one_confirmation_corrects_the_decision_with_one_email_for_each_reader(c
         assert mail.subject.startswith("Corrected: ")
         mail.says("48,000", "84,000", "2026-001")
     assert leads_to(petra.get("/decisions/2026-001"), "/decisions/2026-002", "replacement")
-    assert "Record it" in text_in(petra.get("/decisions/2026-002"), "after")
+    assert "Book it" in text_in(petra.get("/decisions/2026-002"), "after")
 
     assert approve_by_silence(client_of).status_code == 303
     copies = [
@@ -260,7 +260,7 @@ def test_an_outcome_that_is_no_longer_plain_is_chosen_by_the_secretary(client_of
     press(petra, petra.get("/meetings/decided/2/edit"), "form-card", outcome="rejected")
     confirm(irene, 1)
     assert [decision.outcome for decision in stored(Decision)] == ["adopted", "rejected"]
-    assert "Record it" in text_in(petra.get("/decisions/2026-001"), "acts")
+    assert "Book it" in text_in(petra.get("/decisions/2026-001"), "acts")
 
 
 @pytest.mark.parametrize("first", ["text", "decision"])

@@ -163,7 +163,7 @@ def test_a_row_gives_a_past_meeting_its_task_with_owners_and_date(house, petra):
     assert {task.person_id for task in stored(Task)} - {None} == {
         house.people[name] for name in ("hana", "owen", "irene")
     }
-    assert "Of 3 entitled to vote3 were present" in text_in(petra.get("/meetings/1/minutes"), "quorum")
+    assert "3 of the 3 entitled to vote were present" in text_in(petra.get("/meetings/1/minutes"), "quorum")
 
 
 def test_one_email_has_her_file_the_tasks_and_the_unconfirmed_decisions(house, petra, meeting):
@@ -310,7 +310,7 @@ def test_an_owner_or_date_that_cannot_be_read_is_asked_for(house, petra, meeting
 def test_a_member_without_a_delegate_attends_an_assembly(house, petra):
     make.member(stored(Category)[0], "M04", "Clinic M04")
     written_up(petra, hold(house, body=house.assembly).id, "We met.").send()
-    assert "Of 4 entitled to vote4 were" in text_in(petra.get("/meetings/1/minutes"), "quorum")
+    assert "4 of the 4 entitled to vote were" in text_in(petra.get("/meetings/1/minutes"), "quorum")
 
 
 def test_guests_are_added_to_the_list_once(petra, meeting):

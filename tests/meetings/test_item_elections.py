@@ -40,7 +40,7 @@ from tests.support.votes import simple
 pytestmark = pytest.mark.ci
 
 CANDIDATES = {"options-0-label": "Ada", "options-1-label": "Bo", "options-2-label": "Cy"}
-[BY_LOT] = describe_ties({"outcome": "elected", "count": {"steps": [". Elected on the tie-break order"], "ties": []}})
+[BY_LOT] = describe_ties({"outcome": "elected", "count": {"steps": [". By the tie order "], "ties": []}})
 
 
 @pytest.fixture

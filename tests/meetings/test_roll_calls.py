@@ -37,7 +37,7 @@ def hall(app, at_d):
 def figures(hall, address="~/minutes"):
     """(present, of how many) for each moment in the head of the minutes."""
     head = lxml.html.fromstring(hall.get(address).text).get_element_by_id("quorum").text_content()
-    return [(int(here), int(of)) for of, here in re.findall(r"Of (\d+) entitled to vote(\d+) were", head)]
+    return [(int(here), int(of)) for here, of in re.findall(r"(\d+) of the (\d+) entitled to vote were", head)]
 
 
 def line_of(hall, name):

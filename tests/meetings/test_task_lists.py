@@ -163,7 +163,7 @@ def test_an_outsider_stays_the_owner_when_the_title_is_corrected(house, petra):
     give(petra, outsider="Joe Marsh", people=house.people["hana"], status=422)
     give(petra, outsider="Joe Marsh", months="1", due_on="2027-01-15", status=422)
     give(petra, outsider="Joe Marsh")
-    assert edits.save(petra, edits.opened(petra, "/tasks/1/edit"), title="Record it").status_code == 303
+    assert edits.save(petra, edits.opened(petra, "/tasks/1/edit"), title="Book it").status_code == 303
     assert "Owner: Joe Marsh, by the next meeting." in petra.get("/meetings/1/minutes").text
     assert "Joe Marsh" in petra.get("/tasks/?owner=mine").text
     edits.save(petra, edits.opened(petra, "/tasks/1/edit"), owner="0")

@@ -64,7 +64,7 @@ def test_a_later_vote_replaces_it_and_then_it_cannot_be_undone(clerk, second, vo
 @pytest.mark.slow
 def test_undoing_takes_two_people_and_frees_the_number(clerk, second):
     page = record(clerk, second)
-    assert "There" in press(second, page, "undo")
+    assert "There is no pending request" in press(second, page, "undo")
     press(clerk, page, "undo-request")
     assert "second person" in press(clerk, page, "undo")
     assert leads_to(second.get("/"), page)

@@ -148,7 +148,7 @@ def test_only_a_running_review_is_extended_and_never_shortened(world):
         extend_review(world["staff"], key, DAY_0 + timedelta(15))
     extend_review(world["staff"], key, DAY_0 + timedelta(16))
     assert last_day(world) == 16
-    with on_day(17), pytest.raises(RuleBrokenError, match="You can only extend a"):
+    with on_day(17), pytest.raises(RuleBrokenError, match="You can only extend a review that is in progress"):
         extend_review(world["staff"], key, DAY_0 + timedelta(30))
 
 

@@ -53,7 +53,7 @@ def named_rows(reading):
 
 
 GROUPS = (
-    "Code|Title|Type of expense|Own share|Department of Health|Department of Tourism / 1|Promotion||30,000||30,000 / "
+    "Code|Title|Kind of cost|Own share|Department of Health|Department of Tourism / 1|Promotion||30,000||30,000 / "
     "1.1|Fairs|promotion|12,000||12,000 / 1.2|Campaign|promotion|18,000||18,000 / 2|Administration||40,000|| / "
     "2.1|Office|administration|38,000|| / 2.2|Audit|administration|2,000|| / |Total||70,000||30,000"
 )
@@ -267,10 +267,7 @@ def test_a_workbook_without_formats_writes_half_as_a_fraction():
 
 
 def test_shares_are_per_cent_of_the_total_or_the_rest_of_it():
-    rows = [
-        ("Code", "Title", "Total", "Cluster's contribution", "Department of Tourism"),
-        ("A1", "Fairs", 24000, 0.5, 0.5),
-    ]
+    rows = [("Code", "Title", "Total", "Own share", "Department of Tourism"), ("A1", "Fairs", 24000, 0.5, 0.5)]
     found = corrected(book([*rows, ("A2", "Office", 38000, 1, 0)], ["D2", "E2", "D3", "E3"]))
     assert [line.shares for line in found.lines] == [{"own": 12_000_00, "tourism": 12_000_00}, {"own": 38_000_00}]
     assert corrected("Title|Amount|tourism / Fairs|24|10").lines[0].shares == {"own": 14_00, "tourism": 10_00}
@@ -326,9 +323,7 @@ def written(rng, rows):
         for row in rows
     ]
     between = rng.choice("\t;")
-    return "\n".join(
-        map(between.join, [("Code", "Title", "Cluster's contribution", "Department of Tourism"), *cells])
-    ).encode()
+    return "\n".join(map(between.join, [("Code", "Title", "Own share", "Department of Tourism"), *cells])).encode()
 
 
 @pytest.mark.slow
@@ -612,5 +607,5 @@ def test_a_row_that_looks_like_a_note_is_not_dropped_once_it_is_marked_as_a_line
 
 def test_an_empty_column_is_not_asked_about():
     found = read("Title|Spare|Own share / Fairs||12,000 / Office||38,000")
-    assert [column.heading for column in found.columns] == ["Title", "Cluster's contribution"]
+    assert [column.heading for column in found.columns] == ["Title", "Own share"]
     assert euros(found) == [12_000, 38_000]

@@ -38,9 +38,9 @@ def test_a_cell_names_people_and_addresses(cell, meant):
     [
         ["Member", "Contact person", "Phone", "Delegate", "Billing e-mail"],
         ["Mitglied", "Ansprechpartner", "Telefon", "Delegierte(r)", "Rechnungs-E-Mail"],
-        ["Membro", "Pessoa de contacto", "Telefone", "Votantes", "E-mail de faturação"],
+        ["Membro", "Pessoa de contacto", "Telefone", "Quem vota", "E-mail de faturação"],
         ["Membre", "Personne de contact", "Téléphone", "Délégué", "E-mail de facturation"],
-        ["Miembro", "Persona de contacto", "Teléfono", "Votantes", "Correo de facturación"],
+        ["Miembro", "Persona de contacto", "Teléfono", "Quién vota", "Correo de facturación"],
     ],
 )
 def test_headings_in_five_languages(headings):

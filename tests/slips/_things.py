@@ -385,7 +385,7 @@ THINGS = {
         first=MEETING,
     ),
     "tasks.new": task(Way("/tasks/new", title=TYPO, owner="4", due_on=SOON)),
-    "tasks.new_goal": task(Way("/tasks/goals/new", title=TYPO, measure="Number of", owner="4", judge="5", due_on=SOON)),
+    "tasks.new_goal": task(Way("/tasks/goals/new", title=TYPO, measure="How many", owner="4", judge="5", due_on=SOON)),
     "standards.new": Thing(
         "standard",
         Way("/standards/new", title=TYPO, code="QUAY", text="Q-01 MUST It opens."),

@@ -62,7 +62,7 @@ def test_a_new_edition_asks_again_for_changed_words_only(world):
     client = client_of(world, "lumen")
     for code in ("C-01", "C-05", "C-09", "A-01"):
         assert say(client, world, "lumen", code).status_code == 303
-    text = CARE.replace("every quarter", "every month").replace("## Care", "## Our commitment")
+    text = CARE.replace("every quarter", "every month").replace("## Care", "## What we promise")
     adopt(db.session.get_one(Standard, world["care"]), "1.1", text, TODAY)
     page = client.get(f"/standards/commitments/{world['lumen']}").text
     assert waiting(page) == ["C-05"]
@@ -102,7 +102,7 @@ def test_other_members_read_nothing_and_the_auditor_answers_nothing(world):
     address = f"/standards/commitments/{world['lumen']}"
     assert client_of(world, "sorriso").get(address).status_code == 403
     auditor = world["app"].test_client().as_user(world["auditor"], "office")
-    assert "Dissent" in auditor.get(address).text
+    assert "Does not agree" in auditor.get(address).text
     assert "listed building" in auditor.get(f"{address}/{world['care']}/C-01").text
     assert auditor.post(f"{address}/{world['care']}/C-01", data={"choice": "kept"}).status_code == 403
 

@@ -35,7 +35,7 @@ def day(days):
 
 
 def name_hospitals(world):
-    text = CARE.replace("Proof by another member", "Proof") + "Requires an agreement with: HOS"
+    text = CARE.replace("Proof by another member", "Proof") + "Needs an agreement with: HOS"
     adopt(db.session.get(Standard, world["care"]), "2.0", text, TODAY)
     plan_reminders()
     db.session.commit()

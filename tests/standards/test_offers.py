@@ -93,7 +93,7 @@ def test_nobody_offers_the_evidence_of_others(agreed):
 
 @pytest.mark.parametrize("why", ["ended", "expired", "returned", "unfit"])
 def test_what_could_not_count_is_not_offered(agreed, why):
-    revise(agreed, SECOND + ("Requires an agreement with: HOS" if why == "unfit" else ""))
+    revise(agreed, SECOND + ("Needs an agreement with: HOS" if why == "unfit" else ""))
     if why == "ended":
         client_of(agreed, "sorriso").post(f"{FIRST_PAGE}/end")
     if why == "returned":

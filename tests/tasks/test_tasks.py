@@ -54,7 +54,7 @@ def test_the_life_of_a_task_is_told_by_its_history(world):
 def test_a_declined_task_is_given_to_another_owner(world):
     task = assign(world)
     with pytest.raises(NotAllowedError):
-        decline_task(world["other"], task, reason="“Not ours")
+        decline_task(world["other"], task, reason="not ours")
     decline_task(world["owner"], task, reason="We hold no such data")
     assert task.state is TaskState.DECLINED
     reassign_task(world["staff"], task, Share(Owner(world["chamber"])), due_on=TODAY + timedelta(days=20))

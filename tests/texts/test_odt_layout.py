@@ -111,8 +111,8 @@ def test_what_is_unseen_is_reported_and_left_out(unseen):
     ],
 )
 def test_what_the_reader_does_not_know_gets_a_placeholder(unknown):
-    layout = read(f"<p>Pay {unknown} had written about the case by <date>May</date></p>")
-    assert (layout.words, layout.has_unknown) == (f"Pay {UNKNOWN} had written about the case by May", True)
+    layout = read(f"<p>Pay {unknown} of it by <date>May</date></p>")
+    assert (layout.words, layout.has_unknown) == (f"Pay {UNKNOWN} of it by May", True)
 
 
 def test_a_list_of_an_unknown_format_is_not_counted_in_digits():

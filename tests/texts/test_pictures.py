@@ -141,7 +141,7 @@ RECTANGLE = '<drawing><anchor behindDoc="{}"><wsp><spPr><prstGeom prst="rect"/><
         ('<pict><rect style="z-index:2"/></pict>', True),
         ('<pict><rect style="z-index:-2"/></pict>', False),
     ],
-    ids=["appears above", "behind", "older, in front", "older, behind"],
+    ids=["in front", "behind", "older, in front", "older, behind"],
 )
 def test_a_rectangle_that_may_cover_a_picture_has_a_placeholder(shape, is_missed):
     over = drawing(1).replace("</r>", f"{shape}</r>")

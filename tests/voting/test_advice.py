@@ -223,7 +223,7 @@ def test_the_last_look_before_opening_gives_the_way_to_a_binding_vote(house, cle
     story.prepare(house, story.adopt(house, story.simple(), terms=terms))
     db.session.commit()
     page = clerk.get("/votes/1/opening?closes_on=2026-12-20").text
-    assert "not binding" in page
+    assert "This vote is advisory and not binding" in page
     assert way_on in page
 
 

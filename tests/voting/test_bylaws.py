@@ -120,7 +120,7 @@ def test_what_a_body_cannot_hold_is_refused_and_reserved_seats_are_copied(client
     db.session.commit()
     for change, said in (
         (HALF | {"tie": "casting_vote"}, "Nobody has a casting vote"),
-        ({"body": board, "proxies": "1"}, ", such as a board"),
+        ({"body": board, "proxies": "1"}, "Proxies are not allowed in a body made up of seats"),
         ({"body": board, "electorate": "category:HOS"}, "Seats do not have a category"),
         ({"purpose": "election", "weight_cap": "1/5"}, "You cannot cap a member's share of the votes in an election"),
     ):
@@ -314,7 +314,7 @@ def test_the_preview_of_an_election_tells_its_quorum_and_no_majority(client, hou
         ({"method": "irv", "seats": "3"}, "This method fills only one seat"),
         ({"method": "stv-scottish", "seats": "3", "reserve_II": "1"}, "Seats can be reserved only with plurality"),
         ({"criteria-0-threshold": ""}, "Enter the majority required."),
-        ({"least_days": "20", "most_days": "10"}, "at least 20 days) is longer than the maximum (10"),
+        ({"least_days": "20", "most_days": "10"}, "(20 days) is longer than the maximum (10 days)"),
         ({"source": ""}, "Enter where this rule was adopted"),
         ({"seats": "3"}, "Choose an election method"),
         ({"name": ""}, "Name: fill in this field."),

@@ -85,7 +85,7 @@ def test_the_check_says_who_has_no_vote_for_arrears_and_how_far_the_bank_is_read
     factories.add(BankStatement(import_id=file.id, account_id=account.id, last_day=date(2026, 3, 3)))
     shown.append(staff.post(f"/votes/{vote}/check", data={"closes_on": "2026-12-04"}).text)
     assert all("1 member cannot vote: dues are overdue" in text for text in shown)
-    assert "agreed" in shown[0]
+    assert "Before this vote opens, the payment must be recorded" in shown[0]
     assert "No bank statement has been imported" in shown[0]
     assert "Tue 3 Mar 2026" in notices(shown[1], "warn")
 

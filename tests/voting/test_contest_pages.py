@@ -204,7 +204,7 @@ def test_the_check_before_opening_says_how_an_election_is_decided(lite_app, hous
     facts = {term.text_content(): term.getnext().text_content() for term in lxml.html.fromstring(text).iter("dt")}
     assert "Majority" not in facts
     assert "most votes" in facts["Method"]
-    for of_a_motion in ("Majority:", "In the event of a tie, the motion"):
+    for of_a_motion in ("Majority:", "In the event of a tie, the motion is rejected"):
         assert of_a_motion not in text
 
 

@@ -197,7 +197,7 @@ def test_an_amendment_goes_to_a_vote_of_its_own(lite_app, house):
     key, number = forum.vote.id, made.id
     staff, member = sign_in(lite_app, house, "staff"), sign_in(lite_app, house, "M01")
     where = staff.post(f"/votes/{key}/amendments/{number}/vote").location
-    assert "It replaces" in staff.get(where).text
+    assert "It replaces:" in staff.get(where).text
     assert staff.post(f"/votes/{key}/amendments/{number}/vote").status_code == 409
     assert member.post(f"/votes/{key}/amendments/{number}/withdraw").status_code == 409
 

@@ -417,10 +417,10 @@ def test_an_amendment_says_when_it_was_made_to_another_file(votes):
 
 def test_nobody_can_type_a_document_or_an_adopted_amendment(votes):
     forged = DocumentAmendment("1.1", "Nobody pays").stored
-    assert "The words" in refusal(votes.post(care_code(), text=forged))
+    assert "are reserved for Govern" in refusal(votes.post(care_code(), text=forged))
     votes.draft(care_code(), text="It is adopted.")
     votes.announce()
-    assert "The words" in refusal(votes.propose("?clause=/p2", words=forged))
+    assert "are reserved for Govern" in refusal(votes.propose("?clause=/p2", words=forged))
 
 
 def test_the_document_of_a_standard_is_led_to_its_own_form(votes):

@@ -166,7 +166,7 @@ def test_marks_on_the_other_ballot_survive_and_it_is_told_that_it_is_not_cast(ap
     page = holder.get(address).text
     assert 'id="uncast"' not in page
     for name in ("Member M01", "Member M02"):
-        assert re.search(rf"(Submit vote for {name}</button> (counts as 1 vote|Cast a secret vote))", page)
+        assert re.search(rf"Submit (a secret )?vote for {name}</button>", page)
     both = {"all": "1", "choice": "no", "reason": "Too dear.", f"proxy-{proxy}-choice": "yes"}
     after = holder.post(carried, data=both)
     assert (after.status_code, figures_in(after, "uncast")) == (200, ["1"])

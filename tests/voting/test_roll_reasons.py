@@ -21,7 +21,7 @@ def test_the_reason_of_late_dues_is_read_in_the_own_language(lite_app):
     found = member_line(MEMBER, standing_after([due], 0, TODAY), 1)
     with lite_app.test_request_context(), force_locale("pt_PT"):
         read = str(found.reason)
-    for english in ("second 2026 instalment", "150 days late", "Suspension of voting rights (months)", "Pay "):
+    for english in ("second 2026 instalment", "150 days late", "the vote is suspended", "Pay "):
         assert (english in found.reason, english in read) == (True, False)
 
 

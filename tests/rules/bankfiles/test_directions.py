@@ -105,7 +105,7 @@ def test_the_command_warns_of_a_guess_until_the_map_says_it():
     assert (amounts(plain), plain.statements[0].warnings) == ([-500_00], ())
 
 
-@pytest.mark.parametrize("order", [1, -1], ids=["Oldest invoice first", "newest first"])
+@pytest.mark.parametrize("order", [1, -1], ids=["oldest first", "newest first"])
 def test_a_running_balance_proves_unknown_marks(order):
     heading, *rows = table("Amount;Qq;Balance", "100.00;A;100.00", "500.00;A;600.00", "35.00;B;565.00").split(b"\n")
     file = read_bank_file(b"\n".join([heading, *rows[::order]]), ASKING)

@@ -127,4 +127,4 @@ def test_placeholders_and_languages():
     assert texts.text_of("{member} {other}", {"member": "Clinic"}) == "Clinic {other}"
     assert [texts.find_language(code) for code in (" PT ", "pt-BR", "fi", "??")] == ["pt_PT", "pt_PT", "fi", ""]
     assert texts.check_language("pt") == "pt_PT"
-    assert says(refusal(texts.check_language, "zz"), "zz is not")
+    assert says(refusal(texts.check_language, "zz"), "zz is not a language code")

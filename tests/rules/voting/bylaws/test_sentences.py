@@ -159,7 +159,7 @@ def test_what_is_stored_is_read_back(terms):
 @pytest.mark.parametrize(
     ("given_terms", "said"),
     [
-        ({"least_days": 9, "most_days": 3}, "at least 9 days) is longer than the maximum (3"),
+        ({"least_days": 9, "most_days": 3}, "(9 days) is longer than the maximum (3 days)"),
         ({"seats": 3}, "Choose an election method"),
         ({"method": "approval", "seats": 2, "reserved": (("II", 3),)}, "You cannot reserve more seats"),
         ({"electorate": "college:"}, "name a college"),

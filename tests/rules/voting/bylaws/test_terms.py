@@ -30,15 +30,15 @@ HALF = Fraction(1, 2)
             "Set the wait before a repeat vote in either days or minutes",
         ),
         ({"least_days": 5, "most_days": 5, "notice_days": 3650}, ""),
-        ({"least_days": 6, "most_days": 5}, "The minimum voting period (6 days) is longer than the maximum (5"),
-        ({"notice_days": 3651}, "3…651 days is too long3"),
+        ({"least_days": 6, "most_days": 5}, "The minimum voting period (6 days) is longer than the maximum (5 days)"),
+        ({"notice_days": 3651}, "3…651 days is too long. Enter 3…650 or fewer"),
         ({"method": "approval", "seats": 1000, "reserved": (("I", 1000),)}, ""),
-        ({"method": "approval", "seats": 1001}, "Enter 1"),
+        ({"method": "approval", "seats": 1001}, "Enter 1…000 seats or fewer"),
         ({"seats": 2}, "Seats apply only to elections"),
         ({"reserved": (("I", 1),)}, "Seats apply only to elections"),
         (
             {"method": "approval", "seats": 2, "reserved": (("I", 3),)},
-            "You cannot reserve more seats than the total (2",
+            "You cannot reserve more seats than the total (2)",
         ),
     ],
 )
@@ -50,14 +50,14 @@ def test_terms_do_not_contradict_each_other(values, expected):
     ("rule", "values", "by_seats", "expected"),
     [
         ({"tie": "casting_vote"}, {"electorate": "college:I"}, True, ""),
-        ({"tie": "casting_vote"}, {}, False, "Nobody has a casting vote"),
+        ({"tie": "casting_vote"}, {}, False, "Nobody has a casting vote in an assembly"),
         ({"weight_cap": HALF}, {"proxies": 1, "electorate": "class:Guest"}, False, ""),
         ({}, {"proxies": 1}, True, "Proxies are not allowed in a body made up of seats, such as a board"),
         ({}, {"electorate": "class:Guest"}, True, "Seats do not have a category"),
         ({}, {"electorate": "category:HOS"}, True, "Seats do not have a category"),
         ({}, {"purpose": "election"}, False, ""),
-        ({"weight_cap": HALF}, {"purpose": "election"}, False, "You cannot cap a"),
-        ({"weight_cap": HALF}, {"method": "irv"}, False, "You cannot cap a"),
+        ({"weight_cap": HALF}, {"purpose": "election"}, False, "You cannot cap a member's share"),
+        ({"weight_cap": HALF}, {"method": "irv"}, False, "You cannot cap a member's share"),
     ],
 )
 def test_a_rule_promises_only_what_its_body_can_hold(rule, values, by_seats, expected):

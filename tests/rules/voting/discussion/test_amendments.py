@@ -35,8 +35,8 @@ def test_an_amendment_changes_something(new_text, expected):
 @pytest.mark.parametrize(
     ("other", "collides"),
     [
-        pytest.param(amendment(2, WEEKLY), True, id="the same wording"),
-        pytest.param(amendment(2, BY_AUDITOR), False, id="Reword the note"),
+        pytest.param(amendment(2, WEEKLY), True, id="the same words"),
+        pytest.param(amendment(2, BY_AUDITOR), False, id="other words"),
         pytest.param(amendment(2, MONTHLY), False, id="the same change"),
         pytest.param(amendment(2, WEEKLY, clause_key="/2"), False, id="another clause"),
         pytest.param(amendment(2, BOTH, old_text=BY_AUDITOR), True, id="another version of the clause"),

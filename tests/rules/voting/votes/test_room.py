@@ -65,7 +65,7 @@ def test_hands_are_counted_without_names_only_where_all_are_alike(rule, counting
     [
         ((3, 2, 1), ""),
         ((6, 0, 0), ""),
-        ((3, 2, 0), "You counted 5, but the number of eligible voters in the room is 6…list of those present."),
+        ((3, 2, 0), "You counted 5, but the number of eligible voters in the room is 6…correct the attendance list."),
         ((-1, 7, 0), "Enter numbers of 0 or more"),
         ((7, -1, 0), "Enter numbers of 0 or more"),
         ((7, 0, -1), "Enter numbers of 0 or more"),
