@@ -4,6 +4,7 @@ import html
 import io
 import re
 from dataclasses import replace
+from html import unescape
 from types import SimpleNamespace
 
 import lxml.html
@@ -87,7 +88,7 @@ def take(house, year=2027, **sheet):
 
 
 def seen(page):
-    return " ".join(re.sub(r"<[^>]+>", " ", page.text).split())
+    return " ".join(unescape(re.sub(r"<[^>]+>", " ", page.text)).split())
 
 
 def test_a_draft_that_breaks_a_limit_is_kept_and_refused_with_its_figures_until_it_is_corrected(house):
@@ -204,7 +205,7 @@ def test_what_cannot_be_read_is_named_and_nothing_typed_is_lost(house):
     page = post_seen(house.client, "/budgets/2027/draft", typed(house, lines))
     said = seen(page)
     assert page.status_code == 422
-    assert "Row 3: Own share: many is not an amount in EUR." in said
+    assert "Row 3: Cluster's contribution: many is not an amount in EUR." in said
     assert "Row 4: Enter how much each funder pays." in said
     assert 'value="1 250,50"' in page.text
     assert find_draft(2027) is None

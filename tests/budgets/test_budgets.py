@@ -54,7 +54,7 @@ def test_each_payer_has_a_column_and_a_line_says_whether_it_may_be_used(app, hou
     budget = adopt(house, "Budget 2027", line("L1", 1000), shared)
     with clock.frozen_at(budget.declared_at):
         said = read(app, house, "/budgets/2027")
-    assert "Own share Department of Health Department of Tourism Sum 2026" in said
+    assert "Cluster's contribution Department of Health Department of Tourism Total 2026" in said
     assert "L1 Line L1 1,000.00 - - 1,000.00 900.00" in said
     assert "L6 Line L6 aftercare 6,000.00 10,000.00 8,000.00 24,000.00 700.00" in said
     assert "L1 Line L1 1,000.00 - 1,000.00 L6 Line L6 Under review until" in said

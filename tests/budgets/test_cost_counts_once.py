@@ -553,7 +553,7 @@ def test_a_deposit_is_taken_off_one_bill_only_and_stays_while_that_stands(staff)
     save(staff, correction_of(staff, bill), amount="2100")
     bill = last_entry_id()
     assert "entry-1" not in boxes(send_cost(staff, JANUARY, PRINTER, "1500", invoice="PA-9"))
-    with pytest.raises(RuleBrokenError, match=f"Entry {bill} "):
+    with pytest.raises(RuleBrokenError, match=rf"in entry {bill}\."):
         reverse_by_hand(SYSTEM, get_entry(1), booked_on=JANUARY, reason="Wrong")
     save(staff, correction_of(staff, bill), deposit="")
     assert "entry-1" in boxes(send_cost(staff, JANUARY, PRINTER, "1500", invoice="PA-9"))

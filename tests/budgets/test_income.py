@@ -56,7 +56,7 @@ def gap_of(page):
     if "exactly" in said:
         return 0
     amount = Decimal(figures(said)[-1].replace(",", ""))
-    return -amount if "left over" in said else amount
+    return -amount if "surplus" in said else amount
 
 
 def answer(page, payer, words):
@@ -97,7 +97,7 @@ def test_the_gap_is_shown_before_the_opening_and_corrected_after_it(house, clien
     page = pasted(client, "Item|Amount / Income / Dues|1000 / Costs / Fairs|32450 / Total costs|32450")
     assert sent_back(client, page, profile=house.code, propose="1").status_code == 303
     check = client.post("/votes/1/check", data={"closes_on": "2026-12-04"})
-    assert "31,450.00 of the costs is not covered" in text_in(check.text, "figures")
+    assert "Expenses exceed income by EUR 31,450.00" in text_in(check.text, "figures")
     assert client.post("/votes/1/open", data=ticked_for(1) | {"closes_on": "2026-12-04"}).status_code == 303
     editor = client.post("/votes/1/withdraw", data={"reason": "A figure is wrong.", "again": "y"}).location
     assert editor.startswith("/budgets/")

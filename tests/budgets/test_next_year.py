@@ -101,7 +101,7 @@ def test_shares_on_top_are_asked_about_again_with_the_reason_when_the_income_cha
     page = pasted(client, sheet.format(100))
     [none] = form_of(page).xpath(".//@value[starts-with(., 'none-')]")
     assert sent_back(client, page, **{"grant-tourism": none}).status_code == 303
-    assert "answer again" in text_in(pasted(client, sheet.format(400)), "sums")
+    assert "Answer this question again" in text_in(pasted(client, sheet.format(400)), "sums")
     assert sent_back(client, pasted(client, sheet.format(100))).status_code == 303
 
 

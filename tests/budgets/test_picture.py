@@ -84,7 +84,7 @@ def test_a_ballot_begins_with_the_largest_lines_and_changes_and_says_what_is_not
     assert rows_of(card, "changes") == [
         "Line L1 +400.00",
         "Line L2 \N{MINUS SIGN}100.00",
-        "Line L3 (dropped) \N{MINUS SIGN}50.00",
+        "Line L3 (removed) \N{MINUS SIGN}50.00",
     ]
     assert figures(card.xpath("string(.//*[@class='gap'][not(ancestor::details)])")) == ["100.00"]
     assert card.xpath(".//details//table"), "every line is one press away"

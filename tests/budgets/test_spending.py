@@ -107,7 +107,7 @@ def test_more_than_is_left_is_refused_with_the_figures(app, house):
     for figure in (
         "1,000.00 left on L2",
         "36,000.00 planned",
-        "30,000.00 ordered",
+        "30,000.00 committed",
         "5,000.00 spent",
         "left by EUR\N{NO-BREAK SPACE}0.01",
     ):

@@ -4,6 +4,7 @@ import io
 import json
 import re
 from datetime import date
+from html import unescape
 
 import pytest
 from pypdf import PdfReader
@@ -81,7 +82,7 @@ def test_a_doubtful_cost_takes_no_share_from_those_that_are_told_now(app, house)
     prove(client, "32")
     page = client.get(f"/budgets/departments/{tourism}/next")
     assert ticked(page) == (["3"], ["1"])
-    shares = re.findall(r'data-l="Its share">(?:<[^>]+>)*([\d.,]+)', page.text)
+    shares = re.findall(r"""data-l="Funder's share">(?:<[^>]+>)*([\d.,]+)""", page.text)
     assert shares == ["50.00", "17,950.00"]
 
 
@@ -131,13 +132,13 @@ def test_what_is_owed_is_what_was_used_less_what_was_paid(app, house):
     text = browse(app, house, "tourism").get(f"/budgets/departments/{tourism}").text
     assert figures(notices(text, "warn")) == ["7.00"]
     text = text.partition("<main")[2]
-    assert re.findall(r"(Agreed|Promised|Used|Paid|Still owed)\W.*?([\d,]+\.\d\d)", text, re.S)[:4] == [
+    assert re.findall(r"(Agreed|Awarded|Used|Paid|Still owed)\W.*?([\d,]+\.\d\d)", text, re.S)[:4] == [
         ("Agreed", "26,000.00"),
         ("Paid", "30.00"),
         ("Used", "50.00"),
         ("Still owed", "20.00"),
     ]
-    assert re.search(r"Promised: <a[^>]*>EUR\s100.00", text)
+    assert re.search(r"Awarded: <a[^>]*>EUR\s100.00", text)
 
 
 def test_a_grant_shows_paid_used_and_unspent_for_each_year(app, house):
@@ -206,10 +207,13 @@ def test_papers_are_those_of_the_agreement_that_holds_for_the_year_and_the_kind_
     db.session.commit()
     booked(client, "100.00", "line:2026-L2")
     page = f"/budgets/departments/{tourism}/next"
-    assert re.findall(r"Missing: ([\w ]+)", client.get(page).text) == ["Invoice"]
+    assert re.findall(r"Missing: ([\w' ]+)", unescape(client.get(page).text)) == ["Supplier's invoice"]
     add_limit(SYSTEM, cost="promotion", from_year=2026, proofs=["payment"], **given)
     db.session.commit()
-    assert re.findall(r"Missing: ([\w ]+)", client.get(page).text) == ["Invoice", "Proof of payment"]
+    assert re.findall(r"Missing: ([\w' ]+)", unescape(client.get(page).text)) == [
+        "Supplier's invoice",
+        "Proof of payment",
+    ]
 
 
 def test_the_same_invoice_booked_twice_is_noticed(app, house):
@@ -397,7 +401,7 @@ def test_a_statement_of_an_earlier_version_prints_as_it_was_sent(app, house):
     assert figures_in(page, "grant-years")[-4:] == ["0.00", "300.00", "0.00", "300.00"]
 
 
-@pytest.mark.parametrize("way", ["manual entry", "at the bank", "split at the bank"])
+@pytest.mark.parametrize("way", ["by hand", "at the bank", "split at the bank"])
 def test_a_corrected_cost_keeps_its_proofs_and_goes_with_its_reversal(app, house, way):
     client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
     page = f"/budgets/departments/{tourism}/next"
@@ -407,7 +411,7 @@ def test_a_corrected_cost_keeps_its_proofs_and_goes_with_its_reversal(app, house
     prove(client, "10")
     client.post(page, data={"cost": "1"})
     first = client.get("/budgets/statements/1").text
-    if way == "manual entry":
+    if way == "by hand":
         second = correct_by_hand(SYSTEM, get_entry(1), lambda: enter(cost_legs(1_500_00, "6900")))
         correct_by_hand(SYSTEM, second, lambda: enter(cost_legs(1_500_00, "6300")))
     else:

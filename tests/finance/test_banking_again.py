@@ -110,7 +110,7 @@ def test_the_preview_says_how_many_seem_to_be_here(app, at_d):
 GROUPED = (*MOVEMENTS[:2], ("12", "1400.00", "COLLECTIVE ENTRY", ""), MOVEMENTS[4])
 
 
-@pytest.mark.parametrize("movements", [MOVEMENTS, GROUPED], ids=["Reword the note", "two payments in one entry"])
+@pytest.mark.parametrize("movements", [MOVEMENTS, GROUPED], ids=["other words", "two payments in one entry"])
 def test_equal_balances_settle_that_it_is_the_same_money(app, at_d, movements):
     billed(1)
     bring_in(with_balances())

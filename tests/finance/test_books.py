@@ -99,7 +99,7 @@ def test_every_fund_balances_for_itself_in_the_rule_and_in_the_database(books):
         ),
         ({"legs": [LegDraft("9999", 5), LegDraft(BANK, -5)]}, InputError, "no open account 9999"),
         ({"legs": [LegDraft(BANK, 5, fund="x"), LegDraft("4200", -5, fund="x")]}, InputError, "no open fund x"),
-        ({"document": " "}, InputError, "Enter the document"),
+        ({"document": " "}, InputError, "Enter the name of the document"),
         ({"text": ""}, InputError, "Enter a description of the entry"),
     ],
 )
@@ -154,7 +154,7 @@ def test_accounts_and_funds_are_closed_not_removed(books):
         "UPDATE account SET kind = 'asset' WHERE code = '6210'",
         "UPDATE account SET code = '6211' WHERE code = '6200'",
     ):
-        refused(statement, "stands with another bank account")
+        refused(statement, "stands in the books")
 
 
 @pytest.mark.parametrize(
@@ -186,8 +186,8 @@ def test_a_closed_period_refuses_create_edit_delete_and_relabel(books):
     refused(f"INSERT INTO entry {values}", "period is closed")
     refused(f"UPDATE entry SET text = 'other' WHERE id = {entry.id}", "never changes|period is closed")
     refused(f"DELETE FROM entry WHERE id = {entry.id}", "never")
-    refused("UPDATE account SET name = 'Gold' WHERE code = '1000'", "stands with another bank account")
-    refused("UPDATE fund SET name = 'Gold' WHERE code = 'g1'", "stands with another bank account")
+    refused("UPDATE account SET name = 'Gold' WHERE code = '1000'", "stands in the books")
+    refused("UPDATE fund SET name = 'Gold' WHERE code = 'g1'", "stands in the books")
     db.session.execute(text("UPDATE account SET name = 'Payroll' WHERE code = '6000'"))
     late = Entry(booked_on=date(2026, 2, 1), text="x", source="x", recorded_at=factories.clock.now())
     db.session.add(late)
@@ -234,9 +234,9 @@ def test_a_closing_changes_only_by_two_persons(two):
     )
     refused(f"UPDATE closing SET last_on = '2024-12-31' WHERE id = {closing.id}", "only by being reopened")
     refused(f"UPDATE closing SET reopened_at = '2026-01-01' WHERE id = {closing.id}", "two_persons")
-    with pytest.raises(RuleBrokenError, match="There"):
+    with pytest.raises(RuleBrokenError, match="There is no pending request"):
         reopen_period(treasurer, closing)
-    with pytest.raises(InputError, match="Say why"):
+    with pytest.raises(InputError, match="Enter a reason for reopening"):
         ask_reopening(staff, closing, reason=" ")
     ask_reopening(staff, closing, reason="An invoice was forgotten")
     with pytest.raises(RuleBrokenError, match="second person"):

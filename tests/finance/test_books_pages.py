@@ -160,7 +160,7 @@ def test_what_is_kept_is_in_the_language_of_the_cluster_whoever_books_it(app, ke
 
 def test_a_reversal_by_hand(app, keys):
     client, where = browse(app, keys["treasurer"]), f"/ledger/entries/{keys['entry']}/reverse"
-    assert "will be posted" in client.get(where).text
+    assert "A reversing entry" in client.get(where).text
     assert client.post(where, data={"on": "2026-11-19"}).status_code == 422
     assert client.post(where, data={"on": "2026-11-19", "reason": "Wrong fund"}).status_code == 303
     assert (

@@ -232,7 +232,7 @@ def test_a_payment_plan_is_typed_line_by_line(app, keys):
     assert has(client.get(f"/dues/invoices/{keys['invoice']}"), "plan-waits")
     relief = db.session.scalars(select(InvoicePlan.relief_id)).one()
     client.post(f"/dues/reliefs/{relief}/approve")
-    assert not standing_of(keys["late"], TODAY).good, "without a second approval restores no vote"
+    assert not standing_of(keys["late"], TODAY).good, "one person alone restores no vote"
     other = browse(app, factories.staff("Second Person").id)
     assert "31 Jan 2027 780.00" in other.get("/dues/reliefs").text
     assert other.post(f"/dues/reliefs/{relief}/approve").status_code == 303

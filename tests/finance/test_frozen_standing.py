@@ -57,7 +57,7 @@ def test_who_has_paid_since_is_not_asked_to_pay(app, late):
     assert not leads_to(page, "/dues/restore")
     for told in (page, roll, str(proxy.value), str(ballot.value)):
         assert any(THEN.format(whose) in told for whose in ("your", "the member's", "the member&#39;s"))
-        assert "or ask for instalments or a concession," not in told
+        assert "or ask for instalments or a concession" not in told
 
 
 def test_the_proxy_is_offered_to_whoever_can_give_one(app, late):

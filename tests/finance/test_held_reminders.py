@@ -40,7 +40,7 @@ def test_without_a_bank_account_a_member_that_has_left_is_reminded_but_not_of_a_
         mail = mailbox.one("dunning", to=aurora.email)
         mail.never_says("vote")
         assert "vote" not in mail.subject
-        mailbox.one("dunning", to=borealis.email).says("Suspension of voting rights (months)")
+        mailbox.one("dunning", to=borealis.email).says("voting rights are suspended")
         go_to(today_here() + timedelta(days=14))
 
 

@@ -57,7 +57,7 @@ def test_one_named_bill_is_paid_and_other_money_goes_oldest_first(office, is_typ
     else:
         office.booked(f"{amount}.00", {"member": "M001"}, reference=reference, day=DAY)
     assert office.unpaid() == unpaid
-    assert f"quote bill {OLD}" in office.get("/members/1").text
+    assert f"quote invoice {OLD}" in office.get("/members/1").text
     assert office.faults() == []
 
 
@@ -67,7 +67,7 @@ def test_the_bill_can_be_changed_and_stays_through_a_correction_of_the_payment(o
     assert (office.unpaid(), last_entry_id()) == ({OLD: 1560}, entry_id)
     office.mailbox.one("account-notice").says(f"now goes towards invoice {NEW}")
     office.save(correction_of(entry_id), on="2026-11-18")
-    assert f"For bill {NEW}" in office.get("/dues/statements/1").text
+    assert f"For invoice {NEW}" in office.get("/dues/statements/1").text
     office.save("/dues/payments/2/bill", invoice="")
     assert office.unpaid() == {OLD: 1060, NEW: 500}
     office.save(correction_of(get_payment(2).entry_id), {"member": NEW})

@@ -196,7 +196,7 @@ def test_a_member_that_has_paid_the_higher_amount_hears_of_its_credit(clerk):
     set_turnover(clerk, LARGE, "900")
     assert "is due" not in text_in(clerk.get(f"/dues/invoices/{LARGE}/correct"), "basis")
     correct(clerk, LARGE, basis="tariff")
-    Mailbox().one("invoice-sending").says("MXN 3,500.00 too much")
+    Mailbox().one("invoice-sending").says("overpaid by MXN 3,500.00")
 
 
 def read_export(clerk, address):

@@ -115,7 +115,7 @@ def test_the_year_on_paper_holds_what_assembly_and_auditors_ask_for(app, books):
     said = words(client.get("/ledger/years/2026").text)
     for part in (
         "Aurel Coast Health Cluster",
-        "Annual accounts 2026",
+        "Annual accounts for 2026",
         "4200 Grants 300.00 500.00",
         "Total expenditure 50.00 200.00",
         "Income less expenditure 262.00 300.00",
@@ -132,7 +132,7 @@ def test_the_year_on_paper_holds_what_assembly_and_auditors_ask_for(app, books):
     assert "50.00 1 Oct · 5 · Entry" in annex
     assert "1 Mar 2025" not in annex
     paper = PdfReader(io.BytesIO(client.get("/ledger/years/2026/pdf").data))
-    assert paper.metadata.title == "Annual accounts 2026"
+    assert paper.metadata.title == "Annual accounts for 2026"
     assert "1/2" in paper.pages[0].extract_text()
     assert client.get("/ledger/years/2027").status_code == 404
     assert client.get("/ledger/years/2027/pdf").status_code == 404

@@ -132,7 +132,7 @@ def test_twelve_dental_clinics_that_advertise_are_told_that_they_are_no_cluster(
     ):
         assert why in said
     assert "80 % (8,000.00 of 10,000.00)" in said
-    assert "Promotion gets 80 % of this money" in text(tree_of(client.get("/votes/1")))
+    assert "Promotion accounts for 80 % of this money" in text(tree_of(client.get("/votes/1")))
 
 
 def test_the_page_needs_no_more_statements_with_a_thousand_members(app, at_d):

@@ -115,7 +115,7 @@ def test_the_next_answer_is_not_measured_against_a_struck_slip(house):
     release(house, 2024, [Figures(4900)])
     office(house).post("/patients/2024/note", data=STRIKE)
     ask(house)
-    assert "than in 2023" in pages.refusal(send(delegate(house, 0), Total=4900))
+    assert "or more from 2023" in pages.refusal(send(delegate(house, 0), Total=4900))
     assert fill_in(delegate(house, 0), Total=510).status_code == 303
 
 

@@ -83,7 +83,7 @@ def test_members_are_asked_and_everybody_reads_the_sums(house):
 
 def test_the_secretariat_is_warned_where_too_few_could_answer(house):
     assert "could never be shown" in pages.refusal(ask(house, night_categories=house.hotels))
-    assert "that has ended" in pages.refusal(ask(house, 2026))
+    assert "a year that has ended" in pages.refusal(ask(house, 2026))
     assert ask(house, night_categories=house.hotels, anyway="y").status_code == 303
     assert "already been asked" in pages.refusal(ask(house))
     assert send(delegate(house, 6), Nights="1,200").status_code == 303
@@ -194,7 +194,9 @@ def test_years_with_other_members_are_not_comparable_but_a_merger_changes_nothin
 @pytest.mark.reads_back("export:patients.sheet")
 def test_a_result_goes_to_the_ministry_and_the_public_with_its_note(house):
     play_year(house, 2025)
-    assert "without numbers" in pages.refusal(office(house).post("/patients/2025/note", data={"text": "It was 600."}))
+    assert "Do not include any numbers" in pages.refusal(
+        office(house).post("/patients/2025/note", data={"text": "It was 600."})
+    )
     office(house).post("/patients/2025/note", data={"text": "One member counted visits."})
     liaison = factories.liaison(factories.department())
     ministry = house.app.test_client().as_user(liaison, "liaison:1")

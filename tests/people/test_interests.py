@@ -55,7 +55,7 @@ def test_the_next_ballot_waits_for_the_yearly_confirmation():
     cast_ballot(house.delegate("M01"), vote, YES)
     with clock.frozen_at(clock.start_of_day(date(2027, 11, 20), ZONE)):
         later = opened(house)
-        with pytest.raises(NotAllowedError, match="If"):
+        with pytest.raises(NotAllowedError, match="this takes one click"):
             cast_ballot(house.delegate("M01"), later, YES)
 
 

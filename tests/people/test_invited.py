@@ -309,7 +309,11 @@ def test_one_button_reminds_once_a_day_and_earlier_ballot_links_go_on_working(li
         db.session.commit()
         run_due()
         to_nia, to_bea = box.take("invitation-reminder")
-        assert to_nia.facts == {"Acts for": "Member M02", "Role": "Delegate", "Start date": "Fri 20 Nov 2026"}
+        assert to_nia.facts == {
+            "Acts for": "Member M02",
+            "Role": "Voting representative",
+            "Start date": "Fri 20 Nov 2026",
+        }
         assert to_nia.items == [f"- {TITLE}"]
         assert (to_bea.facts["Role"], to_bea.items) == ("Dues contact", [])
         assert "already been reminded today" in flashed(petra.post("/people/remind", follow_redirects=True), "warn")

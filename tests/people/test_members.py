@@ -83,10 +83,7 @@ def test_own_people_see_what_is_owed_and_others_the_state_alone(app, cluster):
     owing, other = owing.id, other.id
     own = browse(app, contact, f"member:{owing}").get(f"/members/{owing}").text
     assert "2,120.00" in own
-    assert (
-        "a concession. Voting rights will be restored on the day the payment is recorded or the request is approved"
-        in own
-    )
+    assert "Voting rights will be restored on the day the payment is recorded or the request is approved" in own
     foreign = browse(app, stranger, f"member:{other}").get(f"/members/{owing}").text
     assert "Voting rights suspended" in foreign
     assert "2,120.00" not in foreign
@@ -132,7 +129,7 @@ def test_the_secretariat_adds_and_edits_a_member(app, cluster):
 def test_the_status_moves_along_its_ways_only(app, cluster):
     key, client = cluster["first"], browse(app, cluster["staff"])
     assert client.get(f"/members/{key}/status").status_code == 200
-    with pytest.raises(RuleBrokenError, match="does not allow this change"):
+    with pytest.raises(RuleBrokenError, match="cannot make this change because of the member"):
         move_member(SYSTEM, row_of(Member, key), MemberStatus.APPLICANT, on=TODAY, reason="x")
     typed = {"status": "resigned", "on": "2026-12-31", "reason": "Letter of 2 Nov 2026"}
     assert client.post(f"/members/{key}/status", data=typed).status_code == 303

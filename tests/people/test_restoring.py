@@ -87,7 +87,7 @@ def test_numbers_that_cannot_be_true_confirm_nothing(lite_app, at_d):
     ada = administrator(lite_app)
     backed_up()()
     for typed, reason in (
-        ({"used": None}, "Say whether"),
+        ({"used": None}, "Choose whether"),
         ({"invoice_2026": ""}, "fill in this field"),
         ({"invoice_2026": "1"}, "already has 2026-0002"),
         ({"invoice_2026": "2025-0009"}, "not a number from 2026"),

@@ -91,7 +91,7 @@ def test_a_stand_in_answers_and_the_asker_hears(small, kind, agrees):
     office.box.one(told, to=small.secretary.email).says(second.name)
 
 
-@pytest.mark.parametrize("why", ["treasurer", "committee", "unaccepted", "own organisation", "member's seat"])
+@pytest.mark.parametrize("why", ["treasurer", "committee", "unaccepted", "own member", "member's seat"])
 def test_a_page_left_open_is_of_no_use_to_a_chair_who_may_no_longer_stand_in(small, why):
     office = Office(small, small.chair)
     asked = requests.ask_relief(office)
@@ -103,7 +103,7 @@ def test_a_page_left_open_is_of_no_use_to_a_chair_who_may_no_longer_stand_in(sma
         db.session.get_one(Body, small.board_id).kind = BodyKind.COMMITTEE
     elif why == "unaccepted":
         unaccept(small.chair)
-    elif why == "own organisation":
+    elif why == "own member":
         tie_to_first_member(small, small.chair)
     else:
         db.session.get_one(Seat, small.chair.seat_id).member_id = small.delegates[0].member_id

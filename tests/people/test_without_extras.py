@@ -52,7 +52,7 @@ def test_no_page_of_a_first_vote_or_tariff_speaks_of_what_is_not_used(app):
     for address in ("/votes/rules", "/meetings/new", "/people/invite", "/cases/figures", "/dues/tariffs/drafts/new"):
         shown = lxml.html.fromstring(client.get(address).text).xpath("//main//text()[not(ancestor::*[@hidden])]")
         said = " ".join(shown).lower()
-        assert [word for word in ("department", "college", "votes weighted by dues") if word in said] == [], address
+        assert [word for word in ("department", "college", "weighted by dues") if word in said] == [], address
 
 
 @pytest.mark.parametrize("extras", ["", "ministries"])

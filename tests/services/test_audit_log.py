@@ -143,7 +143,7 @@ def test_an_entry_deleted_and_the_seals_moved_up_is_named():
     )
     report = verify_log()
     assert "Entry 5 is missing" in texts(report)
-    assert "The audit log checkpoint for 8 entries does not match" in texts(report)
+    assert "The checkpoint covering 8 entries does not match" in texts(report)
 
 
 @pytest.mark.usefixtures("log")
@@ -199,7 +199,7 @@ def test_a_row_with_a_duplicated_position_is_named():
         connection.execute(COPY.format(id=77, mac="mac", source=2))
         connection.execute("INSERT INTO audit_seal SELECT 4, 77, leaf_hash FROM audit_seal WHERE position = 1")
     report = verify_log()
-    assert "its position" in texts(report)
+    assert "another entry has its position" in texts(report)
     assert named(report) & {5, 77}
 
 

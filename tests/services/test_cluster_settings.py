@@ -194,7 +194,7 @@ def test_a_department_ends_once(app):
     factories.cluster()
     department = factories.department()
     actor = factories.actor_of(factories.staff(), Capacity.STAFF, Role.SECRETARIAT)
-    with pytest.raises(RuleBrokenError, match="Say why"):
+    with pytest.raises(RuleBrokenError, match="Explain why"):
         end_department(actor, department, on=date(2026, 11, 20), reason=" ")
     end_department(actor, department, on=date(2026, 11, 20), reason="Merged")
     with pytest.raises(RuleBrokenError, match="This department's role ended on Fri 20 Nov 2026"):

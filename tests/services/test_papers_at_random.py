@@ -60,7 +60,7 @@ def lift(vote, proposal):
     said = {
         "reason": "It ended",
         "contested_at": clock.now(),
-        "contested_by": "Its voting representative",
+        "contested_by": "Its delegate",
         "lifted": True,
     }
     named = {"code": proposal.code, "label": proposal.label, "ground": proposal.ground}
