@@ -185,7 +185,7 @@ def test_from_the_second_call_to_an_extract_that_verifies(hall):
         f"/votes/{hours}" in hall.get("~/now", grace, headers=SWAP).text,
     ) == (True, True)
     wall = hall.get("~/projector", chair).text
-    assert ("It closes at six." in wall, "1 of 4 have voted" in wall) == (True, True)
+    assert ("It closes at six." in wall, "1 of 4 has voted" in wall) == (True, True)
     hall.press(hall.block(3), "Continue the vote", "Close and count", "Close and count")
     hall.press(hall.block(4), "Put to the vote", "Show of hands", "Close and count")
     assert get_vote(statutes).inquorate, "its rule has no second call"

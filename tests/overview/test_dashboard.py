@@ -50,7 +50,7 @@ def test_a_delegate_is_told_whether_the_member_has_voted(app, house):
     tiles = [text_in(client.get("/"), "open-votes") for client in clients]
     assert ["Vote cast" in tile for tile in tiles] == [True, False]
     assert ["Vote now" in tile for tile in tiles] == [False, True]
-    assert "1 of 2 have voted" in tiles[0]
+    assert "1 of 2 has voted" in tiles[0]
 
 
 def test_an_open_election_shows_its_turnout(app, house):
@@ -58,7 +58,7 @@ def test_an_open_election_shows_its_turnout(app, house):
     vote = contests.opened(house, ContestDraft(asked=OptionKind.PROPOSALS, method=Method.APPROVAL, options=options))
     contests.mark(house, vote, "M01", "Hall")
     tile = text_in(app.test_client().as_user(house.delegates["M01"]).get("/"), "open-votes")
-    assert "1 of 2 have voted" in tile
+    assert "1 of 2 has voted" in tile
     assert "Vote cast" in tile
 
 

@@ -320,4 +320,4 @@ def test_the_secretariat_is_told_a_week_before_when_too_few_come(house, called):
         [mail] = mails("quorum-danger")
         assert mail.subject.startswith("Quorum at risk: Board meeting")
         text = db.session.scalar(select(Mail.text).where(Mail.key.startswith("quorum-danger")))
-        assert text.startswith("1 of 3 have said they will attend, but 2 are needed.")
+        assert text.startswith("1 of 3 has said they will attend, but the quorum is 2.")

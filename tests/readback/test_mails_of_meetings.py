@@ -102,7 +102,7 @@ def test_who_comes(house):
         warn_of_quorum()
         mail = box.one("quorum-danger")
         assert mail.subject == f"Quorum at risk: Board meeting, {WHEN}"
-        mail.says("1 of 3 have said they will attend, but 2 are needed")
+        mail.says("1 of 3 has said they will attend, but the quorum is 2")
 
         seat = db.session.scalars(db.select(Appointment).filter_by(seat_id=house.seats["owen_seat"])).one()
         end_appointment(house["staff"], seat)

@@ -37,7 +37,7 @@ def portuguese(app, tmp_path, monkeypatch):
     file.parent.mkdir(parents=True)
     file.write_text(CATALOGUE)
     read = catalogues.catalogue("pt_PT", tmp_path)
-    monkeypatch.setattr("govern.extensions.catalogue", lambda _language: read)
+    monkeypatch.setattr("govern.extensions.cluster_words", lambda _language: read)
     with app.test_request_context(), force_locale("pt_PT"):
         yield
 

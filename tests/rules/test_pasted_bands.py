@@ -58,7 +58,7 @@ def test_limits_keep_their_meaning(text, bands):
     [
         ("1-10\t50\n12-50\t90", 2, "gap"),
         ("less than 10\t50\nmore than 10\t90", 2, "gap"),
-        ("5-10\t50\n11-50\t90", 1, "less than 5"),
+        ("5-10\t50\n11-50\t90", 1, "values below 5"),
         ("1-10\t50\n8-50\t90", 2, "higher"),
         ("10\t50\n50\t90\n20\t70", 3, "higher"),
         ("Staff\tFee\n10\t50\n5O\t90", 3, "not a number"),

@@ -27,7 +27,7 @@ def test_the_bar_marks_the_quorum_and_says_whether_it_is_reached(app, at_d):
         with app.test_request_context():
             bars.append(render_template_string("{{ ui.turnout_bar(turnout, 'bar') }}", turnout=turnout))
     assert ["Quorum reached" in bar for bar in bars] == [False, True]
-    assert "1 of 4 have voted" in bars[0]
+    assert "1 of 4 has voted" in bars[0]
     assert 'x1="50.0%"' in bars[0]
 
 

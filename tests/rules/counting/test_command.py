@@ -98,7 +98,7 @@ def test_blt(folder):
     result = counted(path, "irv", seats=1)
     assert result["rounds"][0]["totals"] == {'Abby "The #1" Miller': "3", "Brad": "2", "Cora Sølve": "2", "Erin": "1"}
     assert result["rounds"][0]["exhausted"] == "1"
-    assert "fills only one seat" in refused(path, "irv")
+    assert "fills one seat" in refused(path, "irv")
 
 
 def test_files_that_are_no_files(folder):

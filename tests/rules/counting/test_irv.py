@@ -96,7 +96,7 @@ def test_weights_and_blank_papers():
 def test_equal_ranks_several_seats_and_other_papers_are_refused():
     with pytest.raises(CountingError, match="ranks options equally"):
         count(ranked({"A=B": 1}))
-    with pytest.raises(CountingError, match="fills only one seat"):
+    with pytest.raises(CountingError, match="fills one seat"):
         count_irv(parse_ballots(ranked({"A": 1, "B": 1})), 2)
     data = ranked({"A": 1})
     data["ballots"].append({"approve": ["A"]})

@@ -181,7 +181,7 @@ def test_instalments_and_weights():
     [
         (
             {"rules": [{"components": [{"fixed": 1, "captain": 5}]}]},
-            r"rules\[1\].components\[1\]: 'captain' is not known",
+            r"rules\[1\].components\[1\]: 'captain' is not recognised",
         ),
         ({"rulez": []}, "'rulez' is not recognised; did you mean 'rules'"),
         (

@@ -65,9 +65,9 @@ def test_the_document_of_a_plain_tariff():
     [
         ([(None, 0)], ""),
         ([(1, 1), (2, 1), (None, 2)], ""),
-        ([], "last band"),
-        ([(5, 1)], "last band"),
-        ([(5, 1), (None, 1), (None, 2)], "last band"),
+        ([], "every band except the last"),
+        ([(5, 1)], "every band except the last"),
+        ([(5, 1), (None, 1), (None, 2)], "every band except the last"),
         ([(5, 1), (5, 2), (None, 3)], "higher than"),
         ([(0, 1), (None, 3)], "higher than"),
         ([(5, 2), (None, 1)], "fewer votes"),

@@ -115,7 +115,12 @@ def test_own_texts(subject, body, words):
 
 @pytest.mark.parametrize(
     ("level", "suspended", "words"),
-    [(1, True, "Reminder:"), (2, False, "Second"), (5, False, "you cannot vote"), (3, True, "is suspended")],
+    [
+        (1, True, "Reminder:"),
+        (2, False, "Second"),
+        (5, False, "to keep your voting rights"),
+        (3, True, "are suspended"),
+    ],
 )
 def test_default_texts(level, suspended, words):
     subject, _body = texts.default_text(level, is_suspended=suspended)

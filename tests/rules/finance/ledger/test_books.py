@@ -110,7 +110,7 @@ def test_a_text_within_a_text_is_restored_and_translated():
     assert wording_of(pickle.loads(pickle.dumps(text))) == wording_of(text)  # noqa: S301 - made here
     message = read_text(str(text), wording_of(text))
     assert message.values["text"].values == {"number": "{x} 5%", "day": END}
-    assert message == f"Taken back: {{x}} 5%, paid by {shown(END)}"
+    assert message == f"Reversed: {{x}} 5%, paid by {shown(END)}"
 
 
 @pytest.mark.parametrize(

@@ -159,7 +159,8 @@ def test_what_is_stored_is_read_back(terms):
 @pytest.mark.parametrize(
     ("given_terms", "said"),
     [
-        ({"least_days": 9, "most_days": 3}, "(9 days) is longer than the maximum (3 days)"),
+        ({"least_days": 9, "most_days": 3}, r"\(9 days\) is longer than the maximum \(3 days\)"),
+        ({"least_days": 9, "most_days": 1}, r"the maximum \(1 day\)"),
         ({"seats": 3}, "Choose an election method"),
         ({"method": "approval", "seats": 2, "reserved": (("II", 3),)}, "You cannot reserve more seats"),
         ({"electorate": "college:"}, "name a college"),

@@ -69,11 +69,11 @@ def test_a_rule_promises_only_what_its_body_can_hold(rule, values, by_seats, exp
     [
         ({"repeat_tie": True}, ""),
         ({"method": "irv"}, ""),
-        ({"method": "irv", "seats": 2}, "This method fills only one seat. For 2 choose…transferable vote."),
+        ({"method": "irv", "seats": 2}, "This method fills only one seat. For 2 seats, choose…transferable vote."),
         ({"method": "approval", "seats": 2, "reserved": (("I", 1),), "majority": "valid"}, ""),
         ({"method": "score", "reserved": (("I", 1),)}, "Seats can be reserved only with plurality"),
         ({"method": "score", "majority": "valid"}, "This rule has a run-off"),
-        ({"method": "irv", "seats": 2, "repeat_tie": True}, "This method fills one seat…This rule has a run-off"),
+        ({"method": "irv", "seats": 2, "repeat_tie": True}, "This method fills only one seat…This rule has a run-off"),
     ],
 )
 def test_the_method_can_fill_the_seats(values, expected):

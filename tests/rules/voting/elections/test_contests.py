@@ -40,7 +40,7 @@ def faults(**given):
         ({"method": Method.STV_SCOTTISH}, ""),
         ({"seats": 0}, "Enter a number of seats from 1 to 100."),
         ({"method": Method.SCHULZE}, "This method fills only one seat"),
-        ({"method": Method.STV_SCOTTISH, "reserved": {"II": 1}}, "with plurality and approval"),
+        ({"method": Method.STV_SCOTTISH, "reserved": {"II": 1}}, "only with plurality or approval"),
         ({"reserved": {"II": 3}}, "3 seats are reserved, but the total is only 2"),
         ({"reserved": {"IX": 1}}, "There is no college IX"),
         ({"electorate": "IX"}, "There is no college IX"),

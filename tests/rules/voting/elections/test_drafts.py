@@ -67,7 +67,7 @@ def test_an_election_within_every_limit_can_be_prepared(changes):
         ({"method": Method.SCORE, "top": 101}, "Enter a highest score from 1 to 100."),
         ({"most": 0}, "A ballot must allow at least one mark."),
         ({"method": Method.PLURALITY, "most": 2}, "With plurality, voters can mark only one option."),
-        ({"method": Method.IRV}, "This method fills only one seat. For 2 choose"),
+        ({"method": Method.IRV}, "This method fills only one seat. For 2 seats, choose"),
         (
             {"method": Method.SCORE, "reserved": {"I": 1}},
             "Seats can be reserved only with plurality or approval voting.",

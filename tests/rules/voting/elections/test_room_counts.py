@@ -47,14 +47,18 @@ def test_totals_are_enough_only_for_marks_of_equal_weight(question, added_up):
         (ONE_MARK, RoomCount({"Marsh": 1}, 1, blank=-1), "Enter numbers of 0 or more."),
         (ONE_MARK, RoomCount({"Marsh": 1}, 1, invalid=-1), "Enter numbers of 0 or more."),
         (ONE_MARK, RoomCount({"Marsh": 2, "Feld": 1, "Vale": -1}, 2), "Enter numbers of 0 or more."),
-        (ONE_MARK, RoomCount({"Marsh": 4, "Feld": 2}, 7), "7 ballots cannot contain 6 marks."),
-        (ONE_MARK, RoomCount({"Marsh": 4, "Feld": 4}, 7), "7 ballots cannot contain 8 marks."),
+        (ONE_MARK, RoomCount({"Marsh": 4, "Feld": 2}, 7), "The number of marks (6) is not possible with 7 ballots."),
+        (ONE_MARK, RoomCount({"Marsh": 4, "Feld": 4}, 7), "The number of marks (8) is not possible with 7 ballots."),
         (TWO_MARKS, RoomCount({"Marsh": 5, "Feld": 3, "Vale": 2}, 5), ""),
-        (TWO_MARKS, RoomCount({"Marsh": 5, "Feld": 3, "Vale": 3}, 5), "5 ballots cannot contain 11 marks."),
-        (TWO_MARKS, RoomCount({"Marsh": 6, "Feld": 0}, 5), "5 ballots cannot contain 6 marks."),
+        (
+            TWO_MARKS,
+            RoomCount({"Marsh": 5, "Feld": 3, "Vale": 3}, 5),
+            "The number of marks (11) is not possible with 5 ballots.",
+        ),
+        (TWO_MARKS, RoomCount({"Marsh": 6, "Feld": 0}, 5), "The number of marks (6) is not possible with 5 ballots."),
         pytest.param(ALONE, RoomCount({"Marsh": 0}, 5), "", id="all against"),
         pytest.param(ALONE, RoomCount({"Marsh": 5}, 5), "", id="all for"),
-        (ALONE, RoomCount({"Marsh": 6}, 5), "5 ballots cannot contain 6 marks."),
+        (ALONE, RoomCount({"Marsh": 6}, 5), "The number of marks (6) is not possible with 5 ballots."),
     ],
 )
 def test_the_numbers_must_fit_the_people_in_the_room_and_the_ballot_paper(question, count, expected):

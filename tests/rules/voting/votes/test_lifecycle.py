@@ -96,9 +96,9 @@ def test_opening(state, closes_at, expected):
     ("change", "expected"),
     [
         ({}, ""),
-        ({"on_roll": False}, "You cannot take part in this vote"),
+        ({"on_roll": False}, "You cannot vote here"),
         ({"entitled": False}, "Dues are late."),
-        ({"recused": True}, "You may not vote…(supplier)…the secretariat."),
+        ({"recused": True}, "You cannot vote because of a conflict…(supplier)…the secretariat."),
     ],
 )
 def test_who_has_a_vote(change, expected):
