@@ -161,7 +161,7 @@ def pades(_arguments: "list[str]") -> int:
     """Install the extra, now and with every later change of the locks."""
     (HERE / ".pades").touch()
     provide(RUNTIME)
-    say("PDF files can be signed now. Restart the server and the worker. To add a seal, open Settings > Seal.")
+    say("PDF files can be signed now. Restart Govern and its background service. To add a seal, open Settings > Seal.")
     return 0
 
 

@@ -37,13 +37,13 @@ COMMANDS = {
     "move": Subcommand("moving", "move", "Move from SQLite to PostgreSQL."),
     "replace-key": Subcommand("upgrading", "replace_key", "Replace a key that is lost for good."),
     "restore": Subcommand("restore", "restore", "Restore a backup."),
-    "run": Subcommand("run", "run", "Run the pages, the worker and the nightly backup."),
+    "run": Subcommand("run", "run", "Run the pages, the background service and the nightly backup."),
     "setup": Subcommand("installing", "setup", "Found a cluster, and write its settings and services."),
-    "serve": Subcommand("serving", "serve", "Serve the pages, without the worker."),
+    "serve": Subcommand("serving", "serve", "Serve the pages, without the background service."),
     "unlock": Subcommand("unlocking", "unlock", "Remove a person's two-step verification."),
     "upgrade": Subcommand("upgrading", "upgrade", "Bring the database to this version."),
     "verify": Subcommand("bundles", "verify", "Verify a bundle or an extract of minutes."),
-    "work": Subcommand("work", "work", "Run the worker, which sends emails and runs jobs."),
+    "work": Subcommand("work", "work", "Run the background service, which sends emails and runs jobs."),
 }
 
 

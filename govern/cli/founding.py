@@ -89,7 +89,7 @@ def found(  # noqa: PLR0913 - one per answer
 @click.argument("code")
 @click.argument("name")
 def department(code: str, name: str) -> None:
-    """Add a department (ministry, public body) that reviews decisions, such as: health "Department of Health"."""
+    """Add a government department that reviews decisions, such as: health "Department of Health"."""
     code = _text(code)
     name = _text(name)
     with opened(make_app()):

@@ -87,7 +87,7 @@ def _ask_to_stop() -> str:
     else:
         how = "end govern run (or serve and work) with Ctrl+C, or through the supervisor that started it."
     return (
-        "A server or a worker of this installation is running, so nothing was changed. "
+        "A server or a background service of this installation is running, so nothing was changed. "
         f"Stop them first, on every machine: {how}"
     )
 

@@ -30,7 +30,8 @@ def check_unused(database: databases.Database, folder: Path) -> None:
     if users:
         raise RuleBrokenError(
             f"Another program uses the database ({', '.join(users)}), so nothing was changed. "
-            "Stop the server and the worker first, on every machine, and close any other program that reads it."
+            "Stop the server and the background service first, on every machine, and close any other program that "
+            "reads it."
         )
 
 

@@ -57,7 +57,7 @@ class FlawedCopyError(InputError):
     help="File with the key of a downloaded backup. Without it, the key is asked for.",
 )
 def restore(file: Path, key_file: IO[str] | None, *, force: bool, accept_flaws: bool) -> None:
-    """Bring an installation back from FILE. Stop the server and the worker first.
+    """Bring an installation back from FILE. Stop the server and the background service first.
 
     It sends no mail until you confirm that it replaces the original.
     """

@@ -1,4 +1,4 @@
-"""``govern run``: the web server, the worker and the nightly backup, started and stopped together."""
+"""``govern run``: the web server, the background service and the nightly backup, started and stopped together."""
 
 import os
 import signal
@@ -33,7 +33,7 @@ LOOK_SECONDS = 0.2
 @click.option("--keep", default=KEEP, show_default=True, type=click.IntRange(1), help="How many backups stay.")
 @workers_option
 def run(host: str, port: int, keep: int, workers: int | None) -> None:
-    """Run everything: the pages, the worker and a backup every night. Data of an older version is upgraded first.
+    """Run the pages, the background service and a nightly backup. Data of an older version is upgraded first.
 
     With no cluster yet, it prints a link to the page that founds one or restores a backup.
     """

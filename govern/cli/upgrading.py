@@ -21,7 +21,7 @@ from govern.services.audit.rules.heads import fingerprint, public_bytes
 @click.command()
 @click.option("--no-backup", is_flag=True, help="Make no copy first: you have just made one in another way.")
 def upgrade(*, no_backup: bool) -> None:
-    """Bring an existing database to this version. It is copied first. Stop the server and the worker before."""
+    """Copy an existing database and bring it to this version. Stop the server and the background service first."""
     upgrade_database(make_app(), copy_first=not no_backup, always_alone=True)
     click.echo("The database is up to date.")
 
@@ -68,7 +68,7 @@ def _copy_before_upgrade(app: Flask) -> None:
 @click.command("replace-key")
 @click.argument("lost", nargs=-1, required=True, type=click.Choice(list(VARIABLES)))
 def replace_key(lost: tuple[str, ...]) -> None:
-    """Go on with a new key where one is lost for good; the audit log records it. Stop server and worker first.
+    """Replace a key that is lost for good; the audit log records it. Stop the server and background service first.
 
     Look in your backups before: each holds both keys. A key that lies in the place of the lost one becomes the new one.
     """

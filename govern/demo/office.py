@@ -27,5 +27,5 @@ def _write_to_members(world: World) -> None:
         world.staff(),
         world.bodies["GA"],
         subject="The secretariat has a new office",
-        text="From next month you will find us at the university, in room 2.10. Our phone number and email address will not change.",
+        text="Next month we move to the university, room 2.10. Our phone number and email address will not change.",
     )

@@ -297,7 +297,7 @@ def _add_log(files: Files, objects: ObjectIds, decision_by_folder: dict[str, int
     head, proofs = prove(entry_ids)
     if head is None or len(proofs) < len(entry_ids):
         raise RuleBrokenError(
-            "Not every entry of the log stands under a signed head yet. The worker sees to it: try again in a "
+            "Not every entry of the log stands under a checkpoint yet. The background service adds one: try again in a "
             "minute, or run govern work --once first."
         )
     entries = []

@@ -68,7 +68,7 @@ def renew_unbilled(actor: Actor, year: int, *member_ids: int) -> None:
         return
     tariff = tariff_of_year(year)
     for dues in recalculate(engine_of(tariff), unbilled, year).dues.values():
-        store_assessment(actor, tariff, dues, year, reason="A figure or a relief has changed")
+        store_assessment(actor, tariff, dues, year, reason="A billing unit or a concession has changed")
 
 
 def follow_departure(actor: Actor, member_id: int, on: date) -> None:
