@@ -88,7 +88,7 @@ MEMBERS = (
     NavEntry(
         lambda: _("Board and committees"), "landmark", "bodies.index", body_rules.may_read_bodies, "members", "bodies"
     ),
-    NavEntry(lambda: _("Applications"), "mail", "members.applications", may_manage_members, "members"),
+    NavEntry(lambda: _("Applications"), "mail", "members.applications", may_manage_members, "members", "applications"),
     NavEntry(
         lambda: _("Messages"),
         "mail",

@@ -123,5 +123,6 @@ def _item(
     due_on: date | None = None,
 ) -> PendingItem:
     link = link_to("reviews.show", review_id=line.first_id)
-    detail = f"{line.number} · {line.department}"
+    # A review waits for a liaison, who knows her own department.
+    detail = line.number if kind is REVIEW else f"{line.number} · {line.department}"
     return PendingItem(kind, headline, link, detail, due_at=due_at, due_on=due_on)

@@ -137,6 +137,6 @@ def test_the_list_of_monthly_dues_fits_a_desktop_in_spanish(founded, ada):
     ada.goto("/dues/")
     # Without a window's scroll bar there would be 15 pixels more.
     ada.page.set_viewport_size({"width": 1265, "height": 900})
-    icon = ada.page.locator("#list .act a").first.bounding_box()
+    link = ada.page.locator("#list .act a").first.bounding_box()
     card = ada.page.locator("#invoices").bounding_box()
-    assert icon["x"] + icon["width"] <= card["x"] + card["width"]
+    assert link["x"] + link["width"] <= card["x"] + card["width"]

@@ -22,7 +22,7 @@ from govern.overview.queries.todo import TodoLine, count_by_menu_entry, list_tod
 from govern.overview.routes.blueprint import bp
 from govern.overview.routes.decision_rows import decision_rows
 from govern.overview.routes.setup import setup_cards
-from govern.overview.routes.todo import describe_closing, todo_row
+from govern.overview.routes.todo import describe_closing, name_role, todo_row
 from govern.overview.rules.access import may_open_home
 from govern.people.accounts.queries.invited import list_invitations_of
 from govern.people.accounts.queries.people import list_held
@@ -143,10 +143,9 @@ def _open_vote(vote: Any, turnout: Turnout, ballot: TodoLine | None) -> OpenVote
     is_voter = any(role.has(*VOTING_ROLES) for role in current_user.roles)
     href = url_for("votes.show", vote_id=vote.id)
     sub = describe_closing(vote.closes_at)
-    if ballot is not None and len(current_user.roles) > 1:
-        row = todo_row(ballot)
-        sub = row.sub
-        href = row.href
+    if ballot is not None:
+        sub = " · ".join(filter(None, [sub, name_role(ballot)]))
+        href = todo_row(ballot).href
     return OpenVote(
         title=vote.title,
         href=href,

@@ -10,7 +10,7 @@ from flask_login import current_user
 from werkzeug.wrappers import Response
 
 from govern.kernel import clock
-from govern.kernel.actor import AS
+from govern.kernel.actor import AS, Capacity
 from govern.overview.queries.todo import TodoLine, count_by_menu_entry, last_day_of, list_todo
 from govern.overview.routes.blueprint import bp
 from govern.overview.rules.access import may_open_home
@@ -64,7 +64,7 @@ def todo(kind: str) -> Response:
 def todo_row(line: TodoLine) -> TodoRow:
     """Word a line for the reader. Somebody with several roles is told for which one it waits."""
     # A hand-over shows the lines of somebody else.
-    names_role = len(current_user.roles) > 1 and line.role in current_user.roles
+    is_one_of_several = len(current_user.roles) > 1 and line.role in current_user.roles
     item = line.first
     link_values: dict[str, Any]
     if line.is_group:
@@ -81,11 +81,10 @@ def todo_row(line: TodoLine) -> TodoRow:
         if item.detail != line.role.label:
             small_print.append(str(item.detail))
 
-    if names_role:
-        # After the date, because a phone shows only the beginning of the line.
-        small_print.insert(1, _("for %(name)s", name=line.role.label))
-        if line.role.capacity_key != current_user.chosen or acting.role_for_forms():
-            link_values[AS] = line.role.capacity_key
+    # After the date, because a phone shows only the beginning of the line.
+    small_print.insert(1, name_role(line))
+    if is_one_of_several and (line.role.capacity_key != current_user.chosen or acting.role_for_forms()):
+        link_values[AS] = line.role.capacity_key
     return TodoRow(
         headline=str(line.headline),
         href=url_for(endpoint, **link_values),
@@ -121,6 +120,14 @@ def _describe_date(item: PendingItem) -> str:
             return str(_("by %(moment)s, %(distance)s", moment=day, distance=distance))
         return str(_("due %(day)s, %(distance)s", day=day, distance=distance))
     return ""
+
+
+def name_role(line: TodoLine) -> str:
+    """Say for whom a line waits, where that is in doubt: an organisation only if the reader acts for several."""
+    roles = current_user.roles
+    if line.role.capacity in {Capacity.MEMBER, Capacity.LIAISON}:
+        roles = [role for role in roles if role.capacity is line.role.capacity]
+    return str(_("for %(name)s", name=line.role.label)) if len(roles) > 1 and line.role in roles else ""
 
 
 def describe_closing(closes_at: datetime) -> str:

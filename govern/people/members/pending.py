@@ -38,7 +38,7 @@ COMPOSITION = PendingKind(
 )
 APPLICATION = PendingKind(
     name="application",
-    menu_entry="members",
+    menu_entry="applications",
     icon="mail",
     action=_("Next step"),
     headline_for_many=lambda num: ngettext(
