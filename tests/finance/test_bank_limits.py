@@ -219,7 +219,7 @@ def test_the_treasurer_hears_of_what_the_secretary_books_for_herself(app, treasu
     assert mailbox.take("own-payment") == []
     assert secretary.post("/ledger/costs", data=cost("Olga Ocelot")).status_code == 303
     mail = mailbox.one("own-payment")
-    mail.says("Olga Ocelot has booked", "90.00", "20 Nov 2026")
+    mail.says("Olga Ocelot has recorded a payment", "90.00", "20 Nov 2026")
     assert treasurer.get(urlsplit(mail.button).path).status_code == 200
     line = arrive("-750.00", "Travel", name="OCELOT, O.")
     assert save(secretary, secretary.get(line), {"account": "6900"}).status_code == 303
@@ -234,4 +234,4 @@ def test_without_a_treasurer_the_boards_chair_hears_of_what_the_secretary_books_
     secretary = app.test_client().as_user(factories.staff("Olga Ocelot").id)
     mailbox = Mailbox()
     assert secretary.post("/ledger/costs", data=cost("Olga Ocelot")).status_code == 303
-    mailbox.one("own-payment", to="clara@example.org").says("Olga Ocelot has booked", "90.00")
+    mailbox.one("own-payment", to="clara@example.org").says("Olga Ocelot has recorded a payment", "90.00")

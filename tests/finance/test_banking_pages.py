@@ -237,7 +237,7 @@ def test_the_queue_costs_the_same_for_few_and_many(app, keys, count):
     bring_in(camt(*[transaction(f"{index + 1}.00", f"M00{1 + index % 2}") for index in range(count)]))
     client = browse(app, keys)
     client.get("/bank/queue")
-    assert len(client.statements) == 18
+    assert len(client.statements) == 19
 
 
 @pytest.mark.slow

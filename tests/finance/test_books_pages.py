@@ -203,7 +203,7 @@ def test_a_period_is_closed_by_one_and_reopened_by_two(app, keys):
     )
     assert "closed up to Wed 31 Dec 2025" in refused.text
     key = db.session.scalar(select(Closing.id))
-    assert "person will decide" in treasurer.get(f"/ledger/closings/{key}/reopen").text
+    assert "A second person must approve this" in treasurer.get(f"/ledger/closings/{key}/reopen").text
     assert treasurer.post(f"/ledger/closings/{key}/ask", data={}).status_code == 422
     assert treasurer.post(f"/ledger/closings/{key}/ask", data={"reason": "Forgot one"}).status_code == 303
     assert flashed(treasurer.post(f"/ledger/closings/{key}/reopen", follow_redirects=True), "warn")

@@ -91,7 +91,7 @@ def test_an_account_that_cannot_be_compared_says_why_and_still_lists_its_entries
     entries = [type_cost(march(2), minor).id for minor in range(1, 12)]
     db.session.commit()
     bank = staff.get("/bank/")
-    assert "Not compared The statements for Main account do not show a balance." in text_in(bank, "compared-1000")
+    assert "Not reconciled The statements for Main account do not show a balance." in text_in(bank, "compared-1000")
     assert "There are no statements for Savings." in text_in(bank, "compared-1001")
     assert leads_to(bank, f"/ledger/entries/{entries[9]}")
     assert not leads_to(bank, f"/ledger/entries/{entries[10]}")

@@ -124,7 +124,7 @@ def test_a_line_counts_by_the_booking_that_it_has_now():
     assert not check_clearings().faults
     set_aside(SYSTEM, tea)
     assert (compare_on(1).aside_minor, check_clearings().faults) == (-5_00, ())
-    assert "apart from EUR\xa05.00 that" in closing_points(march(1))[0].text
+    assert "apart from an explained difference of EUR\xa05.00." in closing_points(march(1))[0].text
 
 
 def test_only_a_line_of_an_earlier_version_may_confirm_nothing():

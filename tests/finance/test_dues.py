@@ -137,11 +137,11 @@ def test_standing_of_the_story(billed, at_d):
     assert {code for code, standing in found.items() if not standing.good} == {"M19"}
     late = found["M19"]
     assert (late.days_overdue, late.owed_minor, late.overdue_minor) == (150, 22500, 22500)
-    assert late.reason == (
+    assert str(late.reason) == (
         f"The second 2026 instalment of {OWED} is 150 days overdue, and voting rights are suspended after more "
         "than 90 days."
     )
-    assert late.way_out == (
+    assert str(late.way_out) == (
         f"Pay {OWED}, or ask for instalments or a concession. Voting rights will be restored on the day the "
         "payment is recorded or the request is approved. When you pay, quote invoice 2026-0019."
     )

@@ -47,7 +47,7 @@ def test_the_ledger_shows_figures_ages_and_states(app, keys):
     text = browse(app, keys["staff"]).get("/dues/?year=2026").text
     assert "3,120.00" in text
     assert "50.0% of the amount" in text
-    assert "265 days late" in text
+    assert "265 days overdue" in text
     assert "voting rights suspended" in text
     assert "Clinic 001" in text
     overdue = browse(app, keys["staff"]).get("/dues/?show=overdue").text
@@ -111,7 +111,7 @@ def test_a_year_is_previewed_opened_and_invoiced(app, keys):
     client = browse(app, keys["staff"])
     assert client.get("/dues/years").location.endswith("/dues/years/2027")
     preview = client.get("/dues/years/2027").text
-    assert "2 bills, EUR\u00a03,120.00" in preview
+    assert "2 invoices, EUR\u00a03,120.00" in preview
     assert db.session.scalar(select(func.count()).select_from(Assessment)) == 2
     assert client.post("/dues/years/2027/open").status_code == 303
     assert "Issue and send" in client.get("/dues/years/2027").text
@@ -183,7 +183,7 @@ def test_a_year_with_missing_data_names_the_member_and_stays_closed(app, keys):
     assert "licensed rooms or chairs for Clinic 002" in client.get("/dues/years/2027").text
     refused = client.post("/dues/years/2027/open")
     assert refused.status_code == 422
-    assert "M002 Clinic 002: no count" in refused.text
+    assert "M002 Clinic 002: no number of" in refused.text
     assert db.session.scalar(select(func.count()).select_from(Assessment)) == 2
 
 

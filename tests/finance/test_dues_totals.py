@@ -128,7 +128,7 @@ def test_totals_and_ledger_agree_after_a_merger_a_write_off_and_opening_balances
     ledger, totals = staff.get("/dues/?year=2026"), staff.get("/dues/totals")
     for shown in (text_in(ledger, "figures"), text_in(totals, "newest")):
         assert re.findall(r"[\d,]+\.\d\d", shown)[:2] == ["6,240.00", "50.00"]
-    assert text_in(staff.get("/dues/?year=2025"), "figures").startswith("BilledEUR 0.00")
+    assert text_in(staff.get("/dues/?year=2025"), "figures").startswith("ChargedEUR 0.00")
     assert "2025" not in text_in(totals, "years")
     assert "50.00 of EUR\u00a06,240.00" in staff.get("/").text
     # One write-off would follow from invoiced less received less open.

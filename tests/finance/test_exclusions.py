@@ -98,7 +98,7 @@ def test_many_are_one_task_that_names_only_those_who_still_owe(app, at_d):
     up_to_date()
     propose_exclusions()
     assert tasks() == [("Refer to the board: 3 members in arrears", "open")]
-    assert "Clinic Aurora (EUR\xa01,560.00, 265 days)" in db.session.scalars(db.select(Task.detail)).one()
+    assert "Clinic Aurora (EUR\xa01,560.00, 265 days overdue)" in db.session.scalars(db.select(Task.detail)).one()
     for number, member in enumerate(members, 1):
         record_payment(SYSTEM, member, received_on=TODAY, amount_minor=1560_00)
         end_exclusions()
@@ -114,7 +114,7 @@ def test_a_missing_statement_is_told_with_its_account(late):
     assert preview(TODAY, "EUR").stopped == ""
     add_account(SYSTEM, name="Savings", number="NL91ABNA0417164300", currency="EUR")
     assert "There are no bank statements for Savings." in preview(TODAY, "EUR").stopped
-    assert closing_points(TODAY)[1].text.startswith("Savings: not compared")
+    assert closing_points(TODAY)[1].text.startswith("Savings: not reconciled")
 
 
 def test_who_pays_the_older_of_two_years_is_put_before_the_board_again(late):

@@ -92,7 +92,7 @@ def test_counts_side_by_side_are_previewed_and_billed_under_their_headings():
     adopt()
     assert dues() == [120_00, 24_00, 7_00, 50_00]
     assert find_payer(1, 2026).facts["empleados"] == "300"
-    assert "300 Empleados" in text_in(clerk.get("/members/1"), "units")
+    assert "Empleados: 300" in text_in(clerk.get("/members/1"), "units")
     assert bring_in(*ROWS).unchanged == 4
 
 
@@ -128,7 +128,7 @@ def test_beds_stay_beds_when_a_member_changes_its_category():
     assert any(link.startswith(f"{GRID}&member=1") for link in html.fromstring(moved.text).xpath("//a/@href"))
     assert offered(clerk.get(f"{GRID}&member=1")) == {"figure-1-habitaciones": ""}
     assert offered(clerk.get("/dues/figures?year=2027&member=1")) == {"figure-1-habitaciones": ""}
-    assert "120 Camas" in text_in(clerk.get("/members/1"), "units")
+    assert "Camas: 120" in text_in(clerk.get("/members/1"), "units")
     change_member(SYSTEM, get_member(1), category_id=hospital)
     assert find_payer(1, 2026).facts["beds"] == "120"
 

@@ -202,7 +202,7 @@ def test_the_entries_of_an_invoice_lead_to_each_other(app, member):
 def test_the_self_check_names_dues_that_would_never_be_income(member):
     legs = [LegDraft(RECEIVABLES, 5_00, member.id), LegDraft(LATER_DUES, -5_00, member.id)]
     post_entry(SYSTEM, booked_on=ADVENT, text="Dues 2027", source="2026-0009", currency="EUR", legs=legs)
-    assert "Dues for future years never become income: 500 in EUR." in check_books().faults
+    assert "Dues of later years never become income: 500 in EUR." in check_books().faults
 
 
 def test_costs_passed_on_are_income_of_the_day(member):

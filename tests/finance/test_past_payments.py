@@ -185,7 +185,7 @@ def test_a_payment_that_came_back_and_a_sum_are_left_out_and_told(app, at_d):
     plan = plan_of(text.encode(), {}, today=TODAY)
     assert [(one.row, one.member) for one in plan.created] == [(3, "M002"), (5, "M001")]
     assert [line["why"] for line in plan.left_out] == [
-        "'Summe' is left out: the row is a total",
+        "'Summe' is left out: it is a total",
         "it reverses row 2; both are left out",
     ]
     assert [(fault["row"], fault["why"]) for fault in plan.refused] == [

@@ -178,7 +178,7 @@ def test_a_number_that_two_members_can_mean_is_not_guessed(hotels):
     choose("notices")
     bill()
     post_seen(secretariat(), "/dues/invoices/1/tax-invoice", {"number": "2026/0002"})
-    with pytest.raises(InputError, match="several members"):
+    with pytest.raises(InputError, match="More than one member has a payment notice"):
         get_payer("2026-0002")
 
 

@@ -193,7 +193,7 @@ def test_a_waiting_request_shows_on_home_among_the_reminders_and_in_the_board_s_
     assert has(office.get(REDUCE), "waiting")
     office.save("/reminders/")  # nothing since
     propose_exclusions()
-    assert f"waiting for {get_member(1).name}." in db.session.scalars(select(Task.detail)).one()
+    assert f"pending reduction for {get_member(1).name} first." in db.session.scalars(select(Task.detail)).one()
 
 
 def test_the_check_before_a_vote_names_a_suspended_member_whose_reduction_waits(lite_app, at_d):

@@ -58,7 +58,7 @@ def test_a_plan_restores_the_vote_once_two_persons_agreed(late):
     member, _asker = late
     record_payment(STAFF, member, received_on=date(2026, 11, 1), amount_minor=160_01)
     asked = ask_plan(late)
-    with pytest.raises(RuleBrokenError, match="not been answered yet"):
+    with pytest.raises(RuleBrokenError, match="already have a request waiting"):
         ask_plan(late)
     relief = take_up(STAFF, asked, member)
     assert (relief.kind, relief.parts, relief.amount_minor, relief.valid_to) == (
@@ -122,7 +122,7 @@ def test_relief_ends_by_itself_and_what_was_relieved_is_owed_again(late):
 def test_no_says_why_and_nothing_changes(late):
     member, asker = late
     asked = ask_plan(late)
-    with pytest.raises(RuleBrokenError, match="Give a reason for declining"):
+    with pytest.raises(RuleBrokenError, match="Enter a reason for declining"):
         decline_request(STAFF, asked, remark=" ")
     decline_request(STAFF, asked, remark="The board asks for half of it first.")
     assert find_last(member.id).state is RequestState.DECLINED
@@ -149,8 +149,8 @@ def test_no_says_why_and_nothing_changes(late):
         ({"parts": 13}, "2 to 12 monthly instalments"),
         ({"valid_from": date(2026, 11, 19)}, "due within 60 days"),
         ({"valid_from": date(2027, 2, 1)}, "due within 60 days"),
-        ({"reason": " "}, "Give a reason"),
-        ({"kind": ReliefKind.ZERO}, "Give a reason"),
+        ({"reason": " "}, "Enter a reason"),
+        ({"kind": ReliefKind.ZERO}, "Enter a reason"),
     ],
 )
 @pytest.mark.slow
@@ -166,7 +166,7 @@ def test_a_plan_whose_arrears_were_paid_meanwhile_is_not_approved(late):
     record_payment(STAFF, member, received_on=ON, amount_minor=4160_00)
     with pytest.raises(RuleBrokenError, match="Nothing is overdue any more"):
         approve_relief(OTHER, relief)
-    with pytest.raises(RuleBrokenError, match="Nothing is overdue"):
+    with pytest.raises(RuleBrokenError, match="nothing is overdue"):
         ask_plan(late)
 
 
@@ -179,7 +179,7 @@ def test_one_button_leads_from_the_lock_to_the_answer(late):
     second = current_app.test_client().as_user(factories.staff(), "staff")
     for path in ("/", "/dues/mine"):
         assert contact.get(path).text.count('href="/dues/restore"') == 1, path
-    assert "265 days late" in text_in(contact.get("/"), "standing")
+    assert "265 days overdue" in text_in(contact.get("/"), "standing")
     assert leads_to(contact.get("/dues/restore"), "/dues/restore/plan")
     wrong = contact.post("/dues/restore/plan", data={"parts": "5", "first_on": "2026-12-01", "why": ""})
     assert wrong_fields(wrong) == ["parts", "why"]

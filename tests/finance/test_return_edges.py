@@ -61,7 +61,7 @@ def test_a_return_says_what_is_charges_and_that_the_vote_goes():
     received, charges, *forecast = offer.notes
     assert offer.parts == (ReturnPart(payment.id, -1560_00),)
     assert "1,560.00" in received
-    assert charges.split() == ["The", "other", "EUR", "3.00", "is", "bank", "charges."]
+    assert charges.split() == ["The", "remaining", "EUR", "3.00", "is", "for", "bank", "charges."]
     assert "suspended" in " ".join(forecast)
 
 

@@ -86,7 +86,9 @@ def test_a_post_that_lacks_the_question_is_asked_it(office):
     assert outcome(office) == (1560, 0, 0)
 
 
-@pytest.mark.parametrize(("field", "words"), [("kept", "kept EUR 15.00"), ("withheld", "You withheld EUR 15.00")])
+@pytest.mark.parametrize(
+    ("field", "words"), [("kept", "deducted a fee of EUR 15.00"), ("withheld", "You withheld EUR 15.00")]
+)
 def test_the_email_after_a_correction_says_what_was_deducted(office, field, words):
     office.save(office.booked("1545.00", {"member": "M001"}), **{field: "15"})
     mail = office.mailbox.one("account-notice")

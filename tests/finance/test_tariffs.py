@@ -232,9 +232,7 @@ def test_a_relief_needs_a_second_person_and_lowers_the_assessment(at_d, cluster)
         propose_relief(STAFF, member, kind=ReliefKind.WAIVER, reason="x", **days)
     open_year(STAFF, 2027)
     assert find_assessment(member.id, 2027).amount_minor == 600_00
-    assert "Concession of 25 %: Lost its ward, approved by Second Person" in (
-        find_assessment(member.id, 2027).computation
-    )
+    assert "Relief of 25 %: Lost its ward, approved by Second Person" in (find_assessment(member.id, 2027).computation)
     assert find_assessment(cluster[0]["M23"].id, 2027).amount_minor == 0
 
 

@@ -203,9 +203,13 @@ def with_relatives(members: Collection[int], mergers: Sequence[Succession]) -> s
     return with_relatives(relatives, mergers)
 
 
-def load_facts(members: Collection[int] | None) -> dict[int, Facts]:
-    """Return all that ever moved the accounts of these members and of their relatives by merger; None for everybody."""
-    mergers = list_mergers()
+def load_facts(members: Collection[int] | None, mergers: Sequence[Succession] | None = None) -> dict[int, Facts]:
+    """Return all that ever moved the accounts of these members and of their relatives by merger; None for everybody.
+
+    Pass the result of ``list_mergers`` if it is at hand already.
+    """
+    if mergers is None:
+        mergers = list_mergers()
     if members is None:
         member_ids = set(db.session.scalars(select(Member.id)))
     else:

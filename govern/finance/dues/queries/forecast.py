@@ -13,7 +13,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.dues.models import AccountMovement, Deduction, InvoicePlan, Payment, ReductionRequest, Relief
-from govern.finance.dues.queries.accounts import get_policy, load_facts
+from govern.finance.dues.queries.accounts import get_policy, list_mergers, load_facts
 from govern.finance.dues.queries.declarations import first_day_of
 from govern.finance.dues.queries.reductions import IS_WAITING
 from govern.finance.dues.rules.account import Facts, MovementKind, Span, reckon
@@ -23,7 +23,7 @@ from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.payers import contacts_of
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
-from govern.people.members.queries.mergers import list_heirs
+from govern.people.members.queries.mergers import follow_mergers
 from govern.people.members.queries.register import list_roll
 from govern.people.members.rules.voting_rights import why_no_vote
 
@@ -91,10 +91,11 @@ class Forecast:
     def __init__(self, members: Collection[int], today: date) -> None:
         """Load all that is needed to forecast what a change of these members' accounts would do to their votes."""
         self.today = today
+        mergers = list_mergers()
         # After a merger the successor owes the debt, so it is its vote that is at stake.
-        self.heirs = list_heirs(today)
+        self.heirs = follow_mergers({merger.from_id: merger.to_id for merger in mergers if merger.on <= today})
         payers = {self.heirs.get(member_id, member_id) for member_id in members}
-        self.facts = load_facts(members)
+        self.facts = load_facts(members, mergers)
         self.contacts = contacts_of(payers, today)
         self.voters = {member.id for member in list_roll(today, payers) if not why_no_vote(member)}
         self.policy = get_policy(today)
@@ -210,6 +211,7 @@ class Forecast:
     def _effect(self, member_id: int, edit: Edit, on: date | None = None) -> Effect:
         """Compare the member's vote on a day without and with the change that ``edit`` makes to a copy of its facts."""
         day = on or self.today
+        mergers = list_mergers()
         # After a merger the successor owes the debt, so it is its vote that is at stake.
         payer_id = self.heirs.get(member_id, member_id)
         return Effect(

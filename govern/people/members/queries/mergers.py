@@ -1,6 +1,6 @@
 """Which member was merged into which, and so who has inherited its open dues."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
@@ -24,7 +24,11 @@ def list_successions(member_id: int) -> Sequence[Succession]:
 def list_heirs(day: date) -> dict[int, int]:
     """Map each member absorbed by ``day`` to the heir of its open dues: the last in its chain of mergers."""
     mergers = db.session.execute(select(Succession.from_id, Succession.to_id).where(Succession.on <= day))
-    successors = {merger.from_id: merger.to_id for merger in mergers}
+    return follow_mergers({merger.from_id: merger.to_id for merger in mergers})
+
+
+def follow_mergers(successors: Mapping[int, int]) -> dict[int, int]:
+    """Map each absorbed member to the last in its chain of mergers, given the direct successor of each."""
     heirs = {}
     for absorbed_id, successor_id in successors.items():
         heir_id = successor_id
