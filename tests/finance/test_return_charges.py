@@ -209,7 +209,7 @@ def test_lower_charges_are_pointed_out_and_the_line_is_found_again_and_untied(ap
     client = browse(app, factories.staff().id)
     assert address not in client.get("/bank/booked").text
     booked = book_on_page(client, line_id, known=known)
-    assert "correction" in client.get(booked.location, follow_redirects=True).text
+    assert "issue a credit note" in client.get(booked.location, follow_redirects=True).text
     assert address in client.get("/bank/booked").text
     reopen_on_page(client, line_id)
     assert (balance_of(BANK_CHARGES), balance_of(RECEIVABLES), len(list_open())) == (5_00, 1565_00, 1)

@@ -211,7 +211,6 @@ class Forecast:
     def _effect(self, member_id: int, edit: Edit, on: date | None = None) -> Effect:
         """Compare the member's vote on a day without and with the change that ``edit`` makes to a copy of its facts."""
         day = on or self.today
-        mergers = list_mergers()
         # After a merger the successor owes the debt, so it is its vote that is at stake.
         payer_id = self.heirs.get(member_id, member_id)
         return Effect(
