@@ -243,7 +243,7 @@ def test_online_the_limit_a_withdrawal_an_early_end_and_a_declined_seat(hall, tm
     assert results(hall, tmp_path, [vote]) == [("elected", ["dora", "emil"])]
     assert find_further(get_vote(vote)) is None
     hall.post(f"/votes/{vote}/seats", declines="emil", move_up="on")
-    assert "fay moves up" in hall.get(f"/votes/{vote}/certificate").text
+    assert "fay takes the seat instead" in hall.get(f"/votes/{vote}/certificate").text
     assert hall.post(f"/votes/{vote}/seats").status_code == 303
     db.session.expire_all()
     places = plan_seats(get_vote_detail(vote).decision, get_contest(vote), hall.now.date())

@@ -166,7 +166,7 @@ def test_a_raised_hand_keeps_its_name_when_the_seat_changes_hands(app, sitting):
         assert named == {"Bo": "no", "Ada": "yes", "Cy": "yes"}
         winner = app.test_client().as_user(sitting.board.people["Ada"].id, f"seat:{sitting.board.seats['Treasurer']}")
         db.session.commit()
-        assert "Bo voted Against" in winner.get(f"/votes/{sitting.vote_id}").text
+        assert "Bo voted against" in winner.get(f"/votes/{sitting.vote_id}").text
 
 
 @pytest.mark.parametrize("ahead", [timedelta(minutes=61), timedelta(days=3)])

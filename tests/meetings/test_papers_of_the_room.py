@@ -91,7 +91,7 @@ def test_the_true_winner_of_a_miscount_is_invited_and_the_minutes_tell_the_whole
     minutes = hall.read("~/minutes")
     assert minutes.count("was stopped, and its ballots were not counted") == 1
     assert "Miscounted in the meeting and recounted: Swapped." in minutes
-    assert "The term of Nora runs" in minutes
+    assert "Nora's term runs" in minutes
     assert ("Nora was elected" in minutes, minutes.count(" was elected")) == (True, 1)
     assert "nora@example.org" in {mail.to for mail in mails("")}
     first = hall.votes(3)[0].id

@@ -339,7 +339,7 @@ class AnnualAssembly:
         assert [words for words in self.to_print if words not in minutes.text_content()] == []
         for vote_id, (here, of), had_notice in self.at_votes:
             procedure = minutes.get_element_by_id(f"procedure-{vote_id}").text
-            assert f"{here} of {of} with a vote" in procedure
+            assert f"{here} of {of} eligible to vote" in procedure
             assert ("not part of the notice" in procedure) != had_notice
 
 

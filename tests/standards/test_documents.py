@@ -152,7 +152,7 @@ def test_who_heard_that_it_is_in_force_hears_of_a_late_condition_and_of_its_susp
     assert own not in to_do(story.member.get("/"))
     assert tags(story.member.get(STANDARD), "editions") == ["bad"]
     story.press("/register-acts/1/end", reason="The appeal failed.", effective_on="2027-02-01")
-    mailbox.one("vote-register", to=story.delegate.email).says("no longer suspended", "1 Feb 2027")
+    mailbox.one("vote-register", to=story.delegate.email).says("The suspension of decision", "is lifted", "1 Feb 2027")
 
 
 def test_it_binds_only_whom_she_says(begin):

@@ -14,7 +14,7 @@ BUTTONS = {
     "secretariat": ", secretariat",
     "treasurer": ", treasurer",
     "auditor": ", auditor",
-    "liaison": ", department liaison",
+    "liaison": ", government liaison",
     "observer": ", observer",
 }
 NOT_PAGES = {"static", "installation.health", "installation.health_all"}

@@ -196,7 +196,7 @@ def test_every_record_says_that_it_is_advice(house, clerk):
     seal_all()
     tell_results()
     mail = Mailbox().take("results")[0]
-    mail.says("Adopted (advice only)", ADVICE)
+    mail.says("Adopted (advisory)", ADVICE)
     mail.never_says("in force", "Text of the decision")
     for address in ("/votes/1", "/votes/1/certificate", "/decisions/2026-001"):
         page = clerk.get(address).text

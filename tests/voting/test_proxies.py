@@ -195,7 +195,7 @@ def test_refused_for_whoever_has_no_vote_and_for_a_recused_holder():
     vote = opened(house, cap=3, recusals={"M03": "supplier"})
     with pytest.raises(RuleBrokenError, match="Member M19 cannot vote here"):
         given(house, vote, "M19", "M01")
-    with pytest.raises(RuleBrokenError, match="Member M03 may not vote"):
+    with pytest.raises(RuleBrokenError, match="Member M03 cannot vote"):
         given(house, vote, "M03", "M01")
     with pytest.raises(RuleBrokenError, match="Delegate M03 has a conflict of interest in this vote"):
         given(house, vote, "M01", "M03")

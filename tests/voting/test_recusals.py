@@ -93,7 +93,7 @@ def test_contested_before_opening_and_ruled_on():
     with pytest.raises(NotAllowedError):
         rule_on(house.delegate("M22"), vote, "M22", lifted=True, reason="I say so")
     rule_on(house.staff, vote, "M22", lifted=True, reason="Ended in June, as the chair found")
-    with pytest.raises(RuleBrokenError, match="may vote: M22"):
+    with pytest.raises(RuleBrokenError, match="can vote: M22"):
         story.open_now(house, vote, recusals={"M22": "contractor"})
     story.open_now(house, vote)
     assert recused(vote) == {}

@@ -204,7 +204,7 @@ def test_who_objects_to_a_recusal_hears_the_ruling_once(house):
     for lifted in (False, False, True):
         rule_on(house.staff, vote, "M17", lifted=lifted, reason="The register says so")
     stays, lifted = to(house.delegates["M17"], "objection has been answered")
-    assert "Member M17 may not vote" in stays.text
+    assert "Member M17 cannot vote" in stays.text
     assert "has decided that Member M17 may vote" in lifted.text
     assert "The register says so" in lifted.text
     assert f"{ORIGIN}/votes/{vote.id}/recusals" in stays.text

@@ -149,7 +149,7 @@ def test_representatives_see_whose_ballot_stands(lite_app, house):
     other.post(f"{address}/ballots", data={"choice": "no"})
     assert "You voted against" in other.get(address).text
     seen = delegate.get(address).text
-    assert ("Member M01 voted Against" in seen, "You voted" in seen, "<fieldset" in seen) == (True, False, True)
+    assert ("Member M01 voted against" in seen, "You voted" in seen, "<fieldset" in seen) == (True, False, True)
     delegate.post(f"{address}/ballots", data={"choice": "yes"})
     seen = other.get(address).text
     assert ("You cannot change that vote" in seen, "You voted" in seen, "<fieldset" in seen) == (True, False, False)
