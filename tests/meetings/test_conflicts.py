@@ -80,7 +80,7 @@ def test_a_conflict_keeps_text_versions_decision_and_task_from_the_members_peopl
     facts.keep_from(1, conflicts=hana_of(house), text=SECRET)
     facts.mark("Decision", "we pay")
     facts.mark("Task", "haggle", owner=f"body:{get_meeting(1).body_id}")
-    assert "Kept from Hana (Clinic M01)" in text_in(facts.page(), "send")
+    assert "Withheld from Hana (Clinic M01)" in text_in(facts.page(), "send")
     facts.send(not_secret="y")
     [waiting] = list_waiting_decisions(get_meeting(1))
     assert (waiting.checked.attended, len(waiting.checked.voters)) == (2, 2)

@@ -228,8 +228,8 @@ def test_whoever_loses_or_regains_a_meeting_by_a_move_is_told_what_is_true(sitti
         sitting.plan_handover()
         sitting.move_to(START + timedelta(days=14))
         farewell = box.one("meeting-left", to=address)
-        farewell.says(f"has been moved to {farewell.facts['When']}")
-        assert farewell.facts["Previously scheduled for"] == first_notice.facts["When"]
+        farewell.says(f"has been moved to {farewell.facts['Date and time']}")
+        assert farewell.facts["Previously scheduled for"] == first_notice.facts["Date and time"]
         sitting.move_to(START)
         assert box.one("meeting-called", to=address).subject == first_notice.subject
 

@@ -184,7 +184,7 @@ def test_the_minutes_give_the_mover_every_absent_member_the_notice_and_each_quor
         move_meeting(hall.house["staff"], hall.meeting, place="Room 9", **same)
         send_all()
     moved = mails("meeting-moved")[0]
-    assert moved.subject == "New details: Annual assembly"
+    assert moved.subject == "Updated details: Annual assembly"
     assert re.findall(r"Previous\w* \w+", moved.text) == ["Previous place"]
     hall.mark(*NAMES[:7])
     hall.count(3, "Put to the vote", 6, 1)

@@ -69,7 +69,7 @@ def test_an_invoiced_duplicate_ends_as_a_mistake(app, has_resigned):
         leaving = {"how": "resigned", "on": "2026-11-01", **REASON}
         assert secretary.post("/members/2/leaving", data=leaving).status_code == 303
     refused = secretary.post("/members/2/delete")
-    assert "Bills" in text_in(refused, "uses")
+    assert "Invoices" in text_in(refused, "uses")
     assert leads_to(refused, "/members/2/mistake")
 
     assert secretary.post("/members/2/mistake", data=REASON).status_code == 303

@@ -99,7 +99,7 @@ def test_everything_that_a_new_goal_lacks_is_said_at_once(app, world):
         "Measured by: fill in this field",
         "Due: fill in this field",
         "Owner: choose",
-        "Judge: choose",
+        "Assessor: choose",
     )
     assert [each in page.text for each in said] == [True] * 5
 

@@ -122,7 +122,10 @@ def test_what_a_body_cannot_hold_is_refused_and_reserved_seats_are_copied(client
         (HALF | {"tie": "casting_vote"}, "Nobody has a casting vote"),
         ({"body": board, "proxies": "1"}, "Proxies are not allowed in a body made up of seats"),
         ({"body": board, "electorate": "category:HOS"}, "Seats do not have a category"),
-        ({"purpose": "election", "weight_cap": "1/5"}, "You cannot cap a member's share of the votes in an election"),
+        (
+            {"purpose": "election", "weight_cap": "1/5"},
+            "cannot cap a member&#39;s share of the votes in an election",
+        ),
     ):
         refused = client.post("/votes/rules/new", data=filled(house, **change))
         assert (refused.status_code, said in refused.text) == (422, True)
@@ -318,7 +321,7 @@ def test_the_preview_of_an_election_tells_its_quorum_and_no_majority(client, hou
         ({"source": ""}, "Enter where this rule was adopted"),
         ({"seats": "3"}, "Choose an election method"),
         ({"name": ""}, "Name: fill in this field."),
-        ({"criteria-1-threshold": "1/2"}, "Condition 2, Share of: "),
+        ({"criteria-1-threshold": "1/2"}, "Condition 2, Majority calculated from: "),
         ({"in_force_from": ""}, "In force from: fill in this field."),
     ],
 )

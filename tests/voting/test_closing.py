@@ -162,7 +162,9 @@ def test_the_changes_to_a_closed_motion_go_to_no_unconfirmed_address(cluster):
     box.one("vote", to=cluster.unaccepted_director.email).never_says("15,000", "51,000", "A typo", TITLE)
 
 
-@pytest.mark.parametrize(("outside", "said"), [("advice", "advice"), ("all_agree", "must vote in favour")])
+@pytest.mark.parametrize(
+    ("outside", "said"), [("advice", "advisory and not binding"), ("all_agree", "must vote in favour")]
+)
 def test_the_call_says_what_holds_outside_a_meeting(cluster, outside, said):
     open_until(cluster, draft_vote(cluster, adopt_rule(cluster, outside_meeting=outside)), 15)
     work()

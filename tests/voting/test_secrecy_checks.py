@@ -68,7 +68,7 @@ def test_what_should_be_gone_after_the_opening_is_found(house):
         db.session.flush()
         assert faults() == [
             f"Vote {vote.id}: it is opened, but 1 sealed ballots are still there.",
-            f"Vote {vote.id}: it is opened, but a share of its key is still there.",
+            f"Vote {vote.id}: it is opened, but a part of its key is still there.",
         ]
 
 

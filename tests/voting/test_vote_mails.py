@@ -137,7 +137,7 @@ def test_who_takes_over_is_told_for_whom_and_gets_its_ballots(app, house):
         replace_holder(house.staff, held, new)
         db.session.commit()
         (asked,) = to(new)
-        assert "as delegate (Member M02)" in asked.text
+        assert "as voting representative (Member M02)" in asked.text
         assert asked.text.count("ballot-link") == 1
         (gone,) = to(old, "no longer")
         assert "Nia Brook has been appointed in your place" in gone.text
@@ -205,7 +205,7 @@ def test_who_objects_to_a_recusal_hears_the_ruling_once(house):
         rule_on(house.staff, vote, "M17", lifted=lifted, reason="The register says so")
     stays, lifted = to(house.delegates["M17"], "objection has been answered")
     assert "Member M17 cannot vote" in stays.text
-    assert "has decided that Member M17 may vote" in lifted.text
+    assert "has decided that Member M17 can vote" in lifted.text
     assert "The register says so" in lifted.text
     assert f"{ORIGIN}/votes/{vote.id}/recusals" in stays.text
 

@@ -107,7 +107,7 @@ def test_those_without_a_vote_are_told_why():
         "suspended": house.delegate("M19"),
         "conflict of interest .supplier": house.delegate("M02"),
         "on the day this vote opened": house.seat("chair"),
-        "You cannot take part in this vote": contact,
+        "You cannot vote here": contact,
     }
     for message, actor in refusals.items():
         with pytest.raises(NotAllowedError, match=message):
@@ -228,7 +228,7 @@ def test_s33_a_replaced_delegate_loses_the_vote_at_once_and_its_ballot_stays(app
     assert client.post(f"{address}/ballots", data={"choice": "no"}).status_code == 403
     assert db.session.scalars(db.select(Ballot.choice)).all() == [YES]
     page = app.test_client().as_user(new_id, capacity).get(address)
-    assert "Member M04 voted For" in page.text
+    assert "Member M04 voted in favour" in page.text
 
 
 def test_closing_is_decided_at_the_request(app):

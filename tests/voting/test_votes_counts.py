@@ -223,7 +223,7 @@ def test_the_roll_freezes_who_may_vote_and_why_not():
 
 def test_nobody_entitled_cannot_open():
     house = story.found(members=["M19"], weights=False)
-    with pytest.raises(RuleBrokenError, match=r"nobody is entitled .* The member is suspended"):
+    with pytest.raises(RuleBrokenError, match=r"nobody is eligible .* The member is suspended"):
         story.open_now(house, story.prepare(house, story.adopt(house, story.simple())))
 
 

@@ -415,5 +415,4 @@ def test_statements_do_not_grow_with_the_list(lite_app, house):
     older = re.search(r'href="(/votes/\?[^"]*before=[^"]*)"', page.text)
     assert older
     second = reader(lite_app, people["M01"]).get(older[1].replace("&amp;", "&")).text
-    assert "Motion 949" in second
-    assert "Motion 950" not in second
+    assert re.findall(r"Motion (\d+)<", second) == [str(number) for number in range(50, 100)]

@@ -31,7 +31,7 @@ def test_who_pays_most_does_not_decide_alone():
     house = story.found()
     decision = declared(house, story.BUDGET, "weight", **dict.fromkeys((*CARE, "M20"), YES))
     assert decision.outcome == "rejected"
-    assert "Colleges: 2 of 3 must agree, and 1 did. Not reached." in decision.result
+    assert "Colleges: 2 of 3 must agree. 1 do. Not reached." in decision.result
     assert "33 for out of 58 votes" in decision.result
 
 
