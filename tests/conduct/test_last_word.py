@@ -128,7 +128,7 @@ def test_a_delegate_gets_few_emails_and_each_says_why(cluster):
     case.seat(APPEAL[:1]).seat(APPEAL[1:]).do("patient", "reply", text="Right.").pass_on().waive()
     case.rule(3, APPEAL).publish()
     assert [mail.subject.removeprefix("Case C-2026-001").lstrip(": ") for mail in cluster.mails("clinic")] == [
-        "needs your attention: Complaint admitted",
+        "needs your attention: Complaint accepted",
         "The panel has been appointed",
         "needs your attention: The panel has ruled",
         "The panel has been appointed",

@@ -177,7 +177,7 @@ def test_own_purchases_are_released_by_one_press(house, sign_in):
     add(staff, meeting_id, title="Price of the auditor's offer", purpose="Choose among three offers.")
     release = f"/meetings/items/{list_items(meeting_id)[2].id}/release"
     assert f'action="{release}"' in staff.get(f"/meetings/{meeting_id}").text
-    assert "the cluster's own purchase" in staff.get(release).text
+    assert "Clear as a purchase by the cluster itself" in staff.get(release).text
     assert staff.post(release).status_code == 303
     assert list_items(meeting_id)[2].release_reason == "A purchase by the cluster itself"
 

@@ -62,7 +62,7 @@ def test_totals_are_corrected_only_within_their_outcome_and_the_email_has_the_la
     refusals = {
         "would change the outcome": {"yes": 1, "no": 6},
         "add up to 7": {"yes": 7},
-        "have not changed": {},
+        "have not made any changes": {},
         "just corrected": {"yes": 5, "no": 2, "seen": "1"},
         "Description of the problem": {"yes": 5, "no": 2, "reason": " "},
         "A hand was missed": {"yes": 8, "no": -1},
@@ -84,4 +84,4 @@ def test_a_ballot_from_a_phone_is_not_the_secretarys_to_correct(hall):
         cast_ballot(hall.house["hana"], get_vote(hall.vote), Choice.NO)
     db.session.commit()
     hall.press(hall.block(3), "Continue the vote", "Everybody else: For", "Close and count")
-    assert "have not changed" in hall.correct(3, hall.vote, **{hand("M01"): "yes"}).text
+    assert "have not made any changes" in hall.correct(3, hall.vote, **{hand("M01"): "yes"}).text

@@ -295,7 +295,7 @@ def test_a_figure_is_followed_outside_the_marked_paragraph_and_in_any_spelling(h
     send_version(petra, APART.replace("4,800", "8,400"))
     assert "confirmed first" in refusal(approve_by_silence(client_of))
     same = send_form(irene, "/meetings/1/decisions", "confirm-decisions", same="2026-001")
-    assert "a different amount" in refusal(same)
+    assert "no longer matches decision" in refusal(same)
     confirm(irene, 1)
     assert standing() == {"2026-002": "We rent a stand for EUR 8,400."}
     assert approve_by_silence(client_of).status_code == 303
@@ -360,12 +360,12 @@ def test_words_that_a_department_reviews_never_change(house, client_of):
     send_version(petra, WRONG)
     assert petra.get("/meetings/decided/1/edit").status_code == 409
     other_words = DecidedDraft(StatedResult(StatedOutcome.ADOPTED), text="No.")
-    with pytest.raises(RuleBrokenError, match="cannot change"):
+    with pytest.raises(RuleBrokenError, match="cannot be changed"):
         correct_decided(house["staff"], db.session.get_one(ItemDecision, 1), other_words)
 
     send_version(petra, RIGHT)
     assert offered(irene, 1) == ""
-    assert "a different amount" in petra.get("/meetings/1/decisions").text
+    assert "no longer matches decision" in petra.get("/meetings/1/decisions").text
     send_version(petra, WRONG.replace("rent", "hire"))
     assert confirm(irene, 1).status_code == 422
     assert "confirmed first" in refusal(approve_by_silence(client_of))

@@ -182,8 +182,8 @@ def test_a_secret_election_on_paper_takes_no_phone_and_needs_two_tellers(hall, t
     assert hall.votes(3)[0].declared_at is None
     counted = hall.press(counting, "Close with these totals", **numbers, second_teller="Eva Luz")
     assert "Rui Paz; Eva Luz" in counted
-    for page in ("count", "certificate"):
-        assert "Invalid ballots: 1. Total cast: 7." in hall.get(f"/votes/{vote}/{page}").text
+    assert "Invalid ballots: 1. Total cast: 7." in hall.get(f"/votes/{vote}/count").text
+    assert "Left out as invalid: 1. Cast in all: 7." in hall.get(f"/votes/{vote}/certificate").text, "as it is stored"
     assert results(hall, tmp_path) == [("vacant", [])]
 
 

@@ -112,7 +112,7 @@ def test_what_binds_members_cannot_be_closed(house):
     line = SubjectDraft("budget_line", "L3", "Fairs", 100, {})
     motion = draft_motion(house["staff"], title="Fairs", text="We go.", mover="", subjects=[line])
     vote = prepare_vote(house["staff"], motion, rules_of(house.board.id)[0])
-    with pytest.raises(RuleBrokenError, match="cannot be closed"):
+    with pytest.raises(RuleBrokenError, match="cannot be confidential"):
         set_confidential(house["staff"], vote, confidential=True)
 
 

@@ -41,7 +41,7 @@ def test_a_deputy_is_confirmed_accepts_answers_and_stays_when_the_liaison_leaves
     mailbox = Mailbox()
     assert wrong_fields(world["helena"].post(PAGE, data=FORM | {"document": ""})) == ["document"]
     backwards = {"valid_from": "2026-11-02", "valid_to": "2026-11-01"}
-    assert "before the first" in refusal(world["helena"].post(PAGE, data=FORM | backwards))
+    assert "before the start date" in refusal(world["helena"].post(PAGE, data=FORM | backwards))
     key = name_deputy(world, valid_to="2027-06-30")
     assert "already been named" in refusal(world["helena"].post(PAGE, data=FORM))
     asked = mailbox.one("liaison-named")

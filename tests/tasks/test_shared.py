@@ -90,7 +90,7 @@ def test_a_category_gets_it_and_the_giver_hears_whom_no_mail_reaches(world, app)
     hotel, circle = make.member(hotels).id, f"category:{hotels.id}"
     petra = app.test_client().as_user(world["petra"])
     made = petra.post("/tasks/new", data=NEW | {"owner": circle}, follow_redirects=True)
-    assert "Nobody represents 1 owner" in flashed(made, "warn")
+    assert "1 owner has no representative" in flashed(made, "warn")
     assert list(db.session.scalars(select(Task.member_id).order_by(Task.id))) == [None, hotel]
 
 
