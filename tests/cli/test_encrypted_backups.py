@@ -40,7 +40,7 @@ def test_the_key_opens_it_from_its_file_or_typed_from_paper(download, tmp_path, 
 @pytest.mark.parametrize(
     ("typed", "reason"),
     [
-        (make_recovery_key(), "for this backup"),
+        (make_recovery_key(), "wrong recovery key for this backup"),
         (public_half(KEY), "not a recovery key"),
         (KEY[:-1] + ("Q" if KEY[-1] != "Q" else "P"), "typing error"),
     ],

@@ -130,7 +130,7 @@ def test_an_encrypted_backup_is_restored_with_its_key_and_the_link_signs_in_once
     )
     assert "Enter its recovery key" in refusal(browser.submit(form, file=upload(encrypted)))
     other_key = browser.submit(form, file=upload(encrypted), recovery_key=make_recovery_key())
-    assert "for this backup" in refusal(other_key)
+    assert "wrong recovery key for this backup" in refusal(other_key)
     assert list((machine / "instance").iterdir()) == []
 
     assert "Ada Keller" in text_in(browser.submit(form, file=upload(encrypted), recovery_key=key), "who")

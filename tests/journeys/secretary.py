@@ -35,7 +35,7 @@ def call(petra, house, day):
     page = petra.page
     page.get_by_label("Governing body holding the meeting").select_option(label="General assembly")
     page.get_by_label("Title").fill(TITLE)
-    page.get_by_label("Day").fill(day.isoformat())
+    page.get_by_label("Date", exact=True).fill(day.isoformat())
     page.get_by_label("Starts at").fill("10:00")
     page.get_by_label("Ends at").fill("12:00")
     page.get_by_label("Meeting format").select_option(label="In person and online")

@@ -47,11 +47,11 @@ def test_a_deadline_passes_under_an_open_page(house, visitor):
     ballot.get_by_text("This vote closed on").wait_for()
     assert ballot.get_by_label("Reason").input_value() == REASON
     assert ballot.get_by_role("radio", name="Against").is_checked()
-    assert ballot.get_by_role("button", name="Cast").count() == 0
+    assert ballot.get_by_role("button", name="Submit vote").count() == 0
     assert "Open" not in miguel.page.locator(".over").inner_text()
     miguel.check()
 
-    plain.press("Cast")
+    plain.press("Submit vote")
     shown = plain.page.get_by_role("main").inner_text()
     assert "This vote closed on" in shown
     assert REASON in shown

@@ -69,7 +69,7 @@ def vote(miguel, house, title):
     before = count(house, Ballot)
     miguel.press("link", title)
     miguel.press("radio", "^For")
-    miguel.press("button", "^Cast")
+    miguel.press("button", "^Submit vote")
     assert count(house, Ballot) == before + 1
     return miguel.presses
 

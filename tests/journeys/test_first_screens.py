@@ -54,7 +54,7 @@ def test_each_answers_on_the_first_screen_of_a_phone_and_a_laptop(visitor):
     page.get_by_role("link", name="All rules").press("Enter")
     expect(page.locator("#rules")).to_be_visible()
     page.get_by_role("radio", name="For").press("Space")
-    page.get_by_role("button", name="Cast 1 vote").press("Enter")
+    page.get_by_role("button", name="Submit vote").press("Enter")
     page.get_by_role("link", name="Next vote: Budget").press("Enter")
     page.get_by_text("Read the full text").press("Enter")
     expect(page.locator("#proposal table").first).to_be_visible()

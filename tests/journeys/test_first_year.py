@@ -116,7 +116,7 @@ def confirm_and(ada, button):
 
 def begin_to_govern(ada):
     """A vote, a called meeting, a standard and a budget."""
-    ada.press("Voting", role="link")
+    ada.press("Votes", role="link")
     ada.press("New vote", role="link")
     ada.type_in(title="Shall we rent a hall?", text="We rent the hall.", closes_on="2026-12-20")
     ada.press("Save the draft vote")
@@ -169,12 +169,12 @@ def test_from_a_spreadsheet_to_the_first_year_on_paper(founded, ada):
     at(house, date(2027, 4, 2))
     february, march = statements()
     ada.come_back()
-    ada.press("Bank", role="link")
+    ada.press("Payments", role="link")
     ada.upload(("february.csv", february), ("march.sta", march))
     ada.press("Check the file")
     ada.press("Add 37 transactions")
     ada.press("Match as suggested")
-    ada.press("Money", role="link")
+    ada.press("Dues", role="link")
     ada.press("Reminders", role="link")
     ada.press("Send 3 reminders")
     reminded = [mail for mail in house.mails() if "Subject: Reminder" in mail]
@@ -182,8 +182,8 @@ def test_from_a_spreadsheet_to_the_first_year_on_paper(founded, ada):
 
     at(house, date(2028, 1, 10))
     ada.come_back()
-    ada.press("Money", role="link")
-    ada.press("Books", role="link")
+    ada.press("Finance", role="link")
+    ada.press("Accounts", role="link")
     ada.press("Periods", role="link")
     ada.press("Close a period")
     ada.press("Close anyway")

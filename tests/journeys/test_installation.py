@@ -110,7 +110,7 @@ def test_from_an_empty_folder_to_a_decided_vote_and_a_sent_invoice(tmp_path, inb
         delegate.press("Accept and sign in")
         delegate.press(re.compile("boat"), role="link")
         delegate.page.get_by_role("radio", name=re.compile("^For")).check()
-        delegate.press(re.compile("^Cast"))
+        delegate.press(re.compile("^Submit vote"))
         delegate.close()
     assert "Amount: CHF\xa0900.00" in inbox.wait_for("swift", "Payment notice")[2]
 

@@ -42,7 +42,7 @@ def cast(person, vote, choice):
     person.goto("/")
     person.press(TITLE, role="link")
     person.page.get_by_role("radio", name=choice).check()
-    person.press(re.compile("^Cast|^Change"))
+    person.press(re.compile("^Submit vote|^Change"))
     shown = person.page.get_by_role("main").inner_text()
     assert "receipt" in shown.lower()
     assert person.page.locator(f'a[href="/votes/{vote}/count"]').count() == 0
@@ -56,7 +56,7 @@ def asked_again(person, vote):
     cover = person.page.locator(".cover").first.bounding_box()
     assert cover["y"] + cover["height"] < screen
     assert first.bounding_box()["y"] < 1.2 * screen
-    person.press(re.compile("^Cast"))
+    person.press(re.compile("^Submit vote"))
     person.page.wait_for_function("document.activeElement.name === 'choice'")
     assert person.page.get_by_role("group", name="Your vote").locator("#choice-error").is_visible()
 
@@ -114,6 +114,6 @@ def test_a_vote_without_javascript(house, visitor):
     vote = open_it(petra)
     miguel = visitor(javascript=False, width=390).sign_in(MEMBER)
     miguel.goto(f"/votes/{vote}")
-    miguel.press(re.compile("^Cast"))
+    miguel.press(re.compile("^Submit vote"))
     assert miguel.page.locator("#error-summary").is_visible()
     cast(miguel, vote, "Abstain")

@@ -90,12 +90,12 @@ def test_three_mails_two_tabs_three_ballots(house, visitor):
         tab.page.goto(house.address + link)
         tab.press("Open your ballot")
         tab.page.get_by_role("radio", name="For").first.check()
-    two.press("Cast")
+    two.press("Submit vote")
     two.page.goto(house.address + third)
     two.press("Open your ballot")
     two.page.get_by_role("radio", name="Against").check()
-    two.press("Cast")
-    one.press("Cast")  # opened first, sent last: it still counts for the member it was opened for
+    two.press("Submit vote")
+    one.press("Submit vote")  # opened first, sent last: it still counts for the member it was opened for
     with house.app.app_context():
         cast = (
             db.select(Elector.label, Ballot.choice)

@@ -7,7 +7,7 @@ def test_by_laws_are_typed_as_they_are_printed(visitor):
     says = page.locator("#says")
     page.get_by_text("More conditions").click()
     page.locator("#quorum-0-share").fill("")
-    page.get_by_label("the share)").first.fill("12")
+    page.get_by_label("Minimum number").first.fill("12")
     says.get_by_text("Quorum: at least 12 members must take part.").wait_for()
     share = page.locator("#criteria-0-threshold")
     share.fill("66.67 %")

@@ -69,7 +69,7 @@ def invite_people(ada):
 def vote(delegate):
     delegate.press(re.compile("boat"), role="link")
     delegate.page.get_by_role("radio", name=re.compile("^For")).check()
-    delegate.press(re.compile("^Cast"))
+    delegate.press(re.compile("^Submit vote"))
 
 
 def save_download(person, button, folder):

@@ -57,7 +57,7 @@ def test_the_treasurer_records_an_expense_and_the_board_sees_no_sums_of_few(app,
 def test_who_pays_reads_how_much_and_until_when(app, keys):
     page = app.test_client().as_user(keys["contact"]).get("/").text
     assert "Pay EUR\u00a01,560.00" in page
-    assert "until Sat 28 Feb 2026" in page
+    assert "by Sat 28 Feb 2026" in page
     member = db.session.get(Member, keys["late"])
     record_payment(SYSTEM, member, received_on=date(2026, 11, 1), amount_minor=560_00, reference="")
     assert "Pay EUR\u00a01,000.00" in app.test_client().as_user(keys["contact"]).get("/").text
@@ -85,7 +85,7 @@ def test_a_vote_until_midnight_ends_on_the_day_before(app, at_d):
     delegate, staff, member = house.delegates["M01"].id, house.staff_user.id, house.members["M01"].id
     with clock.frozen_at(clock.start_of_day(last - timedelta(days=3), ZONE)):
         page = app.test_client().as_user(delegate).get("/").text
-        assert "until Thu 31 Dec 2026, 24:00, in 3 days" in page
+        assert "Voting closes Thu 31 Dec 2026, 24:00, in 3 days" in page
         leaving = app.test_client().as_user(staff, "staff").get(f"/members/{member}/leaving").text
         assert "Thu 31 Dec 2026, 24:00" in leaving
 

@@ -48,7 +48,7 @@ from tests.support.votes import YES, cast_ballot, simple
 pytestmark = pytest.mark.ci
 
 WHEN = "Mon 30 Nov 2026, 14:00 (Chicago)"
-MEETING = {"Meeting": "Board meeting", "When": WHEN, "Place": "Rua do Cais 4"}
+MEETING = {"Meeting": "Board meeting", "Date and time": WHEN, "Place": "Rua do Cais 4"}
 
 
 @pytest.fixture
@@ -77,7 +77,7 @@ def test_a_notice_and_what_follows_it(house):
     later = START + timedelta(days=2, hours=1)
     given = {"ends_at": later + timedelta(hours=2), "place": "Town hall", "mode": meeting.mode}
     move_meeting(house["staff"], meeting, starts_at=later, **given)
-    now = MEETING | {"When": "Wed 2 Dec 2026, 15:00 (Chicago)", "Place": "Town hall"}
+    now = MEETING | {"Date and time": "Wed 2 Dec 2026, 15:00 (Chicago)", "Place": "Town hall"}
     before = {"Previously scheduled for": WHEN, "Previous place": MEETING["Place"]}
     assert box.one("meeting-moved", to=house.to["hana"]).facts == now | before
 
@@ -154,7 +154,7 @@ def test_minutes(house):
     with clock.frozen_at(START + timedelta(days=12)):
         approve(house["staff"], meeting)
         mail = box.one("minutes-to-sign", to=house.to["irene"])
-    assert mail.facts == {"Meeting": "Board meeting", "Day": "Mon 30 Nov 2026"}
+    assert mail.facts == {"Meeting": "Board meeting", "Date": "Mon 30 Nov 2026"}
 
 
 @pytest.mark.reads_back("mail:proposal", "mail:assembly-demanded", "mail:circular", "mail:circular-other")
@@ -218,7 +218,7 @@ def test_tasks(house):
     set_goal(
         house["staff"], owner=Owner(member_id=house.members["M03"]), judge=Owner(member_id=house.members["M02"]), **goal
     )
-    aim = {"Measured by": "Days", "Target": "Under 14", "Judge": "Clinic M02", "Owner": "Clinic M03"}
+    aim = {"Measured by": "Days", "Target": "Under 14", "Assessor": "Clinic M02", "Owner": "Clinic M03"}
     mail = box.one("task-event", to=house.to["owen"])
     assert (mail.subject, list(mail.facts.items())[:4]) == (
         "You will assess this goal: Halve the waiting",
@@ -267,4 +267,4 @@ def test_decisions_to_confirm(house):
             ask_to_confirm(meeting)
         mail = Mailbox().one("decisions-to-confirm")
     assert mail.to == house.to["irene"]
-    assert mail.facts == {"Meeting": "Board meeting", "Day": "Mon 30 Nov 2026"}
+    assert mail.facts == {"Meeting": "Board meeting", "Date": "Mon 30 Nov 2026"}

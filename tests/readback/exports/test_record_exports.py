@@ -76,7 +76,7 @@ def test_members_and_people(staff):
         for one in every(Appointment, Appointment.ended_at.is_(None))
         if (one.valid_to or today_here()) >= today_here()
     ]
-    assert sorted(columns(people, "Name", "E-mail", "Since", "Until", "Document")) == sorted(
+    assert sorted(columns(people, "Name", "Email", "Since", "Until", "Document")) == sorted(
         (one.user.name, one.user.email, str(one.valid_from), str(one.valid_to or ""), one.document) for one in posts
     )
     # Whoever is only named must not read as somebody who acts.
