@@ -42,7 +42,7 @@ def test_only_members_who_were_not_invoiced_before_get_an_invoice(secretary):
 
     save(secretary, secretary.get(f"{YEAR}/before-govern"), members=[1, 2])
     assert leads_to(secretary.get("/"), YEAR)
-    assert "1 bill, EUR 1,200.00" in text_in(secretary.get(YEAR), "send")
+    assert "1 invoice, EUR 1,200.00" in text_in(secretary.get(YEAR), "send")
     assert has(secretary.get(YEAR), "check-numbering")
     give_last_number(secretary)
     assert not has(secretary.get(YEAR), "check-numbering")

@@ -163,5 +163,5 @@ def test_a_title_that_may_be_the_chairs_is_proposed_unless_a_cell_says_no(secret
 def test_a_list_of_names_and_offices_hears_at_once_all_that_it_lacks(secretary):
     address = upload(secretary, "offices", "Name,Role\nNora Quist,President\n")
     said = pages.text_in(secretary.get(address, follow_redirects=True), "main")
-    assert "No column contains First day." in said
+    assert "No column contains Start date." in said
     assert "No column contains Email address. Required for current office holders." in said

@@ -177,7 +177,7 @@ def test_the_receipt_is_shown_in_the_role_that_voted(lite_app, house, vote, both
     action, role = form_of(client.get(f"/votes/{key}", query_string={"as": roles[1]}).text)
     page = client.post(action, data={"as": role, "choice": "no"}, follow_redirects=True)
     assert ballots(key) == {"M02": "no"}
-    assert "Against" in notices(page, "ok", "ballot")
+    assert "You voted against" in notices(page, "ok", "ballot")
 
 
 @pytest.mark.parametrize(

@@ -107,9 +107,9 @@ def test_everybody_concerned_hears_of_a_replacement_once(app, house):
     assert "- St. Brannoc (member administrator)" in texts[people["conor"]]
     for reader in ("ana", "samir"):
         assert "Petra Lund, Secretariat has recorded" in texts[people[reader]]
-        assert "Conor Hale no longer acts for St. Brannoc (delegate)" in texts[people[reader]]
+        assert "Conor Hale no longer acts for St. Brannoc (voting representative)" in texts[people[reader]]
         assert (
-            "Nora Vance has been appointed for St. Brannoc (delegate). Document: Letter of 19 November"
+            "Nora Vance has been appointed for St. Brannoc (voting representative). Document: Letter of 19 November"
             in texts[people[reader]]
         )
 

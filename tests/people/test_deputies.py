@@ -169,7 +169,9 @@ def test_the_delegate_ends_it_earlier(app, house):
         db.session.commit()
         assert browse(app, house.marta, house.member).post(path).status_code == 303
         ended = select(AuditEntry.payload).where(AuditEntry.action == "appointment.ended")
-        assert b"Ended by the delegate, Delegate M01" in db.session.scalars(ended).one(), "in the cluster's language"
+        assert b"Ended by the voting representative, Delegate M01" in db.session.scalars(ended).one(), (
+            "in the cluster's language"
+        )
         assert cast(app, rui, house, vote) == 403
     with clock.frozen_at(clock.at_local(house.last + timedelta(days=1), time(7), ZONE)):
         work()
@@ -189,7 +191,7 @@ def test_a_deputy_goes_with_the_delegate(app, house):
 @pytest.mark.parametrize(
     ("given", "said"),
     [
-        ({"valid_to": "2026-01-01"}, "is before the first"),
+        ({"valid_to": "2026-01-01"}, "is before the start date"),
         ({"valid_from": "2026-01-01", "valid_to": "2026-01-09"}, "has passed"),
         ({"valid_to": "2029-01-01"}, "If you will be away for longer"),
         ({"valid_to": ""}, "Last day: fill in this field"),

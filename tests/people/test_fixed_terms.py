@@ -152,7 +152,7 @@ def test_a_substitute_who_moves_to_a_lapsed_seat_keeps_her_own_last_day(small):
 
 @pytest.mark.parametrize(
     ("own", "expected", "warning"),
-    [(date(2029, 1, 31), date(2029, 1, 31), "31 Jan 2029"), (LAST_DAY, None, "no last day")],
+    [(date(2029, 1, 31), date(2029, 1, 31), "31 Jan 2029"), (LAST_DAY, None, "no end date")],
 )
 def test_a_substitute_who_follows_a_finished_term_keeps_what_is_left_of_her_own(small, own, expected, warning):
     sara, tomas = small.substitute, small.treasurer

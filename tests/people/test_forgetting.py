@@ -57,8 +57,8 @@ def test_with_every_name_of_the_demo_erased_all_checks_hold(demo_app, at_d):
         names = [person.name for person in people]
         for person in people:
             # They all still act, so the steps that do not concern names are left out.
-            forget_name(person, f"Former person {person.id}")
-            person.name = f"Former person {person.id}"
+            forget_name(person, f"Anonymised person {person.id}")
+            person.name = f"Anonymised person {person.id}"
             record(SYSTEM, "person.erased", "user", person.id, after={"request": 0})
         db.session.commit()
         assert [fault for finding in run_checks() for fault in finding.faults] == []

@@ -66,13 +66,13 @@ def test_the_ballot_page_shows_the_gate_and_one_click_leads_back(app):
     client = as_delegate(app, house, "M01")
     page = client.get(address)
     assert 'id="gate"' in page.text
-    assert "Cast 1 vote" not in page.text
+    assert "Submit vote" not in page.text
     refused = client.post(f"{address}/ballots", data={"choice": "yes"})
     assert refused.status_code == 403
     assert "Confirm your interests first" in refused.text
     back = client.post("/interests/confirmation", data={"next": address})
     assert back.location == address
-    assert "Cast 1 vote" in client.get(address).text
+    assert "Submit vote" in client.get(address).text
     answer = client.post(f"{address}/ballots", data={"choice": "yes"})
     assert answer.status_code == 303
     assert len(client.statements) <= 4, "\n".join(client.statements)

@@ -94,14 +94,14 @@ def test_the_link_accepts_and_opens_that_ballot_alone_for_as_long_as_the_vote_ru
     vote = open_vote(house)
     page = f"/votes/{vote.id}"
     mail = Mailbox().one("vote", to=NIA)
-    mail.says(TITLE, WORDS, "Member M02 (delegate)")
+    mail.says(TITLE, WORDS, "Member M02 (voting representative)")
     extend_vote(house.staff, vote, closes_at=D + timedelta(days=30), reason="A storm")
     link = path_of(mail.button)
     nia = lite_app.test_client()
     with clock.frozen_at(D + timedelta(days=30)):
         assert nia.get(link).status_code == 410
     with clock.frozen_at(D + timedelta(days=29)):
-        assert "Member M02 (delegate)" in text_in(nia.get(link), "accepts")
+        assert "Member M02 (voting representative)" in text_in(nia.get(link), "accepts")
         assert waits(appointment), "mail programs open links automatically"
         assert nia.post(link).location == page
         assert not waits(appointment)
@@ -335,7 +335,7 @@ def test_the_administrator_of_a_member_reminds_its_own_people_alone(lite_app, ho
 def test_home_tells_somebody_invited_to_accept(lite_app, house):
     appointment = invite_nia(house)
     nobody = factories.user().id
-    assert "no role" in lite_app.test_client().as_user(nobody).get("/").text
+    assert "You do not currently have a role" in lite_app.test_client().as_user(nobody).get("/").text
     home = lite_app.test_client().as_user(NIA).get("/")
     assert "no role" not in home.text
     assert f"/appointments/{appointment}" in to_do(home)

@@ -69,7 +69,7 @@ def test_two_people_erase_and_the_record_stays(app, house):
     assert "so a second person" in alone.text
     assert staff(app, house, "second").post(f"/people/erasures/{key}/confirm").status_code == 303
     person = db.session.get(User, house["person"])
-    gone = (f"Former person {person.id}", f"erased-{person.id}@erased.invalid", "", False)
+    gone = (f"Anonymised person {person.id}", f"erased-{person.id}@erased.invalid", "", False)
     assert (person.name, person.email, person.phone, person.active) == gone
     mail = db.session.scalar(select(Mail))
     assert (mail.to, mail.subject, mail.text) == ("", "", "")

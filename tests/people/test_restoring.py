@@ -188,7 +188,7 @@ def test_members_chairs_and_auditors_are_told_unless_somebody_says_that_nothing_
             names.append(find_log_key().name)
             for address in addresses:
                 mail = box.one("record-gap", to=address)
-                mail.says("missing from the record", *names[-2:])
+                mail.says("missing from the records", *names[-2:])
                 assert "20 Nov 2026" in mail.facts["Start of the gap"]
                 assert f"{20 + days} Nov 2026" in mail.facts["End of the gap"]
     assert len(set(names)) == 3

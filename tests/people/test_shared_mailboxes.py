@@ -157,7 +157,7 @@ def test_whoever_signed_in_by_links_is_asked_to_choose_a_password(app, house):
     typed = {"email": email, "name": "Rita Sá", "role": "dues_contact", "target": f"member:{member}", "whose": "new"}
     assert post(client, "/people/invite", typed, page="/people/invite").status_code == 303
     told = db.session.scalars(select(Mail).filter_by(user_id=key, secret=True)).one()
-    assert "Rita Sá also uses this mailbox, so a" in told.text
+    assert "Rita Sá also uses this mailbox" in told.text
     path, his = LINK.search(told.text)[1], app.test_client()
     assert post(his, path, {"name": "Miguel Sarmento", "password": HIS}, page=path).status_code == 303
     assert sign_in(app.test_client(), email, HIS).status_code == 303

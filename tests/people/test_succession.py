@@ -275,7 +275,7 @@ def test_one_person_cannot_take_past_days_from_an_elected_term(lite_app, at_d):
         secretary = lite_app.test_client().as_user(board.staff.user_id)
         assert "was elected" in refusal(leave(secretary, eva_id, mistake="y"))
         answer = leave(secretary, eva_id, last_day="2026-11-25", **NORA)
-        assert "Check the term of Nora Quill" in flashed(secretary.get(answer.location), "warn")
+        assert "Check the term of office for Nora Quill" in flashed(secretary.get(answer.location), "warn")
     appointment = get_appointment(appointment_id)
     assert dates_of_term(appointment).last == date(2026, 11, 30)
     assert find_term_request(appointment).last_day == date(2026, 11, 25)

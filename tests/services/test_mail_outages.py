@@ -185,7 +185,7 @@ def test_without_a_mail_server_no_page_claims_to_have_sent_anything(lite_app, ad
 @pytest.mark.usefixtures("server")
 def test_a_stopped_worker_and_a_restored_copy_are_shown_too(ada):
     with clock.frozen_at(clock.now() + timedelta(hours=1)):
-        assert "worker" in text_in(ada.get("/"), "no-mail")
+        assert "background service" in text_in(ada.get("/"), "no-mail")
     note_restored()
     assert leads_to(ada.get("/"), "/settings/alarms/restore", "no-mail")
 

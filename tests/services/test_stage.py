@@ -77,7 +77,7 @@ def test_a_stage_is_set_on_its_page_and_keeps_what_was_typed(petra):
     assert "Enter the person responsible" in wrong.text
     assert "No licence law" in wrong.text
     assert petra.post("/settings/stage", data=FORM | {"valid_from": today().isoformat()}).status_code == 303
-    assert "consultative" in text_in(petra.get("/settings/stage"), "now")
+    assert "advisory" in text_in(petra.get("/settings/stage"), "now")
     assert "Exploring since" in petra.get("/settings/").text
 
 
