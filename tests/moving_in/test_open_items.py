@@ -112,7 +112,7 @@ def test_a_credit_note_stands_above_the_invoice_that_it_answers(secretary):
     cancel_invoice(SYSTEM, invoice, reason="Smaller", on=TODAY, amount_minor=50_00)
     cancel_invoice(SYSTEM, invoice, reason="No fair", on=TODAY)
     paper = secretary.get("/dues/invoices/1/print")
-    assert "2026-0002 takes EUR 50.00 off" in pages.text_in(paper, "correction-1").replace("\u00a0", " ")
+    assert "2026-0002 reduces this invoice by EUR 50.00" in pages.text_in(paper, "correction-1").replace("\u00a0", " ")
     assert "cancelled by credit note 2026-0003. Do not pay it." in pages.text_in(paper, "correction-2")
 
 
