@@ -266,7 +266,7 @@ def test_a_meeting_without_a_quorum_approves_no_minutes(house):
     earlier = get_meeting(held(house)[0])
     circulate(house["staff"], earlier)
     later = hold(house, start=START + timedelta(days=1))
-    with pytest.raises(RuleBrokenError, match="no quorum"):
+    with pytest.raises(RuleBrokenError, match="does not show a quorum"):
         approve(house["staff"], earlier, decided_in=later)
     minute(house, later)
     approve(house["staff"], earlier, decided_in=later)

@@ -216,7 +216,7 @@ def test_without_a_quorum_it_seats_nobody_and_deleting_it_leaves_nothing(app, at
 def test_a_refusal_names_the_cause_and_keeps_what_was_typed(hall):
     faults = {
         "could cast only 7": {"yes": 8},
-        "elect nobody": {"yes": 2, "no": 5},
+        "Nobody would be elected": {"yes": 2, "no": 5},
         "more than half": {"yes": 3, "no": 3},
         "cannot begin before the meeting": {"first_day": "2026-01-01"},
         "more than one seat": {f"seat{hall.seat_ids[3]}": hall.house.people["grace"]},

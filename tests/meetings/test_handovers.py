@@ -148,7 +148,9 @@ def test_a_winner_from_outside_counts_once_he_is_on_the_list(app, sitting):
         assert sitting.open_vote() == {"Treasurer": "Abe", "Seat 4": "Ada", "Seat 5": "Cy"}
         minutes = lxml.html.fromstring(secretary.get(f"/meetings/{sitting.id}/minutes").text)
     said = " ".join(minutes.get_element_by_id("handovers").text_content().split())
-    assert said.startswith("Bo ceased to be a member of this body during the meeting. Abe took over the seat Treasurer")
+    assert said.startswith(
+        "Bo ceased to be a member of this body during the meeting. Abe took over the seat of Treasurer"
+    )
     assert "Guests" not in minutes.text_content()
 
 
