@@ -55,7 +55,7 @@ def told(action):
 
 
 def test_the_profile_is_changed_and_recorded(petra):
-    assert "three letters" in petra.get("/settings/profile").text.lower()
+    assert "a three-letter code" in petra.get("/settings/profile").text.lower()
     assert edit(petra, "/settings/profile", PROFILE).status_code == 303
     cluster = db.session.get(Cluster, 1)
     assert (cluster.zone, cluster.currency, cluster.territory) == ("Europe/Madrid", "CHF", "Aurel Coast")

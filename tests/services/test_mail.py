@@ -6,6 +6,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 from datetime import timedelta
 from email import message_from_bytes, policy
+from html import unescape
 
 import pytest
 from aiosmtpd.controller import Controller
@@ -166,7 +167,7 @@ def test_the_mail_form_says_what_is_wrong_with_a_certificate(app, tmp_path, name
         typed = {"host": "localhost", "port": address.rpartition(":")[2], "user": USER, "sender": "govern@example.org"}
         refused = save(admin, opened(admin, "/settings/mail"), **typed, password=PASSWORD)
     assert refused.status_code == 422
-    assert advice in refused.text
+    assert advice in unescape(refused.text)
     assert inbox.got == []
 
 
