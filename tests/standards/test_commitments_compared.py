@@ -53,7 +53,7 @@ def test_others_tell_shown_from_says_so_and_not_yet_and_read_no_reason(answered)
         assert row(client, lumen) == told
         assert row(client, general) == {"C-01": "Not yet", "C-05": "", "C-09": "With evidence", "A-01": ""}
     auditor = answered["app"].test_client().as_user(answered["auditor"], "office")
-    more = {"C-01": "Not yet: Dissent", "C-05": "Not yet: Exception", "A-01": "Not yet: No agreement"}
+    more = {"C-01": "Not yet: Does not agree", "C-05": "Not yet: Exception", "A-01": "Not yet: No agreement"}
     assert row(auditor, lumen) == told | more
 
 
