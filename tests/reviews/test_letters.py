@@ -143,7 +143,7 @@ def test_a_wrong_tick_is_undone_by_two_people_and_costs_the_department_no_day(of
         assert states() == ["running", "objected"]
         assert get_line(L2).last_day == DAY_0 + timedelta(32)
         mail = Mailbox().one("review-undone", to=get_user(office.people["tourism"][0]).email)
-        assert mail.items == ["- Running: L2 Line L2", "- Objected: L6 Line L6"]
+        assert mail.items == ["- In progress: L2 Line L2", "- Objected: L6 Line L6"]
         mail.never_says("suspended")
         office.confirm(2)
         assert states() == ["no_objection", "objected"]
