@@ -106,7 +106,7 @@ def test_every_word_can_be_translated(house, objects, personas, everything, monk
     marked = Marked()
     # Menus are kept by language, and the marked one passes for English.
     monkeypatch.setattr(navigation, "_cached_menu", navigation._cached_menu.__wrapped__)
-    monkeypatch.setattr("govern.extensions.catalogue", lambda _language: marked)
+    monkeypatch.setattr("govern.extensions.cluster_words", lambda _language: marked)
     monkeypatch.setattr("govern.services.documents.queries.issued.list_issued", issued_now)
     monkeypatch.setattr("tests.support.client.PAGE_STATEMENTS", 40)  # drafting a document costs more than fetching it
     adapter = house.url_map.bind("localhost")

@@ -135,7 +135,7 @@ def test_what_changes_after_the_proposal_is_not_accepted_with_it(house):
     past_govern(RENAMED)
     propose(house)
     past_govern("UPDATE member SET name = 'Yet another' WHERE code = 'M01'")
-    assert "has changed since" in refusal(answer(house.auditor))
+    assert "have changed since" in refusal(answer(house.auditor))
     assert len(faults()) == 1
 
 
