@@ -81,6 +81,16 @@ def _has_tasks(actor: Actor) -> ColumnElement[bool]:
 HOME = (
     NavEntry(lambda: _("To do"), "house", "overview.home", may_open_home, "home"),
     NavEntry(lambda: _("Annual calendar"), "calendar-clock", "overview.year", may_read_totals, "home"),
+    # Not with the meetings: nobody looks for the statutes there.
+    NavEntry(
+        lambda: _("Statutes and contracts"),
+        "folder",
+        "overview.shelf",
+        may_open_shelf,
+        "home",
+        is_listed=_is_staff,
+        has_content=_has_documents,
+    ),
 )
 MEMBERS = (
     NavEntry(lambda: _("Organisations"), "building-2", "members.index", may_read_members, "members", "members"),
@@ -200,7 +210,7 @@ MEETINGS = (
         has_content=has_meetings,
     ),
     NavEntry(
-        lambda: _("Minutes"),
+        lambda: pgettext("of all meetings", "Minutes"),
         "scroll-text",
         "meetings.index",
         may_list_meetings,
@@ -208,15 +218,6 @@ MEETINGS = (
         view=View.PAST.value,
         is_listed=_is_staff,
         has_content=lambda actor: has_meetings(actor, View.PAST) | exists(OldMinutes.id),
-    ),
-    NavEntry(
-        lambda: _("Documents"),
-        "folder",
-        "overview.shelf",
-        may_open_shelf,
-        "meetings",
-        is_listed=_is_staff,
-        has_content=_has_documents,
     ),
 )
 TASKS = NavEntry(

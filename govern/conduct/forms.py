@@ -258,7 +258,7 @@ class LinkForm(StepForm):
 
 
 class CorrectForm(StepForm):
-    member_id = SelectField(_l("Organisation you are complaining about"), [_CHOSEN], coerce=int)
+    member_id = SelectField(_l("Member concerned"), [_CHOSEN], coerce=int)
     happened_on = DateField(_l("When did it happen?"), [_DAY])
 
 

@@ -41,11 +41,11 @@ def test_the_secretariat_has_a_line_for_each_job(demo_app):
     lines = list_lines(staff)
     tabs = {name: list(list_tabs(staff, address)) for name, address in lines.items()}
     assert tabs == {
-        "Home": ["To do", "Annual calendar", "Self-assessment", "Patient figures"],
+        "Home": ["To do", "Annual calendar", "Statutes and contracts", "Self-assessment", "Patient figures"],
         "Members": ["Organisations", "People", "Board and committees", "Applications", "Messages", "Complaints"],
         "Dues": ["Invoices", "Payments", "Reminders", "Fee scale"],
         "Votes": ["Open votes", "Drafts", "Decisions", "Government reviews"],
-        "Meetings": ["Upcoming meetings", "Minutes", "Documents"],
+        "Meetings": ["Upcoming meetings", "Minutes"],
         "Tasks": [],
         "Standards": ["Standards", "Compliance", "Evidence", "Agreements"],
         "Finance": ["Budget", "Grants", "Accounts"],

@@ -125,6 +125,7 @@ def test_done_in_the_row_leads_back_to_the_same_list_without_javascript(world, a
 
 
 def test_tasks_is_in_the_bottom_bar_of_a_phone(world, app):
+    assign(world)
     for person in (world["hana"], world["petra"]):
         bar = html.fromstring(app.test_client().as_user(person).get("/").text).xpath("//nav[@class='tabbar']/a/@href")
-        assert (len(bar), bar[3]) == (5, "/tasks/")
+        assert bar[-2:] == ["/tasks/", "#menu"]

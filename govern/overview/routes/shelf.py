@@ -19,7 +19,7 @@ SHELF = Holder(
     may_read=lambda reader, body: may_read_shelf_of(reader, body.id, body.kind),
     may_add=lambda reader, _body: reader.is_staff,
     why_fixed=lambda _body: "",
-    name=lambda body: "{} ({})".format(_("Documents"), body.name),
+    name=lambda body: "{} ({})".format(_("Statutes and contracts"), body.name),
     href=lambda _body: url_for("overview.shelf"),
     readers=lambda body: "everybody" if body.kind is BodyKind.ASSEMBLY else "body",
 )

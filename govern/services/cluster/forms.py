@@ -207,7 +207,7 @@ class StageForm(FlaskForm):
     reason = TextAreaField(_l("Reason"), [Length(max=LONGEST_LIST)])
     obstacle = TextAreaField(_l("Obstacle"), [Length(max=LONGEST_LIST)])
     owner = StringField(_l("Person responsible"), [Length(max=LONG)])
-    decide_by = DayToCome(_l("Decided by"), [Optional()])
+    decide_by = DayToCome(_l("Decision due by"), [Optional()])
 
     def offer(self, stages: Mapping[str, str]) -> StageForm:
         self.stage.choices = [SelectChoice(key, name) for key, name in stages.items()]

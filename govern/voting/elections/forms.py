@@ -50,7 +50,7 @@ class OptionRow(Form):
     college = SelectField(_l("College"), validate_choice=False)
     person = SelectField(_l("Account"), validate_choice=False)
     email = StringField(_l("Email address"))
-    cost = StringField(_l("Expense"))
+    cost = StringField(_l("Cost"))
 
     @property
     def is_blank(self) -> bool:

@@ -11,7 +11,7 @@ from govern.web.forms import Required
 
 class UnitsForm(FlaskForm):
     year = IntegerField(_l("Year"), [Required(), NumberRange(1900, 2200)])
-    unit = SelectField(_l("Description"))
+    unit = SelectField(_l("Billing unit"))
     value = StringField(_l("Figure"), [InputRequired(_l("Enter the figure, such as 120.")), Length(max=LONG)])
     evidence = StringField(_l("Evidence"), [Length(max=LONG)])
 
