@@ -161,7 +161,10 @@ class ComplaintByLetterForm(PublicComplaintForm, EnteredLetterForm):
     name = StringField(_l("Name of the complainant"), [_LINE], [_stripped])
     name_shown = BooleanField(
         _l("The letter says that the name can be shared with the organisation and the panel"),
-        description=_l("Otherwise the organisation and the panel will not see the scan unless you release it."),
+        description=_l(
+            "If you do not tick this, the organisation and the panel will not see the scan unless you release it "
+            "to them."
+        ),
     )
     email = EmailField(
         _l("Email address"),
@@ -334,7 +337,7 @@ class VerdictForm(SeenForm):
     """A ruling on a sanction that was decided elsewhere."""
 
     rung = RadioField(_l("Ruling"), [_CHOSEN], coerce=int)
-    reasons = _text(_l("Reasons"), hint=_l("Both parties will see them."))
+    reasons = _text(_l("Reasons"), hint=_l("Both parties will see these reasons."))
 
 
 class RulingForm(VerdictForm):
@@ -357,7 +360,7 @@ class RulingForm(VerdictForm):
     stop = _text(
         _l("Dangerous practice that must stop immediately"),
         required=False,
-        hint=_l("This is the only part that applies immediately, even during an appeal."),
+        hint=_l("This is the only part of the ruling that applies immediately, even during an appeal."),
     )
 
 

@@ -81,7 +81,9 @@ class Numbers:
                 numbered = replace(decision, number=number)
                 holders.append(numbered)
                 return numbered
-        raise InputError(_("Too many decisions on this date have the same number, or none. Number them."))
+        raise InputError(
+            _("Too many decisions on this date have the same number or no number. Give each of them its own number.")
+        )
 
     def _check_not_minuted(self, new: NewDecision) -> None:
         """Refuse to put a draft in force by what may be a decision in Govern's minutes, which would stand twice."""

@@ -92,7 +92,9 @@ def tell_result(patient_round: PatientRound, today: date) -> None:
     year = str(patient_round.year)
     subject = _("Results for patients from abroad in %(year)s", year=year)
     text = _(
-        "The result for %(year)s is ready. It shows every total that does not reveal a member's figures.", year=year
+        "The result for %(year)s is ready. It includes every total that can be shown without revealing an "
+        "individual member's figures.",
+        year=year,
     )
     _tell_readers(patient_round, today, f"patients-result:{year}", subject, text)
 

@@ -189,7 +189,7 @@ def _switch(kind: Published, object_id: int, **words: Any) -> Response:
     elif face or kind is Published.FACE:
         done = _("Made public")
     else:
-        done = _("It will be public once the public pages are switched on.")
+        done = _("This will become public once the public pages are switched on.")
     if submitted(form, lambda: set_public(actor(), kind, object_id, public=wanted), done):
         return redirect(url_for(request.endpoint or "", **(request.view_args or {})), code=303)
     is_public = is_published(kind, object_id)
@@ -201,8 +201,8 @@ def _switch(kind: Published, object_id: int, **words: Any) -> Response:
 def switch_face() -> Response:
     lead = _(
         "Anybody can see the standards in force, the members, who has declared an office held elsewhere, and the "
-        "decisions and reports that you publish. Nothing about ballots or dues is shown. The complaints form works "
-        "either way."
+        "decisions and reports that you publish. Nothing about ballots or dues is shown. The complaints form "
+        "works whether or not the public pages are switched on."
     )
     back = url_for("conduct.index")
     seen = url_for("public.index")

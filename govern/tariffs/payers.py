@@ -163,7 +163,7 @@ class Facts:
     def missing(self, key: str, text: str) -> str:
         """Return the fault for a figure that is not declared. Real lists write -999 for unknown, and it says so."""
         if key in self.tariff.attributes:
-            sentence = _("no %(what)s for %(year)s", what=key.replace("_", " "), year=self.year)
+            sentence = _("the figure for %(what)s in %(year)s is missing", what=key.replace("_", " "), year=self.year)
         else:
             sentence = _("no number of %(units)s for %(year)s", units=self.unit(key).plural, year=self.year)
         if text.startswith("-9"):
@@ -229,7 +229,7 @@ class Facts:
         """Return the full years since the member was founded."""
         if self.payer.founded_on is None:
             fault = _(
-                "no founding date, which is needed to work out its age in %(year)s. %(remedy)s",
+                "the founding date is missing, and is needed to work out the member's age in %(year)s. %(remedy)s",
                 year=self.year,
                 remedy=WHERE,
             )
@@ -240,7 +240,9 @@ class Facts:
         """Return a figure that follows from the day of joining."""
         payer = self.payer
         if payer.joined_on is None:
-            raise InputError(_("no joining date for %(year)s. %(remedy)s", year=self.year, remedy=WHERE))
+            raise InputError(
+                _("the joining date is missing, and is needed for %(year)s. %(remedy)s", year=self.year, remedy=WHERE)
+            )
         joined = fiscal_year(payer.joined_on, self.tariff)
         if key == "joined_year":
             return Fraction(joined)

@@ -120,7 +120,7 @@ def test_each_save_leads_to_the_next_step(app, at_d):
     assert leads_to(secretary.get("/"), "/standards/")
 
     preview = secretary.post("/members/imports", data={"file": (io.BytesIO(MEMBERS), "members.csv")}).location
-    assert secretary.get(preview).text.count("dues that depend on it cannot be calculated") == 1, "practices have no beds"
+    assert secretary.get(preview).text.count("depend on it cannot be calculated") == 1, "practices have no beds"
     assert secretary.post(f"{preview}/apply").location == "/members/invitations"
     assert "Next: Invite voting representatives" in flashed(secretary.get("/members/invitations"), "info")
     assert "of 7 done" in text_in(secretary.get("/"), "setup")

@@ -159,7 +159,7 @@ def _ask_about_grant(
         proposed = _value_of(called_so)
         choices[proposed] = called_so
     options = {value: " + ".join(names) or _("Expected income") for value, names in choices.items()}
-    options[_value_of_none(sources)] = _("None: its shares are additional income")
+    options[_value_of_none(sources)] = _("None: this funder's contributions are additional income")
     answer = answers.get(GRANT + payer.code, "")
     text = _("%(name)s: which row of income includes its grant?", name=payer.name)
     if answer not in options:

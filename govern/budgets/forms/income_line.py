@@ -17,7 +17,7 @@ class IncomeLineForm(PassageForm):
     source = StringField(_l("Source of income"), [Length(max=200)])
     amount = StringField(_l("Amount"), description=_l("Leave empty to delete this source of income."))
     included = CheckboxList(_l("Includes the shares of"))
-    on_top = CheckboxList(_l("Funders whose shares are additional to this income"))
+    on_top = CheckboxList(_l("Funders whose contributions are not included in this income"))
     stated: Income
     currency: str
 

@@ -180,7 +180,7 @@ def _name_marks() -> dict[str, str]:
             for mark, kind in marks.WITH_ROWS.items()
         },
         **{mark: _("%(kind)s from this row on", kind=sides_and_out[kind]) for mark, kind in marks.FROM_HERE.items()},
-        marks.LEVEL: _("Only rows indented like this"),
+        marks.LEVEL: _("Only rows with the same indentation as this one"),
     }
 
 

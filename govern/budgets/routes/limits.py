@@ -33,7 +33,9 @@ def limits(year: int) -> Response:
 def add_limit(year: int) -> Response:
     form = _offer(LimitForm(), year)
     if submitted(
-        form, lambda: _add(form), _("The limit has been saved. Drafts and amendments will be checked against it.")
+        form,
+        lambda: _add(form),
+        _("The limit has been saved. Draft budgets and amendments will be checked against it."),
     ):
         return redirect(url_for("budgets.limits", year=form.from_year.data), code=303)
     return _limits_page(year, form)
@@ -90,6 +92,6 @@ def new_payer(year: int) -> Response:
     def act() -> None:
         cluster_actions.add_payer(actor(), name=text_value(form.name), public=form.public.data)
 
-    if submitted(form, act, _("The funder has been added. It has a column in every draft.")):
+    if submitted(form, act, _("The funder has been added. It now has its own column in every draft budget.")):
         return redirect(url_for("budgets.limits", year=year), code=303)
     return page("budgets/new_payer.html", form=form, year=year)

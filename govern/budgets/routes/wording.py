@@ -280,7 +280,7 @@ def _say_cover(cover: Cover, currency: str) -> Iterator[str]:
     yield _say_gap(cover.gap, currency)
     for excess in cover.beyond:
         yield _(
-            "This budget relies on %(amount)s more from %(name)s than the grant listed under income.",
+            "This budget needs %(amount)s more from %(name)s than the grant shown in the expected income.",
             amount=money(excess.minor, currency),
             name=excess.name,
         )

@@ -234,7 +234,10 @@ def _column_faults(columns: Sequence[Column]) -> Iterator[str]:
         yield _("A budget needs a column of titles and a column of amounts.")
     for role, same in names.items():
         if len(same) > 1 and role not in {UNDECIDED, SKIP, PART}:
-            yield _("These columns mean the same thing: %(same)s. Keep one of them.", same=same)
+            yield _(
+                "These columns are marked as containing the same information: %(same)s. Keep only one of them.",
+                same=same,
+            )
 
 
 def _take_lines(reading: Reading, reader: RowReader, chosen: Marks) -> None:

@@ -27,7 +27,7 @@ def why_cannot_sit(case: Case, person: Person) -> str:
         return _("is preparing the case")
     # Nobody hears the appeal against their own ruling.
     if sides - {BENCHES[case.state]}:
-        return _("has sat on the other panel in this case")
+        return _("has already sat on the other panel that heard this case")
     return ""
 
 

@@ -54,7 +54,7 @@ def propose_exclusion(move: StepInProgress) -> None:
     if statements and (words := find_name_parts(case, statements[-1])):
         move.doubts.append(
             _(
-                "The member's statement contains %(words)s. Ask the member for one that does not name anybody.",
+                "The member's statement contains %(words)s. Ask the member for a statement that does not name anybody.",
                 words=words,
             )
         )

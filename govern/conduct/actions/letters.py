@@ -38,7 +38,7 @@ def enter_letter(  # noqa: PLR0913 - the fields of its form
     side = Side(party)
     step = list_possible_letters(position_of(case)).get((side, kind))
     if step is None:
-        raise RuleBrokenError(_("The case has moved on. Choose the type of letter again."))
+        raise RuleBrokenError(_("The case has moved to another stage. Choose the type of letter again."))
     if not text:
         _check_scan_is_enough(case, side, kind, files)
     check_date(dated_on, earliest=_earliest_date(case, kind), today=today_here())

@@ -58,7 +58,10 @@ def _check_numbers(case: Case, report: str) -> None:
     numbers.remove(case.number_of(case.newest_report))
     if found := names_in(report, sorted(numbers)):
         raise InputError(
-            _("Leave out %(numbers)s. It would link an anonymous report to one that names the member.", numbers=found)
+            _(
+                "Leave out %(numbers)s, because this would link an anonymous report to a report that names the member.",
+                numbers=found,
+            )
         )
 
 

@@ -33,7 +33,7 @@ OFFERS = {
         _("Accept the complaint"),
         _("Complaint accepted"),
         forms.AdmitForm,
-        _("The member will then be able to read the complaint."),
+        _("Once you accept the complaint, the member will be able to read it."),
         usual=True,
     ),
     Step.REFUSE: Offer(
@@ -107,8 +107,8 @@ OFFERS = {
         _("Linked cases changed"),
         forms.LinkForm,
         _(
-            "Nobody with ties to a party in one case can sit on the panel for the other. The parties "
-            "will not see the link."
+            "Anybody with ties to a party in one case cannot sit on the panel for the other case. The parties "
+            "will not see that the cases are linked."
         ),
     ),
     Step.TAKE_OVER: Offer(
@@ -125,13 +125,19 @@ OFFERS = {
         _("Redact text or withhold a file"),
         _("Redactions or withheld files changed"),
         forms.CoverForm,
-        _("The member and the panel will not see these words and files. You and the complainant still will."),
+        _(
+            "The member and the panel will not see these words and files. You and the complainant will still be "
+            "able to see them."
+        ),
     ),
     Step.REMOVE: Offer(
         _("Delete text or a file"),
         _("Text or files deleted"),
         forms.RemoveForm,
-        _("They will be permanently deleted from what the complainant and the secretariat have sent."),
+        _(
+            "The text and files you choose will be permanently deleted from what the complainant and the "
+            "secretariat have sent."
+        ),
     ),
     Step.ADDRESS: Offer(
         _("Correct or add an address"),
@@ -197,7 +203,7 @@ OFFERS = {
         _("Accept the ruling"),
         _("Ruling accepted"),
         _PLAIN,
-        _("It becomes final when all parties accept it, or after the appeal deadline."),
+        _("The ruling becomes final when all parties have accepted it, or when the appeal deadline has passed."),
         usual=True,
     ),
     Step.APPEAL: Offer(
@@ -231,7 +237,10 @@ OFFERS = {
         _("Publish the report"),
         _("Report published"),
         _PLAIN,
-        _("All members will then be able to read it, as will everybody else if the public pages are on."),
+        _(
+            "All members will be able to read the report once it is published. If the public pages are switched "
+            "on, anybody will be able to read it."
+        ),
         usual=True,
     ),
     Step.REPORT: Offer(
@@ -248,7 +257,7 @@ OFFERS = {
         _("I have read the report"),
         _("Report read"),
         _NOTE,
-        _("If something in it is wrong or identifies you, write a message instead."),
+        _("If anything in the report is wrong or could identify you, write a message instead."),
         usual=True,
     ),
     Step.PLEAD: Offer(
@@ -292,7 +301,10 @@ OFFERS = {
         _("Leave the panel"),
         _("Has left the panel"),
         _REASON,
-        _("Leave if you have any ties to a party or do not have time. You will no longer be able to read the case."),
+        _(
+            "Leave the panel if you have any ties to either party, or do not have time for the case. You will no "
+            "longer be able to read the case."
+        ),
     ),
     Step.DROP_APPEAL: Offer(_("Withdraw the appeal"), _("Appeal withdrawn"), _NOTE),
     Step.LETTER: Offer(
@@ -320,13 +332,13 @@ OFFERS = {
         _("Withdraw the referral of the undertaking"),
         _("Referral of the undertaking withdrawn"),
         _REASON,
-        _("The panel will not rule on it. The earlier rulings still apply."),
+        _("The panel will not rule on whether the undertaking was broken. The earlier rulings still apply."),
     ),
     Step.KEEP_BACK: Offer(
         _("Withhold or withdraw the report"),
         _("Report withheld or withdrawn"),
         forms.WhichReportForm,
-        _("Neither its text nor its result will be public. The ruling still applies."),
+        _("Neither the text of the report nor the result will be public. The ruling still applies."),
     ),
     Step.RESTORE: Offer(
         _("Publish a withdrawn report again"),
@@ -465,7 +477,7 @@ BY_LETTER = {
 }
 """What a printed copy asks of its reader, by the step that the page would offer."""
 PROMISES = {
-    Promise.KEPT: _("The member had said that it complied."),
+    Promise.KEPT: _("The member had declared that it complied with the clause."),
     Promise.OPEN: _("The clause was binding on the member, but the member had not declared compliance by that date."),
     Promise.NOT_IN_FORCE: _("The clause was not yet in force."),
     Promise.EXCEPTION: _("The member had been granted an exception."),

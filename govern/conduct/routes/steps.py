@@ -192,7 +192,13 @@ def _draft(form: StepForm, reading: CaseReading, at: Position) -> Notes:
         del form.claimed
     notes = [_("If you find a breach, Govern proposes “%(measure)s”.", measure=names[proposed_rung(case)])]
     if case.appealed is not None:
-        notes.insert(0, _("This form starts from the first panel's ruling. Change only what you overturn."))
+        notes.insert(
+            0,
+            _(
+                "This form has been filled in with the first panel's ruling. Change only the parts that you are "
+                "overturning."
+            ),
+        )
         form.broken.description = _(
             "If you untick a clause, the member is cleared of that breach, even if nobody appealed against it."
         )
@@ -215,7 +221,9 @@ def _draft(form: StepForm, reading: CaseReading, at: Position) -> Notes:
     # A later round begins when an undertaking is said to be broken.
     if case.round:
         notes.append(_("You decide only whether the undertaking was broken. The first ruling stands."))
-        notes.append(_("If it was broken and the member must still fulfil it, enter it again with a new deadline."))
+        notes.append(
+            _("If the undertaking was broken and the member must still fulfil it, enter it again with a new deadline.")
+        )
     return notes
 
 
@@ -343,9 +351,9 @@ def _report(_form: StepForm, reading: CaseReading, _at: Position) -> Notes:
     if newest.report_number:
         return [
             _(
-                "This will appear separately, as case %(number)s, because only one of the reports names the member."
-                " Do not repeat or refer to the earlier report. If readers could still guess that they belong"
-                " together, withdraw the anonymous one.",
+                "This report will be published separately, as case %(number)s, because only one of the two "
+                "reports names the member. Do not repeat or refer to the earlier report. If readers could still "
+                "guess that the two are connected, withdraw the anonymous one.",
                 number=newest.report_number,
             )
         ]
@@ -366,8 +374,8 @@ def _letter(form: StepForm, reading: CaseReading, at: Position) -> Notes:
         form.text.description = ""
         notes.append(
             _(
-                "If the letter is the complainant's, type what it says without the name."
-                " The member will not get the scan."
+                "If the letter is from the complainant, type what it says but leave out their name. The member "
+                "will not get the scan."
             )
         )
     if at.is_final and at.appeal_by and Step.APPEAL in possible.values():

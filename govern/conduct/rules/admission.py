@@ -30,8 +30,9 @@ def list_doubts(complaint: str, happened_on: date, received_on: date, months: in
     if words := dict.fromkeys([*sensitive_words(complaint), *_RIVALRY.findall(fold(complaint))]):
         doubts.append(
             _(
-                "On hold: the complaint mentions “%(words)s”. Competitors must decide on prices, customers and "
-                "staff independently. Accept it only if it is about a clause, and give the reason.",
+                "This complaint is on hold because it mentions “%(words)s”. Competitors must make their own "
+                "decisions on prices, customers and staff. Accept the complaint only if it is about a clause of "
+                "a standard, and give your reason.",
                 words="”, “".join(words),
             )
         )

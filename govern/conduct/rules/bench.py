@@ -16,7 +16,9 @@ def check_bench(independent: Sequence[bool]) -> None:
     if len(independent) > BENCH:
         raise RuleBrokenError(_("A panel consists of three people. Choose fewer."))
     if independent.count(False) > BENCH // 2:
-        raise RuleBrokenError(_("Only one of the three may act for a member. Choose an independent person."))
+        raise RuleBrokenError(
+            _("Only one of the three panel members may act for a member organisation. Choose an independent person.")
+        )
 
 
 def propose_bench(sitting: Sequence[bool], free: Sequence[tuple[int, bool]]) -> list[int]:

@@ -434,5 +434,7 @@ def check_step(at: Position, step: Step, side: Side) -> None:
     if step in {Step.DRAFT, Step.CONFIRM} and (at.awaited or at.last_word):
         raise RuleBrokenError(_("One of the parties still has time to respond. The panel can rule after that."))
     if step is Step.LAST_WORD and at.bench and not at.awaited:
-        raise RuleBrokenError(_("The panel is no longer waiting for this. Copy your text and send it as a message."))
+        raise RuleBrokenError(
+            _("The panel is no longer waiting for this response. Copy your text and send it as a message instead.")
+        )
     raise RuleBrokenError(_("This step is no longer possible, because the case has moved on. Nothing was saved."))

@@ -39,7 +39,9 @@ def invoice_words(
     if replaced:
         text += _replacement_parts(replaced)
     if invoice.kind == CHARGE and asks_refund_back(invoice):
-        text.append(_("We refunded this amount to you, but the credit behind that refund no longer exists."))
+        text.append(
+            _("We refunded this amount to you from a credit on your account, but that credit no longer exists.")
+        )
     if asked.member_id != invoice.member_id:
         text.append(_("You took over this invoice when %(member)s merged into your organisation.", member=billed))
     if not open_minor:

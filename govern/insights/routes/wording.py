@@ -143,6 +143,6 @@ def write_compliance(shown: Amount, breaches: Amount) -> str:
 TAKING_PART = {
     "votes": _("Votes cast"),
     "meetings": _("Meetings attended"),
-    "dues": _("Quarterly checks with no dues overdue"),
+    "dues": _("Quarterly checks at which no dues were overdue"),
     "tasks": _("Tasks completed"),
 }

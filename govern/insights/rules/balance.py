@@ -7,7 +7,7 @@ from govern.kernel.messages import gettext as _
 from govern.overview.rules.costs import Action, action_named
 
 MEANINGS: Mapping[Action, Message] = {
-    Action.PROMOTION: _("being known and chosen"),
+    Action.PROMOTION: _("making the cluster known, so that patients choose it"),
     Action.SEGMENTATION: _("which patients you want to attract, and what they need"),
     Action.INTEGRATION: _("members working together for the patient"),
     Action.ADMINISTRATION: _("secretariat, rules and accounts"),

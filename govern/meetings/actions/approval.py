@@ -87,8 +87,8 @@ def _ask_to_confirm_corrections(actor: Actor, meeting: Meeting, decided_in: Meet
     if not confirmers:
         raise RuleBrokenError(
             _(
-                "The minutes have changed since that meeting, and nobody else who attended it can confirm them in "
-                "Govern. Approve them after %(day)s instead.",
+                "The minutes have changed since the meeting that approved them, and nobody else who attended "
+                "that meeting can confirm them in Govern. Approve them after %(day)s instead.",
                 day=meeting.corrections_until,
             )
         )

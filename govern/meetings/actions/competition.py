@@ -19,9 +19,9 @@ def competition_statement() -> str:
     """Return the statement that is read out in every meeting: the cluster's own, or the usual one in its language."""
     return get_cluster().competition_statement or in_cluster_language(
         _(
-            "We compete with each other. Nobody here may discuss the prices, discounts, market "
-            "shares, customers or plans of individual members. If somebody does, object, have it "
-            "minuted, and leave if it continues."
+            "We are competitors. Nobody at this meeting may discuss the prices, discounts, market shares, "
+            "customers or plans of individual members. If anybody does, you should object, ask for your "
+            "objection to be recorded in the minutes, and leave if the discussion continues."
         )
     )
 
@@ -45,7 +45,7 @@ def release_item(actor: Actor, item: AgendaItem, *, reason: str) -> None:
     sentences = blocking_sentences(item, *words_to_vote(item.meeting_id).get(item.id, ()))
     words = words_to_release(item, sentences)
     if not words:
-        raise RuleBrokenError(_("This item does not need competition clearance."))
+        raise RuleBrokenError(_("This item does not need competition law clearance."))
     reason = reason.strip()
     if not reason and is_own_purchase(item) and not sentences:
         reason = in_cluster_language(_("A purchase by the cluster itself"))

@@ -32,7 +32,7 @@ def propose_item(actor: Actor, body: Body, *, title: str, purpose: str, demands:
     # A title like "Any other business" is refused.
     check_subject(title)
     if not purpose.strip():
-        raise InputError(_("Say what the body should do."))
+        raise InputError(_("Say what you want the governing body to do."))
     if demands and (body.kind is not BodyKind.ASSEMBLY or not body.demand_percent):
         raise InputError(_("Members cannot request a meeting of this body. Propose the item without the request."))
     fields = {"title": title.strip(), "purpose": purpose.strip(), "by": actor.signature, "user_id": actor.user_id}

@@ -174,7 +174,7 @@ def _quote_version(version: DocumentVersion) -> list[Item]:
     may_quote = version.earlier is not None and not version.earlier.in_doubt
     if may_quote and version.differences:
         return [quote_difference(each) for each in version.differences]
-    return [Item(_("There is a new document. Read it in full."))]
+    return [Item(_("A new version of the document has been uploaded. Read it in full."))]
 
 
 def _list_unconfirmed(meeting: Meeting, guarded: Collection[int]) -> list[Item]:

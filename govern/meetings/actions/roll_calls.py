@@ -84,7 +84,10 @@ def check_second_call_unfixed(meeting: Meeting, new_time: datetime | None) -> No
     """Refuse to change whether or when the second call opened, once a decision or a vote in the room rests on that."""
     if any(not decided.annulled_at for decided in list_decided(meeting.id, ~IS_DRAFT)):
         raise RuleBrokenError(
-            _("Decisions of this meeting have been confirmed. Undo them before you change the second call.")
+            _(
+                "Decisions made at this meeting have already been confirmed. Undo them before you change whether "
+                "the meeting was held on second call."
+            )
         )
     earlier = min(moment for moment in (meeting.second_call_at, new_time) if moment is not None)
     for row in list_meeting_votes(meeting.id):

@@ -59,7 +59,7 @@ def _check_competition(original: str, title: str) -> None:
     if added:
         raise InputError(
             _(
-                "A correction cannot add words that need a competition law check: %(words)s.",
+                "You cannot use a correction to add words that would need a competition law check: %(words)s.",
                 words=", ".join(added),
             )
         )

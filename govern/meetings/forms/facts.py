@@ -158,7 +158,12 @@ def _list_faults(mark: ParagraphMark, form: MarkedForm) -> list[str]:
         form.heading.errors = [_("Choose the item, or type its title.")]
     faults = [str(error) for field in form for error in field.errors]
     if mark.paragraphs and not mark.is_placed:
-        faults.append(_("This paragraph has changed since you marked it. Remove the mark, and mark the new one."))
+        faults.append(
+            _(
+                "This paragraph has changed since you marked it. Remove the mark, then mark the new version of "
+                "the paragraph."
+            )
+        )
     return faults
 
 

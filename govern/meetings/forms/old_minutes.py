@@ -23,7 +23,7 @@ MEANINGS = {
         "Assembly minutes: all members, office holders, departments and observers. Another body's"
         " minutes: those who sit on it, the secretariat and auditors."
     ),
-    Readers.BODY: _l("As above, but not departments, observers or the treasurer."),
+    Readers.BODY: _l("The same people as above, except government departments, observers and the treasurer."),
     Readers.KEEPERS: _l("For minutes that mention prices, disputes or staff matters."),
 }
 

@@ -332,8 +332,8 @@ class DecisionChecker:
         if decided.paragraphs and has_lost_paragraph(decided, self._documents):
             raise RuleBrokenError(
                 _(
-                    "The paragraph this decision is based on is not in the minutes that were sent. Send the "
-                    "minutes, or edit the decision."
+                    "The paragraph this decision is based on is not in the version of the minutes that was sent "
+                    "out. Send the current minutes, or edit the decision."
                 )
             )
         if checked.correction:

@@ -32,8 +32,9 @@ from govern.voting.votes.rules.minuted import Shortfall, StatedOutcome, StatedRe
 
 NOBODY_CHOSEN = _("Enter who was elected for at least one seat.")
 NOBODY_UNELECTED = _(
-    "Nobody can confirm their own election, and no other voter who attended can sign in. Under People, invite "
-    "one as their member's voting representative or deputy, with the name that is on the attendance list."
+    "Nobody can confirm their own election, and none of the other voters who attended can sign in. Go to People "
+    "and invite one of them as their member's voting representative or deputy, using the name shown on the "
+    "attendance list."
 )
 
 

@@ -139,7 +139,8 @@ def _faults(
             yield text, url_for(".release", agenda_item_id=item.id)
     if not notice.recipients:
         text = _(
-            "Nobody can be invited yet: either nobody belongs to this body, or nobody has accepted their invitation."
+            "Nobody can be invited to the meeting yet. Either this governing body has no members, or none of "
+            "them has accepted their invitation to Govern."
         )
         yield text, url_for("bodies.show", body_id=meeting.body_id)
 

@@ -255,8 +255,8 @@ class FactsPage:
         if describe_document_doubts(self.latest, self.readers, asked_about) and not request.form.get("not_secret"):
             raise InputError(
                 _(
-                    "Upload the main document without the confidential content. If it has none, tick the box "
-                    "below the warning."
+                    "Upload the main document without the confidential content. If the document contains nothing "
+                    "confidential, tick the box below the warning."
                 )
             )
         if not sends:

@@ -97,8 +97,8 @@ def describe_document_doubts(
         if item.id in readers.kept_from:
             doubts.append(
                 _(
-                    "Anything the main document says about “%(title)s” will be seen by all its readers. Govern "
-                    "does not remove anything from it.",
+                    "Everybody who can read the main minutes document will see anything it says about "
+                    "“%(title)s”. Govern does not remove anything from the document.",
                     title=item.shown_title,
                 )
             )

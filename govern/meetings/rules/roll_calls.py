@@ -55,7 +55,8 @@ def check_times(
         if moment < opened_at or is_after_end:
             raise InputError(
                 _(
-                    "A vote or the second call began on %(moment)s. Enter times that show the meeting was open then.",
+                    "A vote or the second call began on %(moment)s. Enter opening and closing times that include "
+                    "that moment.",
                     moment=moment,
                 )
             )

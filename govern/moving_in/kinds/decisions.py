@@ -51,14 +51,16 @@ COLUMNS = (
         "ended_on",
         _("No longer in force from"),
         Holds.DAY,
-        hint=_("Only if the decision has been replaced or revoked."),
+        hint=_("Fill this in only if the decision has been replaced or revoked."),
     ),
     Column(
         "confidential",
         _("Confidential"),
         hint=_("Enter yes if only the governing body that took the decision may read it."),
     ),
-    Column("votes_for", _("Votes for"), hint=_("The counts are added below the text."), rare=True),
+    Column(
+        "votes_for", _("Votes for"), hint=_("The numbers of votes are added below the text of the decision."), rare=True
+    ),
     Column("votes_against", _("Votes against"), rare=True),
     Column("abstentions", _("Abstentions"), rare=True),
 )
@@ -105,7 +107,7 @@ def plan_decisions(_actor: Actor, rows: Sequence[Row]) -> Plan[NewDecision]:
                 continue
             remark = ""
             if decision.number and numbered.number != decision.number:
-                remark = _("Another decision has this number, so the date will be added.")
+                remark = _("Another decision already has this number, so the date will be added to tell them apart.")
             outcome = OUTCOMES[decision.outcome].word
             plan.add(row, numbered, remark, number=numbered.number, body=body.name, outcome=outcome)
     if not has_results:

@@ -87,7 +87,10 @@ def plan_offices(actor: Actor, rows: Sequence[Row]) -> Plan[Office]:
     planner.note_those_staying()
     if any(office.seat and office.seat.id and office.row["first_day"] < planner.today for office in plan.items):
         plan.notes.append(
-            _("Attendance lists in draft minutes will follow these dates. Check their quorum and who chaired.")
+            _(
+                "The attendance lists in draft minutes will be updated to match these dates. Check the quorum "
+                "and the chair shown in those minutes."
+            )
         )
     new_bodies = [body.name for body in planner.bodies if body.id is None]
     if new_bodies:
@@ -96,7 +99,8 @@ def plan_offices(actor: Actor, rows: Sequence[Row]) -> Plan[Office]:
     if endless:
         plan.notes.append(
             _(
-                "Later terms in %(names)s will have no end date until you set their length under Board and committees.",
+                "Future terms of office in %(names)s will have no end date until you set their length under "
+                "Board and committees.",
                 names=endless,
             )
         )
@@ -399,9 +403,12 @@ class _Planner:
             return []
         officer = _find_officer(row)
         if officer == Role.TREASURER or read_answer(row, KEEPS_BOOKS):
-            return [_("has a seat only: you can give the seat the role of treasurer on its page")]
+            return [_("gets only the seat: you can add the role of treasurer on the seat's page")]
         if officer:
-            how = _("has a seat only: to let them read the accounts, add a second row with the same office and no body")
+            how = _(
+                "gets only the seat: to let this person read the accounts, add a second row with the same office "
+                "and leave the governing body empty"
+            )
             return [how]
         return []
 

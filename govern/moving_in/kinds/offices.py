@@ -60,7 +60,12 @@ COLUMNS = (
         expected=True,
     ),
     Column("first_day", _("Start date"), Holds.DAY, required=True),
-    Column("last_day", _("Last day"), Holds.DAY, hint=_("Leave empty for the body's usual term.")),
+    Column(
+        "last_day",
+        _("Last day"),
+        Holds.DAY,
+        hint=_("Leave this empty to use the governing body's usual term of office."),
+    ),
     Column("email", _("Email address"), hint=_("Required for current office holders."), expected=True),
     Column("document", _("Appointment document"), rare=True),
     Column(
@@ -70,7 +75,12 @@ COLUMNS = (
         rare=True,
     ),
     Column("position", _("Seat number"), rare=True),
-    Column("chair", _("Chairs the body"), hint=_("If left empty, yes is assumed for a president or chair."), rare=True),
+    Column(
+        "chair",
+        _("Chairs the body"),
+        hint=_("If you leave this empty, Govern assumes yes for a president or chair."),
+        rare=True,
+    ),
     Column("votes", _("Seat has a vote"), rare=True),
     Column("member", _("Seat belongs to"), rare=True),
     Column("body_kind", _("Kind of body"), hint=_("Board, committee, panel or appeal."), rare=True),
@@ -78,7 +88,7 @@ COLUMNS = (
     Column(
         "other_office",
         _("Other office"),
-        hint=_("For example, the treasurer. An election to ordinary seats does not fill it."),
+        hint=_("An office such as treasurer, which is not filled by an election to ordinary seats."),
         rare=True,
     ),
     Column(KEEPS_BOOKS, _("Carries the role of treasurer"), rare=True),

@@ -39,7 +39,12 @@ from govern.web.forms import Required
 
 COLUMNS = (
     Column("member", _("Member"), required=True, hint=_("The member's code or name.")),
-    Column("reference", _("Invoice number"), hint=_("Repeat the number for each instalment."), longest=LONGEST),
+    Column(
+        "reference",
+        _("Invoice number"),
+        hint=_("If an invoice has several instalments, repeat its number in each row."),
+        longest=LONGEST,
+    ),
     Column("dated_on", _("Invoice date"), Holds.DAY),
     Column("due_on", _("Due"), Holds.DAY, hint=_("Required for every debt.")),
     Column("amount", _("Open amount"), Holds.AMOUNT, required=True, hint=_("Use a minus sign for a credit.")),
@@ -161,7 +166,7 @@ def _describe(items: Sequence[OpenItem]) -> list[str]:
     credit = Money(-sum(item.amount_minor for item in items if item.amount_minor < 0), currency)
     return [
         _("Members owe %(owed)s and have paid %(ahead)s in advance.", owed=debt, ahead=credit),
-        _("Nobody will get an email. A debt that is long overdue will suspend the member's voting rights."),
+        _("Nobody will get an email. If a debt is long overdue, the member's voting rights will be suspended."),
     ]
 
 

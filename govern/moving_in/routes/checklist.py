@@ -48,10 +48,10 @@ def list_steps() -> list[Step]:
     today = today_here()
     imported = count_imported()
     recorded, waiting = count_earlier()
-    hint = _("Including former members and voting representatives.")
+    hint = _("This includes former members and voting representatives.")
     steps = [Step(_("Members"), hint, url_for("members.imports"), len(list_roll(today)))]
     # Before the opening balances, because a debt without a number of its own gets the next one.
-    hint = _("Continue from your last invoice and decision.")
+    hint = _("Continue numbering from your last invoice and your last decision.")
     href = url_for("overview.numbering", moving_in=1)
     steps.append(Step(_("Numbering"), hint, href, is_answered=is_numbering_confirmed(today.year)))
     for kind in list_kinds():

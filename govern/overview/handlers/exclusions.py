@@ -59,12 +59,17 @@ def propose_exclusions(actor: Actor, late: Sequence[Exclusion]) -> None:
             "or pass the debt to a debt collector."
         )
 
-    sentences = [_("In arrears for longer than the fee scale allows: %(names)s.", names=_names(subjects[:NAMED]))]
+    sentences = [
+        _(
+            "These members have been in arrears for longer than the fee scale allows: %(names)s.",
+            names=_names(subjects[:NAMED]),
+        )
+    ]
     if len(subjects) > NAMED:
         sentences.append(
             ngettext(
-                "%(num)s more is on the reminders page.",
-                "%(num)s more are on the reminders page.",
+                "%(num)s more member is listed on the reminders page.",
+                "%(num)s more members are listed on the reminders page.",
                 len(subjects) - NAMED,
             )
         )
@@ -79,8 +84,8 @@ def propose_exclusions(actor: Actor, late: Sequence[Exclusion]) -> None:
         if len(former) > NAMED:
             sentences.append(
                 ngettext(
-                    "%(num)s more is on the reminders page.",
-                    "%(num)s more are on the reminders page.",
+                    "%(num)s more member is listed on the reminders page.",
+                    "%(num)s more members are listed on the reminders page.",
                     len(former) - NAMED,
                 )
             )

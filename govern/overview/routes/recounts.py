@@ -27,7 +27,7 @@ def recount(corrected: Corrected) -> Response:
 
     if submitted(form, confirm, _("Result of a decision confirmed")):
         return redirect(url_for(".decision", decision_id=corrected.decision.number), code=303)
-    both_counts = [(_("Declared"), corrected.before), (_("Result with the current counting method"), corrected.now)]
+    both_counts = [(_("Declared"), corrected.before), (_("Result using the current counting method"), corrected.now)]
     return page(
         "overview/recount.html",
         form=form,

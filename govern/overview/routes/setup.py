@@ -49,13 +49,15 @@ WAYS = {
     ),
     SetupStep.HOLIDAYS: Way(
         lambda: _("Add holidays"),
-        lambda: _("they do not count towards deadlines set in working days"),
+        lambda: _("holidays are not counted in deadlines that are set in working days"),
         "cluster.holidays",
         "calendar",
     ),
     SetupStep.CATEGORIES: Way(
         lambda: _("Set up categories"),
-        lambda: _("a college is a group of members that votes separately; members without one have no vote"),
+        lambda: _(
+            "a college is a group of members that votes separately; members that are not in a college have no vote"
+        ),
         "members.categories",
         "folder",
     ),

@@ -30,8 +30,8 @@ def ask_about_record(paper_vote_id: int) -> Question:
 def ask_about_undo(paper_vote_id: int) -> Question:
     paper_vote = get_paper_vote(paper_vote_id)
     note = _(
-        "Two people can undo this record as long as nothing depends on it. "
-        "Anything it brought into force will then no longer apply."
+        "Two people together can undo this record, as long as nothing else depends on it. Anything it brought "
+        "into force will then no longer apply."
     )
     return Question(
         _("Agree and undo"),

@@ -48,7 +48,12 @@ def check_question(question: Question, today: date) -> None:
     if question.closes_on < today:
         raise InputError(_("The deadline for responses cannot be in the past."))
     if len(question.markets) > MOST_MARKETS:
-        raise InputError(_("List up to %(most)s markets. Small ones could not be shown anyway.", most=MOST_MARKETS))
+        raise InputError(
+            _(
+                "List up to %(most)s markets. The figures for small markets could not be shown in any case.",
+                most=MOST_MARKETS,
+            )
+        )
     seen = set()
     for market in question.markets:
         if len(market) > LONGEST_MARKET:

@@ -58,7 +58,10 @@ def compare_facts(seat: Seat, new: SeatFacts, first_day: date) -> list[Fact]:
         Fact(_("Start date"), first_day),
         Fact(
             _("Note"),
-            _("Votes that have already opened and decisions that are confirmed keep their original voters."),
+            _(
+                "The list of voters will not change for votes that have already opened or decisions that have "
+                "been confirmed."
+            ),
             wraps=True,
         ),
     ]

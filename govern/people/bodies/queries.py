@@ -240,7 +240,9 @@ def list_seat_doubts(day: date) -> dict[Seat, list[str]]:
         has_other_kind = proposed.kind not in {seat.kind, SeatKind.ORDINARY}
         has_unlikely_vote = seat.votes and not proposed.votes
         if not seat.is_chair and (has_other_kind or has_unlikely_vote):
-            sentences.append(_("The seat's name suggests: %(facts)s.", facts=proposed.words))
+            sentences.append(
+                _("Judging by its name, this seat should be set up as follows: %(facts)s.", facts=proposed.words)
+            )
         if sentences:
             doubts[seat] = sentences
     return doubts

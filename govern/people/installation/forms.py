@@ -66,7 +66,7 @@ class LastNumberField(StringField):
     """The last number that a series gave in a year. It is never filled in beforehand: the copy cannot know it."""
 
     def __init__(self, series: Series, year: int, **bound: Any) -> None:
-        hint = _("This copy has no numbers of this type. Enter 0 if none were issued.")
+        hint = _("This restored copy contains no numbers of this type. Enter 0 if none were issued.")
         if known := last_number(series.name, year):
             hint = _("The last number in this copy is %(number)s.", number=series.write(year, known))
         super().__init__(f"{series.label} ({year})", description=hint, **bound)
@@ -92,8 +92,8 @@ class RestoreForm(FlaskForm):
     """Whether anything was lost. ``restore_form`` adds a field for each series and year."""
 
     used = RadioField(
-        _l("Did the original keep running after the backup?"),
-        [InputRequired(_l("Choose whether the original kept running after the backup."))],
+        _l("Did the original installation keep running after the backup was made?"),
+        [InputRequired(_l("Choose whether the original installation kept running after the backup was made."))],
         choices=[SelectChoice("yes", _l("Yes, or I am not sure")), SelectChoice("no", _l("No, it was stopped first"))],
     )
 

@@ -73,7 +73,7 @@ def declare_owner(actor: Actor, draft: InterestDraft, member_ids: Sequence[int])
         draft = replace(draft, counterparty=Counterparty.MEMBER, member_id=owner_id)
     owned_ids = sorted({member_id for member_id in member_ids if member_id != owner_id})
     if not owned_ids:
-        raise InputError(_("A member cannot own itself. Make the entry for the member that is owned."))
+        raise InputError(_("A member cannot own itself. Record this for the member that it owns instead."))
     for member_id in owned_ids:
         declare(actor, draft, member_id=member_id)
 
@@ -191,7 +191,7 @@ def _confirm(actor: Actor) -> None:
 def ask_yearly(actor: Actor, since: date | None) -> None:
     """Ask everybody for yearly confirmations from the start of the day ``since``; with None, stop asking."""
     if not rules.may_manage_interests(actor):
-        raise NotAllowedError(_("The secretariat sets the date from which confirmations are required."))
+        raise NotAllowedError(_("The secretariat sets the date from which people must confirm their interests."))
     duty = db.session.get(InterestDuty, 1)
     asked_before = duty.asked_at if duty else None
     if since is not None:

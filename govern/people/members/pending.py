@@ -31,8 +31,8 @@ COMPOSITION = PendingKind(
     icon="triangle-alert",
     action=_("View"),
     headline_for_many=lambda num: ngettext(
-        "The membership falls short of %(num)s required minimum",
-        "The membership falls short of %(num)s required minimums",
+        "%(num)s requirement for the minimum number of members is not met",
+        "%(num)s requirements for the minimum number of members are not met",
         num,
     ),
 )

@@ -67,8 +67,8 @@ def mail_undone(actor: Actor, review: Correspondence, letter: Letter, *, tells_a
         if is_suspended:
             text.append(
                 _(
-                    "Anything under review or objected to is suspended, even if you were told it was in force. "
-                    "Action already taken remains valid."
+                    "Anything that is under review or subject to an objection is suspended, even if you were "
+                    "told it was in force. Any action already taken remains valid."
                 )
             )
         if reads_words(reader, review):
@@ -127,7 +127,7 @@ def _write_letter(review: Correspondence, letter: Letter, parts: Sequence[Letter
             _("The suspended part does not apply until the objection is lifted. Action already taken remains valid.")
         )
     if LetterEffect.LIFTED in effects:
-        text.append(_("From %(day)s, this department no longer blocks that part.", day=today_here()))
+        text.append(_("From %(day)s, this department no longer blocks that part of the decision.", day=today_here()))
     if LetterEffect.PAUSED in effects:
         text.append(_("The review period is paused until the secretariat replies."))
     if reader.is_liaison:

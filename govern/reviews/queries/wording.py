@@ -41,7 +41,7 @@ EFFECTS = {
     LetterEffect.LIFTED: _("Objection lifted"),
     LetterEffect.PAUSED: _("Deadline paused"),
     LetterEffect.OVERTAKEN: _("Already answered by a later letter"),
-    LetterEffect.WAITS: _("Counts as agreed once a second person confirms the entry"),
+    LetterEffect.WAITS: _("Will count as the department's agreement once a second person confirms the entry"),
     LetterEffect.REFUSED: _("Not confirmed, so it does not count"),
     LetterEffect.UNDONE: _("Entered by mistake, so it does not count"),
 }

@@ -86,7 +86,11 @@ def say_saved(letter: Letter) -> Response:
     effects = {part.effect for part in letter.parts if part.named}
     if LetterEffect.OVERTAKEN in effects:
         flash_message(
-            _("The letter has been saved. The review was already answered by a letter with a later date."), kind="warn"
+            _(
+                "The letter has been saved. The department had already responded to this review in a letter with "
+                "a later date."
+            ),
+            kind="warn",
         )
     elif letter.kind is LetterKind.OBJECTS and effects == {LetterEffect.NOTED}:
         flash_message(

@@ -131,7 +131,7 @@ def _write(
         else:
             parts.append(_ask_for_clauses(member, count, due_on))
     if not due:
-        parts.append(_("%(name)s has no clauses to answer.", name=member.name))
+        parts.append(_("There are no clauses that %(name)s needs to respond to.", name=member.name))
     items = [Item(proof.title, note=proof.name_of_other_side(member.id)) for proof in lost]
     parts.append(
         Listing(items, _("Evidence and agreements that no longer count because clauses were changed or deleted"))

@@ -78,7 +78,10 @@ def _check_not_answered(member_id: int, questions: Sequence[Question]) -> None:
         if question.address in own:
             code = question.clause.code
             raise RuleBrokenError(
-                _("The member has answered %(code)s in Govern. Only the member can change that answer.", code=code)
+                _(
+                    "The member has already responded to %(code)s in Govern. Only the member can change its answer.",
+                    code=code,
+                )
             )
 
 

@@ -31,7 +31,7 @@ def end_evidence(actor: Actor, proof: Proof, last_day: date | None = None) -> No
     elif last_day < proof.first:
         raise InputError(_("The end date is before the start date. Change one of them."))
     elif proof.last and last_day >= proof.last:
-        raise InputError(_("It already ends on %(day)s. Choose an earlier date.", day=shown(proof.last)))
+        raise InputError(_("This is already due to end on %(day)s. Choose an earlier date.", day=shown(proof.last)))
     for piece in _list_rows(proof):
         _set_last_day(actor, piece, last_day)
         if last_day < today:
@@ -92,6 +92,8 @@ def _write_ending(actor: Actor, piece: Evidence, last_day: date) -> MailText:
 
 def _write_undoing(actor: Actor, piece: Evidence) -> MailText:
     text = _(
-        "%(by)s no longer wants to end the agreement. If it no longer applies, end it yourself.", by=actor.signature
+        "%(by)s no longer wants to end the agreement. If you think the agreement no longer applies, you can end "
+        "it yourself.",
+        by=actor.signature,
     )
     return _("Agreement reinstated: %(title)s", title=piece.title), text, _("See the agreement")

@@ -54,7 +54,10 @@ def record_change(actor: Actor, instrument: Instrument, *, article: str, from_on
             all_clauses += clauses
     if not affected:
         raise InputError(
-            _("No clause in force is based on %(name)s. Enter it as it appears in the clauses.", name=name)
+            _(
+                "No clause in force is based on %(name)s. Enter the name of the law as it appears in the clauses.",
+                name=name,
+            )
         )
     _code, _space, article = name.partition(" ")
     change = SourceChange(

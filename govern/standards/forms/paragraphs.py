@@ -141,7 +141,8 @@ class ParagraphForm(EditForm, PassageForm):
     judged = TextAreaField(_l("Assessment criteria"), [Length(max=LONGEST)])
     proof = StringField(_l("Evidence"), [Length(max=LONGEST)])
     partner_categories = CheckboxList(
-        _l("Requires an agreement with"), description=_l("One partner from any of the categories you select is enough.")
+        _l("Requires an agreement with"),
+        description=_l("An agreement with one partner from any of the selected categories is enough."),
     )
     partner = BooleanField(_l("If no category is selected, require an agreement with any member"))
     sources = FieldList(FormField(SourceFields), max_entries=10)

@@ -49,7 +49,7 @@ def _find_unfinished(courses: Sequence[Course], motion: Motion) -> list[str]:
     if course is None or not course.is_editable:
         return []
     if course.edition.revision:
-        return [_("A revised text is waiting. Select “Edit the text”, then confirm it or delete it.")]
+        return [_("A revised text is waiting to be confirmed. Select “Edit the text”, then confirm or delete it.")]
     earlier = find_earlier(courses, course.edition)
     follows = read_notes(motion.text).follows
     if follows and (earlier is None or earlier.edition.label != follows):

@@ -185,7 +185,10 @@ def _naming(draft: Draft) -> dict[str, Any]:
         return {"asks_name": False}
     hint = None
     if not document_of(draft.text):
-        hint = _("Check this. The first line of a text is often the organisation's name, or only half the title.")
+        hint = _(
+            "Check that this name is correct. The first line of a text is often the organisation's name, or only "
+            "part of the title."
+        )
     if has_namesake(draft.standard, draft.standard.title):
         hint = _("Another standard has this name. If this text replaces it, draft a new edition of that one instead.")
     return {"asks_name": True, "name_hint": hint}

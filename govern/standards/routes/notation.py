@@ -209,7 +209,7 @@ def within(passage: str, text: str) -> str | None:
     source = clause_wording.source(common)
     words = clause_wording.markdown(block, without=[(_("Source"), source)])
     if block.clause.code == first_code:
-        words += f"\n*{_('Source for all clauses that do not have their own')}:* {source}"
+        words += f"\n*{_('Source for all clauses that do not have a source of their own')}:* {source}"
     return words
 
 

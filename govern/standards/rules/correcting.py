@@ -270,7 +270,9 @@ class Corrector:
     def _separate(self, index: int, done: LineCorrection) -> None:
         seam = self._find_seam(index, done)
         if seam is None:
-            raise RuleBrokenError(_("This paragraph has since changed. Edit it to separate the lines."))
+            raise RuleBrokenError(
+                _("This paragraph has been changed since the lines were joined. To separate them, edit the paragraph.")
+            )
         at, head, tail = seam
         joined = self._block(at)
         if done.line != WHOLE:

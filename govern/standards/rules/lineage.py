@@ -109,8 +109,8 @@ def correct(
             if not answer_again and not origins[code].keeps_answers:
                 raise InputError(
                     _(
-                        "%(code)s has a different level, figure, evidence requirement or partner. Select “Answer "
-                        "again”.",
+                        "The level, a figure, the evidence required or the partner required has changed in "
+                        "clause %(code)s. Select “Answer again”.",
                         code=code,
                     )
                 )

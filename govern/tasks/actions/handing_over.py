@@ -33,7 +33,7 @@ def list_named_tasks(actor: Actor, user: User) -> Iterator[Belonging]:
     for task in db.session.scalars(statement.where(is_readable_by(actor)).order_by(Task.id)).all():
         detail = _("If no successor can take it over, the task stays with its owner.")
         if is_part_for_seat(task):
-            detail = _("Their part of a shared task. It will be cancelled.")
+            detail = _("This is their part of a shared task. It will be cancelled.")
         elif is_personal(task) and task.parent_id is not None:
             detail = _("Their part of a shared task. It stays open until somebody cancels it or marks it as done.")
         elif is_personal(task):

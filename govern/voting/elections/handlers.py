@@ -123,7 +123,10 @@ def check_room(vote: Vote, planned: Opening) -> None:
         return
     if not is_added_up(planned.asked.frozen):
         raise RuleBrokenError(
-            _("Ranks, points and votes weighted by dues cannot be counted by entering totals. Vote on phones.")
+            _(
+                "You cannot enter totals for a vote that uses ranks, points or votes weighted by dues. Ask "
+                "people to vote on their phones instead."
+            )
         )
 
 

@@ -42,7 +42,12 @@ class NeedlessFeesError(QuestionError):
     """The slip has caused fees, and nobody has said yet whether to cancel them. ``fees``: a name by invoice."""
 
     def __init__(self, fees: Mapping[int, str]) -> None:
-        super().__init__(_("Nothing has been saved yet. Choose whether to cancel the fees that this mistake caused."))
+        super().__init__(
+            _(
+                "Nothing has been saved yet. Choose whether to cancel the fees that were charged because of this "
+                "mistake."
+            )
+        )
         self.fees = fees
 
 

@@ -192,7 +192,9 @@ class BookingForm(FlaskForm):
 
         open_rows = [row for row in rows if not row.minor]
         if len(open_rows) > 1:
-            raise InputError(_("Enter the amount of each part. You can leave one empty to give it the remainder."))
+            raise InputError(
+                _("Enter the amount of each part. If you leave one amount empty, that part will get whatever is left.")
+            )
         for row in open_rows:
             parts = [*_with_rest(row, parts, total_minor, ticked), *parts]
         returned = [offer.parts[0] for offer in ticked if offer.is_return]

@@ -127,7 +127,7 @@ def _recall_accounts(
             (not recalled.is_steady and not recalled.is_refund, _("but it may be for something else this time")),
             (line_id in maybe_dues, _("but it may be a member's dues")),
             (line_id in returns, _("but it may be a returned payment")),
-            (line_id in uses and not uses[line_id], _("but open it to choose the budget line")),
+            (line_id in uses and not uses[line_id], _("but you will need to open it and choose a budget line")),
         )
         doubts = [doubt for applies, doubt in reasons_to_doubt if applies]
         proposals[line_id] = _propose(row, recalled, purpose, uses.get(line_id), doubts)

@@ -130,7 +130,7 @@ def _match_by_sum(waiting: _Waiting, line: Received, day: date) -> _Match | None
         # The text names a debit that is not among these, so the equal sum may be chance.
         sure = False
     reason = _(
-        "matches the exact total of our direct debit %(batch)s dated %(day)s",
+        "the amount is exactly the total of our direct debit batch %(batch)s, dated %(day)s",
         batch=chosen[0].message,
         day=chosen[0].collect_on,
     )

@@ -217,7 +217,9 @@ def start_deferral(actor: Actor, relief: Relief) -> None:
     asked_minor = standing.owed_minor - standing.deferred_minor
     minor = sum_to_defer(asked_minor, relief.percent, relief.amount_minor)
     if not minor or relief.valid_to < first_day:
-        raise RuleBrokenError(_("There is nothing left to defer, or the end date has passed. Refuse this concession."))
+        raise RuleBrokenError(
+            _("There is nothing left to defer, or the end date has passed, so you need to refuse this concession.")
+        )
     defer(actor, relief, first_day, minor)
 
 

@@ -197,7 +197,7 @@ def reschedule(actor: Actor, relief: Relief, *, on: date) -> None:
     late = [item for item in list_open_items(on, relief.member_id) if item.due_on < on]
     if not late:
         raise RuleBrokenError(
-            _("Nothing is overdue any more, so there is nothing to pay in instalments. Refuse the plan.")
+            _("Nothing is overdue any more, so there is nothing to pay in instalments. Refuse the payment plan.")
         )
     days = months_from(max(relief.valid_from, on), relief.parts)
     document = f"plan {relief.id}, approved by {relief.approved_by}"

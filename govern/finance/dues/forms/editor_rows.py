@@ -127,7 +127,9 @@ def _add_bands(walk: Walk, row: FeeRow) -> None:
             walk.fields[f"{place}-rate"] = _cell(_l("Amount per unit"), number_for_form(step.get("rate", "")))
     walk.fields[f"{row.bands}-pasted"] = TextAreaField(
         _l("Or paste the table"),
-        description=_l("One band on each line, with its amount last. This replaces the rows."),
+        description=_l(
+            "Enter one band per line, with the amount at the end. What you paste will replace the existing rows."
+        ),
     )
 
 

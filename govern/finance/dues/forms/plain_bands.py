@@ -120,7 +120,10 @@ def _check_rates(part: editing.Node, path: str) -> dict[str, list[str]]:
     for number, step in enumerate(part["steps"], 1):
         amount = read_formula(step.get("amount") or "0", "", Faults()).number or Fraction(0)
         if step.get("rate") and amount < highest:
-            fault = _("A larger member would pay less. Raise this amount, or clear it and choose “Band by band”.")
+            fault = _(
+                "A larger member would pay less than a smaller one. Raise this amount, or clear it and choose "
+                "“Band by band”."
+            )
             return {f"{path}-steps-{number}-amount": [_in_row(number, InputError(fault))]}
         highest = max(highest, amount)
     return {}

@@ -72,7 +72,7 @@ class Shape(NamedTuple):
 
 ROUNDING = (
     Spot("rounding-mode", _l("Rounding"), "choice", MODES),
-    Spot("rounding-to", _l("Rounded to"), hint=_l("An increment, such as 10.")),
+    Spot("rounding-to", _l("Rounded to"), hint=_l("The amount to round to, such as 10.")),
 )
 COUNT_HINT = _l("A unit such as beds, or a formula.")
 STEPS = Rows(
@@ -99,7 +99,7 @@ COMPONENT_MORE = (
     *ROUNDING,
     Spot(
         "part",
-        _l("Treatment in concessions"),
+        _l("How concessions apply to this part"),
         "choice",
         (("", _l("Default")), ("fixed", _l("Fixed part")), ("variable", _l("Variable part"))),
     ),
@@ -125,9 +125,11 @@ ASKED_MODE = MODE._replace(choices=(("", _l("Choose")), ("whole", MODE.choices[0
 """In the table nothing is chosen in advance, because each way gives another fee."""
 PER = (
     Spot("per", _l("Charged per")),
-    Spot("count", _l("How to count part blocks"), "choice", COUNTS),
+    Spot("count", _l("How to count incomplete blocks"), "choice", COUNTS),
 )
-PERCENT = Spot("of", _l("Of"), "names", hint=_l("Enter a billing unit, or leave empty to use the fee so far."))
+PERCENT = Spot(
+    "of", _l("Of"), "names", hint=_l("Enter a billing unit, or leave this empty to use the fee calculated so far.")
+)
 COMPONENTS = {
     "fixed": Shape((Spot("fixed", _l("Amount")),), more=COMPONENT_MORE),
     "per_unit": Shape(
@@ -280,13 +282,13 @@ RELIEF = Shape(
     (
         Spot("name", _l("Name")),
         Spot("when", _l("Only when"), hint=_l("A condition, such as start_up.")),
-        Spot("annual_fees", _l("Duration in annual fees")),
+        Spot("annual_fees", _l("Number of annual fees it applies to")),
         Spot("share", _l("Share of the fee to pay"), hint=_l("For example, 1/2 or 0.")),
     ),
     more=(
         Spot("category", _l("Applies to these categories"), "categories"),
         Spot("months", _l("Duration in months")),
-        Spot("until", _l("Until"), hint=_l("A condition that ends the concession.")),
+        Spot("until", _l("Until"), hint=_l("The concession ends when this condition is met.")),
         Spot("fixed", _l("Share of the fixed part to pay")),
         Spot("variable", _l("Share of the variable part to pay")),
         Spot("amount", _l("Amount to pay instead")),

@@ -54,7 +54,12 @@ def check_scale(scale: Scale) -> None:
     if min(scale.fixed_minor, scale.per_unit_minor, scale.cap_minor) < 0:
         raise RuleBrokenError(_("Amounts in a fee scale cannot be negative."))
     if scale.cap_minor and scale.cap_minor < scale.fixed_minor:
-        raise RuleBrokenError(_("A cap below the fixed part would make every member pay the cap. Raise the cap."))
+        raise RuleBrokenError(
+            _(
+                "The cap is lower than the fixed part of the fee, so every member would pay the same amount. "
+                "Raise the cap."
+            )
+        )
 
 
 def check_bands(bands: Sequence[Band]) -> None:

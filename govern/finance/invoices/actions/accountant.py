@@ -17,7 +17,7 @@ def set_accountant_number(actor: Actor, invoice: Invoice, number: str) -> None:
     """Store the number, so that payments which quote it are recognised; "" removes it."""
     if not invoice.is_notice:
         raise RuleBrokenError(
-            pgettext("tax invoice", "Only a payment notice can have the number of a separate tax invoice.")
+            pgettext("tax invoice", "You can only add the number of a separate tax invoice to a payment notice.")
         )
     before = find_accountant_number(invoice)
     if number == before:

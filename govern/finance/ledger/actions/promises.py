@@ -30,7 +30,10 @@ def record_promise(  # noqa: PLR0913 - the fields of a promise
     # What a department has paid is read from the income of its funds. Help in kind needs no fund of its own.
     if get_fund(fund).department_id != department_id and any(minor for _day, minor in parts):
         raise InputError(
-            _("Choose a fund that belongs to this funder, so that the accounts show what it paid. Add one under Funds.")
+            _(
+                "Choose a fund that belongs to this funder, so that the accounts show what the funder has paid. "
+                "You can add one under Funds."
+            )
         )
     common = {"department_id": department_id, "fund_code": fund, "what": what.strip(), "document": document.strip()}
     currency = get_cluster().currency

@@ -110,8 +110,8 @@ def _point_out_rests(last_on: date) -> list[ClosingPoint]:
         if debt.is_partly_paid and debt.on <= last_on:
             text = pgettext(
                 "tax invoice",
-                "%(amount)s of entry %(number)s is still outstanding. If that was paid as withheld tax or as a "
-                "deposit, correct that payment and tick the invoice.",
+                "%(amount)s of entry %(number)s is still outstanding. If this amount was paid as withheld tax or "
+                "as a deposit, correct that payment and tick the invoice it belongs to.",
                 amount=Money(abs(debt.minor), get_cluster().currency),
                 number=str(debt.entry_id),
             )

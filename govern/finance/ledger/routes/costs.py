@@ -203,7 +203,7 @@ def _point_out_rest(entry: Entry) -> None:
     """Say what the payments of a joined bill do not cover."""
     if open_minor := sum(debt.minor for debt in list_debts() if debt.entry_id == entry.id):
         text = _(
-            "%(amount)s is still outstanding. If that is a discount, correct the amount.",
+            "%(amount)s is still outstanding. If the difference is a discount, correct the amount.",
             amount=formats.current().money(abs(open_minor), get_cluster().currency),
         )
         flash_message(text, kind="info")

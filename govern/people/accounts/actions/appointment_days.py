@@ -69,7 +69,9 @@ def tell_first_day(arguments: Mapping[str, Any]) -> None:
         for delegate, _held in _delegates(appointment):
             with written_for(delegate):
                 subject = _("%(name)s has not yet agreed to vote on behalf of %(label)s", name=user.name, label=label)
-                said = _("Until then nobody will vote in your place. You can name somebody else, or vote yourself.")
+                said = _(
+                    "Until they agree, nobody will vote in your place. You can name somebody else, or vote yourself."
+                )
                 _write(f"unanswered:{appointment.id}", delegate, subject, said)
 
 

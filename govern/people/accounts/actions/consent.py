@@ -130,7 +130,7 @@ def describe_outcome(appointment: Appointment, done: str) -> str:
         earlier = find_open_invitation(appointment.user_id)
         if earlier is not None and earlier.appointment_id != appointment.id:
             return str(_("This person already has an invitation, which now covers this role too."))
-        return str(_("The person will get an email and can act after accepting."))
+        return str(_("The person will get an email and can take up the role once they have accepted."))
     if appointment.awaits is Awaits.SECRETARIAT:
         return str(_("The secretariat will check the document first. Send it to them if you have not already done so."))
     return str(_("This person works in the secretariat, so the member will be asked to confirm the appointment first."))

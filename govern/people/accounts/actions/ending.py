@@ -141,7 +141,7 @@ def state_ending(actor: Actor, appointment: Appointment, ending: Ending) -> None
     """Say, or correct, how an appointment ended that was never accepted, and so whether it has a past."""
     db.session.refresh(appointment, with_for_update=True)
     if appointment.ended_at is None or appointment.awaits not in UNACCEPTED:
-        raise RuleBrokenError(_("This applies only to an appointment that ended before it was accepted."))
+        raise RuleBrokenError(_("You can do this only for an appointment that ended before it was accepted."))
     if ending is Ending.SERVED:
         check_sole_holder(appointment, dates_of_term(appointment))
     elif appointment.ending is Ending.SERVED:

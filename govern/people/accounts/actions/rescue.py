@@ -68,8 +68,8 @@ def ask_rescue(actor: Actor, user: User, *, reason: str) -> Rescue:
     record(actor, "second_step.rescue_asked", "user", user.id, after={"request": made.id})
     ask_second_person(describe_rescue(made), urgent=True)
     told = _(
-        "%(actor)s has been notified that you have lost your authenticator and your recovery codes. You will be "
-        "able to sign in without them one day after a second person confirms this.",
+        "%(actor)s has been notified that you have lost your authenticator and your recovery codes. Once a "
+        "second person has confirmed this, you will be able to sign in without them a day later.",
         actor=actor.signature,
     )
     _tell_owner(user, made, told)
@@ -158,7 +158,9 @@ def _ask(reader: User, user: User, *, key: str, said: str) -> None:
 
 
 def _tell_owner(user: User, request: Rescue, said: str) -> None:
-    asked = _("If you have not lost them, or have found them again, you can stop this.")
+    asked = _(
+        "If you have not lost your phone and recovery codes, or have found them again, you can stop this request."
+    )
     token = _signer().dumps([request.id, issue_stamp()])
     with mails.written_for(user):
         queue_mail(

@@ -41,7 +41,7 @@ from govern.services.notifications.rules.shape import Part
 def find_or_add_successor(actor: Actor, successor: Successor, predecessor: User) -> User:
     user = find_person(successor.email, successor.name)
     if user is None and not successor.name:
-        raise InputError(_("This address is new. Type the person's full name as well."))
+        raise InputError(_("This email address is not registered yet. Enter the person's full name as well."))
     if user is None:
         return add_user(actor, email=successor.email, name=successor.name)
     if user.id == predecessor.id:

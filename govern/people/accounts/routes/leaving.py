@@ -114,7 +114,12 @@ def _say_what_was_done(user: User, handover: Handover, last_day: date) -> None:
         sentences.append(_("%(name)s takes over: %(what)s.", name=handover.began[0].user.name, what=taken))
     for appointment in handover.began:
         if appointment.awaits is Awaits.PERSON:
-            sentences.append(_("%(name)s will get an email and can act after accepting.", name=appointment.user.name))
+            sentences.append(
+                _(
+                    "%(name)s will get an email and can take up the role once they have accepted.",
+                    name=appointment.user.name,
+                )
+            )
         elif appointment.awaits is not None:
             sentences.append(describe_outcome(appointment, ""))
     flash_message(" ".join(dict.fromkeys(sentences)))
@@ -131,7 +136,10 @@ def warn_of_what_is_left(handover: Handover) -> None:
         warnings.append(_("%(name)s gives up the seat %(seat)s.", name=appointment.user.name, seat=label))
     if handover.asks_second_person:
         warnings.append(
-            _("The elected term has been ended as of today. A second person must approve the earlier end date.")
+            _(
+                "The elected person's term of office has been ended as of today. A second person must approve "
+                "the earlier end date."
+            )
         )
     warnings += handover.warnings
     for warning in dict.fromkeys(warnings):

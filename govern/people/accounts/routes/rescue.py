@@ -40,14 +40,14 @@ def second_step_lost() -> Response:
 def _say_what_follows(user: User) -> None:
     if has_two_rescuers(user):
         message = _(
-            "Somebody will call you to check your report. You will be able to sign in without a "
-            "code one day after two people have agreed. You will get an email about each step."
+            "Somebody will call you to check your report. Once two people have approved it, you will be able to "
+            "sign in without a code a day later. You will get an email at each step."
         )
         flash_message(message)
     else:
         message = _(
-            "This needs two other people, but there are not enough available. The person who runs the server can "
-            "do it straight away with this command:"
+            "Two other people must approve this, but not enough people are available. The person who runs the "
+            "server can do it straight away with this command:"
         )
         flash_message(f"{message} govern unlock {user.email}", kind="warn")
 

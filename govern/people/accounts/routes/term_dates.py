@@ -45,7 +45,12 @@ def correct_term(appointment: Appointment) -> Response:
             return _to_request(appointment)
         today = today_here()
         if was_ended and appointment.ended_at is None and appointment.awaits is Awaits.PERSON:
-            flash_message(_("%(name)s will get an email and can act after accepting.", name=appointment.user.name))
+            flash_message(
+                _(
+                    "%(name)s will get an email and can take up the role once they have accepted.",
+                    name=appointment.user.name,
+                )
+            )
         has_stopped = not appointment.valid_from <= today <= (appointment.valid_to or today)
         if dates.first <= today <= dates.end and has_stopped:
             text = _(

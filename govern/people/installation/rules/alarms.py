@@ -38,7 +38,10 @@ ALARMS = {
     ),
     Event.RESTORED: (
         _("This restored copy does not send emails"),
-        _("If it replaces the original, confirm this on Home, or run on the server: govern confirm-restore"),
+        _(
+            "If this copy replaces the original installation, confirm this on the Home page, or run this command "
+            "on the server: govern confirm-restore"
+        ),
     ),
 }
 """What happened, and what to do."""

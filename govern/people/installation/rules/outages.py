@@ -17,7 +17,7 @@ class Outage(StrEnum):
 REASONS = {
     Outage.RESTORED: _("This is a restored copy that the administrator has not confirmed."),
     Outage.NO_SERVER: _("The administrator has not set up email yet."),
-    Outage.PAUSED: _("The mail server is not accepting them."),
-    Outage.HELD: _("The mail server is not accepting them."),
-    Outage.NO_WORKER: _("The background service that sends them is not running."),
+    Outage.PAUSED: _("The mail server is not accepting the emails."),
+    Outage.HELD: _("The mail server is not accepting the emails."),
+    Outage.NO_WORKER: _("The background service that sends emails is not running."),
 }

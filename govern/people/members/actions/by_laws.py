@@ -17,7 +17,10 @@ def set_by_laws(actor: Actor, figures: ByLaws) -> None:
     shortest_period = min(figures.decision_months, figures.appeal_days, figures.change_days, figures.contact_months)
     if shortest_period < 1 or figures.notice_months < 0:
         raise RuleBrokenError(
-            _("The time limits for deciding, appealing, notifying and keeping contact details must each be at least 1.")
+            _(
+                "The time limits for deciding on an application, appealing, reporting a change and keeping "
+                "contact details must each be at least 1."
+            )
         )
     if not 0 <= figures.inside_percent <= 100:  # noqa: PLR2004 - percent
         raise RuleBrokenError(_("The share inside the territory must be a percentage from 0 to 100."))

@@ -54,7 +54,10 @@ def assign_class(member: Member) -> Response:
         member,
         form,
         title=_("Class for %(name)s", name=member.name),
-        lead=_("A class determines whether a member votes and pays. Votes that are already open are not affected."),
+        lead=_(
+            "A membership class determines whether a member can vote and has to pay dues. Votes that are already "
+            "open are not affected."
+        ),
         submit=_("Assign a class"),
     )
 

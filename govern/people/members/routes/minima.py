@@ -53,7 +53,8 @@ def new_minimum() -> Response:
         back=url_for("members.composition"),
         title=_("Add a minimum"),
         lead=_(
-            "If you name a licence, members count only if they hold a valid one with this word in its scope or number."
+            "If you enter a word here, only members that hold a valid licence with this word in its scope or "
+            "number will be counted."
         ),
         submit=_("Add a minimum"),
     )

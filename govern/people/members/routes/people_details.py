@@ -55,7 +55,10 @@ def _edit(person: User | Contact, *, back: str, why_fixed: str = "", is_invited:
             kept = find_person(email, person.name) or person
             if kept is not person:
                 flash_message(
-                    _("%(name)s was registered twice. This entry now has all the appointments.", name=kept.name)
+                    _(
+                        "%(name)s was registered twice. All their appointments are now listed under this entry.",
+                        name=kept.name,
+                    )
                 )
                 return redirect(url_for("people.show", user_id=kept.id), code=303)
         return redirect(back, code=303)

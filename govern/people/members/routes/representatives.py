@@ -33,7 +33,7 @@ def person_of(email: str, name: str) -> User:
     if person is not None:
         return person
     if not name:
-        raise InputError(_("This address is new. Type the person's full name as well."))
+        raise InputError(_("This email address is not registered yet. Enter the person's full name as well."))
     return add_user(actor(), email=email, name=name)
 
 

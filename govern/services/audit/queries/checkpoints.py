@@ -52,7 +52,7 @@ def check_mail(checkpoint: Checkpoint) -> tuple[bool, str]:
     # An equal root in the table proves nothing until the entries are found to give that root.
     if signed_root == checkpoint.root and verify_log().holds:
         return True, _(
-            "Yes: the current audit log follows on from this email, and no entry that the email "
+            "Yes: the current audit log is consistent with this email, and none of the entries that the email "
             "covers has been changed."
         )
     return False, _("No: since this email was sent, the records have been changed or restored from an older backup.")

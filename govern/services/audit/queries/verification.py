@@ -197,10 +197,10 @@ class _Verifier:
         if not self.has_misfit:
             self._fault(
                 ngettext(
-                    "The checkpoint covering %(num)s entry does not match it. The first %(good)s are unchanged "
-                    "since signing.",
-                    "The checkpoint covering %(num)s entries does not match them. The first %(good)s are "
-                    "unchanged since signing.",
+                    "The checkpoint covering %(num)s entry does not match that entry. The first %(good)s entries "
+                    "have not changed since they were signed.",
+                    "The checkpoint covering %(num)s entries does not match those entries. The first %(good)s "
+                    "entries have not changed since they were signed.",
                     head.size,
                     good=self.good_size,
                 )

@@ -53,7 +53,7 @@ def check_stage(draft: StageDraft, now_in: Stage | None, since: date | None, tod
     if since is not None and draft.valid_from < since:
         faults.append(_("Choose a date on or after %(day)s, when the previous stage began.", day=since))
     if now_in is Stage.EXPLORING and not draft.document.strip():
-        faults.append(_("Enter the statutes that the founding assembly has adopted."))
+        faults.append(_("Enter the details of the statutes adopted by the founding assembly."))
     if draft.stage in NEEDS_OBSTACLE:
         faults += _obstacle_faults(draft)
     if faults:

@@ -108,7 +108,7 @@ def withdraw_upload(actor: Actor, copy: Copy, signed_file_id: int) -> None:
 
 def _lock(copy: Copy) -> IssuedDocument:
     if copy.issued.key is None or copy.incomplete:
-        raise RuleBrokenError(_("This copy cannot be signed. Tell the administrator to run: govern check"))
+        raise RuleBrokenError(_("This copy cannot be signed. Ask the administrator to run this command: govern check"))
     return db.session.get_one(IssuedDocument, copy.issued.key, with_for_update=True)
 
 

@@ -164,7 +164,7 @@ def _check_purpose_is_free(draft: ProfileDraft, current: RuleProfile | None, day
     raise RuleBrokenError(
         _(
             "“%(name)s” is already the rule for this purpose. To replace it, select “New version” on that rule. "
-            "To keep both, use this one for “Other matters”.",
+            "To keep both rules, set this one to be used for “Other matters”.",
             name=holder.shown_name,
         )
     )

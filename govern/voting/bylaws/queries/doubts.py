@@ -34,8 +34,8 @@ def list_doubts(day: date) -> list[Doubt]:
         is_for_ordinary = terms_of(rule).is_ordinary and purpose_of(rule) == "ordinary"
         if ordinary is not None and ordinary.is_default and is_for_ordinary:
             why = _(
-                "You entered “%(name)s”, but meetings still use the default rule. "
-                "To use yours, save a new version of it.",
+                "You have entered the rule “%(name)s”, but meetings still use the default rule. To use your rule "
+                "instead, save a new version of it.",
                 name=rule.shown_name,
             )
             doubts.append(Doubt(rule, why))

@@ -176,7 +176,10 @@ def retire(profile: RuleProfile) -> Response:
         "bylaws/retire.html",
         form=form,
         title=_("Retire the rule “%(name)s”", name=profile.shown_name),
-        lead=_("It will no longer be available for new votes. Votes that are open or announced will keep it."),
+        lead=_(
+            "This rule will no longer be available for new votes. It will still apply to votes that are already "
+            "open or have been announced."
+        ),
         crumbs=[
             (pgettext("questions", "Votes"), url_for("votes.index")),
             (_("Voting rules"), url_for("bylaws.index")),

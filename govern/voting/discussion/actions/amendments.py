@@ -116,7 +116,7 @@ def _check_words(motion: Motion, clause: texts.Clause, new_text: str) -> str:
     """Return the words as they are stored in the place of a clause, or refuse them."""
     # What a feature stores in the text is not shown, so nobody could see what such an amendment does.
     if not all(readable(passage.text) for passage in texts.split(texts.tidy(new_text))):
-        raise InputError(_("Part of this wording would not be shown to voters. Reword it."))
+        raise InputError(_("Part of this wording would not be visible to voters. Rewrite it."))
     check_typed(new_text)
     figures.check_line(clause.text, new_text)
     new_text = tidy_amounts(new_text)

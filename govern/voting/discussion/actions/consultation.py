@@ -87,7 +87,9 @@ def _write_consultation(
     sentences = [will_review]
     if until:
         subject = _("Comment by %(until)s", until=until)
-        sentences.append(_("The department's comments will count if made by %(until)s.", until=until))
+        sentences.append(
+            _("The department's comments will be taken into account if they are made by %(until)s.", until=until)
+        )
     else:
         subject = _("Open for your comments")
         sentences.append(_("The department may comment until the vote opens."))

@@ -70,7 +70,9 @@ def revise_contest(actor: Actor, vote: Vote, draft: ContestDraft) -> None:
         raise RuleBrokenError(_("This vote has opened and cannot be changed."))
     detail = get_contest(vote.id)
     if detail.contest.follows:
-        raise RuleBrokenError(_("This ballot follows on from the previous one and cannot be changed."))
+        raise RuleBrokenError(
+            _("This is a further ballot that follows on from the previous one, so it cannot be changed.")
+        )
     draft = _checked(draft)
     check_bylaw(draft, terms_of(get_profile(vote.profile_id)))
     before = detail.draft

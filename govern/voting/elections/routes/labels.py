@@ -173,7 +173,10 @@ def _ordinary_words(bench: Bench, detail: ContestDetail) -> list[str]:
         sentences.append(_("Seats to be filled: %(seats)s.", seats=", ".join(seat.label for seat in free)))
     if len(free) < detail.contest.seats:
         sentences.append(
-            _("Not enough ordinary seats are becoming vacant. A winner without a seat will wait until one is free.")
+            _(
+                "Not enough ordinary seats are becoming vacant. Anybody who is elected but has no seat will have "
+                "to wait until one becomes free."
+            )
         )
     for day in dict.fromkeys(map(bench.free_from, free)):
         if day > bench.day:

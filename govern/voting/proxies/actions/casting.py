@@ -102,7 +102,7 @@ def _check_carried(actor: Actor, vote: Vote, proxy: Proxy) -> CarriedBallot:
             return carried
     if vote.room:
         raise NotAllowedError(
-            _("In a meeting, a proxy is valid only while its holder is present and the member is not.")
+            _("In a meeting, a proxy is valid only while its holder is present and the member that gave it is absent.")
         )
     raise NotAllowedError(_("This proxy does not cover this vote."))
 

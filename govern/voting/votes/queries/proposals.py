@@ -27,8 +27,9 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 
 Proposed = RuleProfile | TariffDraft | Application
 FIXED_WORDING = _(
-    "This wording says exactly what will take effect, so it cannot be changed here. To propose something else, "
-    "withdraw this vote and start again from the amendment, rule, fee scale, application or complaint."
+    "This wording describes exactly what will take effect, so it cannot be changed here. To propose something "
+    "different, withdraw this vote and start again from the page for the amendment, rule, fee scale, application "
+    "or complaint."
 )
 
 

@@ -355,7 +355,7 @@ def _remark_on_missing_delegates(planned: Opening) -> list[Remark]:
         )
         holders = list_seat_holders([line.seat_id or 0 for line in without], planned.day)
         advice = _(
-            "Their seats count, and they can vote once they have accepted: %(names)s.",
+            "Their seats are included in the count, and they can vote once they have accepted: %(names)s.",
             names=formats.current().value([user.name for _post, user in holders]),
         )
         return [Remark(title, advice)]
@@ -416,5 +416,5 @@ def _say_how_to_add_review(planned: Opening) -> str:
             )
         )
     if BUDGET_LINE in kinds:
-        return str(_("A department reviews the budget lines in which it has a share."))
+        return str(_("A government department reviews the budget lines that it helps to fund."))
     return str(_("To have a motion you wrote yourself reviewed, edit it and name the department under More."))

@@ -244,8 +244,8 @@ def _check_figures(stated: StatedResult, figures: Numbers, rule: Rule, voters: S
         raise InputError(CONTRADICTION)
     raise InputError(
         _(
-            "These figures do not prove the majority, because it depends on who voted against. Enter the weighted"
-            " votes if you have them, or put the motion to a vote in Govern."
+            "These figures do not show whether there was a majority, because that depends on who voted against. "
+            "Enter the weighted votes if you have them, or put the motion to a vote in Govern."
         )
     )
 
