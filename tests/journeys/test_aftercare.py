@@ -65,7 +65,7 @@ def test_an_agreement_closes_a_gap_until_it_ends(founded, windows):
 
     hospital.sign_in("Hana Brandt").press(GAP, role="link")
     hospital.press("Add an agreement", role="link")
-    hospital.page.get_by_label("Proof").select_option(label="Agreement with Villa Quieta")
+    hospital.page.get_by_label("Evidence", exact=True).select_option(label="Agreement with Villa Quieta")
     hospital.page.get_by_label("Description").fill("Nights after surgery")
     hospital.press("Add evidence")
     hotel.follow_mailed_link(house, "rui@example.org")

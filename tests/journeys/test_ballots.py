@@ -111,13 +111,13 @@ def test_a_proxy_holder_casts_two_ballots_and_loses_no_mark(house, visitor, widt
     own.get_by_text("Give a reason").click()
     own.get_by_label("Reason").fill(REASON)
     carried.get_by_role("radio", name="For").check()
-    miguel.press("Submit vote for Lumen Eye Clinic (counts as 1 vote)")
+    miguel.press("Submit vote for Lumen Eye Clinic")
     assert page.locator("#uncast li").count() == 2
     assert "You voted in favour" in carried.inner_text()
     assert own.get_by_role("radio", name="Against").is_checked()
     assert own.get_by_label("Reason").input_value() == REASON
     assert own.get_by_label("Reason").is_visible()
-    miguel.press("Submit vote for Sorriso Dental Centre (counts as 1 vote)")
+    miguel.press("Submit vote for Sorriso Dental Centre")
     assert page.locator("#uncast li").count() == 1
     with house.app.app_context():
         cast = db.session.execute(db.select(Elector.label, Ballot.choice).join(Ballot).where(Elector.vote_id == vote))

@@ -31,7 +31,7 @@ def test_from_a_sheet_to_an_open_vote_in_seven_clicks(house, visitor):
         db.session.commit()
 
     page = petra.goto("/")
-    petra.press("Orçamento", role="link", exact=True)
+    petra.press("Finanças", role="link", exact=True)
     petra.press("Elaborar o orçamento", role="link")
     assert not page.locator("#sums .gap").count(), "last year's income covers last year's lines"
     page.get_by_label("Um ficheiro CSV, Excel ou ODS").set_input_files(

@@ -85,7 +85,7 @@ def test_the_first_year_takes_45_presses_and_the_second_billing_5(founded, ada):
     at(house, date(2028, 1, 5))
     ada.presses = 0
     ada.come_back()
-    ada.press("Send the invoices for 2028", role="link")
+    ada.press("Send the payment notices for 2028", role="link")
     ada.press("Save and continue")
     assert f"{TOTAL:,}.00" in said(ada)
     ada.press("Issue and send")

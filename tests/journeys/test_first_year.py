@@ -136,7 +136,7 @@ def begin_to_govern(ada):
     ada.press("Put to the vote")
     confirm_and(ada, "Open the vote now")
 
-    ada.press("Budget", role="link", exact=True)
+    ada.press("Finance", role="link", exact=True)
     ada.press("Draft the 2027", role="link")
     ada.type_in(title="Fairs", own="20000")
     ada.press("Put to the vote")
@@ -153,7 +153,7 @@ def test_from_a_spreadsheet_to_the_first_year_on_paper(founded, ada):
     enter_fee_scale(ada)
     ada.fill("Adopted by", "General assembly")
     ada.press("Adopt the fee scale")
-    assert "40 bills, EUR 55,500.00" in ada.page.get_by_role("main").inner_text().replace("\u00a0", " ")
+    assert "40 invoices, EUR 55,500.00" in ada.page.get_by_role("main").inner_text().replace("\u00a0", " ")
     ada.fill("Address", "Quay 1")
     ada.page.get_by_label("Registration number").fill("AC-2019-77")
     ada.page.get_by_label("Account", exact=True).fill(ACCOUNT)

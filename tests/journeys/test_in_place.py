@@ -30,7 +30,7 @@ def test_a_bank_line_is_booked_in_its_row(visitor):
     page = who.goto("/bank/queue")
     stay_on(page)
     page.locator("button[name=only]").first.click()
-    assert_answered_in_place(who, within="tbody tr:has(.tag.ok)", announced="booked")
+    assert_answered_in_place(who, within="tbody tr:has(.tag.ok)", announced="matched")
     assert (page.locator("button[name=only]").count(), page.locator("[data-selected]").inner_text()) == (2, "0")
 
 

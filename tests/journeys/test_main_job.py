@@ -21,7 +21,7 @@ def draft(petra):
     petra.press("Change the 20", role="link")
     page.get_by_label("Question").fill(TITLE)
     page.get_by_label("Introductory text").fill("The cluster pays a night nurse from line L6.")
-    page.get_by_label("Row 6, Own share").fill("8000.00")
+    page.get_by_label("Row 6, Cluster's contribution").fill("8000.00")
     page.get_by_label("Row 6, Department of Health").fill("")
     petra.press("Put to the vote")
     # The Department of Health has lost its share, so the page asks first.

@@ -172,7 +172,7 @@ def approve(petra, irene, house, meeting, day):
     assert "came back" in shown or "left" in shown
     first, colleague, _second, third, _last = assembly.CANDIDATES
     decided = ("Discharge of the board", "within 24 hours", "38,000", "10 for, 1 against", "second call")
-    elected = (f"Elected: {first}", f"not elected: {colleague}", f"Elected: {third}")
+    elected = (f"Elected: {first}", f"has reached its seat limit: {colleague}", f"Elected: {third}")
     for name, marks in ((colleague, 6), (third, 7)):
         assert re.search(rf"{name} \(.+\): {marks}\n", shown), "each with their organisation"
     assert [words for words in (*decided, *elected) if words not in shown] == []

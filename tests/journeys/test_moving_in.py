@@ -322,7 +322,7 @@ def begin_to_govern(ada):
     ada.tick("[name=competition]")
     ada.press("Send the notice")
 
-    ada.press("Budget", role="link", exact=True)
+    ada.press("Finance", role="link", exact=True)
     ada.follow("Draft the")
     ada.upload({"budget.csv": BUDGET})
     ada.page.locator("#sheet-totals").wait_for()

@@ -113,7 +113,7 @@ def test_an_outage_a_typo_low_turnout_an_extension_a_late_link_and_an_early_end(
     with on(6):
         assert provider.arrivals() == []
     with on(12):
-        assert summary(provider.arrivals()) == {("Vote by", planned): 9, ("Quorum not reached yet", planned): 1}
+        assert summary(provider.arrivals()) == {("Vote by Tue", planned): 9, ("Quorum not reached", planned): 1}
     with on(13):
         extend_until(cluster, vote_id, 22)
         assert summary(provider.arrivals()) == {("Vote extended", extended): 12}

@@ -133,7 +133,7 @@ def test_a_ballot_that_is_not_counted_says_so_and_can_be_cast_again(house, visit
     expect(against).to_be_checked()
 
     cast.press("Enter")
-    expect(phone.locator("#now .note.ok")).to_contain_text("Against")
+    expect(phone.locator("#now .note.ok")).to_contain_text("You voted against")
     expect(phone.locator("#no-answer")).to_be_empty()
 
 

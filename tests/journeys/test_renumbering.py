@@ -19,7 +19,7 @@ def announce(petra):
     petra.press("Change the 20", role="link")
     page.get_by_label("Question").fill(TITLE)
     page.get_by_label("Introductory text").fill(numbered(CONSENT, RECORD, LOG))
-    page.get_by_label("Row 5, Own share").fill("9000")
+    page.get_by_label("Row 5, Cluster's contribution").fill("9000")
     petra.press("Put to the vote")
     petra.press("Cancel", role="link")
     give_notice(petra)

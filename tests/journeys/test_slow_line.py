@@ -150,7 +150,7 @@ def test_a_request_that_is_cut_by_leaving_the_page_is_no_lost_connection(visitor
 @pytest.mark.ci
 def test_what_was_sent_and_cut_is_reported_unless_its_own_form_is_on_the_way(visitor):
     petra = visitor().sign_in("Petra Lund")
-    petra.press("Budget", role="link", exact=True)
+    petra.press("Finance", role="link", exact=True)
     petra.press("Draft", role="link")
     page = petra.page
     line, cell = CutLine(page, "**/draft/sums"), page.locator("#lines input:visible").first
@@ -164,7 +164,7 @@ def test_what_was_sent_and_cut_is_reported_unless_its_own_form_is_on_the_way(vis
     with line.starting():
         cell.fill("9")
         cell.blur()
-    line.leave_by(page.get_by_role("link", name="Budget", exact=True))
+    line.leave_by(page.get_by_role("link", name="Finance", exact=True))
     line.cut()
     expect(page.locator("#lost")).to_be_in_viewport()
 

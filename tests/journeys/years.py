@@ -78,7 +78,7 @@ class Years:
             page.locator("main form button").first.click()
             page.locator(f"[name=choice][value={choice}]").check()
             with page.expect_response(lambda answer: answer.request.method == "POST"):
-                delegate.press("Emitir")
+                delegate.press("Enviar voto")
 
     def _window(self, width):
         # The server cannot write while the test holds a transaction.

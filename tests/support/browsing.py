@@ -6,7 +6,7 @@ from tests.support.access import TABLE, arguments_of
 
 # persona: who signs in with the demo's button for that role
 BUTTONS = {
-    "delegate": ", delegate",
+    "delegate": ", voting representative",
     "alternate": ", deputy",
     "dues_contact": ", dues contact",
     "seat": ", seat holder",
