@@ -18,17 +18,17 @@ WINGS = ("voting", "finance", "people", "services")
 REFERENCE = ROOT / "docs" / "reference"
 RIGHTS_HEAD = """# Who may do what
 
-Everything that people may read and do in Govern. A role counts for what it was given for: a delegate's for its member,
-a chair's for its body and the assembly, a liaison's for its department.
+Everything that people may read and do in Govern. A role counts for what it was given for: a representative's for its
+member, a chair's for its body and the assembly, a liaison's for its department.
 
 - **Anybody** needs no account.
 - **Everybody** is whoever acts for a member, a seat, the secretariat, an office or a department today.
-- **Representatives** of a member are its delegate, deputies, dues contacts and administrators.
+- **Representatives** of a member are its voting representative, deputies, dues contacts and administrators.
 - **The secretariat** includes the administrator of the installation.
 """
 PLUMBING = "web"
 ON_PAGES = {
-    "bylaws": "by-laws",
+    "bylaws": "voting rules",
     "circulars": "messages",
     "conduct": "complaints",
     "dunning": "reminders",

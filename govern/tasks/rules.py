@@ -465,7 +465,7 @@ def group_of(due_on: date | None, today: date, *, needs_reader: bool) -> TaskHea
 
 
 def may_answer_task(actor: Actor, task: StoredTask) -> bool:
-    """The person whom a task names may decline it or ask for more time. So may the delegates, deputies and
+    """The person whom a task names may decline it or ask for more time. So may the voting representatives, deputies and
     administrators of its member, and those in its body or department if it names nobody."""
     return TaskAction.DECLINE in actions_for(actor, task)
 

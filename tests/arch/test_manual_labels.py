@@ -8,7 +8,7 @@ import re
 from babel.messages.pofile import read_po
 
 from govern import __version__
-from govern.kernel.catalogues import FILE, FOLDER
+from govern.kernel.catalogues import FILE, FOLDER, catalogue
 from govern.overview.routes.manual import anchor_of
 from tests.support.manual_labels import DOCS, LABEL, words
 
@@ -22,7 +22,7 @@ def test_every_label_in_the_manual_is_a_text_of_the_application():
     known = set()
     with (FOLDER / "pt_PT" / FILE).open("rb") as file:
         for message in read_po(file):
-            forms = message.id if message.pluralizable else [message.id]
+            forms = message.id if message.pluralizable else [catalogue("en").gettext(message.id)]
             known.update(words(form) for form in forms)
     unknown = []
     for page in sorted(DOCS.rglob("*.md")):

@@ -87,7 +87,7 @@ def test_a_disk_that_takes_all_but_the_last_piece_is_an_error(tmp_path, monkeypa
 def test_restore_takes_a_download_with_its_key_and_leaves_no_plain_copy(download, machine):
     key_file = machine / "key.txt"
     key_file.write_text(make_recovery_key())
-    assert "does not open" in run(machine / "new", "restore", download, "--recovery-key", key_file, status=1)
+    assert "wrong recovery key" in run(machine / "new", "restore", download, "--recovery-key", key_file, status=1)
     key_file.write_text(KEY)
     assert "every check holds" in run(machine / "new", "restore", download, "--recovery-key", key_file)
     assert not list((machine / "new").rglob("*.zip"))

@@ -169,6 +169,7 @@ def test_from_a_spreadsheet_to_the_first_year_on_paper(founded, ada):
     at(house, date(2027, 4, 2))
     february, march = statements()
     ada.come_back()
+    ada.press("Dues", role="link")
     ada.press("Payments", role="link")
     ada.upload(("february.csv", february), ("march.sta", march))
     ada.press("Check the file")

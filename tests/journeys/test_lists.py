@@ -74,15 +74,15 @@ def test_the_menu_holds_the_rest_and_the_filter_button_is_there_only_where_typin
     who = visitor(width=390, javascript=javascript).sign_in(BUTTONS["secretariat"])
     page = who.goto("/dues/")
     assert page.locator("#filter button").is_visible() is not javascript
-    tariff = page.get_by_role("link", name="Fee scale")
-    assert not tariff.is_visible()
+    forecast = page.get_by_role("link", name="Forecast")
+    assert not forecast.is_visible()
     page.locator(".menu summary").click()
     who.check()
     if javascript:
         page.keyboard.press("Escape")
-        assert not tariff.is_visible()
-    who.press("Fee scale", role="link")
-    assert "/dues/tariffs" in page.url
+        assert not forecast.is_visible()
+    who.press("Forecast", role="link")
+    assert page.get_by_role("heading", level=1).inner_text() == "Forecast"
 
 
 def test_a_decision_shows_result_and_words_and_folds_the_ballots_and_the_rule(visitor):

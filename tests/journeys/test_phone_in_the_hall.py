@@ -165,8 +165,8 @@ def test_the_holder_of_a_proxy_casts_both_ballots_without_leaving_the_meeting(ho
     for ballot, choice in ((own, "For"), (carried, "Against")):
         ballot.locator("label").get_by_text(choice, exact=True).click()
         ballot.get_by_role("button", name="Submit vote").click()
-        expect(ballot.locator(".note.ok")).to_contain_text(choice)
-    expect(own.locator(".note.ok")).to_contain_text("For")
+        expect(ballot.locator(".note.ok")).to_contain_text({"For": "in favour", "Against": "against"}[choice])
+    expect(own.locator(".note.ok")).to_contain_text("You voted in favour")
     assert f"/meetings/{meeting}" in phone.url
 
 

@@ -12,6 +12,7 @@ from sqlalchemy import update
 from govern.extensions import db
 from govern.finance.dues.actions.tariffs import adopt_document
 from govern.finance.invoices.actions.billing import set_billing
+from govern.finance.ledger.models import Fund
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.services.cluster.models import Cluster
@@ -122,6 +123,8 @@ class Walk:
 def walk(small_cluster, monkeypatch):
     made_up_language.install(monkeypatch)
     db.session.execute(update(Cluster).values(locale=made_up_language.LANGUAGE))
+    # A cluster that is founded in a language gets this name in it.
+    db.session.execute(update(Fund).values(name=MadeUp().gettext("Dues")))
     db.session.commit()
     # What a page costs is the subject of other tests.
     monkeypatch.setattr("tests.support.client.PAGE_STATEMENTS", 100)

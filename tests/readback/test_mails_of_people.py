@@ -218,7 +218,7 @@ def test_a_member(house):
     move_member(house.staff, house.member, MemberStatus.EXCLUDED, on=leaves_on, reason="Fraud", document="2026-004")
     mail = box.one("leaving", to=marta)
     mail.says("Member M01", "Fri 1 Jan 2027")
-    assert mail.items == ["- Member M01 (delegate)"]
+    assert mail.items == ["- Member M01 (voting representative)"]
     move_member(house.staff, house.member, MemberStatus.ACTIVE, on=leaves_on, reason="An error", document="2026-005")
     box.one("staying", to=marta).says("Member M01 is not leaving")
 

@@ -99,7 +99,7 @@ def test_before_a_vote_opens(house):
     contest(house.delegate("M17"), vote, "M17", reason="We no longer supply.")
     chair = factories.actor_of(factories.user(), Capacity.SEAT, Role.CHAIR, body_id=house.assembly.id)
     rule_on(chair, vote, "M17", lifted=False, reason="The contract runs until 2029.")
-    box.one("recusal", to=house.to["M17"]).says("Member M17 may not vote", "The contract runs until 2029.")
+    box.one("recusal", to=house.to["M17"]).says("Member M17 cannot vote", "The contract runs until 2029.")
 
     forum = get_forum(vote.id)
     comment = write_comment(house.delegate("M02"), forum, text="Who pays the 164,000?")
@@ -254,7 +254,7 @@ def test_a_vote_on_paper(lite_app, house):
     samir = lite_app.test_client().as_user(second, "staff")
     assert samir.post(f"{page}/confirm", data=minutes_seen(page)).status_code == 303
     mail = Mailbox().one("paper-vote", to=house.to["M01"])
-    assert mail.outcomes == ["Decided on paper: By-laws: Statutes"]
+    assert mail.outcomes == ["Decided on paper: Voting rule: Statutes"]
     mail.says("Petra Lund", "Samir Okoye", "Minutes 7/26", words)
 
 
@@ -265,7 +265,7 @@ def test_a_member_whose_vote_is_suspended_is_told_why(house):
     box.take()
     vote = story.prepare(house, house.rule)
     announce_vote(house.staff, vote)
-    box.one("suspended-notice", to=house.to["M02"]).says("Member M02", "284 days overdue", "before it opens")
+    box.one("suspended-notice", to=house.to["M02"]).says("Member M02", "284 days overdue", "Before this vote opens")
     story.open_now(house, vote)
     remind_due()
     box.one("suspended-opening", to=house.to["M02"]).says("Member M02", "284 days overdue", CLOSES)

@@ -5,12 +5,12 @@ from govern.tasks.rules import answers_for
 
 
 def may_complain(actor: Actor) -> bool:
-    """The secretariat, and delegates, deputies and administrators of a member, may complain in its name."""
+    """The secretariat, and a member's voting representatives, deputies and administrators, may complain for it."""
     return actor.is_staff or answers_for(actor).member_id is not None
 
 
 def may_manage_cases(actor: Actor) -> bool:
-    """The secretariat may enter a patient's letter, and what the by-laws say about complaints."""
+    """The secretariat may enter a patient's letter, and what the statutes say about complaints."""
     return actor.is_staff
 
 

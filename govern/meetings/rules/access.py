@@ -66,7 +66,8 @@ def may_read_minutes(actor: Actor, meeting: MeetingHead) -> bool:
 
 
 def may_ask_correction(actor: Actor, meeting: MeetingHead) -> bool:
-    """Delegates, deputies, administrators of members and holders of seats may ask for corrections to circulated
+    """Voting representatives, deputies, administrators of members and holders of seats may ask for corrections to
+    circulated
     minutes."""
     if not actor.has(*CORRECTING_ROLES) or not belongs_to_body(actor, meeting.body_id, meeting.body_kind):
         return False
@@ -79,12 +80,12 @@ def may_propose_items(actor: Actor, *_: object) -> bool:
 
 
 def may_demand_assembly(actor: Actor, *_: object) -> bool:
-    """Delegates may demand an assembly for their member."""
+    """Voting representatives may demand an assembly for their member."""
     return actor.capacity is Capacity.MEMBER and actor.has(Role.DELEGATE)
 
 
 def may_give_proxy(actor: Actor, meeting: MeetingHead) -> bool:
-    """Delegates, and the secretariat for one on paper, may give a proxy for an assembly that is called."""
+    """Voting representatives, and the secretariat for one on paper, may give a proxy for an assembly that is called."""
     return (actor.is_staff or may_demand_assembly(actor)) and meeting.called and meeting.body_kind is BodyKind.ASSEMBLY
 
 
@@ -101,7 +102,8 @@ def may_object_to_item(actor: Actor, meeting: MeetingHead) -> bool:
 
 
 def may_act_from_floor(actor: Actor, meeting: MeetingHead) -> bool:
-    """Delegates, deputies and holders of seats, and the secretariat for them, may nominate, answer a nomination and ask
+    """Voting representatives, deputies and holders of seats, and the secretariat for them, may nominate, answer a
+    nomination and ask
     for a secret ballot in a meeting of their body.
     """
     if actor.is_staff:

@@ -15,6 +15,7 @@ def may_manage_patient_rounds(actor: Actor, *_: object) -> bool:
 
 
 def may_answer_patient_round(actor: Actor, *_: object) -> bool:
-    """Delegates, deputies and administrators of a member may give and read its own patient figures, unless they also
+    """Voting representatives, deputies and administrators of a member may give and read its own patient figures, unless
+    they also
     work in the secretariat."""
     return answers_for(actor).member_id is not None

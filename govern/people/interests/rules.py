@@ -159,7 +159,7 @@ def has_to_confirm(actor: Actor) -> bool:
 
 
 def may_declare_for_member(actor: Actor) -> bool:
-    """A member's delegate, deputies and administrator may declare the interests of that member."""
+    """A member's voting representative, deputies and administrator may declare the interests of that member."""
     return actor.member_id is not None and actor.has(Role.DELEGATE, Role.ALTERNATE, Role.MEMBER_ADMIN)
 
 

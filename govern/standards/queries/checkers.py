@@ -135,13 +135,15 @@ def may_enter_letters(actor: Actor, *member_ids: int | None) -> bool:
 
 
 def may_give_answers(actor: Actor, member: Party) -> bool:
-    """Delegates, deputies and administrators of a member, and the secretariat from the letter of a member that it
+    """Voting representatives, deputies and administrators of a member, and the secretariat from the letter of a member
+    that it
     can check, may say what the member keeps, and prove it."""
     return may_answer_clauses(actor, member) or may_enter_letters(actor, member.id)
 
 
 def may_give_confirmation(actor: Actor, proof: Proof) -> bool:
-    """Delegates, deputies and administrators of the other member, and the secretariat from that member's letter if it
+    """Voting representatives, deputies and administrators of the other member, and the secretariat from that member's
+    letter if it
     can check both sides, may confirm an agreement."""
     if proof.partner_id is None:
         return False
@@ -163,6 +165,7 @@ def may_read_files(actor: Actor, proof: Proof) -> bool:
 
 
 def may_read_evidence(actor: Actor, proof: Proof) -> bool:
-    """Delegates, deputies and administrators of both sides, the secretariat, auditors and whoever checks it may read
+    """Voting representatives, deputies and administrators of both sides, the secretariat, auditors and whoever checks
+    it may read
     what proves a clause."""
     return may_end_evidence(actor, proof) or may_read_files(actor, proof)

@@ -38,7 +38,7 @@ def may_draft_standard(actor: Actor, standard: Drafted) -> bool:
 
 
 def may_answer_clauses(actor: Actor, member: object) -> bool:
-    """Delegates, deputies and administrators of a member may say what it keeps, and prove it."""
+    """Voting representatives, deputies and administrators of a member may say what it keeps, and prove it."""
     return answers_for(actor).member_id == getattr(member, "id", 0)
 
 
@@ -48,18 +48,21 @@ def may_read_all_answers(actor: Actor) -> bool:
 
 
 def may_read_answers(actor: Actor, member: object) -> bool:
-    """Delegates, deputies and administrators of a member, the secretariat and auditors may read what it answered to
+    """Voting representatives, deputies and administrators of a member, the secretariat and auditors may read what it
+    answered to
     the clauses, with its reasons and proofs."""
     return may_read_all_answers(actor) or may_answer_clauses(actor, member)
 
 
 def may_confirm_agreement(actor: Actor, proof: Proof) -> bool:
-    """Delegates, deputies and administrators of the other member may confirm an agreement."""
+    """Voting representatives, deputies and administrators of the other member may confirm an agreement."""
     return proof.partner_id is not None and answers_for(actor).member_id == proof.partner_id
 
 
 def may_end_evidence(actor: Actor, proof: Proof) -> bool:
-    """Delegates, deputies and administrators of both sides may end an agreement, and those of a member its proofs."""
+    """Voting representatives, deputies and administrators of both sides may end an agreement, and those of a member its
+    proofs.
+    """
     return answers_for(actor).member_id == proof.member_id or may_confirm_agreement(actor, proof)
 
 

@@ -85,7 +85,9 @@ def may_list_proxies(actor: Actor) -> bool:
 
 
 def may_grant_proxy(actor: Actor, head: VoteHead) -> bool:
-    """Delegates, and the secretariat for one on paper, may give a proxy for a vote of the assembly until it closes."""
+    """Voting representatives, and the secretariat for one on paper, may give a proxy for a vote of the assembly until
+    it closes.
+    """
     gives = actor.is_staff or (actor.capacity is Capacity.MEMBER and actor.has(Role.DELEGATE))
     return gives and head.body_kind is BodyKind.ASSEMBLY and head.state in CHANGEABLE_STATES
 
@@ -101,7 +103,7 @@ def awaits_answer(proxy: StoredProxy) -> bool:
 
 
 def may_revoke_proxy(actor: Actor, proxy: StoredProxy) -> bool:
-    """Delegates, and the secretariat for one on paper, may take a proxy back."""
+    """Voting representatives, and the secretariat for one on paper, may take a proxy back."""
     return actor.is_staff or (actor.has(Role.DELEGATE) and actor.member_id == proxy.member_id)
 
 

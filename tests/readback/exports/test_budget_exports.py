@@ -44,8 +44,8 @@ def test_the_statement_has_each_cost_with_the_share_of_the_department(lite_app, 
     for said in ("Department of Tourism", "Sun 8 Nov 2026", "Leaflets, Thu 5 Nov 2026", "Farol Printers", "4711"):
         assert said in first
     # Half of the line is the department's; the odd cent is the cluster's.
-    assert "Sum 1,000.01 500.00" in first
-    assert "Sum 2,400.00 800.00" in second
+    assert "Total 1,000.01 500.00" in first
+    assert "Total 2,400.00 800.00" in second
     # Claimed before, now and in all; agreed, paid, used and still owed.
     assert (
         " ".join(re.findall(r"[\d,]+\.\d\d", second)[-7:]) == "500.00 800.00 1,300.00 26,000.00 0.00 1,300.00 1,300.00"

@@ -158,7 +158,7 @@ def test_the_invoices_of_the_year_as_files(staff):
 def test_the_annual_accounts(staff):
     text = pdf_text(staff.get("/ledger/years/2026/pdf").data)
     for said in (
-        "Annual accounts 2026",
+        "Annual accounts for 2026",
         "2026 Fri 20 Nov 2026 EUR",
         "4000 Dues 6,180.00 0.00",
         "6801 Debts written off 960.00 0.00",
@@ -176,7 +176,7 @@ def test_the_annex_of_the_annual_accounts(staff):
     text = pdf_text(staff.get("/ledger/years/2026/annex/pdf").data)
     for said in (
         "2026 Fri 20 Nov 2026 EUR",
-        "Clinic Aurora 810.00 Clinic Cascadia 3,060.00 Sum 3,870.00",
+        "Clinic Aurora 810.00 Clinic Cascadia 3,060.00 Total 3,870.00",
         "Recovery: 2026-0002",
     ):
         assert said in text

@@ -120,7 +120,7 @@ def test_a_credit_note_is_sent_at_once_and_is_the_notice(hotels):
     mail = the_notice(aurora)
     assert (mail.subject, mail.outcomes) == ("Credit note 2026-0003: EUR 350.00", [BACK])
     assert list(mail.files) == ["credit-note-2026-0003.pdf"]
-    mail.says("takes EUR 350.00 off bill 2026-0001: As agreed", "EUR 50.00 was paid in advance")
+    mail.says("reduces invoice 2026-0001 by EUR 350.00: As agreed", "EUR 50.00 was paid in advance")
     assert aurora.email in text_in(staff.get("/dues/invoices/3"), "facts")
     confirm(staff, "/dues/invoices/3/send")
     assert the_notice(aurora).outcomes == []
@@ -157,9 +157,9 @@ def test_a_failed_debit_is_told_once(hotels, go_to, how):
     mail = the_notice(aurora)
     assert (mail.subject, mail.outcomes) == ("The direct debit of EUR 1,000.00 has failed", [SUSPENDED])
     assert (mail.facts["Amount"], mail.facts["Account"]) == ("EUR 1,000.00", ACCOUNT)
-    mail.says("bill 2026-0001", "AM04")
+    mail.says("invoice 2026-0001", "AM04")
     if how == "returned":
-        mail.says("We are passing onEUR 3.50", "You owe EUR 1,003.50 in total.")
+        mail.says("We are passing on the bank's charges of EUR 3.50", "You owe EUR 1,003.50 in total.")
 
 
 @pytest.mark.slow

@@ -95,7 +95,7 @@ def test_a_reminder_encloses_its_fee_which_a_late_member_transfers(go_to):
     go_to(date(2026, 3, 20))
     send_in_worker({"run": ask_sending(SYSTEM).id})
     (mail,) = Mailbox().take()
-    mail.says("is EUR 5.00. It has a bill of its own, 2026-0003. Pay it by Sun 19 Apr 2026.")
+    mail.says("is EUR 5.00. It is on a separate invoice, 2026-0003. Pay it by Sun 19 Apr 2026.")
     assert f"Pay into account {ACCOUNT}" in plain(mail.files["invoice-2026-0003.pdf"].decode())
     assert 3 not in [invoice.id for invoice in list_unsent(2026, today_here())]
     assert not promises_a_debit(aurora)
@@ -113,7 +113,7 @@ def test_a_refused_debit_is_not_said_to_be_booked_and_charges_are_enclosed(go_to
     debit = list_debits(get_batch(1))[1]
     return_debit(SYSTEM, debit, on=DUE, reason="AM04", charges_minor=3_50, pass_on=True)
     (mail,) = Mailbox().take()
-    mail.says("We are passing onEUR 3.50 for the bank's charges. This is bill 2026-0003.")
+    mail.says("the bank's charges of EUR 3.50 in invoice 2026-0003.")
     assert f"Pay into account {ACCOUNT}" in plain(mail.files["invoice-2026-0003.pdf"].decode())
 
 

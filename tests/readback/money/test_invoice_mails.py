@@ -186,7 +186,7 @@ def test_nobody_is_asked_for_what_is_collected_until_the_debit_fails(go_to):
 
     batch = prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=date(2026, 3, 3))
     mail = Mailbox().one("debit", to=aurora.email)
-    mail.says("bill 2026-0001", "ending in 3000")
+    mail.says("invoice 2026-0001", "ending in 3000")
     assert mail.facts == {
         "Amount": "EUR 750.00",
         "Collection date": "Tue 3 Mar 2026",
@@ -229,7 +229,7 @@ def test_a_reminder_asks_for_what_is_late_when_it_leaves(go_to):
     remind()
     borealis.pays(1005_00)
     (mail,) = Mailbox().take("dunning")  # Borealis paid while its reminder waited
-    assert (mail.to, mail.subject) == (aurora.email, "Reminder: EUR 900.00 of your dues is late")
+    assert (mail.to, mail.subject) == (aurora.email, "Reminder: EUR 900.00 of your dues is overdue")
     assert mail.items == ["- Dues 2026, invoice 2026-0001, due on Sat 28 Feb 2026: EUR 900.00", "- Pay online"]
     assert (mail.facts["Amount"], mail.facts["Account"], mail.facts["Reference"]) == ("EUR 900.00", ACCOUNT, REFERENCE)
     mail.says("To Hotel Aurora", "The fee for this reminder is EUR 5.00.")

@@ -180,15 +180,15 @@ def test_reminder_statement_and_receipt(go_to):
         staff.get("/reminders/notices/1/letter").data,
         "Hotel Aurora Rua do Mar 7 8000-001 Faro Portugal",
         "Fri 20 Mar 2026",
-        "Reminder: EUR 500.00 of your dues is late",
-        "Dues 2026, bill 2026-0001, due on Sat 28 Feb 2026: EUR 500.00",
+        "Reminder: EUR 500.00 of your dues is overdue",
+        "Dues 2026, invoice 2026-0001, due on Sat 28 Feb 2026: EUR 500.00",
         f"Account: {ACCOUNT} Reference: RF31 2026 0001",
     )
     says(
         staff.get(f"/dues/statements/{aurora.id}/pdf").data,
         "Hotel Aurora",
         "Thu 1 Jan 2026 Fri 20 Mar 2026 EUR 700.00",
-        "Sat 10 Jan 2026 Bill 2026-0001 Dues 2026 1,000.00 1,000.00",
+        "Sat 10 Jan 2026 Invoice 2026-0001 Dues 2026 1,000.00 1,000.00",
         "Fri 20 Mar 2026 Payment Transfer 77 -123.45 876.55",
         "Fri 20 Mar 2026 Correction 2026-0003 -100.00 776.55",
         "Fri 20 Mar 2026 Write-off 2026-0001 -76.55 700.00",

@@ -61,7 +61,7 @@ def test_time_suspends_the_vote_and_a_payment_gives_it_back(go_to):
     go_to(TOO_LATE)
     mail, short = daily()
     assert (mail.to, mail.subject, mail.facts["Amount"]) == (aurora.email, SUSPENDED, "EUR 1,000.00")
-    mail.says("91 days late")
+    mail.says("91 days overdue")
     assert (short.to, short.subject, short.outcomes) == (invited, SUSPENDED, [SUSPENDED])
     short.never_says("EUR")
     assert daily() == []

@@ -4,7 +4,7 @@ from govern.kernel.actor import Actor, Role
 
 
 def may_manage_bank(actor: Actor, *_objects: object) -> bool:
-    """The secretariat may keep bank accounts, say whose money a payment is, and undo imports and bookings."""
+    """The secretariat may keep bank accounts, say whose money a payment is, and undo imports and entries."""
     return actor.is_staff
 
 

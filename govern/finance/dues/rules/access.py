@@ -25,7 +25,9 @@ def may_read_only_totals(actor: Actor) -> bool:
 
 
 def may_read_units(actor: Actor) -> bool:
-    """Delegates, dues contacts, the secretariat, the treasurer and auditors may read the figures used for dues."""
+    """Voting representatives, dues contacts, the secretariat, the treasurer and auditors may read the figures used for
+    dues.
+    """
     return may_declare_units(actor) or may_read_ledger(actor)
 
 
@@ -56,5 +58,5 @@ def may_read_dues_of(actor: Actor, card: object) -> bool:
 
 
 def may_answer_correction(actor: Actor, *_objects: object) -> bool:
-    """The secretariat and the treasurer may agree to or refuse another person's correction of a billed fee scale."""
+    """The secretariat and the treasurer may agree to or refuse another person's correction of an invoiced fee scale."""
     return actor.is_staff or actor.has(Role.TREASURER)

@@ -62,7 +62,9 @@ class GrantedRelief:
 
 
 def may_declare_units(actor: Actor, *_objects: object) -> bool:
-    """Delegates and dues contacts may declare their member's figures, and ask for a relief or for instalments."""
+    """Voting representatives and dues contacts may declare their member's figures, and ask for a concession or for
+    instalments.
+    """
     return (
         actor.capacity is Capacity.MEMBER
         and actor.member_id is not None
@@ -71,7 +73,7 @@ def may_declare_units(actor: Actor, *_objects: object) -> bool:
 
 
 def may_approve_relief(actor: Actor, *_objects: object) -> bool:
-    """The secretariat and the treasurer may grant or refuse a relief that another person proposed."""
+    """The secretariat and the treasurer may grant or refuse a concession that another person proposed."""
     return actor.is_staff or actor.has(Role.TREASURER)
 
 

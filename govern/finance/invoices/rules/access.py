@@ -10,7 +10,7 @@ def may_read_invoice(actor: Actor, invoice: object) -> bool:
 
 
 def may_name_order(actor: Actor, invoice: object = None) -> bool:
-    """Representatives of a member and the secretariat may put its purchase order on its bill."""
+    """Representatives of a member and the secretariat may put its purchase order on its invoice."""
     return actor.is_staff or _is_own(actor, invoice)
 
 

@@ -10,12 +10,12 @@ def may_read_promises(actor: Actor, *_objects: object) -> bool:
 
 
 def may_read_only_promises(actor: Actor, *_objects: object) -> bool:
-    """Holders of seats and liaisons may read what departments promised, but not the rest of the books."""
+    """Holders of seats and liaisons may read what departments promised, but not the rest of the accounts."""
     return may_read_promises(actor) and not may_read_books(actor)
 
 
 def may_read_books(actor: Actor, *_objects: object) -> bool:
-    """The secretariat, the treasurer and auditors may read the books."""
+    """The secretariat, the treasurer and auditors may read the accounts."""
     return actor.is_staff or actor.has(Role.TREASURER, Role.AUDITOR)
 
 

@@ -32,12 +32,12 @@ def _is_short(first: date, last: date) -> bool:
 
 
 def may_name_deputy(actor: Actor, member: object) -> bool:
-    """Delegates may name who votes in their place while they are away."""
+    """Voting representatives may name who votes in their place while they are away."""
     return actor.has(Role.DELEGATE) and actor.member_id is not None and getattr(member, "id", None) == actor.member_id
 
 
 def may_end_deputy(actor: Actor, member: object, appointment: Post) -> bool:
-    """Delegates may end the appointment of such a deputy early."""
+    """Voting representatives may end the appointment of such a deputy early."""
     own = getattr(appointment, "member_id", None) == actor.member_id
     return may_name_deputy(actor, member) and own and is_deputy(appointment)
 

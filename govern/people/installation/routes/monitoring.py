@@ -14,7 +14,7 @@ UNAVAILABLE = 503
 
 
 @bp.get("/health")
-@public("Anybody may ask whether the server and its worker run")
+@public("Anybody may ask whether the server and its background service run")
 def health() -> Response:
     """Answer a monitor with 200 when the worker runs and the disk has room, else with 503 and the reason."""
     faults = []

@@ -6,12 +6,12 @@ from govern.kernel.actor import Actor, Capacity, Role
 
 
 def may_read_bylaws(actor: Actor, *_objects: object) -> bool:
-    """Everybody may read the by-laws, with every version."""
+    """Everybody may read the statutes, with every version."""
     return actor.capacity is not Capacity.NONE
 
 
 def may_write_bylaws(actor: Actor, *_objects: object) -> bool:
-    """The secretariat may record by-laws that were adopted, and draft new versions with a motion."""
+    """The secretariat may record statutes that were adopted, and draft new versions with a motion."""
     return actor.is_staff
 
 

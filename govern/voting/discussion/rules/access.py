@@ -30,13 +30,17 @@ def may_read_discussion(actor: Actor, head: DiscussedVote) -> bool:
 
 
 def may_comment_on_motion(actor: Actor, head: DiscussedVote) -> bool:
-    """Delegates, deputies, holders of seats, liaisons and the secretariat may comment until the vote closes."""
+    """Voting representatives, deputies, holders of seats, liaisons and the secretariat may comment until the vote
+    closes.
+    """
     speaks = actor.is_staff or actor.capacity is Capacity.LIAISON or actor.has(*VOTING_ROLES)
     return speaks and may_read_discussion(actor, head) and head.state in {VoteState.PREPARED, VoteState.OPEN}
 
 
 def may_amend_motion(actor: Actor, head: DiscussedVote) -> bool:
-    """Delegates, deputies, holders of seats and the secretariat may propose amendments until the vote opens."""
+    """Voting representatives, deputies, holders of seats and the secretariat may propose amendments until the vote
+    opens.
+    """
     votes = actor.is_staff or actor.has(*VOTING_ROLES)
     return votes and may_comment_on_motion(actor, head) and head.state is VoteState.PREPARED
 

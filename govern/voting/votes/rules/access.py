@@ -59,7 +59,7 @@ def may_list_votes(actor: Actor) -> bool:
 
 
 def may_cast_ballot(actor: Actor) -> bool:
-    """Delegates, deputies and holders of seats may vote where the roll names their member or seat."""
+    """Voting representatives, deputies and holders of seats may vote where the roll names their member or seat."""
     return actor.has(*VOTING_ROLES) and (actor.member_id is not None or actor.seat_id is not None)
 
 
