@@ -1,6 +1,7 @@
 """The forms for orders and costs."""
 
 from flask_babel import lazy_gettext as _l
+from flask_babel.speaklater import LazyString
 from wtforms import SelectField, StringField
 from wtforms.validators import Length
 
@@ -9,7 +10,7 @@ from govern.kernel.messages import pgettext
 from govern.web.base_form import FlaskForm
 from govern.web.forms import EditForm, Required
 
-PROOF_NAMES = {
+PROOF_NAMES: dict[str, str | LazyString] = {
     "invoice": pgettext("tax invoice", "Supplier's invoice"),
     "payment": _l("Proof of payment"),
     "advert": _l("Copy of the advert"),

@@ -133,7 +133,7 @@ def _warnings(costs: Sequence[Row[Any]]) -> list[tuple[str, str]]:
     twice = spending.find_twice()
     years = read_years({cost.Booking.year for cost in costs}, today_here())
     usage_by_year = {year: spending.list_usage(year, lines) for year, lines in years.items()}
-    warnings = []
+    warnings: list[tuple[str, str]] = []
     for cost in costs:
         booking = cost.Booking
         usage = usage_by_year[booking.year].get(booking.line)

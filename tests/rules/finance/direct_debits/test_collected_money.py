@@ -19,7 +19,7 @@ DEBITS = [
 ]
 NEXT_BATCH = [replace(debit, id=debit.id + 10, message="DD2026-0002") for debit in DEBITS]
 NAMED = f"{BATCH}, which the description mentions"
-BY_SUM = f"{BATCH} dated {shown(DAY)}"
+BY_SUM = f"{BATCH}, dated {shown(DAY)}"
 
 
 def credit(minor, text="", days_later=0, line_id=7):
