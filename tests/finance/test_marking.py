@@ -183,7 +183,7 @@ def test_the_list_of_an_earlier_day_selects_and_proposes_for_that_day(hotels, go
     go_to(date(2026, 4, 17))
     office = secretariat()
     listed = lxml.html.fromstring(office.get(f"{LIST}&received_on=2026-02-15").text)
-    (select_all,) = listed.xpath("//p[@class='select-all']/a/@href")
+    (select_all,) = listed.xpath("//a[contains(@class, 'select-all')]/@href")
     assert shown_values(office.get(select_all)).getlist("invoice") == ["2"]
     form = office.get(listed.xpath("//td[@class='act nowrap']/a/@href")[0])
     assert (shown_values(form)["amount"], shown_values(form)["received_on"]) == ("80.00", "2026-02-15")
@@ -215,7 +215,7 @@ def test_the_same_amount_is_recorded_each_month_but_doubted_within_a_week(hotels
 def test_select_all_needs_no_script_and_skips_who_has_nothing_due_this_month(hotels, go_to, day, selected):
     go_to(day)
     office = secretariat()
-    (link,) = lxml.html.fromstring(office.get("/dues/").text).xpath("//p[@class='select-all']/a/@href")
+    (link,) = lxml.html.fromstring(office.get("/dues/").text).xpath("//a[contains(@class, 'select-all')]/@href")
     assert shown_values(office.get(link)).getlist("invoice") == selected
 
 
