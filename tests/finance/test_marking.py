@@ -185,7 +185,7 @@ def test_the_list_of_an_earlier_day_selects_and_proposes_for_that_day(hotels, go
     listed = lxml.html.fromstring(office.get(f"{LIST}&received_on=2026-02-15").text)
     (select_all,) = listed.xpath("//a[contains(@class, 'select-all')]/@href")
     assert shown_values(office.get(select_all)).getlist("invoice") == ["2"]
-    form = office.get(listed.xpath("//td[@class='act nowrap']/a/@href")[0])
+    form = office.get(listed.xpath("//small[contains(@class, 'act')]/a/@href")[0])
     assert (shown_values(form)["amount"], shown_values(form)["received_on"]) == ("80.00", "2026-02-15")
     # Four months are late by now, yet two are not short.
     assert save(office, form).status_code == 303
