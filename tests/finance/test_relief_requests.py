@@ -122,7 +122,7 @@ def test_relief_ends_by_itself_and_what_was_relieved_is_owed_again(late):
 def test_no_says_why_and_nothing_changes(late):
     member, asker = late
     asked = ask_plan(late)
-    with pytest.raises(RuleBrokenError, match="Enter a reason for declining"):
+    with pytest.raises(RuleBrokenError, match="Give a reason for declining"):
         decline_request(STAFF, asked, remark=" ")
     decline_request(STAFF, asked, remark="The board asks for half of it first.")
     assert find_last(member.id).state is RequestState.DECLINED
