@@ -12,7 +12,9 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.moving_in.models import TableImport
 from govern.moving_in.queries import list_kinds
+from govern.people.accounts.models import User
 from govern.people.members.models import Member
+from govern.services.cluster.queries import translated_for
 from govern.tasks.models import Task
 from govern.web.sheets import csv_file, xlsx_file
 from tests.support import pages
@@ -126,6 +128,17 @@ def test_each_template_has_the_columns_of_its_table(secretary):
         assert pages.leads_to(secretary.get(f"/move-in/tables/{kind.key}"), f"{address}?file=xlsx")
         assert read_csv(secretary.get(address).data) == [kind.head]
         assert read_xlsx(secretary.get(f"{address}?file=xlsx").data) == [kind.head]
+
+
+@pytest.mark.parametrize("language", ["pt_PT", "es", "tr"])
+def test_a_template_is_understood_by_a_reader_of_another_language(secretary, language):
+    for kind in list_kinds():
+        with translated_for(User(locale=language)):
+            head = kind.head
+        address = upload(secretary, kind.key, csv_file(head, [["?"] * len(head)]))
+        preview = secretary.get(address)
+        assert not pages.has(preview, "ignored"), pages.text_in(preview, "ignored")
+        assert not pages.has(preview, "unclear"), pages.text_in(preview, "unclear")
 
 
 @pytest.mark.parametrize("as_workbook", [False, True])
