@@ -83,7 +83,7 @@ def see_how_to_pay(miguel):
 def record_payment(petra, house):
     before = count(house, Payment)
     petra.press("link", "^Dues 20")
-    petra.press("link", "^Record payment: ")
+    petra.press("link", "^Record payment")
     petra.press("button", "^Record")
     assert count(house, Payment) == before + 1
     return petra.presses
