@@ -47,7 +47,7 @@ WHEN_NEEDED = {
     "/bank/comparison": "when more entries are unconfirmed than Bank lists",
     "/ledger/costs/known": "the form of a cost, while it is typed",
     "/dues/billing/tell": "after the bank account has changed",
-    "/dues/unsent": "Home, while a invoice has not been sent",
+    "/dues/unsent": "Home, while an invoice has not been sent",
     "/dues/restore": "to a member that has lost its vote",
     "/dues/totals": "to those who may not read the ledger, which shows the same sums",
     "/interests/confirmation": "when a confirmation is due",
@@ -253,6 +253,8 @@ NAVIGATION = re.compile(r"|/|/decisions|/how-we-stand/|/dues/totals|/tasks/goals
 
 What is only under More for one role may be a tab for the person.
 """
+ELSEWHERE = {"/interests/": "/members/", "/audit/": "/settings/", "/meetings/proposals": "/meetings/"}
+"""What one role finds on Home or under More, and the page that leads a person with several roles there instead."""
 WHOLE_LISTS = {
     "/tasks/": "/tasks/?owner=mine",
     "/tasks/export": "/tasks/export?owner=all",
@@ -295,6 +297,11 @@ def read_page(client, address):
     return {each for each in found if each != urlsplit(address).path and not NAVIGATION.fullmatch(each)}
 
 
+def list_paths(client, address):
+    page = lxml.html.fromstring(open_unchecked(client, address).text)
+    return {urlsplit(link).path for link in page.xpath("//main//a/@href")}
+
+
 @pytest.mark.parametrize("further", SEVERAL_ROLES)
 def test_a_person_reads_what_their_roles_read_one_by_one(house, objects, planted, matters, further):
     user_id, keys = person_with(["delegate", *further])
@@ -305,6 +312,7 @@ def test_a_person_reads_what_their_roles_read_one_by_one(house, objects, planted
     is_shared = (Task.circle != "") | Task.parent_id.is_not(None)
     shared = {f"/tasks/{key}" for key in db.session.scalars(select(Task.id).where(is_shared))}
     singles = [house.test_client().as_user(user_id, key).in_one_role() for key in keys]
+    found_elsewhere = {link for link, start in ELSEWHERE.items() if link in list_paths(whole, start)}
     any_pages = some_of(list(addresses(house, objects, planted)))
     wrong = []
     with patch.object(Printer, "render", lambda _self, document: document.html.encode()):
@@ -318,6 +326,7 @@ def test_a_person_reads_what_their_roles_read_one_by_one(house, objects, planted
                 continue
             expected = set().union(*one_by_one)
             lacking = {each for each in expected - together if each.removesuffix("/complete") not in shared}
+            lacking -= found_elsewhere
             if address == "/":
                 lacking = {each for each in lacking if not re.fullmatch(r"/meetings/\d+", each)}  # only the next one
             if together - expected or (lacking and address not in shared):
