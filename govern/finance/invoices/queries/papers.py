@@ -16,14 +16,16 @@ from govern.finance.invoices.queries.orders import list_named_orders
 from govern.finance.invoices.rules.claims import NOTES, OPENING, Line, Parts, lines_of, parts_left
 from govern.finance.invoices.rules.einvoice import DirectDebit, EInvoice, Item, Party
 from govern.finance.invoices.rules.references import reference_of
-from govern.finance.invoices.rules.sender import Sender
+from govern.finance.invoices.rules.sender import NOTICES, Sender
 from govern.finance.invoices.rules.tax import EXEMPT, TAXED
+from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError
+from govern.kernel.local_time import time_here
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member
 from govern.people.members.rules.addresses import PostalAddress
-from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.cluster.queries import get_cluster
 
 
 def list_billings() -> Sequence[Billing]:
@@ -37,7 +39,13 @@ def sender_on(on: date) -> Sender:
 
 def issues_notices() -> bool:
     """Return whether a bill issued now is a payment notice, even if it is dated back to before that was chosen."""
-    return sender_on(today_here()).issues_notices
+    return are_notices_chosen(list_billings())
+
+
+def are_notices_chosen(rows: Sequence[Any]) -> bool:
+    """Return whether today's row of ``Billing`` says payment notices. The rows come newest first."""
+    today = time_here(clock.now()).date()
+    return bool(rows) and billing_on(rows, today).issues == NOTICES
 
 
 def is_billed_by_notice(member_id: int, on: date) -> bool:

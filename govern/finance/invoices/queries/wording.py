@@ -5,10 +5,7 @@ from sqlalchemy import select
 from govern.database.compiled import Compiled
 from govern.extensions import db
 from govern.finance.invoices.models import Billing
-from govern.finance.invoices.queries.papers import billing_on
-from govern.finance.invoices.rules.sender import NOTICES
-from govern.kernel import clock
-from govern.kernel.local_time import time_here
+from govern.finance.invoices.queries.papers import are_notices_chosen
 
 _KEY = "sends notices"
 _BILLINGS = Compiled(select(Billing.valid_from, Billing.issues).order_by(Billing.valid_from.desc()))
@@ -21,8 +18,7 @@ def sends_notices() -> bool:
     """
     known = db.session.info
     if _KEY not in known:
-        rows = _BILLINGS.all_at_once({})
-        known[_KEY] = bool(rows) and billing_on(rows, time_here(clock.now()).date()).issues == NOTICES
+        known[_KEY] = are_notices_chosen(_BILLINGS.all_at_once({}))
     return bool(known[_KEY])
 
 
