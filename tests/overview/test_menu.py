@@ -76,6 +76,13 @@ def test_each_weekly_job_is_two_presses_from_home_without_more(secretary):
     assert set(WEEKLY) - reached == set()
 
 
+@pytest.mark.parametrize(("role", "links"), [(Role.SECRETARIAT, ["/bank/#upload"]), (Role.AUDITOR, [])])
+def test_home_leads_to_the_import_of_bank_statements(demo_app, role, links):
+    home = read_page(holder(demo_app, role), "/")
+    assert home.xpath("//*[@id='money']//a[.='Import bank statements']/@href") == links
+    assert home.xpath("//*[@id='money']")
+
+
 def test_a_representative_and_a_liaison_see_only_what_holds_something(secretary, lite_app):
     post_seen(secretary, "/settings/extras", {"extras": ["standards", "budgets", "patients"]})
     liaison = lite_app.test_client().as_user(factories.liaison(factories.department()))

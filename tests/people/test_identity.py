@@ -47,7 +47,8 @@ def test_the_name_of_somebody_else_waits_for_the_secretariat(app, house):
 def test_a_refused_name_changes_nothing_and_accents_need_nobody(app, house):
     own, staff = app.test_client().as_user(house.person), app.test_client().as_user(house.keeper)
     save(own, "Petra Lund")
-    staff.post(f"/people/{house.person}/name/refuse")
+    answer = staff.post(f"/people/{house.person}/name/refuse", follow_redirects=True)
+    assert "You have refused the change of name. Delegate M01 will be notified" in answer.text
     assert (name_of(house.person), get_user(house.person).asked_name) == ("Delegate M01", "")
     save(own, "Délegate M01")
     assert name_of(house.person) == "Délegate M01"

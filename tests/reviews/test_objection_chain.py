@@ -84,8 +84,8 @@ def test_a_budget_is_not_objected_to_for_ever(budget, read):
     decision, _fairs = budget
     number, day = decision.number, decision.declared_at
     with clock.frozen_at(day):
-        for path in ("/decisions", f"/decisions/{number}"):
-            assert "2 of 3 lines in force" in read(path)
+        for path in ("/", "/decisions", f"/decisions/{number}"):
+            assert "Objection: 2 of 3 lines in force" in read(path)
         assert number in read("/decisions?state=objected")
 
 

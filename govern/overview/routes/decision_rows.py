@@ -67,9 +67,10 @@ def effect_tag(state: DecisionState, effect: Effect) -> Tag:
     if not (is_held_up and effect.in_force):
         return Tag(tag.tone, str(tag.word))
     words = _("%(num)s of %(all)s lines in force", num=effect.in_force, all=effect.total)
+    if state is DecisionState.UNDER_REVIEW:
+        return Tag(tag.tone, words)
     # An objection to a part is a warning. The colour of a refusal is kept for one that stops everything.
-    tone = "warn" if state is DecisionState.OBJECTED else tag.tone
-    return Tag(tone, words)
+    return Tag("warn", f"{_('Objection')}: {words}")
 
 
 def decision_rows(rows: Sequence[Any], states: Mapping[int, tuple[DecisionState, Effect]]) -> list[DecisionRow]:

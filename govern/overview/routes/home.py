@@ -11,6 +11,7 @@ from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response
 
+from govern.finance.banking.rules.access import may_match_bank
 from govern.finance.dues.queries.totals import YearTotals
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger
 from govern.kernel import clock
@@ -122,6 +123,7 @@ def home() -> Response:
         is_meeting_now=cards.meeting is not None and is_running_now(cards.meeting),
         writes_minutes=may_manage_meetings(current),
         dues=_dues_meters(figures),
+        imports_statements=any_role(may_match_bank),
         late_tasks=figures.late_tasks if figures else 0,
         grant=find_grant(person, today),
     )

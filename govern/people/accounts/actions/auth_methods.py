@@ -16,18 +16,14 @@ from govern.people.accounts.rules.sign_in import RECOVERY_CODES
 from govern.services.audit.actions import record
 
 
-def change_password(actor: Actor, user: User, hashed: str, *, keep: int) -> int:
-    """Store a password's hash; every session but ``keep`` and every open link ends, and the owner gets a mail.
-
-    Returns how many sessions ended.
-    """
+def change_password(actor: Actor, user: User, hashed: str, *, keep: int) -> None:
+    """Store a password's hash; every session but ``keep`` and every open link ends, and the owner gets a mail."""
     user.password_hash = hashed
     db.session.flush()
     end_links(user.id)
     record(actor, "password.changed", "user", user.id)
-    ended = end_sessions(actor, user.id, keep=keep)
+    end_sessions(actor, user.id, keep=keep)
     mails.account_changed(user, _("Your password has been changed. All other devices have been signed out."))
-    return ended
 
 
 def start_second_step(actor: Actor, user: User, *, secret: str, code: str) -> list[str]:

@@ -93,8 +93,8 @@ def password() -> Response:
     me = actor()
     if form.validate_on_submit() and (hashed := _new_hash(form)):
         user = get_user(me.user_id)
-        ended = change_password(me, user, hashed, keep=current_user.session_id)
-        flash_message(_("Your password has been changed. Other devices signed out: %(count)d.", count=ended))
+        change_password(me, user, hashed, keep=current_user.session_id)
+        flash_message(_("Your password has been changed. All other devices have been signed out."))
         return redirect(url_for("accounts.account"), code=303)
     return page(
         "accounts/password.html",
@@ -146,8 +146,8 @@ def session_end() -> Response:
         profile.form_errors.extend(str(error) for error in form.session.errors)
         return _account(profile)
     if text_value(form.session) == "others":
-        ended = end_sessions(me, me.user_id, keep=current_user.session_id)
-        flash_message(_("Other devices signed out: %(count)d.", count=ended))
+        end_sessions(me, me.user_id, keep=current_user.session_id)
+        flash_message(_("You have been signed out on all other devices."))
     else:
         chosen = get_session(me, int(text_value(form.session)))
         end_session(me, chosen)

@@ -44,16 +44,14 @@ def confirm_address(token: str) -> Response:
 @people_bp.post("/people/<int:user_id>/name/confirm")
 @allow(may_manage_personal_data, user=get_user)
 def confirm_name(user: User) -> Response:
-    return _answer(user, accept=True)
+    identity.answer_name(actor(), user, accept=True)
+    flash_message(_("The person's name is now %(name)s. They will be notified by email.", name=user.name))
+    return redirect(url_for("people.privacy", user_id=user.id), code=303)
 
 
 @people_bp.post("/people/<int:user_id>/name/refuse")
 @allow(may_manage_personal_data, user=get_user)
 def refuse_name(user: User) -> Response:
-    return _answer(user, accept=False)
-
-
-def _answer(user: User, *, accept: bool) -> Response:
-    identity.answer_name(actor(), user, accept=accept)
-    flash_message(_("The name is now %(name)s. The person will get an email.", name=user.name))
+    identity.answer_name(actor(), user, accept=False)
+    flash_message(_("You have refused the change of name. %(name)s will be notified by email.", name=user.name))
     return redirect(url_for("people.privacy", user_id=user.id), code=303)
