@@ -24,9 +24,9 @@ from govern.pending import PendingItem, PendingKind, RareItems, rare_items
 STAND_IN_ROLES = frozenset({Role.CHAIR, Role.AUDITOR})
 REQUEST_CHANGED = _("The request has changed. Read it, then submit this form again.")
 NOTHING_WAITS = _("There is no pending request. It may have been answered or withdrawn.")
-ANOTHER_IN_SECRETARIAT = _("Appoint another person to the secretariat under People.")
-SECRETARIAT_OR_TREASURER = _("Appoint a treasurer, or another person to the secretariat, under People.")
-SECRETARIAT_OR_CHAIR = _("Appoint a chair, or another person to the secretariat, under People.")
+ANOTHER_IN_SECRETARIAT = _("Go to People and appoint another person to the secretariat.")
+SECRETARIAT_OR_TREASURER = _("Go to People and either appoint a treasurer or add another person to the secretariat.")
+SECRETARIAT_OR_CHAIR = _("Go to People and either appoint a chair or add another person to the secretariat.")
 
 
 @dataclass(frozen=True, slots=True, eq=False)

@@ -58,7 +58,7 @@ def tell_overspent(  # noqa: PLR0913 - two of them only say who is told
         ]
         return Words(
             subject=_("Over budget: %(title)s", title=name),
-            text=[_("This line is over budget. No funder is charged more than its share."), Facts(facts)],
+            text=[_("This budget line is overspent. No funder will be charged more than its share."), Facts(facts)],
             button=(_("See the budget"), f"/budgets/{year}"),
         )
 
@@ -70,6 +70,12 @@ def write_statement_mail(statement: Statement, department: str, _reader: Reader)
     facts = [Fact(_("Department"), department, wraps=True), Fact(_("Expenses up to and including"), statement.to_on)]
     return Words(
         subject=_("How your department's money was used"),
-        text=[_("A new statement lists each expense with your share and the supporting documents."), Facts(facts)],
+        text=[
+            _(
+                "A new statement is available. It lists each expense, with your department's share and the "
+                "supporting documents."
+            ),
+            Facts(facts),
+        ],
         button=(_("See the statement"), f"/budgets/statements/{statement.id}"),
     )

@@ -51,7 +51,7 @@ def _payments_on_hold(actor: Actor) -> Iterator[PendingItem]:
     for notice in fetch_rows(_select_unread_notices(), reader=reader):
         yield PendingItem(
             PAID_WHILE_ON_HOLD,
-            headline=_("Paid while on hold: %(title)s", title=notice.line),
+            headline=_("Payment made while a budget line was on hold: %(title)s", title=notice.line),
             link=link_to("budgets.held", cost_id=notice.leg_id),
             detail=read_text(notice.text, notice.text_wording),
         )
@@ -104,7 +104,7 @@ def _years_in_doubt(_actor: Actor, today: date) -> Iterator[PendingItem]:
         if year >= today.year and (names := list_doubted_payers(year)):
             yield PendingItem(
                 GRANT_TWICE,
-                headline=_("The %(year)s budget may count a grant twice", year=str(year)),
+                headline=_("A grant may have been counted twice in the %(year)s budget", year=str(year)),
                 link=link_to("budgets.show", year=year),
                 detail=", ".join(names),
             )

@@ -44,7 +44,7 @@ def send_circular(  # noqa: PLR0913 - the fields of the form
     if sensitive and not release_reason.strip():
         raise InputError(
             _(
-                "This text mentions: %(words)s. Change it, or explain why it can be shared with competitors.",
+                "This text mentions: %(words)s. Change the text, or explain why it can be shared with competitors.",
                 words=sensitive,
             )
         )
@@ -65,7 +65,7 @@ def send_circular(  # noqa: PLR0913 - the fields of the form
     recipients = list_recipients(circular)
     has_readers = recipients.people.accepted or recipients.people.invited
     if not has_readers and not any(member.addresses for member in recipients.others):
-        raise RuleBrokenError(_("This message has no recipients. Appoint people first."))
+        raise RuleBrokenError(_("This message has no recipients. Appoint at least one person first."))
     after: dict[str, object] = {"body": body.id, "subject": circular.subject}
     if categories:
         after["categories"] = [category.id for category in categories]

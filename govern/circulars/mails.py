@@ -33,7 +33,7 @@ def mail_circular(circular: Circular, recipients: Recipients) -> None:
                 to=person.email,
                 subject=circular.subject,
                 text=[circular.text, Listing(files, _("Documents"))],
-                button=(_("See the message"), link(f"/messages/{circular.id}", person.role)),
+                button=(_("View the message"), link(f"/messages/{circular.id}", person.role)),
                 small=_from_whom(circular),
                 user_id=person.user_id,
             )
@@ -43,7 +43,7 @@ def mail_circular(circular: Circular, recipients: Recipients) -> None:
             continue
         with translated_for(person):
             # Only the body may read it, and nobody has confirmed this address yet.
-            subject = _("There is a new message for: %(body)s", body=name_audience(circular))
+            subject = _("%(body)s: new message", body=name_audience(circular))
             queue_mail(
                 key=f"circular:{circular.id}:{person.user_id}",
                 to=person.email,
@@ -76,7 +76,7 @@ def _mail_without_account(circular: Circular, papers: Sequence[Attachment], addr
 
 
 def _from_whom(circular: Circular) -> str:
-    return _("From %(name)s, to: %(body)s", name=circular.sent_by, body=name_audience(circular))
+    return _("From: %(name)s · To: %(body)s", name=circular.sent_by, body=name_audience(circular))
 
 
 def enclose_files(circular_id: int, _to: str) -> Enclosure:

@@ -12,21 +12,21 @@ lazy from govern.kernel import clock
 
 @click.group("dues")
 def dues_group() -> None:
-    """Try a tariff on a list of members."""
+    """Try a fee scale on a list of members."""
 
 
 @dues_group.command("preview")
 @click.argument("tariff", type=click.Path(exists=True, dir_okay=False, path_type=Path))
 @click.argument("members", type=click.Path(exists=True, dir_okay=False, path_type=Path))
-@click.option("--year", type=click.IntRange(1900, 2200), default=None, help="The fiscal year; the tariff's first one.")
-@click.option("--on", type=click.DateTime(["%Y-%m-%d"]), default=None, help="The day on which ages are reckoned.")
+@click.option("--year", type=click.IntRange(1900, 2200), help="The financial year. By default, the fee scale's first.")
+@click.option("--on", type=click.DateTime(["%Y-%m-%d"]), default=None, help="The date on which ages are calculated.")
 @click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
 def preview_dues(tariff: Path, members: Path, year: int | None, on: datetime | None, *, as_json: bool) -> None:
-    """Every member's amount under TARIFF (JSON) for MEMBERS (CSV, Excel or ODS), with its steps. Needs no database."""
+    """Show how the fee scale TARIFF (JSON) works out for MEMBERS (CSV, Excel or ODS). No database is needed."""
     try:
         text = tariff.read_text(encoding="utf-8-sig")
     except UnicodeDecodeError as fault:
-        refuse(f"The tariff is not UTF-8 text: {fault.reason}.")
+        refuse(f"The fee scale is not UTF-8 text: {fault.reason}.")
     starts = engine.read_tariff(text).valid_from
     day = on.date() if on else None
     if year is None:

@@ -125,15 +125,15 @@ def _check_fit(manifest: Manifest, target: databases.Database) -> None:
     if isinstance(target, databases.SQLiteDatabase):
         raise InputError(
             _(
-                "This is a backup from PostgreSQL, but this installation uses SQLite. Set GOVERN_DATABASE_URL to "
-                "an empty PostgreSQL database, then start again. With Docker, add the manual's three lines for "
-                "PostgreSQL to the file .env.",
+                "This is a PostgreSQL backup, but this installation uses SQLite. Set GOVERN_DATABASE_URL to an "
+                "empty PostgreSQL database, then start again. If you use Docker, copy the three PostgreSQL lines "
+                "from the manual into the .env file.",
             )
         )
     raise InputError(
         _(
-            "This is a backup from SQLite, but this installation uses PostgreSQL. Restore it in a new "
-            "installation without GOVERN_DATABASE_URL. You can move to PostgreSQL afterwards.",
+            "This is an SQLite backup, but this installation uses PostgreSQL. Restore the backup to a new "
+            "installation where GOVERN_DATABASE_URL is not set. You can move to PostgreSQL afterwards.",
         )
     )
 

@@ -106,7 +106,7 @@ class _Run:
     def do(self) -> None:
         if self.task.step is not Step.WAITING:
             # It is not begun again by itself: it may be what has killed the worker, for want of memory.
-            self._end(fault=self._in_words(_("The server was stopped before this finished. Try again.")))
+            self._end(fault=self._in_words(_("The server was stopped before this operation finished. Try again.")))
             return
         work = {TaskKind.BACKUP: self._back_up, TaskKind.DOWNLOAD: self._prepare_download, TaskKind.CHECK: self._check}
         if not self._store(SystemTask.step == Step.WAITING, step=Step.COPYING):

@@ -35,12 +35,14 @@ from govern.web.forms import CheckboxList, EditForm, an_email
 LONGEST = 20_000
 LONGEST_LINE = 200
 MOST_COVERED = 100
-_LONG = Length(max=LONGEST, message=_l("This text is too long. Write at most %(max)d characters, or add a file."))
+_LONG = Length(
+    max=LONGEST, message=_l("This text is too long. Shorten it to %(max)d characters or fewer, or attach a file.")
+)
 _LINE = Length(max=LONGEST_LINE)
 _WRITTEN = InputRequired(_l("Fill in this field."))
 _CHOSEN = InputRequired(_l("Choose an answer."))
 _DAY = InputRequired(_l("Enter a date."))
-_FILES = _l("Photos, PDF or Word, up to 8 MB in total. Do not send medical records.")
+_FILES = _l("Photos, PDFs or Word documents, up to 8 MB in total. Do not send medical records.")
 
 
 def _stripped(text: str | None) -> str:
@@ -91,7 +93,7 @@ class StepForm(EditForm):
         chosen = uploads(self["files"].data or [])
         if sum(len(each.content) for each in chosen) > LARGEST:
             raise InputError(
-                _("The files total more than 8 MB. Choose fewer now, and send the others in a message later.")
+                _("The files add up to more than 8 MB. Choose fewer files now, and send the rest in a message later.")
             )
         return [strip_metadata(check_upload(each.name, each.content)) for each in chosen]
 
@@ -116,10 +118,10 @@ class ComplaintForm(StepForm):
     )
     text = _text(
         _l("What happened?"),
-        hint=_l("The organisation will read this. Leave out names, and details of anybody's health."),
+        hint=_l("The organisation will read this. Do not include anybody's name or health details."),
     )
     files = MultipleFileField(_l("Files"), description=_FILES)
-    tried = BooleanField(_l("I have already asked them to put it right"))
+    tried = BooleanField(_l("I have already asked the organisation to put the problem right"))
     once = HiddenField(default=lambda: token_hex(16))
 
 
@@ -137,7 +139,7 @@ class PublicComplaintForm(ComplaintForm):
             "organisation will never see your address."
         ),
     )
-    postal_address = _postal_address(_l("We will write to you here if email does not reach you."))
+    postal_address = _postal_address(_l("We will write to you at this address if we cannot reach you by email."))
 
 
 class ComplaintByLetterForm(PublicComplaintForm, EnteredLetterForm):
@@ -157,10 +159,10 @@ class ComplaintByLetterForm(PublicComplaintForm, EnteredLetterForm):
         "once",
     )
     files = MultipleFileField(_l("Scan of the letter"), description=_FILES)
-    tried = BooleanField(_l("They have already asked the organisation to put it right"))
+    tried = BooleanField(_l("The complainant has already asked the organisation to put the problem right"))
     name = StringField(_l("Name of the complainant"), [_LINE], [_stripped])
     name_shown = BooleanField(
-        _l("The letter says that the name can be shared with the organisation and the panel"),
+        _l("The letter says that the complainant's name can be shared with the organisation and the panel"),
         description=_l(
             "If you do not tick this, the organisation and the panel will not see the scan unless you release it "
             "to them."
@@ -243,13 +245,14 @@ class SentForm(StepForm, LetterSentForm):
 
 class ClausesForm(StepForm):
     clause = CheckboxList(
-        _l("Which clauses is it about?"), [InputRequired(_l("Choose the clause that the complaint is about."))]
+        _l("Which clauses is the complaint about?"),
+        [InputRequired(_l("Choose the clause that the complaint is about."))],
     )
     text = _text(_l("Reason"))
 
 
 class AdmitForm(ClausesForm, SeenForm):
-    danger = BooleanField(_l("Somebody may be in danger: ask for the member's answer at once"))
+    danger = BooleanField(_l("Somebody may be in danger: ask the member to answer immediately"))
     text = _text(_l("Reason"), required=False)
 
 
@@ -290,14 +293,16 @@ class CoverForm(StepForm):
     words = _text(
         _l("Wording"),
         required=False,
-        hint=_l("One word or passage on each line. Words inside files will not be changed."),
+        hint=_l("Enter one word or passage per line. Text inside files will not be changed."),
     )
     file_ids = CheckboxList(_l("Files"), coerce=int)
 
     def values(self) -> dict[str, Any]:
         lines = [line.strip() for line in self.words.data.splitlines() if line.strip()]
         if len(lines) > MOST_COVERED:
-            raise InputError(_("Write at most %(most)s lines. A line can contain a whole passage.", most=MOST_COVERED))
+            raise InputError(
+                _("Enter no more than %(most)s lines. You can put a whole passage on one line.", most=MOST_COVERED)
+            )
         return super().values() | {"words": lines, "file_ids": self.file_ids.data or []}
 
 
@@ -308,7 +313,9 @@ class RemoveForm(CoverForm):
 class OwnDataForm(StepForm):
     """Only the secretariat is asked for the text."""
 
-    text = _text(_l("How do you know that the complainant wants this?"), hint=_l("Only the secretariat will see this."))
+    text = _text(
+        _l("How do you know that the complainant has asked for this?"), hint=_l("Only the secretariat will see this.")
+    )
 
 
 class AddressForm(OwnDataForm):
@@ -354,9 +361,9 @@ class RulingForm(VerdictForm):
             "The panel cannot impose a fine, award compensation or order the member to stop dealing with somebody."
         ),
     )
-    remedy_by = DateField(_l("Deadline for the undertaking"), [Optional()])
+    remedy_by = DateField(_l("Deadline for meeting the undertaking"), [Optional()])
     months = IntegerField(_l("Suspension of voting rights (months)"), [Optional()])
-    departure = _text(_l("Reason for choosing a different measure"), required=False)
+    departure = _text(_l("Reason for not choosing the proposed measure"), required=False)
     stop = _text(
         _l("Dangerous practice that must stop immediately"),
         required=False,
@@ -384,13 +391,15 @@ class ByLawsForm(EditForm):
     """``rules.ByLaws``."""
 
     complain_months = _days(_l("Months allowed for making a complaint"))
-    admit_days = _days(_l("Days to accept or refuse a complaint"))
-    talks_days = _days(_l("Days for two members to reach agreement (0 skips this step)"), 0)
-    patient_days = _days(_l("Days for a patient and a member to reach agreement (0 skips this step)"), 0)
-    answer_days = _days(_l("Days for the member to respond"))
-    panel_days = _days(_l("Days for the panel to rule"))
-    appeal_days = _days(_l("Days to appeal against a ruling or a sanction"))
-    hearing_days = _days(_l("Days for the appeal panel to rule"))
-    report_days = _days(_l("Days to write the report"))
-    preview_days = _days(_l("Days for the parties to read the report"))
+    admit_days = _days(_l("Days allowed for accepting or refusing a complaint"))
+    talks_days = _days(_l("Days allowed for two members to reach agreement (enter 0 to skip this step)"), 0)
+    patient_days = _days(
+        _l("Days allowed for a patient and a member to reach agreement (enter 0 to skip this step)"), 0
+    )
+    answer_days = _days(_l("Days allowed for the member to respond"))
+    panel_days = _days(_l("Days allowed for the panel to make its ruling"))
+    appeal_days = _days(_l("Days allowed for appealing against a ruling or a sanction"))
+    hearing_days = _days(_l("Days allowed for the appeal panel to make its ruling"))
+    report_days = _days(_l("Days allowed for writing the report"))
+    preview_days = _days(_l("Days allowed for the parties to read the report"))
     highest_rung = SelectField(_l("Most severe measure allowed"), [_CHOSEN], coerce=int)

@@ -99,7 +99,8 @@ def send_link(case: Case, key: str) -> None:
     with translated_for(case):
         subject = _("Case %(number)s: your new private link", number=case.number)
         news = News(
-            subject, _("Keep this email: you need the link in it to open your case. Earlier links no longer work.")
+            subject,
+            _("Keep this email, as you will need the link in it to view your case. Earlier links no longer work."),
         )
         _queue_by_link(case, key, news)
 
@@ -115,7 +116,8 @@ def _role(case: Case, side: Side) -> str:
 def _arrived(case: Case) -> News:
     subject = _("Case %(number)s: we have received your complaint", number=case.number)
     return News(
-        subject, _("We have received your complaint. Keep this email: you need the link in it to open your case.")
+        subject,
+        _("We have received your complaint. Keep this email, as you will need the link in it to view your case."),
     )
 
 
@@ -133,7 +135,7 @@ def _news(case: Case, steps: Collection[Step], last_day: date | None, *, waits: 
     subject = _("Case %(title)s needs your attention", title=case.number)
     lead = _("This case needs your attention.")
     if case.state is State.RULED:
-        lead = _("The case is open to appeal. Open it to see what you can do.")
+        lead = _("The ruling can be appealed. Open the case to see what you can do.")
     if headline:
         subject = f"{subject}: {headline}"
         lead = f"{headline}. {lead}"

@@ -45,7 +45,7 @@ def _list_cases(actor: Actor, today: date) -> Iterator[PendingItem]:
         )
     # Whoever has a conflict of interest must not handle the case, and learns only that somebody else has to.
     if actor.is_staff and fetch_rows(_select_without_handler(actor, today)):
-        yield PendingItem(CASE_WITHOUT_HANDLER, _("A case needs somebody else to handle it"), link_to("conduct.index"))
+        yield PendingItem(CASE_WITHOUT_HANDLER, _("Somebody else needs to handle a case"), link_to("conduct.index"))
 
 
 WAITING_CASES = RareItems(lambda _actor: True, exists().where(Case.waits_for > ""), _list_cases)

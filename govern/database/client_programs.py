@@ -58,7 +58,7 @@ def find_misfit(server: int, tool: str = "pg_dump") -> Misfit | None:
 
     is_certain = True
     if client is None:
-        found = _("PostgreSQL's client programs are missing or do not start, so backups do not work.")
+        found = _("PostgreSQL's client programs are missing or will not start, so backups cannot be made.")
     elif client < server:
         found = _(
             "PostgreSQL's client programs (version %(client)s) are too old to back up this server.", client=client
@@ -72,11 +72,15 @@ def find_misfit(server: int, tool: str = "pg_dump") -> Misfit | None:
         # PostgreSQL promises nothing for an older server, even the one that the backup came from.
         is_certain = False
         found = _(
-            "PostgreSQL's client programs (version %(client)s) make backups that this server might not restore.",
+            "PostgreSQL's client programs (version %(client)s) make backups that this server might not be able to "
+            "restore.",
             client=client,
         )
     advice = _(
-        "%(found)s The server has version %(server)s. Use the same version for both.", found=found, server=server
+        "%(found)s The server is running version %(server)s. Use the same version for the client programs and the "
+        "server.",
+        found=found,
+        server=server,
     )
     return Misfit(advice, is_certain)
 

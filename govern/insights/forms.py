@@ -15,7 +15,7 @@ class ThresholdForm(FlaskForm):
 
 
 class ActionForm(FlaskForm):
-    action = SelectField(_l("Action"))
+    action = SelectField(_l("Action area"))
 
     def offer(self) -> ActionForm:
         names = [SelectChoice(action.value, str(ACTION_NAMES[action])) for action in Action]

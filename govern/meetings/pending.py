@@ -161,7 +161,7 @@ def _unfinished_minutes(today: date) -> Iterator[PendingItem]:
         elif meeting.has_open_correction:
             yield PendingItem(
                 MINUTES_TO_READ,
-                headline=_("Answer the request for a correction: %(title)s", title=meeting.title),
+                headline=_("Answer the correction request: %(title)s", title=meeting.title),
                 link=link_to("meetings.minutes", meeting_id=meeting.id),
                 detail=meeting.body_name,
                 due_on=meeting.corrections_until,
@@ -169,7 +169,7 @@ def _unfinished_minutes(today: date) -> Iterator[PendingItem]:
         elif meeting.has_unsent_changes:
             yield PendingItem(
                 MINUTES_TO_READ,
-                headline=_("Send the corrections to the minutes: %(title)s", title=meeting.title),
+                headline=_("Send out the corrected minutes: %(title)s", title=meeting.title),
                 link=link_to("meetings.minutes", meeting_id=meeting.id),
                 detail=meeting.body_name,
             )

@@ -18,13 +18,13 @@ from govern.web.forms import Required, prefilled
 class ImportForm(FlaskForm):
     """A kind of table adds its own fields in a subclass. The preview draws each with its description as the hint."""
 
-    skip_faulty = BooleanField(_l("Import without the rows that have errors"))
+    skip_faulty = BooleanField(_l("Skip rows with errors when importing"))
 
 
 class MinutesForm(FlaskForm):
     """``minutes_form`` adds a day and a body for each file, named after its number."""
 
-    body = SelectField(_l("Governing body, if the list does not name one"), default="")
+    body = SelectField(_l("Governing body (if not shown in the list)"), default="")
     readers = readers_field()
 
 

@@ -91,7 +91,7 @@ def read_table(kind: TableKind[Any], content: bytes, given: Mapping[str, str]) -
     """Return the table in a file; InputError where there is none, or it is too long."""
     sheet = read_sheet(content, understood_by(_headings_of(kind)), written_here(given))
     if not sheet.rows:
-        raise InputError(_("The file has no rows under its headings."))
+        raise InputError(_("The file has no rows below the column headings."))
     if len(sheet.rows) > MOST_ROWS:
         raise InputError(
             _("The file has more than %(most_rows)s rows. Split it into several files.", most_rows=MOST_ROWS)
@@ -152,7 +152,9 @@ def _check_columns_are_clear(upload: Upload, sheet: Sheet) -> None:
             _("“%(label)s” could be in any of these columns: %(names)s. Choose one.", names=names, label=label)
         )
     if upload.kind.unread_advice and (unread := _list_unread(upload, sheet)):
-        questions.append(_("Govern does not read these columns: %(names)s. Can they be left out?", names=unread))
+        questions.append(
+            _("Govern will not import these columns: %(names)s. Is it safe to leave them out?", names=unread)
+        )
         questions.append(upload.kind.unread_advice)
     if questions:
         raise InputError(questions)

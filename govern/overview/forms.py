@@ -36,7 +36,7 @@ class ActForm(FlaskForm):
 class ConfirmationForm(FlaskForm):
     reason = TextAreaField(
         _l("Details of the confirmation (who, when and why)"),
-        validators=[InputRequired(_l("Enter who confirmed the result, when and why.")), Length(max=LONGEST_REASON)],
+        validators=[InputRequired(_l("Say who confirmed the result, when and why.")), Length(max=LONGEST_REASON)],
     )
 
 
@@ -49,7 +49,7 @@ WAYS = [
 
 
 class LeavingForm(FlaskForm):
-    how = RadioField(_l("Type of departure"), choices=WAYS, validators=[Required()])
+    how = RadioField(_l("How the membership ends"), choices=WAYS, validators=[Required()])
     into = SelectField(_l("Successor"), default="")
     on = DateField(_l("First day after membership ends"), validators=[Required()])
     notice_on = DateField(_l("Date of notice"), validators=[Optional()])

@@ -74,7 +74,9 @@ GOOD = {"ok": True, "bad": False}
 """Whether an outcome with a tag of this kind is drawn as good news."""
 FOLLOWS = {
     DecisionState.IN_FORCE: _("The decision is in force."),
-    DecisionState.UNDER_REVIEW: _("Government departments will review it first. Until then it is not fully in force."),
+    DecisionState.UNDER_REVIEW: _(
+        "Government departments will review the decision. It will not be fully in force until they have done so."
+    ),
     DecisionState.OBJECTED: _("A department has objected. The decision is not fully in force."),
     DecisionState.ADVICE: ONLY_ADVICE,
     DecisionState.ANNULLED: _("The decision has since been annulled."),
@@ -138,7 +140,7 @@ def tell_results() -> None:
         decided = find_decided(decision.id) if decision.stated else None
         earlier = find_earlier(decided.item, decided.replaces_number) if decided else None
         if decided and decided.replaces_number:
-            consequences.append(_("Entered to replace decision %(number)s.", number=decided.replaces_number))
+            consequences.append(_("This decision replaces decision %(number)s.", number=decided.replaces_number))
         # The text is in the cluster's language, so the totals and levels that are written into it must be too.
         with translated_for():
             words = plain(readable_motion(vote.text, vote.motion_id)).strip()

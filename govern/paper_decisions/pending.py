@@ -24,7 +24,7 @@ MISSING_MINUTES = PendingKind(name="paper_minutes", menu_entry="votes", icon="pa
 
 def _list_missing(_actor: Actor, _today: date) -> Iterator[PendingItem]:
     for paper_vote in db.session.scalars(select(PaperVote).where(LACKS_MINUTES).order_by(PaperVote.id)):
-        headline = _("Add the minutes of a vote on paper: %(title)s", title=paper_vote.title)
+        headline = _("Add the minutes of a paper vote: %(title)s", title=paper_vote.title)
         link = link_to("paper_votes.show", paper_vote_id=paper_vote.id)
         yield PendingItem(MISSING_MINUTES, headline, link, detail=paper_vote.entered_by)
 

@@ -41,9 +41,14 @@ def check_decision(decision: NewDecision, today: date) -> None:
     if not decision.title or len(decision.title) > LONGEST_TITLE:
         faults.append(_("Enter a title of up to %(most)s characters.", most=LONGEST_TITLE))
     if len(decision.text) > LONGEST_TEXT:
-        faults.append(_("Shorten this to %(most)s characters.", most=LONGEST_TEXT))
+        faults.append(_("Shorten this to %(most)s characters or fewer.", most=LONGEST_TEXT))
     if decision.number and not _is_usable(decision.number):
-        faults.append(_("Enter a number such as 7/2019: up to %(most)s characters, without ~.", most=LONGEST_NUMBER))
+        faults.append(
+            _(
+                "Enter a number such as 7/2019. Use no more than %(most)s characters, and do not use the ~ symbol.",
+                most=LONGEST_NUMBER,
+            )
+        )
     if faults:
         raise InputError(faults)
 
@@ -99,8 +104,9 @@ class Numbers:
         if minuted:
             raise InputError(
                 _(
-                    "The register already has this meeting's decisions from its minutes: %(numbers)s. If this is one "
-                    "of them, first undo that one from its page. If not, give this one a number of its own.",
+                    "Decisions from this meeting's minutes are already in the register: %(numbers)s. If you are "
+                    "entering one of them again, first undo the existing entry on its page. "
+                    "Otherwise, give this decision its own number.",
                     numbers=sorted(minuted),
                 )
             )
@@ -137,8 +143,8 @@ def _is_repeat(new: NewDecision, old: NewDecision) -> bool:
     if is_same_decision:
         raise InputError(
             _(
-                "Decision %(number)s for this body and date has been entered with different details. Give"
-                " this one another number, or undo the first record.",
+                "Decision %(number)s has already been entered for this governing body and date, with different "
+                "details. Give this decision a different number, or undo the earlier record.",
                 number=old.number,
             )
         )
@@ -153,8 +159,8 @@ def _belong_together(new: NewDecision, old: NewDecision) -> bool:
     if words.confidential or words.outcome not in TAKES_EFFECT:
         raise InputError(
             _(
-                "Decision %(number)s cannot bring something into force if it is confidential or was not adopted. "
-                "Check the number.",
+                "Decision %(number)s cannot bring anything into force, because it is confidential or was not "
+                "adopted. Check the number.",
                 number=old.number,
             )
         )

@@ -32,7 +32,7 @@ def describe_paper_request(paper_vote: PaperVote, *, open_to_all: bool = False, 
 
     request = OpenRequest(
         PAPER_VOTE,
-        headline=_("Confirm a vote on paper: %(title)s", title=paper_vote.title),
+        headline=_("Confirm a paper vote: %(title)s", title=paper_vote.title),
         link=link_to("paper_votes.show", paper_vote_id=paper_vote.id),
         asked_by_id=paper_vote.entered_by_id,
         asked_by=paper_vote.entered_by,
@@ -46,7 +46,7 @@ def describe_paper_request(paper_vote: PaperVote, *, open_to_all: bool = False, 
     return replace(
         request,
         kind=PAPER_UNDO,
-        headline=_("Approve the request to undo a record: %(title)s", title=paper_vote.title),
+        headline=_("Approve the request to undo the record of a paper vote: %(title)s", title=paper_vote.title),
         asked_by_id=paper_vote.undo_asked_by_id,
         asked_by=paper_vote.undo_asked_by or "",
         reason=paper_vote.undo_reason or "",

@@ -137,7 +137,7 @@ def show_result(actor: Actor, patient_round: PatientRound) -> None:
     if is_owner_waiting():
         # A result that is released without that group cannot be taken back.
         raise RuleBrokenError(
-            _("A member has declared its owner. Accept or withdraw that entry before you release the result.")
+            _("A member has declared who owns it. Accept or withdraw the declaration before you release the result.")
         )
 
     question = patient_round.question
@@ -191,7 +191,7 @@ def add_note(actor: Actor, patient_round: PatientRound, text: str, *, strikes: b
     if strikes and year in list_strikes():
         raise RuleBrokenError(_("The result for %(year)s has been struck out.", year=str(year)))
     if not strikes and db.session.scalar(select(PatientNote.id).filter_by(year=year, text=text, undone_on=None)):
-        raise RuleBrokenError(_("The result already has this note."))
+        raise RuleBrokenError(_("This note has already been added to the result."))
     note = PatientNote(year=year, text=text, written_on=today, strikes=strikes)
     db.session.add(note)
     db.session.flush()
@@ -207,7 +207,7 @@ def undo_strike(actor: Actor, patient_round: PatientRound) -> None:
     db.session.refresh(patient_round, with_for_update=True)
     note = list_strikes().get(patient_round.year)
     if note is None:
-        raise RuleBrokenError(_("This year is not struck out."))
+        raise RuleBrokenError(_("This year's result is not currently struck out."))
     note.undone_on = today_here()
     db.session.flush()
     record(actor, "patient_round.restored", "patient_round", patient_round.year)

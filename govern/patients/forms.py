@@ -20,8 +20,8 @@ from govern.web.forms import CheckboxList, EditForm, Required, date_value, text_
 
 
 class QuestionForm(EditForm):
-    patient_categories = CheckboxList(_l("Categories that report patients"), coerce=int)
-    night_categories = CheckboxList(_l("Categories that report nights (optional)"), coerce=int)
+    patient_categories = CheckboxList(_l("Categories that report patient numbers"), coerce=int)
+    night_categories = CheckboxList(_l("Categories that report overnight stays (optional)"), coerce=int)
     markets = TextAreaField(_l("Main markets"), validators=[Length(max=2000)])
     closes_on = DateField(_l("Deadline for responses"), validators=[Required()])
     anyway = BooleanField(_l("Ask them anyway"))
@@ -42,7 +42,7 @@ class NewRoundForm(QuestionForm):
 
 class NoteForm(FlaskForm):
     text = TextAreaField(_l("Note"), validators=[Required(), Length(max=1000)])
-    strikes = BooleanField(_l("Strike out this year"))
+    strikes = BooleanField(_l("Strike out this year's result"))
 
 
 def _whole_number(_form: FlaskForm, field: Field) -> None:
@@ -58,7 +58,7 @@ class AnswerForm(EditForm):
     """
 
     markets: Sequence[str] = ()
-    pasted = TextAreaField(_l("Cells from a spreadsheet"), validators=[Length(max=20_000)])
+    pasted = TextAreaField(_l("Cells pasted from a spreadsheet"), validators=[Length(max=20_000)])
     confirmed = HiddenField()
 
     @property
@@ -72,7 +72,7 @@ class AnswerForm(EditForm):
         missing = [market for market in by_market if market not in given]
         if given and missing:
             names = ", ".join(missing)
-            raise InputError(_("Enter a number for %(names)s too. Enter 0 if you had none.", names=names))
+            raise InputError(_("Enter a number for %(names)s too, even if it is 0.", names=names))
         return Figures(self._number("patients"), given, self._number("nights"))
 
     def _number(self, name: str) -> int | None:

@@ -68,7 +68,7 @@ def ask_members(patient_round: PatientRound, today: date) -> None:
             queue_mail(
                 key=key,
                 to=reader.user.email,
-                subject=_("Your figures on patients from abroad in %(year)s", year=year),
+                subject=_("Your %(year)s figures for patients from abroad", year=year),
                 text=text,
                 button=(_("Submit your figures"), _link_to_answer(patient_round, reader)),
                 user_id=reader.user.id,
@@ -90,7 +90,7 @@ def _link_to_answer(patient_round: PatientRound, reader: Reader) -> str:
 
 def tell_result(patient_round: PatientRound, today: date) -> None:
     year = str(patient_round.year)
-    subject = _("Results for patients from abroad in %(year)s", year=year)
+    subject = _("Patients from abroad in %(year)s: the result is ready", year=year)
     text = _(
         "The result for %(year)s is ready. It includes every total that can be shown without revealing an "
         "individual member's figures.",
@@ -103,14 +103,18 @@ def tell_strike(patient_round: PatientRound, note: PatientNote, today: date) -> 
     """Say that a year is struck out, or no longer. The note is not quoted, because an email cannot be withdrawn."""
     year = str(patient_round.year)
     if note.undone_on is None:
-        subject = _("Patients from abroad in %(year)s: struck out", year=year)
+        subject = _("Patients from abroad in %(year)s: result struck out as incorrect", year=year)
         text = _(
-            "The result for %(year)s was wrong. Stop using its totals, and tell anybody you gave them to.", year=year
+            "The result for %(year)s was wrong. Stop using the totals, and tell anybody you have shared them with.",
+            year=year,
         )
         _tell_readers(patient_round, today, f"patients-struck:{note.id}", subject, text)
     else:
         subject = _("Patients from abroad in %(year)s: result reinstated", year=year)
-        text = _("The result for %(year)s is no longer struck out. Its totals have not changed.", year=year)
+        text = _(
+            "The result for %(year)s was struck out, but has now been reinstated. Its totals have not changed.",
+            year=year,
+        )
         _tell_readers(patient_round, today, f"patients-restored:{note.id}", subject, text)
 
 

@@ -32,7 +32,7 @@ def _list_answers_to_give(actor: Actor, today: date) -> Iterator[PendingItem]:
     for row in fetch_rows(_select_unanswered(today), member_id=actor.member_id):
         categories = f"{row.patient_categories} {row.night_categories}".split()
         if str(row.category_id) in categories and find_own_member_id(actor, today) is not None:
-            headline = _("Your figures on patients from abroad in %(year)s", year=str(row.year))
+            headline = _("Your %(year)s figures for patients from abroad", year=str(row.year))
             yield PendingItem(
                 ANSWER, headline, link_to("patients.answer", patient_round_id=row.year), due_on=row.closes_on
             )
@@ -41,7 +41,7 @@ def _list_answers_to_give(actor: Actor, today: date) -> Iterator[PendingItem]:
 def _list_results_to_show(today: date) -> Iterator[PendingItem]:
     for year, closes_on in fetch_rows(_select_without_result()):
         if first_day_of_result(year, closes_on) <= today:
-            headline = _("The result for patients from abroad in %(year)s can be released", year=str(year))
+            headline = _("The %(year)s figures for patients from abroad are ready to release", year=str(year))
             yield PendingItem(RESULT, headline, link_to("patients.show_round", patient_round_id=year))
 
 

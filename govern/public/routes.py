@@ -200,9 +200,9 @@ def _switch(kind: Published, object_id: int, **words: Any) -> Response:
 @allow(may_publish)
 def switch_face() -> Response:
     lead = _(
-        "Anybody can see the standards in force, the members, who has declared an office held elsewhere, and the "
-        "decisions and reports that you publish. Nothing about ballots or dues is shown. The complaints form "
-        "works whether or not the public pages are switched on."
+        "Anybody can see the standards in force, the list of members, the people who have declared an office held "
+        "elsewhere, and the decisions and reports that you publish. Nothing about ballots or dues is shown. "
+        "The complaints form works whether or not the public pages are switched on."
     )
     back = url_for("conduct.index")
     seen = url_for("public.index")
@@ -232,7 +232,7 @@ def switch_consent(member: Member) -> Response:
     return _switch(
         Published.CONSENT,
         member.id,
-        title=_("Show our standards publicly"),
+        title=_("Publish the standards we meet"),
         lead=_(
             "The public register lists each standard that you comply with in full and for which your evidence "
             "has been accepted. It does not show gaps, reasons or files."

@@ -28,7 +28,7 @@ def why_not_public(*, closed: bool, held: bool, personal: bool, members: Sequenc
         return _("You cannot publish this decision yet, because it is on hold or a department has not cleared it.")
     if personal or len(members) == 1:
         return _("A motion can be published only if it does not concern an individual member.")
-    return _("This decision names %(names)s, so it cannot be published.", names=people) if people else ""
+    return _("This decision mentions %(names)s by name, so it cannot be published.", names=people) if people else ""
 
 
 def may_publish(actor: Actor, *_objects: object) -> bool:

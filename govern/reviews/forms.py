@@ -26,7 +26,7 @@ from govern.web.years import asked_year
 LONGEST = 4000
 LONGEST_REFERENCE = 200
 GROUND_CHOICES = [
-    SelectChoice("", _l("Choose a legal ground")),
+    SelectChoice("", _l("Choose the legal grounds")),
     *(SelectChoice(ground.value, LazyString(str, label)) for ground, label in GROUNDS.items()),
 ]
 
@@ -39,10 +39,10 @@ class LetterForm(EnteredLetterForm):
         choices=[SelectChoice(kind.value, label) for kind, label in KINDS.items()],
         validators=[InputRequired(_l("Choose what the letter says."))],
     )
-    lines = CheckboxList(_l("Which lines is it about?"))
+    lines = CheckboxList(_l("Which lines is the letter about?"))
     leaves_others = BooleanField(_l("The letter does not approve the other lines: leave them unchanged"))
     text = TextAreaField(_l("Text"), [Length(max=LONGEST)])
-    ground = SelectField(_l("Legal ground"), default="", choices=GROUND_CHOICES)
+    ground = SelectField(_l("Legal grounds"), default="", choices=GROUND_CHOICES)
     reference = StringField(_l("Reference"), [Length(max=LONGEST_REFERENCE)])
     file = FileField(_l("File"), [ask_about_unseen])
     letters_seen = IntegerField(validators=[Optional()])

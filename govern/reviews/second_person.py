@@ -34,7 +34,7 @@ def describe_entry(letter: Letter, line: ReviewLine) -> OpenRequest:
     )
     if letter.undo_asked_by_id is None:
         return request
-    headline = _("Undo the record of a letter on decision %(number)s: %(department)s", **names)
+    headline = _("Undo the record of a letter about decision %(number)s: %(department)s", **names)
     return replace(request, headline=headline, asked_by_id=letter.undo_asked_by_id, asked_by=letter.undo_asked_by)
 
 

@@ -56,7 +56,7 @@ def mail_member(  # noqa: PLR0913 - a mail, and who gets it in which words
 def _ask_to_pass_on(name: str, words: Callable[[], MailText]) -> MailText:
     # The words address the member, so the secretariat must learn for whom it stands in.
     subject, text, label = words()
-    request = gettext("Nobody represents %(name)s in Govern. Forward this email to them.", name=name)
+    request = gettext("%(name)s has no representative in Govern. Forward this email to the member.", name=name)
     return f"{name}: {subject}", [request, *parts_of(text)], label
 
 
@@ -98,7 +98,7 @@ def note_asked(member_id: int, topic: str, *keys: str) -> None:
 
 def write_agreement_news() -> MailText:
     """Word any news of an agreement for somebody who is only invited."""
-    return gettext("There is news about one of your agreements"), ask_to_accept(), ""
+    return gettext("There is an update on one of your agreements"), ask_to_accept(), ""
 
 
 def or_by_letter(words: Callable[[], MailText]) -> MailText:
@@ -117,8 +117,8 @@ def say_in_force(decision: Decision) -> str:
         if adopted.decision_id == decision.id and adopted.until is None and not adopted.ended:
             # Liaisons and auditors get this email too, so it does not address the reader as a member.
             return _(
-                "The standard %(title)s is in force from %(day)s. Each member must say under Standards which "
-                "clauses it complies with.",
+                "The standard %(title)s is in force from %(day)s. Each member must go to the Standards page and "
+                "state which clauses it complies with.",
                 title=adopted.standard.title,
                 day=adopted.since,
             )

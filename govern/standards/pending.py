@@ -36,7 +36,9 @@ AGREEMENT_LAPSED = PendingKind(
     icon="handshake",
     action=_("See why"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s of your agreements does not currently count", "%(num)s of your agreements do not currently count", num
+        "%(num)s of your agreements does not currently count as evidence",
+        "%(num)s of your agreements do not currently count as evidence",
+        num,
     ),
 )
 GAP = PendingKind(
@@ -88,7 +90,7 @@ def _clauses_to_answer(member_id: int) -> Iterator[PendingItem]:
     yield PendingItem(
         CLAUSES,
         headline=ngettext(
-            "%(num)s clause in our standards to respond to", "%(num)s clauses in our standards to respond to", count
+            "Respond to %(num)s clause in our standards", "Respond to %(num)s clauses in our standards", count
         ),
         link=link_to("standards.commitments", member_id=member_id),
         due_on=first_due_on,
@@ -110,7 +112,7 @@ def _agreements(member_id: int, today: date) -> Iterator[PendingItem]:
             headline = _("Confirm an agreement with %(name)s", name=agreement.other_side)
             yield PendingItem(AGREEMENT, headline, link, detail=agreement.title)
         if agreement.lapse_told_to == member_id:
-            headline = _("Your agreement with %(name)s does not currently count", name=agreement.other_side)
+            headline = _("Your agreement with %(name)s does not currently count as evidence", name=agreement.other_side)
             yield PendingItem(AGREEMENT_LAPSED, headline, link, detail=agreement.title)
 
 
@@ -140,17 +142,19 @@ def _list_gaps(actor: Actor, today: date) -> Iterator[PendingItem]:
     for gap in fetch_rows(_select_gaps(of_all=actor.is_staff), member_id=actor.member_id):
         last_day = gap.since - timedelta(days=1) if gap.since > today else None
         if actor.is_staff and last_day:
-            headline = _("%(name)s: the agreement for %(code)s is about to end", name=gap.name, code=gap.code)
+            headline = _("%(name)s: the agreement for clause %(code)s is about to end", name=gap.name, code=gap.code)
         elif actor.is_staff and gap.awaits_confirmation:
-            headline = _("%(name)s: the agreement for %(code)s has not been confirmed", name=gap.name, code=gap.code)
+            headline = _(
+                "%(name)s: the agreement for clause %(code)s has not been confirmed", name=gap.name, code=gap.code
+            )
         elif actor.is_staff:
-            headline = _("%(name)s needs an agreement for %(code)s", name=gap.name, code=gap.code)
+            headline = _("%(name)s needs an agreement for clause %(code)s", name=gap.name, code=gap.code)
         elif last_day:
-            headline = _("Your agreement for %(code)s is about to end", code=gap.code)
+            headline = _("Your agreement for clause %(code)s is about to end", code=gap.code)
         elif gap.awaits_confirmation:
-            headline = _("Your agreement for %(code)s has not been confirmed", code=gap.code)
+            headline = _("Your agreement for clause %(code)s has not been confirmed", code=gap.code)
         else:
-            headline = _("You need an agreement for %(code)s", code=gap.code)
+            headline = _("You need an agreement for clause %(code)s", code=gap.code)
         link = link_to("standards.commitment", member_id=gap.member_id, standard_id=gap.standard_id, code=gap.code)
         yield PendingItem(GAP, headline, link, detail=gap.title, due_on=last_day)
 
@@ -226,7 +230,9 @@ def _select_changing_laws(member_id: int, _today: date) -> Select[*tuple[Any, ..
 def _answers_to_check(actor: Actor, today: date) -> Iterator[PendingItem]:
     [(count,)] = fetch_rows(_count_unchecked(actor, today))
     if count:
-        headline = ngettext("%(num)s answer from a member to check", "%(num)s answers from members to check", count)
+        headline = ngettext(
+            "%(num)s answer from a member needs checking", "%(num)s answers from members need checking", count
+        )
         yield PendingItem(CHECKS, headline, link_to("standards.checks"), count=count)
 
 

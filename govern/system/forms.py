@@ -17,4 +17,6 @@ class RecoveryKeyForm(FlaskForm):
 
 class ProposalForm(FlaskForm):
     findings = CheckboxList(_l("Errors to accept"), [InputRequired(_l("Choose at least one error."))])
-    reason = TextAreaField(_l("How did this happen, and why can it be left as it is?"), [Required(), Length(max=2000)])
+    reason = TextAreaField(
+        _l("How did these errors happen, and why can they be left uncorrected?"), [Required(), Length(max=2000)]
+    )

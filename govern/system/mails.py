@@ -51,9 +51,9 @@ def tell_new_key(actor: Actor, earlier: RecoveryKey | None) -> None:
 def tell_answer(actor: Actor, faults: Collection[str], reason: str, *, accepted: bool) -> None:
     if accepted:
         subject = _("Errors in the records accepted")
-        text = _("%(name)s has agreed to accept these errors in the records.", name=actor.signature)
+        text = _("%(name)s has accepted these errors in the records.", name=actor.signature)
     else:
-        subject = _("Errors in the records not accepted")
+        subject = _("Errors in the records not accepted: proposal refused")
         text = _("%(name)s has refused to accept these errors in the records.", name=actor.signature)
     readers = _holders((*OVERSEERS, Role.ADMIN))
     _tell(

@@ -34,7 +34,7 @@ def list_pending_items(actor: Actor, _today: date) -> Iterator[PendingItem]:
     if keeps_copies and copy_sign(copies, clock.now()).level != OK:
         yield PendingItem(
             COPY,
-            headline=_("Store a backup off the server"),
+            headline=_("Store a backup off-site"),
             link=link_to("system.index", _anchor="download"),
             detail=explain_no_download(find_recovery_key()),
         )

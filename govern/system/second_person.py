@@ -40,7 +40,9 @@ def _is_last_step_a_proposal() -> ColumnElement[bool]:
 ACCEPTANCE = RequestKind(
     PendingKind(name="findings", menu_entry="settings", icon="triangle-alert", action=_("Answer"), personal=True),
     roles=frozenset(OVERSEERS),
-    whom_to_appoint=_("This needs an auditor or a chair from outside the secretariat. Appoint one under People."),
+    whom_to_appoint=_(
+        "This step needs an auditor or chair who is not in the secretariat. Appoint one on the People page."
+    ),
     any_waits=_is_last_step_a_proposal(),
     list_waiting=_list_acceptances,
 )

@@ -147,7 +147,7 @@ def order_of(days: Iterable[Day], given: str) -> str:
         if given not in ORDERS:
             raise InputError(
                 _(
-                    "The mapping gives '%(given)s' as date_order; it must be one of %(orders)s.",
+                    "In the mapping, date_order must be one of %(orders)s, not '%(given)s'.",
                     given=given,
                     orders=", ".join(ORDERS),
                 )
@@ -234,18 +234,20 @@ def read_day(text: str, order: str = "") -> date:
     """
     found = day_in(text)
     if found is None:
-        raise InputError(_("'%(text)s' is not a date. Write it as 2026-05-31.", text=text))
+        raise InputError(_("'%(text)s' is not a valid date. Use the format 2026-05-31.", text=text))
     if _is_period(text):
-        raise InputError(_("'%(text)s' is a period. Put its first and last day in separate columns.", text=text))
+        raise InputError(_("'%(text)s' is a date range. Put the start and end dates in separate columns.", text=text))
     first, second = found.parts[:2]
     if not found.order and not order:
         if first <= MONTHS and second <= MONTHS and first != second:
-            raise InputError(_("'%(text)s' could be read as two different dates. Write it as 2026-05-31.", text=text))
+            raise InputError(
+                _("'%(text)s' could be read as two different dates. Use the format 2026-05-31.", text=text)
+            )
         order = "mdy" if second > MONTHS else "dmy"
     try:
         return resolve(found, order, "")
     except InputError:
-        raise InputError(_("'%(text)s' is not a date. Write it as 2026-05-31.", text=text)) from None
+        raise InputError(_("'%(text)s' is not a valid date. Use the format 2026-05-31.", text=text)) from None
 
 
 def order_in(cells: Iterable[str | date]) -> str:

@@ -36,7 +36,9 @@ def decode(content: bytes, *, encoding: str = "", country: str = "", errors: str
         try:
             return content.decode(encoding).removeprefix("\ufeff")
         except LookupError, UnicodeError:
-            raise InputError(_("The file is not in the encoding '%(encoding)s'.", encoding=encoding)) from None
+            raise InputError(
+                _("The file cannot be read using the character encoding '%(encoding)s'.", encoding=encoding)
+            ) from None
 
     # A list may hold a single name with an accent, too little to tell two code pages apart. So only one is tried.
     code_page = _CODE_PAGES.get(country, WESTERN)
@@ -44,7 +46,7 @@ def decode(content: bytes, *, encoding: str = "", country: str = "", errors: str
         content, max_bytes=len(content) + 1, include_encodings=[*_UNICODE, code_page], no_match_encoding=code_page
     )
     if detected["encoding"] is None:
-        raise InputError(_("The file is not text, or is damaged. Save it again in UTF-8."))
+        raise InputError(_("The file is damaged or is not a text file. Save it again in UTF-8."))
     try:
         return content.decode(detected["encoding"], errors)
     except UnicodeDecodeError as error:

@@ -77,7 +77,8 @@ def said_columns(headers: Sequence[str], fields: Collection[str], given: Mapping
         else:
             faults.append(
                 _(
-                    "The mapping refers to '%(left)s' and '%(right)s'; the available fields are %(fields)s.",
+                    "The mapping pairs '%(left)s' with '%(right)s', but neither is a known field. "
+                    "The available fields are %(fields)s.",
                     left=left,
                     right=right,
                     fields=", ".join(fields),

@@ -69,4 +69,4 @@ def _measure(content: bytes, largest: int) -> None:
 
 
 def _unreadable() -> InputError:
-    return InputError(_("The file is not a readable ODS or XLS file. Save it again, or save it as CSV."))
+    return InputError(_("The file cannot be read as an ODS or XLS spreadsheet. Save it again, or save it as CSV."))

@@ -66,13 +66,13 @@ def amount(tree: Node, lookup: Lookup, rounding: Rounding) -> Fraction:
 
 def _truth(value: Value, tree: Node) -> bool:
     if not isinstance(value, bool):
-        raise FormulaError(_("A condition is expected, such as beds > 200"), tree.at)
+        raise FormulaError(_("This must be a condition, such as beds > 200"), tree.at)
     return value
 
 
 def _number(value: Value, tree: Node) -> Number:
     if not isinstance(value, Number):
-        raise FormulaError(_("A number is expected"), tree.at)
+        raise FormulaError(_("This must be a number"), tree.at)
     return value
 
 
@@ -192,7 +192,7 @@ def _stepped(name: str, arguments: list[Number], at: int) -> Number:
     number, *rest = arguments
     step = rest[0] if rest else Number(Fraction(1))
     if step.value <= 0 or step.rooted:
-        raise FormulaError(_("A step must be a number above 0"), at)
+        raise FormulaError(_("The rounding step must be a number above 0"), at)
     if name == "round":
         return Number(Rounding("half_up", step.value).apply(number.sure))
     # Rounding is not used for these two: its up and down are away from and towards zero, also for negative numbers.

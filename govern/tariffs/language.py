@@ -80,7 +80,7 @@ class Token:
 def parse(text: str) -> Node:
     """Return the tree of a formula. Raise FormulaError with the place of what cannot be read."""
     if len(text) > LONGEST:
-        raise FormulaError(_("A formula can have at most %(most)s characters", most=LONGEST), LONGEST)
+        raise FormulaError(_("A formula must be no longer than %(most)s characters", most=LONGEST), LONGEST)
     return _Parser(_tokens(text), len(text)).whole()
 
 
@@ -165,7 +165,7 @@ class _Parser:
         self.depth += 1
         if self.depth > DEEPEST:
             at = self.tokens[min(self.here, len(self.tokens) - 1)].at
-            raise FormulaError(_("A formula can have at most %(most)s levels of brackets", most=DEEPEST), at)
+            raise FormulaError(_("Brackets in a formula cannot be more than %(most)s levels deep", most=DEEPEST), at)
         left = self.both()
         while found := self.take("or"):
             left = self.node("or", found.at, parts=(left, self.both()))
@@ -237,7 +237,9 @@ class _Parser:
         if found := self.take("^"):
             self.depth += 1
             if self.depth > DEEPEST:
-                raise FormulaError(_("A formula can have at most %(most)s levels of brackets", most=DEEPEST), found.at)
+                raise FormulaError(
+                    _("Brackets in a formula cannot be more than %(most)s levels deep", most=DEEPEST), found.at
+                )
             base = self.node("^", found.at, parts=(base, self.signed()))
             self.depth -= 1
         return base

@@ -136,7 +136,10 @@ class Facts:
         if POINTS.fullmatch(text) and not is_attribute and (is_amount or not self.unit(key).fractions):
             values = {"text": repr(text), "units": self.unit(key).plural, "year": self.year, "remedy": WHERE_WRONG}
             raise InputError(
-                _("%(text)s could be read as two different numbers of %(units)s for %(year)s. %(remedy)s", **values)
+                _(
+                    "The number of %(units)s for %(year)s is ambiguous: %(text)s could be read in two ways. %(remedy)s",
+                    **values,
+                )
             )
         if NUMBER.fullmatch(text) and len(text) <= LONGEST_NUMBER:
             return self.possible(key, Fraction(text.replace(",", "")))
@@ -182,8 +185,8 @@ class Facts:
             values = {"number": figure(number), "what": what, "year": self.year, "remedy": WHERE_WRONG}
             raise InputError(
                 _(
-                    "%(number)s %(what)s for %(year)s is outside the permitted range of %(least)s to %(most)s. "
-                    "%(remedy)s",
+                    "The figure for %(year)s (%(number)s %(what)s) is outside the permitted range of %(least)s to "
+                    "%(most)s. %(remedy)s",
                     least=figure(unit.least),
                     most=figure(unit.most),
                     **values,

@@ -39,13 +39,15 @@ def slug(text: str) -> str:
 def load(text: str) -> Any:
     """Return a JSON document with its decimals as exact fractions. Refuse repeated names, and name a faulty line."""
     if len(text) > LONGEST_FILE:
-        raise InputError(_("A fee scale file can have at most %(longest_file)s characters.", longest_file=LONGEST_FILE))
+        raise InputError(
+            _("A fee scale file must be no longer than %(longest_file)s characters.", longest_file=LONGEST_FILE)
+        )
     try:
         return json.loads(text, parse_float=_decimal, parse_constant=_no_number, object_pairs_hook=_once)
     except json.JSONDecodeError as fault:
         raise InputError(
             _(
-                "Line %(lineno)s, column %(colno)s: this is not JSON (%(msg)s).",
+                "Line %(lineno)s, column %(colno)s: the JSON is not valid (%(msg)s).",
                 lineno=fault.lineno,
                 colno=fault.colno,
                 msg=fault.msg,
@@ -57,7 +59,9 @@ def load(text: str) -> Any:
 
 def _decimal(text: str) -> Fraction:
     if len(text) > LONGEST_DECIMAL or "e" in text.lower():
-        raise InputError(_("%(text)s is not a plain number.", text=text[:LONGEST_DECIMAL]))
+        raise InputError(
+            _("%(text)s is too long or contains an exponent. Write it as a plain number.", text=text[:LONGEST_DECIMAL])
+        )
     return Fraction(text)
 
 

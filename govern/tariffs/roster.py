@@ -27,7 +27,7 @@ def read_roster(content: bytes) -> tuple[list[Payer], tuple[str, ...]]:
         raise InputError([_("The column %(name)s appears twice.", name=repr(name)) for name in twice])
     columns = columns_by(sheet.headers, COLUMNS, {})
     if not {"code", "name"} & set(columns.values()):
-        raise InputError(_('A "code" or "name" column is missing.'))
+        raise InputError(_('The file needs a "code" or "name" column.'))
     order = order_in(cells[place] for _row, cells in sheet.rows for place, name in columns.items() if name in DAYS)
     payers = list[Payer]()
     seen = dict[str, int]()

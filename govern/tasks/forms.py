@@ -52,7 +52,7 @@ def allow_no_date(field: Field) -> None:
     """Let the due date stay empty, which means "by the next meeting"."""
     field.validators = [Optional()]
     field.flags.required = False
-    field.description = _("Leave it empty if the task is due by the next meeting.")
+    field.description = _("Leave this empty if the task is due by the next meeting.")
 
 
 class NoteForm(FlaskForm):
@@ -205,7 +205,7 @@ class GivingForm(TaskForm):
     """A new task, which may be for a whole circle, name people, and repeat."""
 
     people = SelectMultipleField(_l("Person responsible"), coerce=int)
-    outsider = StringField(_l("Somebody who is not in Govern"), validators=[Length(max=LONGEST_TITLE)])
+    outsider = StringField(_l("Somebody who is not a Govern user"), validators=[Length(max=LONGEST_TITLE)])
     months = SelectField(
         _l("Repeat"), choices=[SelectChoice(str(key), name) for key, name in REPEATS.items()], default="0"
     )
@@ -283,7 +283,7 @@ class AimFields(FlaskForm):
     """What a goal has beyond a task."""
 
     title = StringField(_l("Goal"), validators=[Required(), Length(max=LONGEST_TITLE)])
-    measure = StringField(_l("Measured by"), validators=[Required(), Length(max=LONGEST)])
+    measure = StringField(_l("How it is measured"), validators=[Required(), Length(max=LONGEST)])
     target = StringField(_l("Target"), validators=[Length(max=LONGEST_TITLE)])
     judge = SelectField(_l("Assessor"), validators=[Required()])
     budget_line = SelectField(_l("Budget line"), default="")

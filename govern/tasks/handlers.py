@@ -43,7 +43,7 @@ def follow_objections(actor: Actor, review: Correspondence) -> None:
     assign_task(
         SYSTEM,
         title=_(
-            "Propose a response to the objection to %(code)s for the board to consider",
+            "Suggest how the board should respond to the objection to %(code)s",
             code=shorten(names, LONGEST_NAMES, placeholder=" …"),
         ),
         detail="\n\n".join(dict.fromkeys(line.review.remedy for line in blocked)),
@@ -80,11 +80,11 @@ def task_of_vacancy(decision: Decision, vote: Vote, _profile: RuleProfile, _subj
     if vote.kind is not VoteKind.OPTIONS or decision.outcome not in {"elected", "vacant"}:
         return
     for college, seats in loads(decision.result)["vacant"].items():
-        title = ngettext("Prepare a by-election: %(num)s seat", "Prepare a by-election: %(num)s seats", seats)
+        title = ngettext("Prepare a by-election for %(num)s seat", "Prepare a by-election for %(num)s seats", seats)
         if college:
             title = ngettext(
-                "Prepare a by-election: %(num)s seat for the college %(college)s",
-                "Prepare a by-election: %(num)s seats for the college %(college)s",
+                "Prepare a by-election for %(num)s seat in the %(college)s college",
+                "Prepare a by-election for %(num)s seats in the %(college)s college",
                 seats,
                 college=college,
             )

@@ -23,10 +23,11 @@ def list_holdings(member_id: int, _day: date) -> Iterator[Holding]:
         link = link_to("tasks.show", task_id=task.id)
         detail = task.source_label
         if task.parent_id is not None:
-            detail = _("The member's part of a shared task. This will be cancelled instead.")
+            detail = _("This is the member's part of a shared task, so it will be cancelled rather than transferred.")
         elif is_repeating:
             detail = _(
-                "This task repeats. After a merger, future tasks will go to the successor. Otherwise it will stop."
+                "This is a repeating task. If the member merges with another, future tasks will go to the "
+                "successor. Otherwise the task will stop repeating."
             )
         due_on = task.due_on if task.state in TO_DO else None
         yield Holding("task", task.id, task.title, link, detail=detail, due_on=due_on)

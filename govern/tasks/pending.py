@@ -45,7 +45,7 @@ PERSON_LEFT = PendingKind(
     name="task_person_left",
     menu_entry="tasks",
     icon="list-checks",
-    action=_("Choose somebody"),
+    action=_("Reassign"),
     headline_for_many=lambda num: ngettext("%(num)s task needs reassigning", "%(num)s tasks need reassigning", num),
 )
 GOAL = PendingKind(
@@ -89,7 +89,7 @@ def _waiting_tasks(actor: Actor, today: date) -> Iterator[PendingItem]:
             )
             yield _item(TASK, headline, task)
         elif task.to_decide:
-            headline = _("%(name)s has left. Who takes over “%(title)s”?", name=task.person, title=task.title)
+            headline = _("%(name)s has left. Who will take over “%(title)s”?", name=task.person, title=task.title)
             yield PendingItem(PERSON_LEFT, headline, link_to("tasks.edit", task_id=task.id), due_on=task.due_on)
         else:
             colleague = task.person if task.person_id not in {None, actor.user_id} else task.outsider

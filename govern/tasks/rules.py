@@ -265,7 +265,7 @@ def check_action(actor: Actor, task: StoredTask, state: TaskState, action: TaskA
         raise NotAllowedError(_("Only the owner of a task can do this."))
     starts, leads_to = TRANSITIONS[action]
     if state not in starts:
-        raise RuleBrokenError(_("The task has changed, so this is no longer possible. Reload the page."))
+        raise RuleBrokenError(_("The task has changed, so this action is no longer possible. Reload the page."))
     if _cancelled_by_giver(actor, task, state, action):
         if task.chair_body_id is not None:
             raise RuleBrokenError(_("This task has been cancelled. Ask the chair to reopen it."))
@@ -380,7 +380,9 @@ def check_giving(actor: Actor, owner: Owner, terms: Terms) -> None:
     """Refuse a task that a chair gives outside its body, and a named person for a whole circle."""
     names_people = terms.person_id is not None or bool(terms.people)
     if terms.outsider and (names_people or terms.circle or owner != SECRETARIAT):
-        raise RuleBrokenError(_("Somebody who is not in Govern cannot share a task. Give them a task of their own."))
+        raise RuleBrokenError(
+            _("Somebody who is not a Govern user cannot share a task. Give them a task of their own.")
+        )
     if terms.circle and names_people:
         raise RuleBrokenError(
             _("A task with several owners cannot be assigned to a named person. Leave the person field empty.")
@@ -391,7 +393,7 @@ def check_giving(actor: Actor, owner: Owner, terms: Terms) -> None:
     owners = {share.owner for share in terms.people} or {owner}
     is_within_body = terms.circle == f"seats:{body_id}" if terms.circle else owners == {Owner(body_id=body_id)}
     if body_id is None or not is_within_body:
-        raise NotAllowedError(_("A chair can assign tasks only within the body they chair."))
+        raise NotAllowedError(_("A chair can only assign tasks within their own governing body."))
 
 
 def is_circle(key: str) -> bool:
@@ -414,7 +416,7 @@ def newcomer_due_on(due_on: date | None, today: date) -> date | None:
 def check_series_day(due_on: date | None, today: date) -> date:
     """Return the day to count a series from. Refuse a past one, which would give all its missed occurrences at once."""
     if due_on is None or not today <= due_on <= today + FURTHEST_START:
-        raise RuleBrokenError(_("For a repeating task, choose a due date between today and 10 years from now."))
+        raise RuleBrokenError(_("For a repeating task, the due date must be today or within the next 10 years."))
     return due_on
 
 

@@ -46,14 +46,18 @@ def describe_unseen(name: str, findings: Sequence[Unseen]) -> list[str]:
 def _name_kind(name: str, finding: Unseen) -> str:
     page = finding.page
     sentences = {
-        Kind.COMMENT: _("%(name)s has a comment on page %(page)s.", name=name, page=page),
-        Kind.TEXT_BOX: _("%(name)s has text added on top of page %(page)s.", name=name, page=page),
-        Kind.REDACTION: _("%(name)s has a redaction on page %(page)s that was not applied.", name=name, page=page),
-        Kind.COVERED: _("%(name)s has hidden words on page %(page)s that can still be copied.", name=name, page=page),
-        Kind.DELETED: _("%(name)s has deleted words that can still be recovered.", name=name),
-        Kind.LAYER: _("%(name)s has a layer that is switched off.", name=name),
-        Kind.FILE: _("%(name)s has another file inside it.", name=name),
-        Kind.MARKUP: _("%(name)s has comments, tracked changes or hidden text.", name=name),
+        Kind.COMMENT: _("%(name)s contains a comment on page %(page)s.", name=name, page=page),
+        Kind.TEXT_BOX: _("%(name)s contains text that has been added on top of page %(page)s.", name=name, page=page),
+        Kind.REDACTION: _(
+            "%(name)s contains a redaction on page %(page)s that has not been applied.", name=name, page=page
+        ),
+        Kind.COVERED: _(
+            "%(name)s contains hidden text on page %(page)s that can still be copied.", name=name, page=page
+        ),
+        Kind.DELETED: _("%(name)s contains deleted text that can still be recovered.", name=name),
+        Kind.LAYER: _("%(name)s contains a hidden layer.", name=name),
+        Kind.FILE: _("%(name)s contains an embedded file.", name=name),
+        Kind.MARKUP: _("%(name)s contains comments, tracked changes or hidden text.", name=name),
         Kind.UNCHECKED: _("Govern could not check %(name)s for comments and hidden text.", name=name),
     }
     return sentences[finding.kind]

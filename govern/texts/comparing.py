@@ -62,7 +62,7 @@ def compare(old: str, new: str) -> list[Change]:
     if max(len(old), len(new)) > LONGEST:
         raise InputError(
             _(
-                "To be compared, a text must be no longer than %(most)s characters. Compare it chapter by chapter.",
+                "Govern can only compare texts of up to %(most)s characters. Compare one chapter at a time.",
                 most=LONGEST,
             )
         )

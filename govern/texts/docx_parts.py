@@ -55,7 +55,9 @@ def read_parts(content: bytes, longest: int, names: re.Pattern[str] = _PART) -> 
         root = etree.fromstring(xml, parser, base_url=filename)
         # The reader is recursive, so it must not meet elements nested this deep.
         if root.xpath("boolean(" + "/*" * DEEPEST + ")"):
-            raise InputError(_("The tables or boxes in this Word file are too deeply nested. Paste its text instead."))
+            raise InputError(
+                _("This Word file has too many tables or boxes inside one another. Paste its text instead.")
+            )
         if kind == "document":
             _check_length(root, longest)
         parts.setdefault(kind, []).append(_with_local_names(root))

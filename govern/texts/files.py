@@ -92,7 +92,7 @@ def _check_document(content: bytes) -> bool:
         return False
     if len(content) > LARGEST_DOCUMENT:
         most = LARGEST_DOCUMENT // MEGABYTE
-        raise InputError(_("A text must be no larger than %(most)s MB. Split it into chapters.", most=most))
+        raise InputError(_("The text must be no larger than %(most)s MB. Split it into chapters.", most=most))
     return True
 
 
@@ -100,7 +100,7 @@ def read_text_file(content: bytes, country: str = "") -> str:
     """Return the text of a plain file. Refuse one that is too large, is not text, or is empty."""
     if len(content) > LARGEST:
         raise InputError(
-            _("A text must be no larger than %(most)s MB. Split it into chapters.", most=LARGEST // MEGABYTE)
+            _("The text must be no larger than %(most)s MB. Split it into chapters.", most=LARGEST // MEGABYTE)
         )
     text = decode(content, country=country)
     if "\0" in text or content.startswith((_ZIP, _PDF, _RTF)):

@@ -73,5 +73,7 @@ def run_child(script: str, content: bytes, arguments: list[int], seconds: int) -
         )
         raise InputError(advice) from None
     except subprocess.SubprocessError, OSError:  # the second for more arguments than the system takes
-        raise InputError(_("This PDF is damaged or needs a password. Save it again and try again.")) from None
+        raise InputError(
+            _("This PDF is damaged or password-protected. Save a new copy without a password and try again.")
+        ) from None
     return done.stdout

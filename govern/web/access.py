@@ -121,7 +121,10 @@ def _check_role(me: Actor) -> None:
     role_of_form = request.form.get(AS, me.capacity_key)
     if role_of_form != me.capacity_key:
         raise RuleBrokenError(
-            _("This page was for a role that you no longer have. If you think this is wrong, contact the secretariat.")
+            _(
+                "You opened this page in a role that you no longer have. "
+                "If you think this is wrong, contact the secretariat."
+            )
         )
 
 

@@ -63,7 +63,10 @@ def _doubt_about(number: str, sign: str, currency: str, quoted: str) -> str:
     whole, _sign, decimals = number.partition(sign)
     if len(decimals) == GROUP and exponent(currency) < GROUP and whole.strip("0"):
         return str(
-            _("%(text)s could be read as two different amounts. Write thousands without a separator.", text=quoted)
+            _(
+                "%(text)s could be read as two different amounts. Enter the amount without a thousands separator.",
+                text=quoted,
+            )
         )
     return ""
 
@@ -87,7 +90,7 @@ def read_number(text: str, currency: str, *, is_small: bool = False) -> str:
     else:
         sign = _own_decimal_sign(figure.body, currency) or readers_decimal_sign()
         if doubt := _doubt_about(figure.body, sign, currency, text[:40]):
-            raise InputError([doubt, _("If you mean three decimal places, add a 0 at the end.")])
+            raise InputError([doubt, _("If you mean a number with three decimal places, add a 0 at the end.")])
     try:
         whole, decimals = digits_of(figure, sign, "")
     except InputError:

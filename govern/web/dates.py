@@ -67,7 +67,8 @@ class DateField(wtforms.DateField):  # noqa: TID251 - the one use of it
             first = years.start_of_hijri(year)
             raise StopValidation(
                 _(
-                    "%(typed)s looks like a Hijri year, which began in %(year)s. Enter the Gregorian date.",
+                    "%(typed)s looks like the Hijri year that began in %(year)s. "
+                    "Enter the date in the Gregorian calendar.",
                     typed=year,
                     year=first,
                 )

@@ -86,8 +86,10 @@ def _not_allowed(error: Exception) -> Response:
             "the secretariat."
         )
     elif (me := find_actor()) and (invitation := waiting_invitation.get()(me.user_id, request.path)):
-        reason = _("You have an invitation that you have not accepted yet. You may need that role for this page.")
-        return _answer(403, _("Answer your invitation first"), reason, invitation=invitation)
+        reason = _(
+            "You have an invitation that you have not accepted yet. You may need the role it offers to see this page."
+        )
+        return _answer(403, _("Respond to your invitation first"), reason, invitation=invitation)
     elif me and (beginnings := coming_roles.get()(me.user_id)):
         # A successor gets the notice of a meeting before their first day, and follows its link.
         advice = _("Until then, ask the secretariat for any documents that you need.")
@@ -191,14 +193,14 @@ def _http(error: HTTPException) -> Response:
         return _session_over(code)
     titles = {
         401: _("Sign in first"),
-        405: _("This address is only for submitting forms"),
+        405: _("This page can only be reached by submitting a form"),
         413: _("The file is too large"),
     }
     advice = _("Go back and try again, or start from the home page.")
     if code == HTTPStatus.REQUEST_ENTITY_TOO_LARGE and request.max_content_length:
         most = request.max_content_length // MEGABYTE
         advice = _("You can upload up to %(size)s MB at a time. Go back and choose fewer or smaller files.", size=most)
-    return _answer(code, titles.get(code, _("This did not work")), advice)
+    return _answer(code, titles.get(code, _("Your request could not be completed")), advice)
 
 
 def _broken(error: Exception) -> Response:
@@ -209,9 +211,8 @@ def _broken(error: Exception) -> Response:
             500,
             _("Your vote was not counted"),
             _(
-                "Govern could not save your vote. Wait a few minutes, then go back and vote again. Your "
-                "vote counts once the page shows your receipt. If that does not work, tell the "
-                "secretariat."
+                "Govern could not save your vote. Wait a few minutes, then go back and vote again. Your vote has "
+                "been recorded once you see your receipt. If you still cannot vote, tell the secretariat."
             ),
         )
     return _answer(

@@ -113,7 +113,10 @@ class EditForm(FlaskForm):
         """Raise InputError where the form would replace such a value."""
         if self.meanwhile:
             raise InputError(
-                _("Somebody else changed this text after you opened it. Save again to replace it with yours.")
+                _(
+                    "Somebody else has changed this text since you opened it. "
+                    "Save again to replace their version with yours."
+                )
             )
 
     def validate(self, extra_validators: Mapping[str, Sequence[Any]] | None = None) -> bool:

@@ -117,4 +117,4 @@ def test_the_rules_of_the_pages_would_hold_for_those_who_have_no_button(planted,
     write_archive(out, actor, Scope(), scratch=tmp_path, progress=lambda *_: None)
     files = unpack(out.getvalue())
     assert set() < found_in(files) <= open_to(role)
-    assert "Attachments: those that you do not have permission to read." in files["index.html"].decode()
+    assert "Attachments: anything you do not have permission to read." in files["index.html"].decode()

@@ -201,7 +201,11 @@ def macro(app):
 @pytest.mark.parametrize("code", [400, 401, 403, 404, 405, 409, 410, 413, 422, 429, 500])
 def test_each_error_page_says_what_to_do_and_offers_a_way_forward(render, code):
     html = render(
-        "errors/error.html", code=code, title="This did not work", message="Ask for help.", shell=shell_with()
+        "errors/error.html",
+        code=code,
+        title="Your request could not be completed",
+        message="Ask for help.",
+        shell=shell_with(),
     )
     check_html(html)
     main = html.split("<main", 1)[1].split("</main>", 1)[0]
@@ -256,7 +260,7 @@ def test_a_right_to_left_page_says_so(render):
 
 def test_timeline_states_are_words_too(macro):
     html = macro('{{ ui.timeline([("done", "Proposed", ""), ("now", "Open", ""), ("next", "In force", "")]) }}')
-    assert [word in html for word in ("Done", "Now", "Not reached yet")] == [True] * 3
+    assert [word in html for word in ("Done", "Now", "Still to come")] == [True] * 3
 
 
 @pytest.mark.parametrize(

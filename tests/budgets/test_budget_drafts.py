@@ -96,8 +96,9 @@ def test_a_draft_that_breaks_a_limit_is_kept_and_refused_with_its_figures_until_
     sent = post_seen(client, "/budgets/2027/draft", typed(house, FIRST | REST, profile=rule))
     assert (sent.status_code, sent.location) == (303, "/budgets/2027/draft")
     said = seen(client.get("/budgets/2027/draft"))
-    assert "Department of Tourism: 75 % of line L2 (EUR 45,000.00 of EUR 60,000.00). The maximum is 50 %" in said
-    assert "Public money: 52.13 % of all lines (EUR 98,000.00 of EUR 188,000.00). The maximum is 50 %" in said
+    assert "Department of Tourism: 75 % of line L2 (EUR 45,000.00 out of EUR 60,000.00)" in said
+    assert "Public money: 52.13 % of all lines (EUR 98,000.00 out of EUR 188,000.00)" in said
+    assert said.count("The maximum under Agreement 7 is 50 %") >= 2
     assert 'value="45,000.00"' in client.get("/budgets/2027/draft").text
 
     asked = post_seen(client, "/budgets/2027/draft", typed(house, SECOND | REST, profile=rule))
@@ -261,7 +262,7 @@ def test_the_vote_names_the_limit_of_the_year_that_its_lines_belong_to(house):
     given = {"title": "Changes of 2027", "text": "We change it.", "mover": "Board", "subjects": lines}
     vote = prepare_vote(house.staff, draft_motion(house.staff, **given), house.rule)
     db.session.commit()
-    assert "maximum allowed is 40 %: Agreement 8" in seen(house.client.get(f"/votes/{vote.id}"))
+    assert "maximum allowed under Agreement 8 is 40 %" in seen(house.client.get(f"/votes/{vote.id}"))
 
 
 def test_a_sponsor_in_a_sheet_gets_a_share_and_neither_a_review_nor_a_liaison(house):

@@ -190,6 +190,8 @@ def test_the_form_offers_a_booked_payment_while_it_is_typed_and_gives_it_the_bil
     assert staff.get("/ledger/costs/known", query_string=shown, headers={"HX-Request": "true"}).status_code == 204
     unticked = staff.get("/ledger/costs/known", query_string=typed | {"proposed": "entry-1"})
     assert boxes(unticked) == {"entry-1": False}
+    both = send_cost(staff, NOVEMBER, "Farol", "700", line=L2, known=["entry-1", "new"], offered="entry-1")
+    assert "but not both" in refusal(both)
     answer = send_cost(staff, NOVEMBER, "Farol", "700", line=L2, file=scan(), known="entry-1", offered="entry-1")
     assert answer.location == "/ledger/entries/1"
     assert (last_entry_id(), spent(), owed()) == (1, {"L2": 700_00}, [])

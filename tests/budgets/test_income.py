@@ -144,7 +144,7 @@ def test_the_liaisons_total_is_the_budget_in_force(app, house, client, seed):
     address = f"/reviews/years/2026/departments/{tourism}"
     assert leads_to(reader.get("/reviews/years"), f"{address}/export")
     rows = read_sheet(reader, f"{address}/export")
-    assert sorted(columns(rows, "Decision", "Budget year", "Code", "Share adopted", "Previous share")) == sorted(
+    assert sorted(columns(rows, "Decision", "Budget year", "Code", "Share as adopted", "Previous share")) == sorted(
         expected
     )
     assert {row["Current share"] for row in rows} == {"0.00"}, "all is still under review"
@@ -174,7 +174,7 @@ def test_a_row_that_is_called_a_payers_grant_stays_so_when_it_gets_shares_later(
 def test_shares_are_not_saved_until_the_row_of_their_grant_is_named(house, client):
     shares = {"own": "660", f"share-{house.tourism_id}": "270", f"share-{house.health.id}": "140"}
     asked = sent_back(client, pasted(client, GRANTS.format("Rent from the Department of Health")), **shares)
-    assert (refusal(asked).count("which row"), find_draft(2027)) == (2, None)
+    assert (refusal(asked).count("Which income row"), find_draft(2027)) == (2, None)
     assert sent_back(client, asked, on_paper="1").status_code == 422
     sent_back(client, asked, **answer(asked, "tourism", "Rent"), **answer(asked, "health", "None"))
     saved, text = client.get(DRAFT), find_draft(2027).text
@@ -215,7 +215,7 @@ def test_the_treasurer_is_told_of_an_adopted_budget_that_may_hold_a_grant_twice(
     db.session.commit()
 
     def told():
-        return "a grant twice" in treasurer.get("/").text, has(treasurer.get("/budgets/2027"), "grant-twice")
+        return "counted twice in the" in treasurer.get("/").text, has(treasurer.get("/budgets/2027"), "grant-twice")
 
     assert told() == (True, True)
     if is_twice:
@@ -286,4 +286,4 @@ def test_a_share_beside_an_untouched_own_share_is_not_saved_without_a_question(h
     page = client.get(DRAFT)
     assert not has(page, "totals")
     for words in (text_in(page, "sums"), _first_words(find_draft(2027))):
-        assert "110.00 of the grant “Grant from the Department of Tourism” that is not assigned" in words
+        assert "110.00 from the grant “Grant from the Department of Tourism” that has not yet been allocated" in words

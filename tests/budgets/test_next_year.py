@@ -126,7 +126,7 @@ def test_a_share_that_follows_only_a_code_is_pointed_out(client):
 
 def test_a_post_without_the_tick_does_not_lower_a_share(client):
     fields = {"text": "Yes.", "code": "L1", "title": "Line L1", "own": "9"}
-    assert "Some shares are lower" in refusal(client.post(DRAFT, data=fields | seen(client, DRAFT)))
+    assert "Some funders' shares are lower" in refusal(client.post(DRAFT, data=fields | seen(client, DRAFT)))
 
 
 @pytest.mark.parametrize("lines", [[], [line("L1", 900)]])

@@ -105,11 +105,11 @@ def test_more_than_is_left_is_refused_with_the_figures(app, house):
     refused = order(client, amount="1,000.01")
     assert refused.status_code == 422
     for figure in (
-        "1,000.00 left on L2",
+        "1,000.00 left on budget line L2",
         "36,000.00 planned",
         "30,000.00 committed",
         "5,000.00 spent",
-        "left by EUR\N{NO-BREAK SPACE}0.01",
+        "by EUR\N{NO-BREAK SPACE}0.01 (",
     ):
         assert figure in refused.text
     assert 'value="1,000.01"' in refused.text  # nothing typed is lost
@@ -182,7 +182,7 @@ def test_only_a_cost_has_a_line(app, house):
     client = browse(app, house, "treasurer")
     refused = booked(client, "80.00", **{"lines-1-use": "line:2026-L1"})
     assert refused.status_code == 422
-    assert "Only an expense can have a budget line. Choose an expense account." in refused.text
+    assert "Only expenses can be assigned to a budget line. Choose an expense account." in refused.text
 
 
 @pytest.mark.usefixtures("free")
@@ -254,7 +254,9 @@ def test_entry_cost_home_and_review_warn_of_what_is_amiss(app, house):
     reviews = db.session.execute(
         db.select(Review.subject_code, Review.id).filter_by(department_id=tourism).order_by(Review.id)
     ).all()
-    said = {code: f"Line {code}: This is less than" in liaison.get(f"/reviews/{key}").text for code, key in reviews}
+    said = {
+        code: f"Line {code}: This amount is less than" in liaison.get(f"/reviews/{key}").text for code, key in reviews
+    }
     assert said == {"L2": True, "L6": False}
     client.post("/budgets/orders/1/end")
     assert warnings() == (1, False)

@@ -277,7 +277,7 @@ def test_a_changed_line_is_corrected_in_a_row_of_its_own_and_once(app, house, al
     booked(client, "5000", "line:2026-L2", invoice="1")
     client.post(f"{page}/next", data={"cost": "1"})
     story.change(line("L2", 2_000, {tourism: 2_000}))
-    assert "will reverse EUR 500.00" in " ".join(client.get(page).text.split())
+    assert "will deduct EUR 500.00" in " ".join(client.get(page).text.split())
     assert "500.00" in client.get(f"{page}/next").text
     if alone:
         assert client.post(f"{page}/next").status_code == 303

@@ -111,7 +111,7 @@ def test_a_witness_is_written_kept_up_to_date_and_compared(installation):
     db.session.remove()
     result = run(check, "--witness", witness)
     assert result.exit_code == 1
-    assert "the latest entries have been removed" in result.stderr
+    assert "The latest entries have been removed" in result.stderr
     assert witness.read_text() == newer
 
 
@@ -201,7 +201,7 @@ def test_a_clock_behind_the_log_is_bad(app):
 def test_a_proxy_that_is_not_reckoned_with_is_warned_of(app):
     behind = replace(app.config["GOVERN"], mode="production", origin="https://govern.example.org", https=True)
     warned = [one.text for one in health.examine(behind) if one.about == "address" and one.level == "warn"]
-    assert warned[0].startswith("GOVERN_PROXIES is 0: ")
+    assert warned[0].startswith("GOVERN_PROXIES is set to 0, so all users share the same limit on ")
     assert all(one.level == "ok" for one in health.examine(replace(behind, proxies=1)) if one.about == "address")
 
 

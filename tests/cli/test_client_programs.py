@@ -16,8 +16,8 @@ pytestmark = pytest.mark.ci
         (None, 15, "are missing", True),
         (15, 16, "too old", True),
         (17, 16, "cannot restore", True),
-        (16, 15, "might not restore", False),
-        (18, 17, "might not restore", False),
+        (16, 15, "might not be able to restore", False),
+        (18, 17, "might not be able to restore", False),
     ],
 )
 def test_a_client_of_another_version_is_named_with_what_follows(client, server, words, is_certain, monkeypatch):

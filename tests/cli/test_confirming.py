@@ -20,7 +20,7 @@ def test_it_takes_the_last_numbers_and_warns_without_them(live, machine):
         run(folder, "restore", machine / "copy.zip")
 
     assert "not a number in the format" in run(told, "confirm-restore", "--last-invoice", "sixty", status=1)
-    assert "has not begun" in run(told, "confirm-restore", "--last-invoice", "2062-0061", status=1)
+    assert "has not started yet" in run(told, "confirm-restore", "--last-invoice", "2062-0061", status=1)
     assert "Warning" not in run(told, "confirm-restore", "--last-invoice", "2026-0061", "--last-decision", "14")
     assert "A backup was restored" in run(told, "check")
     with opened(told):

@@ -41,7 +41,7 @@ def test_a_signed_complaint_reaches_member_and_panel_only_blacked_out(cluster):
     assert ("Greta" in warned, "C-2026-001-1.txt" in warned) == (True, True)
     assert case.refuses("office", "admit", clause=f"{cluster.edition}/M-01", checked="y")
     assert text_in(case.page("office", "cover"), "words") == "Greta Wendelin"
-    assert "Not found: hepatitus" in refusal(case.send("office", "cover", words="hepatitus"))
+    assert "not found: hepatitus" in refusal(case.send("office", "cover", words="hepatitus"))
     case.do("office", "cover", words="greta\nWendelin\nhepatitis C", file_ids=[1])
     assert told_in(text_in(case.page("office", "admit"), "preview")) == []
     assert told_in(case.admit().page("clinic", "answer").text) == []

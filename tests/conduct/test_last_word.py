@@ -137,7 +137,7 @@ def test_a_delegate_gets_few_emails_and_each_says_why(cluster):
         "needs your attention: The report is ready to read",
         "Report published",
     ]
-    assert "open to appeal" in cluster.mails("clinic")[2].text
+    assert "can be appealed" in cluster.mails("clinic")[2].text
 
 
 def test_a_panel_hears_that_it_is_appointed_while_a_party_has_still_to_respond(cluster):

@@ -216,7 +216,7 @@ def test_an_appeal_ruling_sets_no_deadline_that_has_passed(cluster):
     case.do("patient", "reply", text="Right.").pass_on().waive().seat(APPEAL)
     with on(2026, 12, 21):
         fields = as_offered(case) | {"reasons": "It was right."}
-        assert "deadline after today" in pages.refusal(case.send("professor", "draft", **fields))
+        assert "deadline must be after today" in pages.refusal(case.send("professor", "draft", **fields))
         case.rule(bench=APPEAL, **fields | undertaking())
         assert case.row.due_on == case.row.undertaking.remedy_by == date(2027, 1, 20)
         assert not pages.has(case.page("clinic"), "extended")
@@ -253,12 +253,12 @@ def test_a_correction_stands_beside_its_own_ruling_and_replaces_no_measure_with_
 def test_an_undertaking_that_was_sent_back_by_mistake_is_withdrawn_from_the_panel(cluster, visitor):
     case = published(cluster, 3).do("office", "back", text="Not done.").do("office", "drop_back", text="Wrong case.")
     assert (case.row.state, case.row.due_on, case.row.round) == ("remedy", date(2026, 12, 20), 0)
-    assert cluster.mails("judge")[-1].subject.endswith("Referral of the undertaking withdrawn")
-    assert "set no new undertaking" not in case.page("office", "back").text
+    assert cluster.mails("judge")[-1].subject.endswith("Undertaking no longer referred to the panel")
+    assert "did not require a new undertaking" not in case.page("office", "back").text
 
     break_undertaking(case, 4, months=1).publish(AGAIN)
     before = public(visitor)
-    assert "set no new undertaking" in case.page("office", "back").text
+    assert "did not require a new undertaking" in case.page("office", "back").text
     assert case.refuses("office", "drop_back", text="The panel has ruled.")
     case.do("office", "back", text="Not done.").do("office", "drop_back", text="That was ruled on.")
     assert (case.row.state, case.row.outcome, case.row.waits_for, public(visitor)) == ("closed", "breach", "", before)

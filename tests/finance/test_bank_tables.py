@@ -88,7 +88,11 @@ def test_several_files_are_one_preview_and_each_is_taken_or_refused_by_its_name(
 def test_several_files_of_which_none_can_be_read_are_refused_with_their_names(client):
     sent = {"file": [(io.BytesIO(b"%PDF"), "a.sta"), (io.BytesIO(b"x"), "b.sta")]}
     refused = client.post("/bank/imports", data=sent, content_type="multipart/form-data")
-    assert (refused.status_code, "a.sta: This is a PDF" in refused.text, "b.sta: " in refused.text) == (422, True, True)
+    assert (refused.status_code, "a.sta: This file is a PDF" in refused.text, "b.sta: " in refused.text) == (
+        422,
+        True,
+        True,
+    )
 
 
 def test_of_two_accounts_the_one_of_a_table_is_chosen_with_its_columns(client):
@@ -97,7 +101,7 @@ def test_of_two_accounts_the_one_of_a_table_is_chosen_with_its_columns(client):
     fields = ["date", "reference", "value_date", "amount", "currency", ""]
     said = {"heading": [f"column {number}" for number in range(1, 7)], "field": fields}
     client.post(f"{at}/columns", data=said)
-    assert "The file does not specify an account. Choose one of yours." in client.get(at).text
+    assert "The file does not say which bank account it is for. Choose one of your accounts." in client.get(at).text
     savings = db.session.scalars(select(BankAccount.id).where(BankAccount.name == "Savings")).one()
     client.post(f"{at}/columns", data=said | {"account": savings})
     confirm_signs(client, at)

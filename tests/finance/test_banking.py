@@ -74,7 +74,7 @@ def test_a_file_of_another_account_or_that_cannot_be_trusted_is_refused_whole(ap
         upload_statement(SYSTEM, file_name="a", content=camt(transaction(), iban=other), given={})
     with pytest.raises(InputError, match="FOOBAR"):
         upload_statement(SYSTEM, file_name="a", content=camt(transaction()).replace(b"CRDT", b"FOOBAR"), given={})
-    with pytest.raises(InputError, match="is not an IBAN"):
+    with pytest.raises(InputError, match="is not a valid IBAN"):
         add_account(SYSTEM, name="x", number=IBAN[:-1] + "1", currency="EUR")
     with pytest.raises(RuleBrokenError, match="already exists"):
         add_account(SYSTEM, name="x", number=IBAN, currency="EUR")
@@ -311,12 +311,12 @@ def test_an_import_is_undone_while_nothing_builds_on_it(app, at_d):
     assert list_bank_days() == [("Main account", date(2026, 3, 1))]
     second = bring_in(camt(transaction(), transaction("5.00", day="2026-03-09")))
     assert list_bank_days() == [("Main account", date(2026, 3, 9))]
-    with pytest.raises(RuleBrokenError, match="has some of the same transactions"):
+    with pytest.raises(RuleBrokenError, match="contains some of the same transactions"):
         undo_import(SYSTEM, first)
     undo_import(SYSTEM, second)
     (row,) = list_open()
     book_members(row.line, [(members[0].id, 1560_00)])
-    with pytest.raises(RuleBrokenError, match="Matched transactions"):
+    with pytest.raises(RuleBrokenError, match="have been matched"):
         undo_import(SYSTEM, first)
     reopen(row.line)
     undo_import(SYSTEM, first)

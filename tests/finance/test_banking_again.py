@@ -125,7 +125,8 @@ def test_a_missing_file_between_two_is_told_by_the_balances(app, at_d):
     bring_in(mt940(MOVEMENTS[:1]).replace(b"C260228", b"C260203"))
     assert preview_of(mt940(MOVEMENTS[1:], 6920), {}).warnings == []
     (told,) = preview_of(mt940(MOVEMENTS[2:], 14120), {}).warnings
-    assert "6,920.00 on Tue 3 Feb 2026, but is EUR\N{NO-BREAK SPACE}14,120.00 before Thu 12 Feb 2026" in told
+    assert "6,920.00 on Tue 3 Feb 2026, but the opening balance on Thu 12 Feb 2026" in told
+    assert "is EUR\N{NO-BREAK SPACE}14,120.00." in told
     (kept,) = unpacked(json.loads(bring_in(mt940(MOVEMENTS[2:], 14120)).warnings))
     assert (kept, isinstance(kept, Message)) == (told, True), "everybody reads it in their own language"
     assert preview_of(mt940(MOVEMENTS[2:4], 14120), {}).warnings == [], "the days are here from another file"

@@ -84,7 +84,7 @@ def test_the_account_that_invoices_name_comes_with_its_first_file(app, keys):
     db.session.execute(db.text("DELETE FROM bank_account"))
     client = browse(app, keys)
     billed_to = "PT50000201231234567890154"
-    assert f"Invoices show {billed_to}" in client.get("/bank/").text
+    assert f"invoices show the bank account {billed_to}" in client.get("/bank/").text
     assert send(client, camt(transaction(), iban=billed_to)).status_code == 303
     assert db.session.scalars(select(BankAccount.number)).all() == [billed_to]
 

@@ -97,8 +97,12 @@ def test_every_fund_balances_for_itself_in_the_rule_and_in_the_database(books):
             RuleBrokenError,
             "Invoices and payments are posted to account",
         ),
-        ({"legs": [LegDraft("9999", 5), LegDraft(BANK, -5)]}, InputError, "no open account 9999"),
-        ({"legs": [LegDraft(BANK, 5, fund="x"), LegDraft("4200", -5, fund="x")]}, InputError, "no open fund x"),
+        ({"legs": [LegDraft("9999", 5), LegDraft(BANK, -5)]}, InputError, "no open account with the code 9999"),
+        (
+            {"legs": [LegDraft(BANK, 5, fund="x"), LegDraft("4200", -5, fund="x")]},
+            InputError,
+            "no open fund with the code x",
+        ),
         ({"document": " "}, InputError, "Enter the name of the document"),
         ({"text": ""}, InputError, "Enter a description of the entry"),
     ],
@@ -133,7 +137,7 @@ def test_accounts_and_funds_are_closed_not_removed(books):
     own = add_account(SYSTEM, code="6210", name="Printing", kind=AccountKind.EXPENSE)
     book([LegDraft("6210", 5), LegDraft(BANK, -5)])
     close_account(SYSTEM, own, on=DAY)
-    with pytest.raises(InputError, match="no open account 6210"):
+    with pytest.raises(InputError, match="no open account with the code 6210"):
         book([LegDraft("6210", 5), LegDraft(BANK, -5)])
     savings = add_account(SYSTEM, code="1020", name="Savings", kind=AccountKind.ASSET, cash=True)
     book([LegDraft("1020", 5), LegDraft(BANK, -5)])
@@ -146,7 +150,7 @@ def test_accounts_and_funds_are_closed_not_removed(books):
         close_fund(SYSTEM, db.session.get(Fund, "g1"), on=DAY)
     reverse_by_hand(SYSTEM, entry, booked_on=DAY, reason="Not granted")
     close_fund(SYSTEM, db.session.get(Fund, "g1"), on=DAY)
-    with pytest.raises(InputError, match="no open fund g1"):
+    with pytest.raises(InputError, match="no open fund with the code g1"):
         book()
     db.session.commit()
     for statement in (

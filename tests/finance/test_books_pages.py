@@ -110,7 +110,7 @@ def test_the_treasurer_posts_an_entry_of_many_legs_without_a_script(app, keys):
             line(0, "6200", debit="10") | line(1, BANK, credit="10", fund="g1"),
             "Debits and credits must be equal in each fund",
         ),
-        (line(0, "6200", debit="10", credit="10"), "Line 1: choose an account and enter one amount"),
+        (line(0, "6200", debit="10", credit="10"), "Line 1: choose an account and enter either a debit or a credit"),
         (line(0, "6200", debit="ten"), "Line 1:"),
         (line(0, "6200"), "Line 1: enter an amount"),
         (line(0, "1100", debit="5") | line(1, BANK, credit="5"), "Invoices and payments are posted to account"),

@@ -112,7 +112,7 @@ def test_a_wrong_opening_balance_is_a_difference_until_it_is_reversed():
     bring_statement(march(9), (march(1), 1_00, "Tea"))
     opening = book_opening(SYSTEM, booked_on=march(1), document="Count", legs=[LegDraft(BANK, -40_00)])
     reverse_on(opening, march(5))
-    assert "differ by EUR\xa040.00 on Wed 4 Mar" in closing_points(march(4))[0].text
+    assert "EUR\xa040.00 between the accounts and the bank as of Wed 4 Mar" in closing_points(march(4))[0].text
 
 
 def test_a_line_counts_by_the_booking_that_it_has_now():
@@ -244,14 +244,14 @@ def test_the_checklist_counts_statements_and_open_lines_up_to_its_last_day():
     bring_statement(march(1))
     bring_statement(march(5), (march(5), 3_00, "Tea"))
     assert [point.text for point in closing_points(march(4))] == [
-        "Main account: the accounts agree with the bank on Wed 4 Mar 2026.",
-        "You have bank statements up to Thu 5 Mar 2026.",
+        "Main account: the accounts agree with the bank as of Wed 4 Mar 2026.",
+        "Bank statements have been imported up to Thu 5 Mar 2026.",
         "Every bank transaction has been matched.",
     ]
     add_savings()
     bring_statement(march(9), iban=SAVINGS)
     _main, _savings, reach, lines = closing_points(march(5))
-    assert (reach.holds, reach.text) == (True, "You have bank statements up to Thu 5 Mar 2026.")
+    assert (reach.holds, reach.text) == (True, "Bank statements have been imported up to Thu 5 Mar 2026.")
     assert (lines.holds, lines.text) == (False, "1 bank transaction in this period has not been matched.")
 
 
@@ -290,7 +290,10 @@ def test_an_account_can_be_split_from_the_day_of_its_last_booked_line(sharing):
 def test_an_account_that_was_split_off_is_not_compared_until_its_statements_reach_that_day(sharing):
     bring_statement(march(1), iban=SAVINGS)
     accounts.split_account(SYSTEM, sharing, on=march(2), balance_minor=0)
-    assert list_comparisons()[1].obstacle == "There are no statements for Savings since it got its own ledger account."
+    assert (
+        list_comparisons()[1].obstacle
+        == "There have been no statements for Savings since it was moved to its own ledger account."
+    )
 
 
 @pytest.mark.parametrize(("first_day", "awaited"), [(2, [BANK]), (3, [])])

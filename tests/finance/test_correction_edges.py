@@ -92,7 +92,7 @@ def test_only_the_mistaken_payer_of_that_account_is_forgotten(office):
         ("Paper", "Bill 4", "Shop", "Paper"),
         ("", "Bill 4", "Shop", "Bill 4"),
         ("", "", "Shop", "Shop"),
-        ("", "", "", "Bank transaction 2 on Main account"),
+        ("", "", "", "Bank transaction 2 (Main account)"),
     ],
 )
 def test_a_cost_gets_the_best_words_that_there_are(office, text, reference, name, shown):

@@ -248,8 +248,8 @@ def test_books_and_bank_are_compared_on_the_closing_day_although_the_statement_r
     ends = balances(500, 580, "2026-07-05") if names_balance else ""
     bring_in(camt(ends, transaction("30.00"), transaction("50.00", day="2026-07-05")))
     assert closing_points(MIDYEAR)[0].text.startswith(
-        "Main account: the accounts agree with the bank on Tue 30 Jun 2026, "
-        "apart from an explained difference of EUR\N{NO-BREAK SPACE}530.00"
+        "Main account: the accounts agree with the bank as of Tue 30 Jun 2026, apart from an explained difference "
+        "of EUR\N{NO-BREAK SPACE}530.00"
     )
     pay_rent()
     point = closing_points(MIDYEAR)[0]

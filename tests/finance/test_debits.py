@@ -162,7 +162,7 @@ def test_only_letters_that_banks_take(typed, taken):
 
 @pytest.mark.parametrize("reference", ["/M01", "M01/", "M//7", "M_1"])
 def test_a_mandate_reference_that_banks_refuse_is_refused(keys, reference):
-    with pytest.raises(InputError, match="must not begin or end with /"):
+    with pytest.raises(InputError, match="do not use // anywhere or / at the start or end"):
         mandate(keys, reference=reference)
 
 
@@ -272,7 +272,7 @@ def test_booked_paid_returned_owed_again_with_charges(keys, go_to):
     with pytest.raises(RuleBrokenError, match="already been sent or withdrawn"):
         send_batch(SYSTEM, batch, on=TODAY)
     book_batch(SYSTEM, batch, on=COLLECT)
-    with pytest.raises(RuleBrokenError, match="already been recorded as paid or withdrawn"):
+    with pytest.raises(RuleBrokenError, match="already been withdrawn or recorded as paid"):
         withdraw_batch(SYSTEM, batch, on=TODAY)
     assert standing_of(keys["late"], COLLECT).owed_minor == 0
     before = balance_of(BANK)
@@ -316,7 +316,7 @@ def test_only_what_is_open_and_due_is_collected_the_first_of_a_mandate_as_first(
 
 
 def test_mandates_are_checked_and_end(keys):
-    with pytest.raises(InputError, match="not an IBAN"):
+    with pytest.raises(InputError, match="not a valid IBAN"):
         mandate(keys, iban="DE89 3704 0044 0532 0130 01")
     with pytest.raises(InputError, match="cannot be in the future"):
         mandate(keys, signed_on=TODAY + timedelta(days=1))

@@ -271,7 +271,7 @@ def test_a_credit_note_names_what_it_takes_back(keys):
 
 
 def test_wrong_account_numbers_and_missing_particulars_are_named(keys):
-    with pytest.raises(InputError, match="not an IBAN"):
+    with pytest.raises(InputError, match="not a valid IBAN"):
         set_billing(SYSTEM, replace(SENDER, iban="PT50 0002 0123 1234 5678 9015 5"), from_day=date(2026, 1, 1))
     with pytest.raises(InputError, match="registration number"):
         set_billing(SYSTEM, replace(SENDER, registration=""), from_day=date(2026, 1, 1))

@@ -58,7 +58,7 @@ def test_a_missing_unit_count_stops_the_opening_and_names_the_member(cluster):
     )
     db.session.delete(report)
     db.session.flush()
-    with pytest.raises(InputError, match="M07 Member M07: no number of licensed rooms or chairs for 2027"):
+    with pytest.raises(InputError, match="M07 Member M07: the number of licensed rooms or chairs for 2027 is missing"):
         open_year(STAFF, 2027)
     assert db.session.scalar(select(func.count()).select_from(Assessment)) == 0
 
@@ -68,7 +68,7 @@ def test_an_impossible_unit_count_stops_the_opening_too(cluster):
         select(UnitReport).where(UnitReport.member_id == cluster[0]["M01"].id, UnitReport.year == 2027)
     )
     report.units = -5
-    with pytest.raises(InputError, match=r"M01 .*-5 licensed beds for 2027 is outside the permitted range"):
+    with pytest.raises(InputError, match=r"M01 .*-5 licensed beds\) is outside the permitted range"):
         open_year(STAFF, 2027)
     with pytest.raises(RuleBrokenError, match="not valid"):
         report_units(STAFF, cluster[0]["M01"], year=2028, units=-1, reported_on=date(2026, 1, 1))
@@ -138,8 +138,8 @@ def test_standing_of_the_story(billed, at_d):
     late = found["M19"]
     assert (late.days_overdue, late.owed_minor, late.overdue_minor) == (150, 22500, 22500)
     assert str(late.reason) == (
-        f"The second 2026 instalment of {OWED} is 150 days overdue, and voting rights are suspended after more "
-        "than 90 days."
+        f"The second 2026 instalment of {OWED} is 150 days overdue. Voting rights are suspended when a payment is "
+        "more than 90 days overdue."
     )
     assert str(late.way_out) == (
         f"Pay {OWED}, or ask for instalments or a concession. Voting rights will be restored on the day the "
@@ -204,6 +204,8 @@ def test_a_cancelled_invoice_is_answered_by_a_credit_note_and_reissued(billed):
     assert sum(balances().values()) == 0
     with pytest.raises(RuleBrokenError, match="already been cancelled"):
         cancel_invoice(STAFF, wrong, reason="again", on=date(2026, 3, 3))
+    with pytest.raises(RuleBrokenError, match=f"nothing to pay on {wrong.number}"):
+        agree_plan(STAFF, wrong, [(date(2026, 4, 1), wrong.amount_minor)], on=date(2026, 3, 3), document="Letter")
     states = {row.number: row.state for row in list_invoices(STAFF) if row.member_id == member.id}
     assert states == {wrong.number: "cancelled", "2026-0025": "credit_note", "2026-0026": "overdue"}
 

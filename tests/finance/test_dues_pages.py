@@ -183,7 +183,7 @@ def test_a_year_with_missing_data_names_the_member_and_stays_closed(app, keys):
     assert "licensed rooms or chairs for Clinic 002" in client.get("/dues/years/2027").text
     refused = client.post("/dues/years/2027/open")
     assert refused.status_code == 422
-    assert "M002 Clinic 002: no number of" in refused.text
+    assert "M002 Clinic 002: the number of" in refused.text
     assert db.session.scalar(select(func.count()).select_from(Assessment)) == 2
 
 
@@ -285,7 +285,7 @@ def test_a_tariff_that_lets_one_category_dominate_is_refused_with_its_figures(ap
     typed = {"from_year": "2027", "document": json.dumps(document)}
     refused = client.post("/dues/tariffs/drafts/new/text", data=typed)
     assert refused.status_code == 422
-    assert "Clinics would have 8 of 8 votes" in refused.text
+    assert "Clinics would have 8 of the 8 votes" in refused.text
     assert db.session.scalar(select(func.count()).select_from(Tariff)) == 1
     typed["document"] = json.dumps(document | {"votes": {"bands": [{"votes": 1}]}, "vote_suspended_after": 60})
     assert client.post("/dues/tariffs/drafts/new/text", data=typed).status_code == 303

@@ -135,7 +135,7 @@ def test_after_the_last_reminder_the_secretariat_reads_what_it_can_do(app, late)
     shown = app.test_client().as_user(staff, "staff").get("/reminders/").text
     assert "Fri 20 Nov 2026" in text_in(shown, "others")
     assert leads_to(shown, "/dues/statements/1/reduce", "others")
-    assert f'<a href="/members/{key}">agree on instalments</a>' in shown
+    assert f'<a href="/members/{key}">agree a payment plan</a>' in shown
 
 
 def test_no_reminder_while_the_bank_is_not_in(late):
@@ -145,14 +145,14 @@ def test_no_reminder_while_the_bank_is_not_in(late):
     assert "Wed 25 Nov 2026" in stopped
     with (
         clock.frozen_at(clock.now() + timedelta(days=10)),
-        pytest.raises(RuleBrokenError, match="Import its statements up to"),
+        pytest.raises(RuleBrokenError, match="Import the statements up to"),
     ):
         ask_sending(SYSTEM)
     run = ask_sending(SYSTEM)
     with clock.frozen_at(clock.now() + timedelta(days=10)):  # the worker was late: it asks again
         send_in_worker({"run": run.id})
     assert run.notices == 0
-    assert "Import its statements up to" in run.outcome
+    assert "Import the statements up to" in run.outcome
     set_terms(SYSTEM, Terms((Level(15),), bank_days=None))
     assert preview(later, "EUR").stopped == ""
 
@@ -161,7 +161,7 @@ def test_what_is_paid_is_not_reminded_and_little_is_forgiven(late):
     record_payment(SYSTEM, late, received_on=BEFORE, amount_minor=1556_00)
     assert due(TODAY) == [("M001", 1)]
     set_terms(SYSTEM, Terms((Level(15),), tolerance_minor=5_00))
-    assert "No reminder for" in why(TODAY)
+    assert "Reminders are not sent for" in why(TODAY)
     record_payment(SYSTEM, late, received_on=BEFORE, amount_minor=4_00)
     assert preview(TODAY, "EUR").others == ()
 
@@ -191,7 +191,7 @@ def test_a_fee_is_invoiced_with_the_notice_or_not(late):
 
 
 def test_texts_per_language_with_known_placeholders_only(late):
-    with pytest.raises(InputError, match="} is not a placeholder"):
+    with pytest.raises(InputError, match="} is not a valid placeholder"):
         set_text(SYSTEM, level=1, language="pt", subject="x", body="{gold}")
     set_text(SYSTEM, level=1, language="en", subject="Late", body="Hello {member}")
     set_text(SYSTEM, level=1, language="pt", subject="Atraso", body="Ola {member}: {amount}")
@@ -228,14 +228,14 @@ def test_nobody_is_asked_to_pay_what_is_being_collected(late):
     set_billing(SYSTEM, SENDER, from_day=date(2026, 1, 1))
     add_mandate(SYSTEM, late, scheme=Scheme.CORE, iban=SENDER.iban, holder="", signed_on=date(2026, 5, 1))
     prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=TODAY + timedelta(days=14))
-    assert (due(TODAY), why(TODAY)) == ([], "It is being collected by direct debit.")
+    assert (due(TODAY), why(TODAY)) == ([], "The amount is being collected by direct debit.")
     propose_exclusions()
     assert db.session.scalar(select(func.count()).select_from(ExclusionProposal)) == 0
     assert due(TODAY + timedelta(days=20)) == [("M001", 1)], "no money came"
 
 
 def test_a_slip_in_the_language_of_one_member_stops_no_reminder(late):
-    with pytest.raises(InputError, match="klingon is not a language"):
+    with pytest.raises(InputError, match="klingon is not a valid language"):
         set_override(SYSTEM, late, extra_days=0, language="klingon", no_fee=False)
     db.session.add(DunningOverride(member_id=late.id, extra_days=0, language="klingon"))  # of an earlier version
     assert send().notices == 1
@@ -286,7 +286,7 @@ def test_the_pages(app, late):
     assert "Clinic 001" in text
     assert "Ana Reis" in text
     assert "Send 1 reminder" in text
-    assert "Levels" in staff.get("/reminders/terms").text
+    assert "Reminder settings" in staff.get("/reminders/terms").text
     assert post_seen(staff, "/reminders/terms", {"levels": "x", "gap_days": "14"}).status_code == 422
     data = {"levels": "15\n45 5.00", "gap_days": "14", "bank_days": "5", "tolerance": "1"}
     assert post_seen(staff, "/reminders/terms", data).status_code == 303

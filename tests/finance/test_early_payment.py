@@ -89,7 +89,7 @@ def test_it_is_credited_when_all_is_paid_in_time_and_taken_back_with_the_payment
     ]
     credit = next(one for one in list_payments(STAFF, member.id) if one.amount_minor == 50_00)
     assert "Early payment discount" in render_print(RECEIPT, **receipt_paper(credit))
-    with pytest.raises(RuleBrokenError, match="the payment that earned it"):
+    with pytest.raises(RuleBrokenError, match="the payment it relates to"):
         reverse_payment(SYSTEM, credit, on=ON, reason="x")
     add_account(SYSTEM, name="Main account", number=IBAN, currency="EUR")
     bring_in(camt(transaction("-50.00")))

@@ -63,7 +63,7 @@ def test_who_has_paid_since_is_not_asked_to_pay(app, late):
 def test_the_proxy_is_offered_to_whoever_can_give_one(app, late):
     house, vote = late
     address, (able, owing, staff) = f"/votes/{vote.id}", readers(app, house)
-    offers = ["Let somebody else vote by proxy" in each.get(address).text for each in (able, owing, staff)]
+    offers = ["Ask somebody to vote as your proxy" in each.get(address).text for each in (able, owing, staff)]
     assert offers == [True, False, False]
     form = staff.get(f"{address}/proxies/new").text
     assert (">Member M01</option>" in form, ">Member M02</option>" in form) == (True, False)

@@ -74,7 +74,7 @@ def test_following_home_issues_the_dues_and_the_joining_fee(clerk, join):
     assert len([mail for mail in Mailbox().take("invoice-sending") if mail.to == "pagos@example.org"]) == 2
     assert YEAR not in to_do(clerk.get("/"))
     assert not has(clerk.get(YEAR), "joining-fees")
-    assert "First dues" not in clerk.get("/members/13").text
+    assert "Charge first dues" not in clerk.get("/members/13").text
 
 
 def test_a_post_that_was_offered_no_joining_fee_is_refused(clerk):

@@ -664,7 +664,7 @@ def compare_mails(life):
         if balance > 0:
             mail.says(f"You owe {euros(balance)} in total.")
         elif balance < 0:
-            mail.says(f"{euros(-balance)} was paid in advance")
+            mail.says(f"{euros(-balance)} has been paid in advance")
         else:
             mail.says("Nothing is owed.")
         asked = standing_of(members[mail.to], life.told_of).next_minor

@@ -72,5 +72,5 @@ def test_the_same_table_in_a_second_account_is_warned_of_and_never_doubled(savin
     [warning] = preview_of(TABLE, {"account_id": 1}).warnings
     assert "Savings" in warning
     bring_into(1)
-    assert "already has" in refusal(secretariat().post("/bank/imports/1/move", data={"account": 1}))
+    assert "already been imported into" in refusal(secretariat().post("/bank/imports/1/move", data={"account": 1}))
     assert balance_of(savings) == 3010_00

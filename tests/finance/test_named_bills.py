@@ -65,7 +65,7 @@ def test_the_bill_can_be_changed_and_stays_through_a_correction_of_the_payment(o
     entry_id = office.pay("M001", "500", DAY)
     office.save("/dues/payments/1/bill", invoice="5")
     assert (office.unpaid(), last_entry_id()) == ({OLD: 1560}, entry_id)
-    office.mailbox.one("account-notice").says(f"now goes towards invoice {NEW}")
+    office.mailbox.one("account-notice").says(f"now been applied to invoice {NEW}")
     office.save(correction_of(entry_id), on="2026-11-18")
     assert f"For invoice {NEW}" in office.get("/dues/statements/1").text
     office.save("/dues/payments/2/bill", invoice="")

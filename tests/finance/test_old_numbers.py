@@ -67,7 +67,7 @@ def test_a_payment_goes_to_the_member_whose_old_number_it_quotes(clinics):
 def test_the_proposal_says_when_an_older_debt_is_paid_first(clinics, quoted, warns):
     take_over(clinics, ("A", "R-17"))
     reasons = proposal_for(f"Invoice {quoted}", "Clinic Aurora").reasons
-    assert any("so it will go to 2026-0001" in str(reason) for reason in reasons) is warns
+    assert any("so it will go towards 2026-0001" in str(reason) for reason in reasons) is warns
 
 
 def test_a_number_of_an_undone_import_means_only_the_corrected_invoice(clinics):
@@ -115,7 +115,7 @@ def test_a_number_that_fits_two_invoices_is_never_sure(clinics):
     assert (invoice.number, invoice.old_number) == ("2026-0003", "2026-0002")
     proposal = proposal_for("2026-0002", "Clinic Aurora")
     assert (proposal.first_member_id, proposal.certain) == (clinics[0].id, False)
-    assert "the number matches two invoices" in map(str, proposal.reasons)
+    assert "the number quoted matches two invoices" in map(str, proposal.reasons)
     past = plan_of(b"invoice,date,amount\n2026-0002,2026-11-01,1500.00\n", {}, today=TODAY)
     assert "two members" in str(past.refused[0])
 
@@ -142,7 +142,7 @@ def test_numbering_goes_on_from_paper_and_a_slip_can_be_corrected_until_a_number
     assert post_seen(staff, "/settings/numbering", {"invoice": "41", "decision": "7"}).status_code == 303
     aurora = get_member(aurora_id)
     assert (next_invoice(aurora), draw_number("decision", 2026)) == ("2026-0042", 8)
-    with pytest.raises(RuleBrokenError, match="42 is already in use"):
+    with pytest.raises(RuleBrokenError, match="42 has already been issued"):
         continue_invoices(SYSTEM, 2026, 41)
     assert check_numbers().faults == ()
     draw_number("invoice", 2026)

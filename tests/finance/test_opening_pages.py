@@ -90,7 +90,7 @@ def test_the_check_tells_its_facts_and_who_has_nobody_to_vote(lite_app, house):
     assert facts[0] == "3 members"
     assert facts[1].startswith("Tue 15 Dec 2026, 24:00")
     assert facts[2:5] == [
-        "It passes if at least three quarters of those voting are in favour.",
+        "It passes if at least three quarters of those voting for or against are in favour.",
         "At least 2 of 3 members must vote.",
         "Not secret",
     ]

@@ -125,8 +125,8 @@ def test_any_refused_row_writes_nothing(app, at_d):
         "row 3, member: no member has the code 'M009'",
         "row 3, date: Fri 1 Jan 2027 is in the future",
         "row 3, amount: the accounts are in EUR, but the row is in USD",
-        "row 4, member: neither a member nor an invoice is named",
-        "row 4, date: '03/04/2026' could be read as two different dates. Write it as 2026-05-31.",
+        "row 4, member: no member or invoice is specified",
+        "row 4, date: '03/04/2026' could be read as two different dates. Use the format 2026-05-31.",
         "row 4, amount: 'x' is not an amount",
     ]
     assert owed(member) == 1560_00
@@ -136,7 +136,7 @@ def test_any_refused_row_writes_nothing(app, at_d):
 
 def test_columns_are_mapped_and_missing_ones_named(app, at_d):
     (member,), _invoices, _account = billed(1)
-    with pytest.raises(InputError, match="No column contains the amount"):
+    with pytest.raises(InputError, match="No 'amount' column was found"):
         put("Date,Code,Wert\n2026-03-01,M001,5.00\n")
     put("Tag,Wer,Wert\n2026-03-01,M001,5.00\n", {"date": "Tag", "member": "Wer", "amount": "Wert"})
     assert owed(member) == 1555_00

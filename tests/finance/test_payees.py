@@ -227,7 +227,7 @@ def test_fund_and_budget_line_are_repeated_in_the_list_and_the_form_while_the_ye
         arrives("5.00", name="Somebody", account="")
         typed_cost(3_00, "6100")
         staff = app.test_client().as_user(*people["staff"])
-        assert "6200 Purchased services, Trade fair, 2026 L1" in text_in(staff.get("/bank/queue"), f"line-{line_id}")
+        assert "6200 External services, Trade fair, 2026 L1" in text_in(staff.get("/bank/queue"), f"line-{line_id}")
         form = form_at(staff, f"/bank/lines/{line_id}")
         assert [form.fields[f"rows-0-{name}"] for name in ("account", "fund", "use")] == [
             "6200",
@@ -254,7 +254,7 @@ def test_booked_lines_name_their_members_and_accounts_and_are_found_by_them(auro
     set_aside(SYSTEM, stray)
     ids = [rent.id, dues.id, stray.id]
     assert list(name_bookings(ids).values()) == [
-        ["6200 Purchased services"],
+        ["6200 External services"],
         ["Clinic Aurora", "4900 Other income"],
         [],
     ]

@@ -18,7 +18,7 @@ pytestmark = pytest.mark.ci
 def test_a_name_a_code_and_an_invoice_number_mean_the_same_member(app, at_d):
     (one, _two), (invoice, _other), _account = billed(2)
     assert {get_payer(text).id for text in (one.name.upper(), one.code.lower(), invoice.number)} == {one.id}
-    with pytest.raises(InputError, match="Did you mean: Clinic Aurora"):
+    with pytest.raises(InputError, match="Did you mean Clinic Aurora"):
         get_payer("Aurora")
     with pytest.raises(InputError, match="No member has the name or code Zebra"):
         get_payer("Zebra")

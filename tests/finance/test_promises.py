@@ -70,7 +70,7 @@ def test_help_in_kind_is_marked_by_hand(house):
         note_delivery(SYSTEM, venue, on=date(2027, 3, 1), proof="", today=TODAY)
     note_delivery(SYSTEM, venue, on=date(2026, 9, 21), proof="Letter", today=TODAY)
     assert [one.uncovered for one in list_promises(SYSTEM, TODAY)] == [20]
-    with pytest.raises(RuleBrokenError, match="already been received"):
+    with pytest.raises(RuleBrokenError, match="already been marked as received"):
         note_delivery(SYSTEM, venue, on=TODAY, proof="", today=TODAY)
     with pytest.raises(InputError, match="Enter the date"):
         promised(house, [])
@@ -97,7 +97,7 @@ def test_board_and_liaison_see_it_and_another_department_does_not(app, house):
     for name in ("board", "health", "staff"):
         text = app.test_client().as_user(*house[name]).get("/ledger/promises").text
         assert "28,000.00" in text
-        assert "20 days not covered" in text
+        assert "20 days late" in text
         assert "in kind" in text
     other = app.test_client().as_user(*house["tourism"]).get("/ledger/promises").text
     assert "Grant 2027" not in other

@@ -40,7 +40,7 @@ def test_a_fund_is_repeated_until_it_is_closed():
     for code, minor in (("4900", 50_00), ("6200", -50_00)):
         book_line(SYSTEM, arrives(minor).line, [AccountPart(code, minor, "fair")])
     row = arrives(-50_00)
-    assert proposal_of(row).account_label == "6200 Purchased services, Trade fair"
+    assert proposal_of(row).account_label == "6200 External services, Trade fair"
     assert not may_choose_account(row, proposal_of(row))
     chart.close_fund(SYSTEM, fund, on=on(20))
     assert proposal_of(row) is None
@@ -51,7 +51,7 @@ def test_the_newest_bookings_are_remembered_except_dues_from_a_known_account(mon
     booked(-50_00)
     row = arrives(-50_00)
     paid_at_bank(1, 100_00, account=SENDER)
-    assert proposal_of(row).account_label == "6200 Purchased services"
+    assert proposal_of(row).account_label == "6200 External services"
     paid_at_bank(2, 100_00)
     assert proposal_of(row) is None
 
@@ -127,8 +127,8 @@ def test_a_booked_line_names_each_account_once_and_a_refund_names_its_member():
     book_line(SYSTEM, refund, [MemberPart(1, -40_00)])
     assert name_bookings([cent_in.id, cent_out.id, split.id, refund.id]) == {
         cent_in.id: ["4900 Other income"],
-        cent_out.id: ["6200 Purchased services"],
-        split.id: ["6200 Purchased services"],
+        cent_out.id: ["6200 External services"],
+        split.id: ["6200 External services"],
         refund.id: ["Clinic Aurora"],
     }
 

@@ -104,7 +104,7 @@ def test_by_hand_it_is_a_recovery_up_to_the_loss_and_the_pages_say_so(app, lost)
     staff, key, number, invoice_id = browse(app, factories.staff().id), member.id, invoice.number, invoice.id
     form = {"member": number, "amount": "600.00", "received_on": TODAY.isoformat()}
     answer = staff.post("/dues/payments/new", data=form, follow_redirects=True)
-    assert "600.00 from Clinic Aurora goes towards a debt that was written off" in flashed(answer, "info")
+    assert "600.00 from Clinic Aurora has been put towards a debt that was written off" in flashed(answer, "info")
     assert books(member) == (0, 0, 960_00)
     statement = staff.get(f"/dues/statements/{key}")
     assert f"Recovery of written-off invoice {number}" in text_in(statement, "moved")

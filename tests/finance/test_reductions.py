@@ -141,7 +141,7 @@ def test_for_her_own_member_she_needs_somebody_who_does_not_act_for_it(app, offi
     assert has(office.get(REDUCE), "locked")
     asked = office.send("/dues/payments/new?invoice=2026-0001", amount="1555")
     refused = save(office.client, asked, difference="fee")
-    assert "Leave the amount as still owed" in refusal(refused)
+    assert "Leave the amount outstanding" in refusal(refused)
     assert save(office.client, refused, difference="owed").status_code == 303
 
     user_id, _treasurer = appoint(app)
@@ -166,7 +166,7 @@ def test_charges_on_a_line_s_own_page_follow_the_rule(app, office):
     address = office.line("1525.00")
     office.save(address, {"member": "M001"}, kept="35")
     appoint(app)
-    assert "select Reduce" in refusal(office.send(office.line("1524.00"), {"member": "M002"}, kept="36"))
+    assert "select “Reduce”" in refusal(office.send(office.line("1524.00"), {"member": "M002"}, kept="36"))
     office.save(f"{address}/correct")
     forgiven = db.session.execute(select(ForgivenAlone.__table__)).one()
     assert (forgiven.member_id, forgiven.amount_minor, forgiven.restored_vote) == (1, 35_00, True)
@@ -193,7 +193,7 @@ def test_a_waiting_request_shows_on_home_among_the_reminders_and_in_the_board_s_
     assert has(office.get(REDUCE), "waiting")
     office.save("/reminders/")  # nothing since
     propose_exclusions()
-    assert f"pending reduction for {get_member(1).name} first." in db.session.scalars(select(Task.detail)).one()
+    assert f"proposed reduction for {get_member(1).name}." in db.session.scalars(select(Task.detail)).one()
 
 
 def test_the_check_before_a_vote_names_a_suspended_member_whose_reduction_waits(lite_app, at_d):

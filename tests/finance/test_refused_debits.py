@@ -121,7 +121,7 @@ def test_the_member_is_told_of_the_refusal_and_of_a_mistake(members):
         mail.says("EUR 1,560.00", "2026-0001", "AC04 account closed", "Voting rights suspended for Clinic Aurora")
         undo_refusal(SYSTEM, debit)
         mailbox.one("account-notice", to=address).says(
-            "by mistake", "Do not pay it yourself.", "Clinic Aurora can vote again"
+            "by mistake", "Do not make a separate payment.", "Clinic Aurora can vote again"
         )
 
 

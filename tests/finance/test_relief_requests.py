@@ -145,10 +145,10 @@ def test_no_says_why_and_nothing_changes(late):
 @pytest.mark.parametrize(
     ("given", "why"),
     [
-        ({"parts": 1}, "2 to 12 monthly instalments"),
-        ({"parts": 13}, "2 to 12 monthly instalments"),
-        ({"valid_from": date(2026, 11, 19)}, "due within 60 days"),
-        ({"valid_from": date(2027, 2, 1)}, "due within 60 days"),
+        ({"parts": 1}, "2 and 12 monthly instalments"),
+        ({"parts": 13}, "2 and 12 monthly instalments"),
+        ({"valid_from": date(2026, 11, 19)}, "due within the next 60 days"),
+        ({"valid_from": date(2027, 2, 1)}, "due within the next 60 days"),
         ({"reason": " "}, "Enter a reason"),
         ({"kind": ReliefKind.ZERO}, "Enter a reason"),
     ],
@@ -231,6 +231,6 @@ def test_a_treasurer_writes_off_her_own_members_debt_only_where_nobody_else_coul
     address = f"/dues/reliefs/{relief_id}/approve"
     page = client.get("/dues/reliefs")
     assert leads_to(page, address) is not has_colleague
-    assert ("must agree: Samir Okoye." in page.text) is has_colleague
+    assert ("from a second person: Samir Okoye." in page.text) is has_colleague
     client.post(address)
     assert (db.session.get(Relief, relief_id).approved_at is None) is has_colleague

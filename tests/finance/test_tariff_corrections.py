@@ -92,7 +92,9 @@ def test_what_a_vote_adopted_is_corrected_only_by_a_vote(cluster):
     adopt_decided(1, number="2027-001")
     db.session.commit()
     address = draft(cluster, high=46000)
-    assert "Only another vote" in refusal(cluster.secretary.client().post(f"{address}/correction", data=ASKED))
+    assert "only be replaced by another vote" in refusal(
+        cluster.secretary.client().post(f"{address}/correction", data=ASKED)
+    )
     assert adopt_decided(2, number="2027-002").version == 3
 
 

@@ -57,7 +57,9 @@ def changed(**given):
 
 def test_a_weight_table_in_which_a_category_would_hold_too_much_is_refused(at_d, cluster):
     heavy = {"bands": [{"below": 4000, "votes": 1}, {"votes": 9}], "category_cap": "1/3"}
-    with pytest.raises(RuleBrokenError, match=r"would have 2\d of \d+ votes; .* more than 1/3 of them, here \d+\."):
+    with pytest.raises(
+        RuleBrokenError, match=r"would have 2\d of the \d+ votes\. .* more than 1/3 of the votes \(in this case, \d+\)"
+    ):
         save_draft(STAFF, changed(votes=heavy), from_year=2028)
     assert save_draft(STAFF, changed(), from_year=2028).id
 
@@ -105,7 +107,7 @@ def test_an_annulled_decision_leaves_its_tariff_a_draft_unless_dues_rest_on_it(a
     adopt_tariffs(annulled, None, None, [tariff_subject(draft)])
     assert find_tariff(2027).name == "Tariff 2027"
     (told,) = withdraw_tariffs(STAFF, annulled, "A mistake")
-    assert "It is a draft again" in told
+    assert "and is a draft again" in told
     assert (draft.tariff_id, find_tariff(2027).from_year) == (None, 2026)
     adopt_tariffs(annulled, None, None, [tariff_subject(draft)])
     open_year(STAFF, 2027)
@@ -127,7 +129,7 @@ def test_a_wrong_tariff_is_replaced_until_dues_rest_on_it(at_d, cluster):
 def test_what_a_vote_adopted_is_replaced_by_a_vote_alone(at_d, cluster):
     voted, other = (save_draft(STAFF, changed(name=name), from_year=2027) for name in ("Voted", "Other"))
     adopt_tariffs(SimpleNamespace(number="2026-021", outcome="adopted"), None, None, [tariff_subject(voted)])
-    with pytest.raises(RuleBrokenError, match=r"by a vote: 2026-021\. Only another vote"):
+    with pytest.raises(RuleBrokenError, match=r"by a vote \(2026-021\)\. It can only be replaced by another vote"):
         put_in_force(STAFF, other, adopted_by="2026-021")
     adopt_tariffs(SimpleNamespace(number="2026-022", outcome="adopted"), None, None, [tariff_subject(other)])
     assert find_tariff(2027).name == "Other"
@@ -139,7 +141,7 @@ def test_a_tariff_bills_no_year_after_its_last_day(at_d, cluster):
     assert get_year(2029).tariff is None
     with pytest.raises(RuleBrokenError, match="no fee scale for 2029"):
         open_year(STAFF, 2029)
-    for days, fault in (({"valid_to": "2028-12-31"}, "ends before 2029"), ({"valid_from": 2030}, "begins after 2029")):
+    for days, fault in (({"valid_to": "2028-12-31"}, "ends before 2029"), ({"valid_from": 2030}, "starts after 2029")):
         with pytest.raises(InputError, match=fault):
             save_draft(STAFF, changed(**days), from_year=2029)
     staff = current_app.test_client().as_user(factories.staff(), "staff")
@@ -184,7 +186,7 @@ def test_a_budget_is_shared_by_all_and_a_later_change_moves_nobody_else(at_d, cl
 def test_only_approved_figures_bill(at_d, cluster):
     member = cluster[0]["M02"]
     made = declare_units(STAFF, member, year=2027, unit="licensed_bed", value="200", evidence="HF-0031", on=ON)
-    with pytest.raises(InputError, match="-5 licensed beds for 2027 is outside the permitted range"):
+    with pytest.raises(InputError, match=r"2027 \(-5 licensed beds\) is outside the permitted range"):
         declare_units(STAFF, member, year=2027, unit="licensed_bed", value="-5", evidence="", on=ON)
     asked = declare_units(STAFF, member, year=2027, unit="licensed_bed", value="999", evidence="", on=ON)
     query_units(STAFF, asked, remark="Your licence says 180", on=ON)
@@ -213,7 +215,7 @@ def test_a_figure_with_a_decimal_comma_is_not_a_hundred_times_as_much(at_d, clus
     adopt_document(STAFF, text, from_year=2028, adopted_by="2027-001")
     told = {"year": 2028, "unit": "turnover", "evidence": "Accounts", "on": ON}
     for wrong in ("760.000", "12.34,5", "-3"):
-        with pytest.raises(InputError, match=r"turnover for 2028"):
+        with pytest.raises(InputError, match=r"for 2028 \(-3 turnover\)"):
             declare_units(STAFF, cluster[0]["M02"], value=wrong, **told)
     for right in ("1,234,567.50", "1234567,50"):
         assert declare_units(STAFF, cluster[0]["M02"], value=right, **told).value == "1234567.50"
@@ -407,7 +409,7 @@ def test_a_name_with_another_year_is_pointed_out(at_d, app):
     assert form.get_element_by_id("from_year").value == "2027"
     later = {"from_year": "2028", "document": form.get_element_by_id("document").value}
     saved = staff.post("/dues/tariffs/drafts/new/text", data=later, follow_redirects=True)
-    assert "Check its name: the fee scale starts in 2028." in saved.text
+    assert "Check the year in its name, because the fee scale starts in 2028." in saved.text
 
 
 def test_a_tariff_that_was_stored_as_plain_scales_is_read_as_a_document(app, at_d):

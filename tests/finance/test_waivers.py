@@ -66,7 +66,7 @@ def test_the_pages_say_it(billed):
     assert (figures.planned_members, figures.planned_minor) == (1, 4160_00)
     staff = current_app.test_client().as_user(factories.staff(), "staff")
     text = staff.get("/dues/?year=2026").text.replace("\u00a0", " ")
-    for words in ("Deferred", "EUR 80.00", "EUR 1,760.00", "In agreed monthly instalments", "EUR 4,160.00"):
+    for words in ("Deferred", "EUR 80.00", "EUR 1,760.00", "Agreed monthly instalments", "EUR 4,160.00"):
         assert words in text, words
     assert "1,840.00" in staff.get("/dues/totals").text
 

@@ -58,7 +58,7 @@ def test_the_trial_balance_is_that_of_the_year(books):
         "Bank": (1000, 1300),
         "Opening balances": (-1000, -1000),
         "Grants": (0, -500),
-        "Purchased services": (0, 200),
+        "External services": (0, 200),
     }
     assert trial("2026-11-20") == {
         "Bank": (1300, 1600),
@@ -66,7 +66,7 @@ def test_the_trial_balance_is_that_of_the_year(books):
         "Opening balances": (-1000, -1000),
         "Results from previous years": (-300, -300),
         "Grants": (0, -300),
-        "Purchased services": (0, 50),
+        "External services": (0, 50),
     }
 
 
@@ -89,7 +89,7 @@ def test_pages_and_files_show_the_year(app, books):
     sheet = client.get("/ledger/balance-sheet?on=2026-12-31").text
     assert "Result for 2026" in sheet
     assert "1,600.00" in sheet
-    assert "Nothing was posted" in client.get("/ledger/balance-sheet?on=2020-12-31").text
+    assert "No entries were posted" in client.get("/ledger/balance-sheet?on=2020-12-31").text
     first = client.get("/ledger/").text
     assert "Results from previous years" in first
     assert "Income 2026 EUR 300.00 Expenditure 2026 EUR 50.00 Result EUR 250.00 Bank and cash EUR 1,600.00" in words(

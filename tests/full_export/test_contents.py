@@ -173,7 +173,7 @@ def test_the_command_gives_cases_only_when_asked_and_needs_no_optional_feature(d
 
     without = run()
     assert "Planted" not in without
-    assert "Standards: those that this server no longer shows." in without
+    assert "Standards: anything that is no longer available on this server." in without
     with_cases = run("--with-cases")
     assert "Planted complaint" in with_cases
     assert "Planted picture" in with_cases

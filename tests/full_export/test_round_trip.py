@@ -81,13 +81,13 @@ def test_the_demo_moves_into_a_new_cluster(demo_app, sqlite_template, tmp_path):
         secretary, second = (app.test_client().as_user(factories.staff(name), "staff") for name in ("One", "Two"))
         sent = secretary.post("/members/imports", data={"file": (io.BytesIO(files["move-in/members.csv"]), "m.csv")})
         # The import knows only active and former members, and says so of the one that is admitted.
-        assert "Admitted&#39;: it will be imported as active" in secretary.get(sent.location).text
+        assert "Admitted&#39;: this member will be imported as active" in secretary.get(sent.location).text
         applied = secretary.post(f"{sent.location}/apply")
         assert applied.status_code == 303
         bring_in(secretary, "offices", files["move-in/offices.csv"], document="The export")
         bring_in(secretary, "opening", files["move-in/opening.csv"], on=str(today))
         preview = secretary.get(upload(secretary, "decisions", files["move-in/decisions.csv"]))
-        assert "'under review' would be imported as being in force" in text_in(preview, "faults")
+        assert "'under review' would be imported as if it were in force" in text_in(preview, "faults")
         bring_in(secretary, "decisions", files["move-in/decisions.csv"], skip_faulty="y")
         [table] = stored(PaperVote)
         page = f"/votes/on-paper/{table.id}"

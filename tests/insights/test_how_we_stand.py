@@ -78,7 +78,9 @@ def test_a_task_on_an_objection_is_for_the_action_of_its_line(demo_app):
     """Tourism objected to L3, the trade fairs."""
     listed = client_of(demo_app, Role.SECRETARIAT).get("/how-we-stand/figures/tasks-promotion").text
     assert re.search(
-        r"Propose a response to the objection to L3 [^<]+ for the board to consider<.*?>1<", listed, re.DOTALL
+        r"Suggest how the board should respond to the objection to L3 [^<]+<.*?>1<",
+        listed,
+        re.DOTALL,
     )
 
 
@@ -126,9 +128,9 @@ def test_twelve_dental_clinics_that_advertise_are_told_that_they_are_no_cluster(
     assert "At present you are a portal or an association, not a cluster." in said
     for why in (
         "All members are in the same category.",
-        "No department or public body takes part.",
+        "No government department or public body is involved in the cluster.",
         "No standard of care is in force.",
-        "Promotion gets more money than everything else combined.",
+        "More money goes to promotion than to all other activities combined.",
     ):
         assert why in said
     assert "80 % (8,000.00 of 10,000.00)" in said
@@ -350,7 +352,7 @@ def test_a_new_minimum_is_not_said_to_be_offered_by_nobody(demo_app):
     db.session.add(CompositionMinimum(label="Interpreters", category_id=with_category, scope="", least=1))
     said = text(tree_of(client.get("/how-we-stand/")))
     assert "Interpreters" in said
-    assert "Nobody offers it" not in said
+    assert "Not offered by any member" not in said
 
 
 def test_a_member_that_a_list_brought_in_as_gone_was_not_kept(app, at_d):

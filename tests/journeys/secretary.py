@@ -62,9 +62,9 @@ def open_on_second_call(petra):
     for name in map(assembly.DELEGATES.get, assembly.PRESENT):
         register(petra, name, "Online" if name == DELEGATE else "Here")
     room.get_by_text("11 of 23 present, quorum 12", exact=True).wait_for()
-    register(petra, name, "Leaves")
+    register(petra, name, "Leaving now")
     room.get_by_text("10 of 23 present, quorum 12", exact=True).wait_for()
-    register(petra, name, "Returns")
+    register(petra, name, "Back in the meeting")
     room.get_by_text("11 of 23 present, quorum 12", exact=True).wait_for()
     with petra.page.expect_response(re.compile("/attendance$")):
         room.get_by_role("button", name="Absent").click()

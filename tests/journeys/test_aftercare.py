@@ -70,7 +70,7 @@ def test_an_agreement_closes_a_gap_until_it_ends(founded, windows):
     hospital.press("Add evidence")
     hotel.follow_mailed_link(house, "rui@example.org")
     hotel.press("Confirm an agreement", role="link")
-    hotel.press("Yes, we confirm it")
+    hotel.press("Yes, confirm")
     liaison.sign_in("Helena Voss").goto("/standards/network")
     assert "0 of 1 covered" in said(liaison)
 
@@ -89,7 +89,7 @@ def test_an_agreement_closes_a_gap_until_it_ends(founded, windows):
     for who, path, words in (
         (hospital, "/", GAP),
         (ada, "/", "Heart Institute needs an agreement"),
-        (liaison, "/standards/network", "Has no partner"),
+        (liaison, "/standards/network", "No partner"),
     ):
         who.goto(path)
         assert words in said(who)

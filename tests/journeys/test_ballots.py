@@ -95,7 +95,7 @@ def test_a_proxy_holder_casts_two_ballots_and_loses_no_mark(house, visitor, widt
     petra.sign_in("Petra Lund").goto(f"/votes/{vote}")
     for member in ("Lumen Eye Clinic", "Harbour Smiles Dental"):
         petra.goto(f"/votes/{vote}")
-        petra.press("Enter a proxy given on paper", role="link")
+        petra.press("Record a paper proxy", role="link")
         petra.page.get_by_label("Member", exact=True).select_option(label=member)
         petra.page.get_by_label("Proxy holder").select_option(label="Miguel Sarmento, Sorriso Dental Centre")
         petra.page.get_by_label("Document").fill("Letter of 18 November")

@@ -79,7 +79,7 @@ def test_a_patient_complains_and_the_public_reads_the_report(house, visitor):
     send(step(office, "Check and forward"))
     send(step(clinic, "Respond to the new material", text="It ran for a month."))
     send(step(office, "Appoint the panel"))
-    rule(sitter, case, list(BENCHES[1][3]), "Breach: undertaking", remedy="Change the advert.", remedy_by=day)
+    rule(sitter, case, list(BENCHES[1][3]), "Breach: undertaking required", remedy="Change the advert.", remedy_by=day)
     send(step(clinic, "Send evidence", text="It is changed."))
     send(step(office, "Confirm that the breach has been put right"))
     send(step(office, "Write the report", report=REPORT))

@@ -13,7 +13,7 @@ from govern.reviews.models import Review
 from govern.tasks.models import Task
 from govern.voting.votes.models import Ballot
 
-DELEGATE = "Vote as a voting representative"
+DELEGATE = "Vote on behalf of a member"
 SECRETARIAT = "Run the secretariat"
 MINISTRY = "Review as a government department"
 
@@ -113,7 +113,7 @@ def circulate_minutes(petra, house):
     petra.press("button", "Decision: The board decided")
     petra.choose("Agenda item", 2)
     petra.press("button", "Task: Action")
-    petra.press("checkbox", "All of these people are allowed to read it")
+    petra.press("checkbox", "All of these people are allowed to read what I am sending")
     petra.press("button", "Circulate the minutes")
     assert count(house, Meeting, minutes_state="circulated") == 1
     assert count(house, Task) == tasks_before + 1

@@ -48,7 +48,7 @@ def test_nominating_asking_for_secrecy_and_reading_the_wall(house, visitor):
     petra.page.get_by_role("button", name="Zoe Outside: Accept").click()
     petra.page.get_by_text("Saved.", exact=True).first.wait_for()
     petra.page.get_by_role("button", name="Make it a secret ballot").click()
-    petra.page.get_by_role("button", name="Hold an open ballot after all").wait_for()
+    petra.page.get_by_role("button", name="Switch back to an open ballot").wait_for()
     petra.page.get_by_role("button", name="On paper").click()
     petra.page.get_by_text(re.compile(r"^Hand out \d+ ballot papers")).wait_for()
 

@@ -64,7 +64,7 @@ def test_a_list_of_one_row_has_no_search_and_no_file_unless_a_search_made_it_sho
 
     assert [offered(path) for path in ("/votes/", "/meetings/", "/tasks/")] == [(True, 0, 0)] * 3
     who.press("Include finished tasks", role="link")
-    assert who.page.get_by_label("State").input_value() == "all"
+    assert who.page.get_by_label("Status").input_value() == "all"
     assert offered("/votes/?q=second") == (True, 1, 0)
     assert [offered(path) for path in ("/votes/?view=all", "/decisions")] == [(False, 1, 1)] * 2
 
@@ -142,10 +142,10 @@ def test_a_phone_leads_from_home_to_all_choices_of_a_ballot_without_scrolling(vi
 def test_filters_are_folded_until_one_narrows_the_list(visitor):
     who = visitor().sign_in(BUTTONS["secretariat"])
     page = who.goto("/tasks/")
-    assert not page.get_by_label("State").is_visible()
+    assert not page.get_by_label("Status").is_visible()
     page.get_by_text("Filters").focus()
     page.keyboard.press("Enter")
-    page.get_by_label("State").select_option("done")
+    page.get_by_label("Status").select_option("done")
     page.wait_for_url("**show=done*")
     page.reload()
-    assert page.get_by_label("State").is_visible()
+    assert page.get_by_label("Status").is_visible()

@@ -95,7 +95,7 @@ def test_from_a_motion_to_a_ministrys_answer(house, visitor):
     helena.goto("/reviews/")
     helena.press(TITLE, role="link")
     helena.press("Object", role="link", exact=True)
-    helena.page.get_by_label("Legal ground").wait_for()
+    helena.page.get_by_label("Legal grounds").wait_for()
     helena.press("Cancel", role="link")
     helena.press("No objection")
     assert "has been saved" in helena.page.get_by_role("main").inner_text()

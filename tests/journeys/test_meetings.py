@@ -20,14 +20,14 @@ DECISION = re.compile(r"^Decision \d{4}-\d+")
 
 def adopt_by_hands(card, press, role="link"):
     """Four presses, and nothing is typed."""
-    decided = card.get_by_role("link", name="How it was counted").count()
+    decided = card.get_by_role("link", name="How votes were counted").count()
     card.get_by_role(role, name=press).click()
     card.get_by_role("button", name="Show of hands").click()
     card.locator(".hand").first.get_by_text("Against").click()
-    card.get_by_role("button", name="Everybody else: For").click()
+    card.get_by_role("button", name="Mark the rest in favour").click()
     card.locator(".hand").nth(1).get_by_role("radio", name="For", exact=True, checked=True).wait_for(state="attached")
     card.get_by_role("button", name="Close and count").click()
-    card.get_by_role("link", name="How it was counted").nth(decided).wait_for()
+    card.get_by_role("link", name="How votes were counted").nth(decided).wait_for()
 
 
 def amend_from_the_floor(petra):
@@ -45,7 +45,7 @@ def elect(petra, miguel, house, meeting, ballots):
     card = item(petra, 4)
     decided = card.get_by_role("link", name=DECISION).count()
     card.get_by_role("link", name="Put to the vote").click()
-    card.get_by_role("button", name="On phones").click()
+    card.get_by_role("button", name="Vote on phones").click()
     card.get_by_role("button", name="Close and count").wait_for()
     miguel.page.goto(f"{house.address}/meetings/{meeting}")
     miguel.page.get_by_role("checkbox", name=ballots[0][0]).check()
@@ -95,7 +95,7 @@ def write(petra, due):
     item(petra, 1).get_by_text(re.compile(r"^Saved \d\d:\d\d")).wait_for()
     item(petra, 1).get_by_text("Add a task").click()
     item(petra, 1).get_by_label("Task description").fill(TASK)
-    item(petra, 1).get_by_text("Another owner").click()
+    item(petra, 1).get_by_text("Choose a different owner").click()
     item(petra, 1).get_by_label("Owner").select_option(label="Sorriso Dental Centre")
     item(petra, 1).get_by_label("Due").fill(due.isoformat())
     item(petra, 1).get_by_role("button", name="Assign the task").click()
@@ -150,7 +150,7 @@ def circulate_and_correct(petra, miguel, meeting):
     petra.press("Answer", role="link")
     petra.page.get_by_role("radio", name=re.compile("^Accept")).check()
     petra.page.get_by_label("Corrected text of the item").fill(CORRECTED)
-    petra.press("Send the answer")
+    petra.press("Send reply")
     petra.press("Send the corrections")
 
 
@@ -219,7 +219,7 @@ def test_two_writers_find_both_their_texts(house, visitor):
     second.fill("The second one wrote that.")
     writing = windows[1].page.url
     # The link leads on only once the text has been sent.
-    windows[1].find("Read as a document").click()
+    windows[1].find("View as a document").click()
     windows[1].page.wait_for_url(re.compile("/minutes$"))
     windows[1].check()
     assert "The first one wrote this." in main(windows[1])

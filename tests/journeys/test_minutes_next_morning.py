@@ -64,7 +64,7 @@ def test_eighteen_presses_and_one_by_the_chair(house, visitor):
     petra.goto("/")
     petra.goto(f"/meetings/{meeting}/minutes/preview")
     petra.check()
-    page.get_by_label("All of these people are allowed to read it").check()
+    page.get_by_label("All of these people are allowed to read what I am sending").check()
     petra.press("Circulate the minutes")
     assert "Agreed:" not in page.locator("article").first.inner_text()
 

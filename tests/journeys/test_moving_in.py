@@ -238,7 +238,7 @@ def test_ten_years_move_in_without_a_vote_or_an_email_to_members(founded, movers
         rui.follow(title)
         rui.press("Confirm")
     for mail in set(house.mails()) - set(mails_before):
-        asks_rui = f"\nTo: {address}\n" in mail and "Subject: Confirm a vote on paper" in mail
+        asks_rui = f"\nTo: {address}\n" in mail and "Subject: Confirm a paper vote" in mail
         answers_ada = "\nTo: ada@example.org\n" in mail and "Subject: Request confirmed" in mail
         assert asks_rui or answers_ada
     with inside(house):

@@ -26,7 +26,7 @@ def poll(phone):
 
 def open_on_phones(card, press):
     card.get_by_role("link", name=press).click()
-    card.get_by_role("button", name="On phones").click()
+    card.get_by_role("button", name="Vote on phones").click()
     card.get_by_role("button", name="Close and count").wait_for()
 
 
@@ -81,12 +81,12 @@ def test_the_ballot_arrives_by_itself_and_is_then_left_alone(house, visitor, mon
     poll(phone)
     expect(phone.locator("#vote-withdrawn")).to_be_in_viewport()
 
-    register(petra, DELEGATE, "Leaves")
+    register(petra, DELEGATE, "Leaving now")
     open_on_phones(item(petra, 1), "Vote again")
     poll(phone)
     expect(phone.locator("#ballot.locked")).to_be_visible()
     with petra.page.expect_response(re.compile("/attendance$")):
-        register(petra, DELEGATE, "Returns")
+        register(petra, DELEGATE, "Back in the meeting")
     poll(phone)
     against.press("Space")
     assert reason.input_value() == "", "it was typed for another vote"

@@ -12,7 +12,7 @@ def test_replacing_somebody_takes_two_presses_and_three_fields(visitor, name, ro
     page = petra.page
     petra.goto(f"/people?q={name}")
     page.get_by_role("link", name=name, exact=True).first.click()
-    petra.press("Replace or end", role="link")  # 1
+    petra.press("Hand over or end roles", role="link")  # 1
     petra.check_on_a_phone()
     page.get_by_label("Successor's email address").fill("nora@example.org")
     page.get_by_label("Successor's full name").fill("Nora Quill")

@@ -92,9 +92,7 @@ def test_an_amendment_whose_words_were_amended_again_is_not_counted_again(hall):
     for amount in ("40,000", "50,000"):
         hall.amend(hall.move, 1, f"The move may cost {amount}.")
         hall.count(3, AMEND, 6, 1)
-    assert "same clause has since been changed" in hall.press(
-        hall.block(3), "Miscounted?", "Show of hands", miscount="Oh"
-    )
+    assert "clause has been changed" in hall.press(hall.block(3), "Miscounted?", "Show of hands", miscount="Oh")
     assert not any(vote.annulled_at for vote in hall.votes(3))
 
 

@@ -177,7 +177,7 @@ def test_from_the_second_call_to_an_extract_that_verifies(hall):
     accounts = hall.adopt_by_hands(hall.press(hall.block(2), "Put to the vote"))
     hall.adopt_by_hands(hall.press(accounts, "Another vote"))
     amended = hall.adopt_by_hands(hall.press(hall.block(3), "Put the amendment to the vote"))
-    hall.press(amended, "Put to the vote", "On phones")
+    hall.press(amended, "Put to the vote", "Vote on phones")
     hall.post(f"/votes/{hours}/ballots", hall.client("hana"), choice="yes")
     chair = hall.app.test_client().as_user(people["irene"], f"seat:{hall.house.seats['chair']}")
     assert (
@@ -210,12 +210,12 @@ def test_from_the_second_call_to_an_extract_that_verifies(hall):
     )
     assert all(words in part(minutes, f"vote-{election}") for words in ("2026-004", "Ada Reis: 3", "Bo Lind: 2"))
     assert part(minutes, "represented").endswith("Clinic M03, represented by Hana; Clinic M04, represented by Owen.")
-    assert ("Grace" in minutes, "Emil" in minutes, "10 given, 7 required" in part(minutes, "notice")) == (
+    assert ("Grace" in minutes, "Emil" in minutes, "10. Days required: 7" in part(minutes, "notice")) == (
         False,
         True,
         True,
     )
-    assert all(words in part(minutes, "quorum") for words in ("second call", "4 of the 9 entitled to vote were"))
+    assert all(words in part(minutes, "quorum") for words in ("second call", "Of the 9 entitled to vote, 4 were"))
     check_extract(hall)
     assert [fault for check in checks.receivers() for fault in check().faults] == []
 
@@ -244,9 +244,9 @@ def test_a_vote_started_again_is_the_same_vote(hall):
     )
     hall.call()
     hall.mark(*NAMES[:5])
-    hall.press(hall.block(4), "Put to the vote", "On phones")
+    hall.press(hall.block(4), "Put to the vote", "Vote on phones")
     assert hall.post(f"/votes/{first}/withdraw", reason="The network failed.").status_code == 303
-    stopped = hall.press(hall.block(4), "Vote again", "On phones", "Withdraw the vote")
+    stopped = hall.press(hall.block(4), "Vote again", "Vote on phones", "Withdraw the vote")
     hall.mark("emil", made=Mark.OUT)
     failed = hall.press(stopped, "Vote again", "Show of hands", "Close and count")
     hall.mark("emil")
@@ -254,7 +254,7 @@ def test_a_vote_started_again_is_the_same_vote(hall):
     asked = hall.press(counted, "Miscounted?")
     assert hall.press(asked, "Show of hands").count("note bad") == 1, "a reason is needed"
     hands = hall.press(asked, "Show of hands", miscount="Two hands were not seen.")
-    hall.press(hands, "Everybody else: For", "Close and count")
+    hall.press(hands, "Mark the rest in favour", "Close and count")
     votes, was = hall.votes(4), get_vote(first)
     assert [(vote.inquorate, vote.annulled_at is not None) for vote in votes] == [
         (True, False),
@@ -310,11 +310,11 @@ def test_recusals_and_closed_items_hold_on_the_wall_and_in_the_extract(hall):
     assert hall.get(poll, headers=SWAP).status_code == 204
     hall.mark("owen", made=Mark.OUT)
     assert "EUR 700" in hall.get(poll, headers=SWAP).text
-    hall.press(hands, "Everybody else: For", "Close and count")
+    hall.press(hands, "Mark the rest in favour", "Close and count")
     closed = hall.press(
         hall.block(1), "Put to the vote", "Show of hands", text="She earns EUR 71,000.", confidential="y"
     )
-    hall.press(closed, "Everybody else: For", "Close and count")
+    hall.press(closed, "Mark the rest in favour", "Close and count")
     wall = hall.get("~/projector").text
     assert ("Confidential item" in wall, "71,000" in wall, "Adopted" in wall) == (True, False, False)
     seal(hall)
@@ -366,13 +366,13 @@ def test_a_phone_shows_an_amendment_whole_and_asks_for_no_quorum_of_ballots(hall
             hall.house["hana"], forum, clause_key=clause.key, new_text="It closes at six.", reason="Work."
         )
         db.session.commit()
-    counting = hall.press(hall.block(3), "Put the amendment to the vote", "On phones")
+    counting = hall.press(hall.block(3), "Put the amendment to the vote", "Vote on phones")
     amendment = next(each.id for each in hall.votes(3) if each.id != vote)
     page = hall.get(f"/votes/{amendment}", hana).text
     assert ("at six" in page, 'id="whole-text"' in page) == (True, False)
     assert ("must vote" in page, 'class="m-mark"' in page) == (False, False), "no quorum of its own"
     hall.press(counting, "Close and count", "Close and count")
-    hall.press(hall.block(3), "Put to the vote", "On phones")
+    hall.press(hall.block(3), "Put to the vote", "Vote on phones")
     assert 'id="whole-text"' in hall.get(f"/votes/{vote}", hana).text
 
 

@@ -85,7 +85,9 @@ def test_what_the_search_for_words_misses_goes_out_only_if_a_named_person_answer
     unticked = dict(form.form_values())
     refused = staff.post(call, data=unticked)
     assert refused.status_code == 422
-    assert "Confirm that nothing here is a matter that competitors must decide independently." in refused.text
+    assert (
+        "Confirm that this vote does not cover any matter that competitors must decide independently." in refused.text
+    )
     assert get_meeting(meeting_id).called_at is None
 
     assert staff.post(call, data=unticked | {"competition": "y"}).status_code == 303
@@ -137,7 +139,7 @@ def test_nobody_is_invited_to_fix_prices(house, sign_in):
     assert add(staff, meeting_id).status_code == 303
     page = staff.get(f"/meetings/{meeting_id}").text
     assert FIXING["title"] in page, "the item stays as it was typed"
-    assert "Needs competition clearance" in page
+    assert "Needs competition law clearance" in page
     refused = post_call(staff, f"/meetings/{meeting_id}")
     assert refused.status_code == 422
     assert "Item 3 mentions “discount”" in refused.text
@@ -177,7 +179,7 @@ def test_own_purchases_are_released_by_one_press(house, sign_in):
     add(staff, meeting_id, title="Price of the auditor's offer", purpose="Choose among three offers.")
     release = f"/meetings/items/{list_items(meeting_id)[2].id}/release"
     assert f'action="{release}"' in staff.get(f"/meetings/{meeting_id}").text
-    assert "Clear as a purchase by the cluster itself" in staff.get(release).text
+    assert "Give clearance: this is the cluster's own purchase" in staff.get(release).text
     assert staff.post(release).status_code == 303
     assert list_items(meeting_id)[2].release_reason == "A purchase by the cluster itself"
 
@@ -203,7 +205,7 @@ def test_no_hand_is_raised_on_a_late_item_that_waits(house):
         given = {"title": "Room rates of the season", "kind": ItemKind.DECISION, "purpose": "Fix them."}
         item = add_item(house["staff"], meeting, **given, agreed_by="All present")
         proposal = FloorMotion(item.title, "Rates are 90.", profile)
-        with pytest.raises(RuleBrokenError, match="needs competition clearance"):
+        with pytest.raises(RuleBrokenError, match="needs competition law clearance"):
             put_to_vote(house["staff"], item, Room.HANDS, proposal)
 
 
@@ -234,7 +236,7 @@ def test_the_statement_is_read_and_an_objection_stands_in_the_minutes(house, sig
         staff.post(f"/meetings/items/{item}/objections", data={"back": by_mistake})
         minute(house, get_meeting(key))
         write_minute(house["staff"], list_items(key)[1], "All agreed on minimum prices.")
-        assert "Item 2 mentions: prices." in staff.get(f"/meetings/{key}/circulate").text
+        assert "Item 2 contains these words: prices." in staff.get(f"/meetings/{key}/circulate").text
         end_meeting(house["staff"], get_meeting(key))
         circulate(house["staff"], get_meeting(key))
         minutes = sign_in("irene", f"seat:{house.seats['chair']}").get(f"/meetings/{key}/minutes").text
@@ -282,7 +284,7 @@ def test_a_call_is_confirmed_again_if_its_words_changed_meanwhile(house, sign_in
         get_motion(motion_id).text = "Each clinic keeps to forty beds."
 
     refused = staff.post(call, data=typed)
-    assert "The wording changed after you opened this page." in refusal(refused)
+    assert "The wording has changed since you opened this page." in refusal(refused)
     assert get_meeting(meeting_id).called_at is None
     again = confirming_fields(refused)
     assert "competition" not in again
@@ -329,7 +331,7 @@ def test_a_vote_does_not_open_in_the_room_on_words_that_the_page_did_not_show(ap
         setattr(get_motion(get_vote(vote_id).motion_id), changed, "The office closes at five.")
         refused = board.staff.post(address, data=room.fields(shown.text, room="hands"))
         assert get_vote(vote_id).opens_at is None
-        assert "The wording changed after you opened this page." in refused.text
+        assert "The wording has changed since you opened this page." in refused.text
         assert "The office closes at five." in refused.text
         board.staff.post(address, data=room.fields(refused.text, room="hands"))
     assert get_vote(vote_id).opens_at is not None

@@ -251,7 +251,7 @@ def test_an_item_that_loses_readers_takes_the_circulated_document_from_them(hous
     assert has(facts.client.get("/meetings/1/minutes"), "in-doubt")
     assert not any(mail.files for mail in mailbox.take())
     with clock.frozen_at(START + timedelta(days=20)):
-        assert "Send it again" in refusal(client_of("petra").post("/meetings/1/approve"))
+        assert "send the document again" in refusal(client_of("petra").post("/meetings/1/approve"))
 
     upload(facts.client, 1, "We met.")
     facts.keep_from(1, text=SECRET)

@@ -58,7 +58,7 @@ def test_two_corrections_answered_side_by_side_both_stand_in_the_end(house, petr
     taken["new_text"] = f"{text} The rent is 900 euros."
     stopped = petra.post(addresses[1], data=taken)
     assert stopped.status_code == 422
-    assert "This item was changed after you opened the page." in stopped.text
+    assert "This item has changed since you opened the page." in stopped.text
     assert f"{text} Offer B was chosen." in stopped.text, "the text as it now reads"
     assert f"{text} The rent is 900 euros." in stopped.text, "what was typed"
     assert db.session.get(AgendaItem, item_id).minute == f"{text} Offer B was chosen."
@@ -143,7 +143,7 @@ def test_nobody_answers_from_an_older_text(house):
     meeting = circulated(house)
     item = list_items(meeting.id)[0]
     correction = get_correction(ask(house, meeting.id, "Offer B.", item))
-    with pytest.raises(RuleBrokenError, match="was changed after you opened"):
+    with pytest.raises(RuleBrokenError, match="has changed since you opened"):
         answer_correction(house["staff"], correction, accepted=True, new_text="B", seen_mark="older")
 
 

@@ -83,5 +83,5 @@ def test_a_ballot_from_a_phone_is_not_the_secretarys_to_correct(hall):
     with hall.at():
         cast_ballot(hall.house["hana"], get_vote(hall.vote), Choice.NO)
     db.session.commit()
-    hall.press(hall.block(3), "Continue the vote", "Everybody else: For", "Close and count")
+    hall.press(hall.block(3), "Continue the vote", "Mark the rest in favour", "Close and count")
     assert "have not made any changes" in hall.correct(3, hall.vote, **{hand("M01"): "yes"}).text

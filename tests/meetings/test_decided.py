@@ -125,14 +125,14 @@ def test_from_draft_to_register_email_and_extract(house, people):
     assert people.grace.get(f"/meetings/{meeting}/minutes").status_code == 403
     told = results()
     assert set(told) == {"irene", "hana", "owen"}
-    told["hana"].says(WORDS, "2 for, 1 against", "not counted in Govern", "in force")
+    told["hana"].says(WORDS, "2 for, 1 against", "votes counted outside Govern", "in force")
 
     approve_later(house, meeting)
     extract = seal.extract_of(parts_of(read_whole(get_meeting(meeting))), [1])
     assert extract["minutes_hash"] == get_meeting(meeting).minutes_hash
     assert f"    {WORDS}" in seal.describe_extract(extract)
     assert "approved" in refusal(write(people.petra, item))
-    assert "approved minutes" in undo(people.petra, people.irene, "/votes/on-paper/1")
+    assert "minutes that have been approved" in undo(people.petra, people.irene, "/votes/on-paper/1")
     assert faults_of_check() == []
 
 
@@ -168,7 +168,7 @@ def test_wrong_figures_and_prices_are_stopped(house, people):
     refused = write(people.petra, item, outcome="adopted", yes=1, no=2)
     assert "do not match" in refusal(refused)
     assert WORDS in refused.text
-    assert "only 3" in refusal(write(people.petra, item, outcome="adopted", yes=4, no=1))
+    assert "no more than 3" in refusal(write(people.petra, item, outcome="adopted", yes=4, no=1))
     write(people.petra, item, text="All members charge a minimum price of 900 euros.")
     assert offered(people.irene, meeting) == ""
     assert "A decision cannot be confirmed yet: Board meeting" in to_do(people.petra.get("/")).values()
@@ -193,7 +193,7 @@ def test_lacking_notice_and_quorum_are_said_everywhere(house, people):
     meeting, item = held(house, agenda=[("Any other business", ItemKind.INFORMATION, "")])
     stay_away(house, meeting, "Hana", "Owen")
     write(people.petra, item)
-    said = "It was decided without the required notice. It was decided without a quorum."
+    said = "The decision was taken without the required notice. The decision was taken without a quorum."
     assert said in text_in(people.irene.get(f"/meetings/{meeting}/decisions"), "decided-1")
     confirm(people.irene, meeting)
     for address in (f"/meetings/{meeting}/minutes", "/decisions/2026-001", "/decisions"):
@@ -205,9 +205,9 @@ def test_a_quorum_that_a_corrected_list_takes_away_stops_the_approval_until_undo
     write(people.petra, item)
     confirm(people.irene, meeting)
     stay_away(house, meeting, "Hana", "Owen")
-    assert "no longer supports" in text_in(people.grace.get("/decisions/2026-001"), "result")
+    assert "no longer consistent with" in text_in(people.grace.get("/decisions/2026-001"), "result")
     circulate(house["staff"], get_meeting(meeting))
-    with pytest.raises(RuleBrokenError, match="no longer supports"):
+    with pytest.raises(RuleBrokenError, match="no longer consistent with"):
         approve_later(house, meeting)
     assert undo(people.petra, people.irene, "/votes/on-paper/1") == ""
     write(people.petra, item)
@@ -368,9 +368,9 @@ def test_a_budget_needs_notice_and_quorum(house, people):
     stay_away(house, meeting, "Hana", "Owen")
     write(people.petra, item, vote=prepare_budget(house).id)
     shown = text_in(people.irene.get(f"/meetings/{meeting}/decisions"), "decided-1")
-    assert "without the required notice. It was decided without a quorum. A rule, fee scale" in shown
+    assert "without the required notice. The decision was taken without a quorum. A rule, fee scale" in shown
     [waiting] = list_waiting_decisions(get_meeting(meeting))
-    assert "needs both" in refusal(confirm(people.irene, meeting, waiting.checked.mark))
+    assert "if notice was given and there was a quorum" in refusal(confirm(people.irene, meeting, waiting.checked.mark))
 
 
 def test_an_admission_keeps_its_vote(house, people):
@@ -379,7 +379,7 @@ def test_an_admission_keeps_its_vote(house, people):
         house["staff"], title="Admit", text="Admit.", mover="", subjects=[SubjectDraft(SUBJECT, "A-1", "X")]
     )
     vote = prepare_vote(house["staff"], motion, find_profile_in_force("ordinary-board", START.date()))
-    assert "need a vote in Govern" in refusal(write(people.petra, item, vote=vote.id))
+    assert "must be put to a vote in Govern" in refusal(write(people.petra, item, vote=vote.id))
 
 
 def test_the_pages_of_a_meeting_give_the_whole_budget_beside_a_change(house, people):
@@ -436,7 +436,7 @@ def test_a_decision_that_is_entered_again_unchanged_waits_for_the_undoing_and_is
     assert "mistyped" in text_in(old, "acts")
     assert leads_to(old, "/decisions/2026-002", "replacement")
     assert leads_to(people.owen.get("/decisions/2026-002"), "/decisions/2026-001", "replacement")
-    results()["owen"].says("Entered to replace decision 2026-001.")
+    results()["owen"].says("This decision replaces decision 2026-001.")
     send_corrections(house["staff"], get_meeting(meeting))
     approve_later(house, meeting)
     assert faults_of_check() == []
@@ -487,7 +487,9 @@ def test_the_email_about_a_new_decision_says_in_each_language_that_it_is_unconfi
     write(people.petra, item)
     send_corrections(house["staff"], get_meeting(meeting))
     mailbox = Mailbox()
-    mailbox.take("minutes-revised", to=irene)[0].says("Added", "It has no effect until it is confirmed.")
+    mailbox.take("minutes-revised", to=irene)[0].says(
+        "Added", "This decision will not take effect until it is confirmed."
+    )
     mailbox.take("minutes-revised", to=owen)[0].says("Añadido", "No surte efecto hasta que se confirme.")
 
 

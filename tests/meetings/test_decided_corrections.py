@@ -154,7 +154,7 @@ def test_a_correction_that_still_waits_does_not_hold_up_the_next_minutes(house, 
         assert send_form(client_of("irene"), "/meetings/1/minutes", "confirm-corrections").status_code == 303
         assert (get_meeting(1).approved_in_id, standing()) == (2, {"2026-002": "We rent the stand for 84,000."})
         [mail] = take_mails()["owen"]
-        mail.says("2026-001 has been corrected, and is now 2026-002")
+        mail.says("2026-001 has been corrected, and its new number is 2026-002")
 
 
 @pytest.mark.parametrize("chaired", ["irene", "hana"])

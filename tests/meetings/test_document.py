@@ -94,8 +94,8 @@ def test_marks_are_kept_and_have_no_effect_until_she_says_yes(app, house, petra,
     facts = written_up(petra, meeting, MINUTES)
     facts.mark("Decision", "Vine", item=4)
     facts.mark("Task", "Irene to update", heading="Members")
-    assert "Confirm that all the readers" in facts.why_refused(may_read="", guests="Gil Mor")
-    assert "not sent" in refusal(petra.post(f"/meetings/{meeting}/circulate"))
+    assert "Confirm that everybody listed" in facts.why_refused(may_read="", guests="Gil Mor")
+    assert "not yet sent" in refusal(petra.post(f"/meetings/{meeting}/circulate"))
     assert "100" in refusal(upload(petra, meeting, "word " * 30_000))
     too_large = upload(petra, meeting, b"%PDF" + bytes(21 * 2**20), "scan.pdf")
     too_large.request.input_stream.close()  # the test client has put so large a request into a temporary file
@@ -163,7 +163,7 @@ def test_a_row_gives_a_past_meeting_its_task_with_owners_and_date(house, petra):
     assert {task.person_id for task in stored(Task)} - {None} == {
         house.people[name] for name in ("hana", "owen", "irene")
     }
-    assert "3 of the 3 entitled to vote were present" in text_in(petra.get("/meetings/1/minutes"), "quorum")
+    assert "Of the 3 entitled to vote, 3 were present" in text_in(petra.get("/meetings/1/minutes"), "quorum")
 
 
 def test_one_email_has_her_file_the_tasks_and_the_unconfirmed_decisions(house, petra, meeting):
@@ -176,7 +176,9 @@ def test_one_email_has_her_file_the_tasks_and_the_unconfirmed_decisions(house, p
     facts.send()
     [mail] = mailbox.take(to=get_user(house.people["hana"]).email)
     assert mail.files == {"board.odt": content}
-    mail.says("chase two late payers", "New accountant: adopted", "no effect until it is confirmed")
+    mail.says(
+        "chase two late payers", "New accountant: adopted", "This decision will not take effect until it is confirmed"
+    )
 
 
 def test_a_file_with_a_comment_reaches_readers_only_as_its_rendering(petra, hana, meeting):
@@ -310,7 +312,7 @@ def test_an_owner_or_date_that_cannot_be_read_is_asked_for(house, petra, meeting
 def test_a_member_without_a_delegate_attends_an_assembly(house, petra):
     make.member(stored(Category)[0], "M04", "Clinic M04")
     written_up(petra, hold(house, body=house.assembly).id, "We met.").send()
-    assert "4 of the 4 entitled to vote were" in text_in(petra.get("/meetings/1/minutes"), "quorum")
+    assert "Of the 4 entitled to vote, 4 were" in text_in(petra.get("/meetings/1/minutes"), "quorum")
 
 
 def test_guests_are_added_to_the_list_once(petra, meeting):

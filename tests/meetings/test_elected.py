@@ -215,7 +215,7 @@ def test_without_a_quorum_it_seats_nobody_and_deleting_it_leaves_nothing(app, at
 
 def test_a_refusal_names_the_cause_and_keeps_what_was_typed(hall):
     faults = {
-        "could cast only 7": {"yes": 8},
+        "could cast no more than 7": {"yes": 8},
         "Nobody would be elected": {"yes": 2, "no": 5},
         "more than half": {"yes": 3, "no": 3},
         "cannot begin before the meeting": {"first_day": "2026-01-01"},
@@ -239,11 +239,11 @@ def test_the_limit_of_seats_applies_to_the_slate_as_a_whole(app, at_d):
         hall.house.people[name] = colleague.id
     db.session.commit()
     with hall.at(0):
-        assert "at most 1 seat" in refusal(hall.enter("dora", None, None, "Dana"))
+        assert "hold no more than 1 seat" in refusal(hall.enter("dora", None, None, "Dana"))
         hall.enter(None, None, None, None, "Dana")
         confirm(hall.chair, hall.key)
         later = str(today_here() + timedelta(days=1))
-        assert "at most 1 seat" in refusal(hall.enter(None, None, None, "Dirk", first_day=later))
+        assert "hold no more than 1 seat" in refusal(hall.enter(None, None, None, "Dirk", first_day=later))
         # Dana's seat is filled after Dirk's, and still makes room for him.
         hall.enter(None, None, None, "Dirk", "emil", first_day=later)
         confirm(hall.chair, hall.key)

@@ -112,7 +112,7 @@ def test_candidates_withdraw_under_the_item_before_and_during_the_ballot(hall, t
     keys, address = [one.id for one in list_options(vote)], f"/meetings/items/{hall.items[2]}/ballot/candidates"
     assert f'value="{keys[3]} declined"' in hall.press(hall.block(3), "Put to the vote")
     assert [hall.post(address, vote=vote, option=key).status_code for key in ("", keys[3])] == [409, 303]
-    counting, hana = hall.press(hall.block(3), "Put to the vote", "On phones"), hall.client("hana")
+    counting, hana = hall.press(hall.block(3), "Put to the vote", "Vote on phones"), hall.client("hana")
     assert (address in counting, get_contest(vote).paper.labels) == (True, ("Ada", "Bo", "Cy"))
     for name, mark in (("owen", 1), ("dora", 1)):
         hall.post(f"/votes/{vote}/marks", hall.client(name), mark=mark)
@@ -198,7 +198,7 @@ def test_a_secret_run_off_on_phones_has_the_same_key_holders(hall, tmp_path, mon
     meet(hall, vote)
     block = hall.block(3)
     for marks in ("1123", "221"):
-        counting, vote = hall.press(block, "Put to the vote", "On phones"), hall.votes(3)[-1].id
+        counting, vote = hall.press(block, "Put to the vote", "Vote on phones"), hall.votes(3)[-1].id
         for name, mark in zip(HERE, marks, strict=False):
             assert hall.post(f"/votes/{vote}/marks", hall.client(name), mark=mark).status_code == 303
         assert hall.post(f"/votes/{vote}/marks", hall.client("jon"), mark=1).status_code == 409
@@ -243,7 +243,7 @@ def test_online_the_limit_a_withdrawal_an_early_end_and_a_declined_seat(hall, tm
     assert results(hall, tmp_path, [vote]) == [("elected", ["dora", "emil"])]
     assert find_further(get_vote(vote)) is None
     hall.post(f"/votes/{vote}/seats", declines="emil", move_up="on")
-    assert "fay takes the seat instead" in hall.get(f"/votes/{vote}/certificate").text
+    assert "fay will take the seat instead" in hall.get(f"/votes/{vote}/certificate").text
     assert hall.post(f"/votes/{vote}/seats").status_code == 303
     db.session.expire_all()
     places = plan_seats(get_vote_detail(vote).decision, get_contest(vote), hall.now.date())

@@ -116,9 +116,9 @@ def test_a_demanded_secret_ballot_keeps_rule_and_notice_and_holds_for_the_run_of
     assert (terms_of(first).secrecy, run_off.made_secret) == ("secret", True)
     assert "by paper ballot. The ballot was secret, at the request of 1 voter." in hall.get("~/minutes").text
     assert "Yan, nominated from the floor" in lxml.html.fromstring(hall.get("~/minutes").text).text_content()
-    assert "was elected, having" not in hall.get("~/minutes").text
+    assert "was elected and," not in hall.get("~/minutes").text
     hall.press(hall.block(3), "Put to the vote", "On paper", "Close with these totals", **second_marks, **TELLERS)
-    assert "Yan was elected, having accepted" in hall.get("~/minutes").text
+    assert "Yan was elected and," in hall.get("~/minutes").text
     assert [fault for check in CHECKS for fault in check().faults] == []
 
 
@@ -132,7 +132,10 @@ def test_a_request_that_the_chair_overrules_is_in_the_minutes(hall):
 
 
 def test_new_words_can_be_made_secret_or_put_under_a_secret_rule(hall):
-    for position, press, typed in ((1, "Make it a secret ballot", {}), (2, "On phones", {"rule": hall.secret_rule})):
+    for position, press, typed in (
+        (1, "Make it a secret ballot", {}),
+        (2, "Vote on phones", {"rule": hall.secret_rule}),
+    ):
         hall.press(hall.block(position), "Put to the vote", press, **typed)
         [vote] = hall.votes(position)
         assert vote.opens_at is None
@@ -161,7 +164,7 @@ def test_called_words_change_only_by_a_vote_in_the_room_which_the_minutes_mark(h
             staff, forum, clause_key=key, new_text="The board has nine seats.", reason="More."
         )
         db.session.commit()
-        with pytest.raises(RuleBrokenError, match="went out with the notice"):
+        with pytest.raises(RuleBrokenError, match="has already been sent out with the notice"):
             accept_amendment(staff, forum, amendment)
     db.session.rollback()
     hall.adopt_by_hands(hall.press(hall.block(4), "Put the amendment to the vote"))
@@ -197,7 +200,7 @@ def test_a_paper_in_the_box_counts_when_its_voter_leaves_during_the_count(hall):
     hall.press(counting, "Close with these totals", marks1=7, against=0, blank=0, invalid=0, **TELLERS)
     hall.adopt_by_hands(hall.press(hall.block(4), "Put to the vote"))
     minutes = lxml.html.fromstring(hall.get("~/minutes").text)
-    assert "7 of 9" in minutes.get_element_by_id(f"procedure-{hall.election}").text
+    assert "7 of the 9" in minutes.get_element_by_id(f"procedure-{hall.election}").text
     assert "6 of 9" in minutes.get_element_by_id(f"procedure-{hall.motion}").text
 
 
@@ -223,7 +226,7 @@ def test_the_notice_names_the_office_that_an_election_fills(app, at_d):
     vote = prepare_contest(staff, motion, get_profile(hall.adopt("election", ORDINARY)), draft)
     attach_vote(staff, hall.item(3), vote.id)
     hall.call()
-    assert any("Office to fill: Treasurer (Council)." in mail.text for mail in stored(Mail))
+    assert any("Office to be filled: Treasurer (Council)." in mail.text for mail in stored(Mail))
 
 
 def test_without_scripts_an_answer_leads_back_to_the_vote(hall):

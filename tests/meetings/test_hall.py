@@ -48,7 +48,7 @@ def test_a_phone_hears_of_the_vote_alone_and_gets_ballot_and_receipt_in_place(ha
     hall.call()
     hall.mark(*NAMES[:5])
     assert hall.get("~/now?seen=0", hana, headers=SWAP).status_code == 204
-    counting = hall.press(hall.block(3), "Put to the vote", "On phones")
+    counting = hall.press(hall.block(3), "Put to the vote", "Vote on phones")
     hall.mark("fay")
     assert hall.get(f"~/now?seen={vote}", hana, headers=SWAP).status_code == 204
     ballot, away = (hall.get("~/now?seen=0", one, headers=SWAP).text for one in (hana, hall.client("jon")))
@@ -76,8 +76,8 @@ def test_a_phone_is_told_of_a_vote_that_was_withdrawn_and_put_again_between_two_
     hana = hall.client("hana")
     hall.call()
     hall.mark(*NAMES[:6])
-    counting = hall.press(hall.block(3), "Put to the vote", "On phones")
-    hall.press(counting, "Withdraw the vote", "Vote again", "On phones")
+    counting = hall.press(hall.block(3), "Put to the vote", "Vote on phones")
+    hall.press(counting, "Withdraw the vote", "Vote again", "Vote on phones")
     after_the_first = hall.get(f"~/now?seen={vote}", hana, headers=SWAP)
     just_arrived = hall.get("~/now?seen=0", hana, headers=SWAP)
     assert has(after_the_first, "ballot")
@@ -109,7 +109,7 @@ def test_a_latecomer_gets_the_ballot_in_place_once_recorded_as_present(hall):
     vote, jon = hall.prepare(3, "Hours", "It opens at nine."), hall.client("jon")
     hall.call()
     hall.mark(*NAMES[:5])
-    hall.press(hall.block(3), "Put to the vote", "On phones")
+    hall.press(hall.block(3), "Put to the vote", "Vote on phones")
     again = asking_part(hall.get(f"/votes/{vote}", jon, headers=SWAP), "ballot")
     assert again.get("hx-target") == f"#ballots-{vote}"
     assert hall.get(again.get("hx-get"), jon, headers=SWAP).status_code == 204
@@ -123,7 +123,7 @@ def test_the_agenda_of_a_running_meeting_fetches_the_state_of_a_vote_in_place(ha
     hall.call()
     hall.mark(*NAMES[:5])
     again = asking_part(hall.get("~", hana), f"checked-{vote}")
-    hall.press(hall.block(3), "Put to the vote", "On phones")
+    hall.press(hall.block(3), "Put to the vote", "Vote on phones")
     answer = lxml.html.fromstring(hall.get(again.get("hx-get"), hana, headers=SWAP).text)
     assert "The vote is open" in answer.get_element_by_id(again.get("hx-select").lstrip("#")).text_content()
 
@@ -138,12 +138,14 @@ def test_a_secret_motion_is_held_under_its_item_and_counts_those_present(hall, t
     address = f"/meetings/items/{hall.items[2]}/ballot"
     by_hands = fields(hall.get(f"{address}?vote={first}", headers=SWAP).text, room="hands")
     assert hall.post(address, **by_hands).status_code == 422
-    block = hall.press(hall.block(3), "Put to the vote", "On phones", "Withdraw the vote", "Vote again", "On phones")
+    block = hall.press(
+        hall.block(3), "Put to the vote", "Vote on phones", "Withdraw the vote", "Vote again", "Vote on phones"
+    )
     vote = hall.votes(3)[-1].id
     with hall.at():
         secrecy.set_passphrase(hall.house["staff"], get_vote(vote), secrecy.derive_key(secrecy.PASSPHRASE))
         db.session.commit()
-    counting = hall.press(block, "On phones")
+    counting = hall.press(block, "Vote on phones")
     for name, choice, status in (("hana", "yes", 303), ("owen", "yes", 303), ("dora", "no", 303), ("jon", "no", 409)):
         assert hall.post(f"/votes/{vote}/sealed-ballots", hall.client(name), choice=choice).status_code == status
     sealed = hall.press(counting, "Close and count", "Close and count")
@@ -198,7 +200,9 @@ def test_a_suspension_a_part_of_a_name_and_a_text_that_was_never_combined(hall):
     db.session.get_one(Member, hall.house.members["M02"]).status = MemberStatus.SUSPENDED
     db.session.get_one(Member, hall.house.members["M04"]).name = "BlueGate Travel Ltd"
     db.session.commit()
-    rows = lxml.html.fromstring(hall.get("~/minutes/edit").text).xpath("//ul[@id='attendees']/li[.//b='no vote']")
+    rows = lxml.html.fromstring(hall.get("~/minutes/edit").text).xpath(
+        "//ul[@id='attendees']/li[.//b='no voting rights']"
+    )
     assert [row.findtext(".//bdi") for row in rows] == ["Clinic M02"]
     hall.press(hall.block(3), "Put to the vote", "Show of hands", recusals="BlueGate: supplier")
     assert list_recused(hall.votes(3)[0].id) == {"M04": "supplier"}

@@ -67,7 +67,7 @@ def test_the_agenda_is_ordered_until_the_call(house):
         lambda: remove_item(house["staff"], third),
         lambda: add_item(house["staff"], meeting, title="Late", kind=ItemKind.DISCUSSION),
     ):
-        with pytest.raises(RuleBrokenError, match="until the meeting is called"):
+        with pytest.raises(RuleBrokenError, match="once the meeting has been called"):
             refused()
 
 
@@ -82,7 +82,7 @@ def test_the_call_invites_seat_holders_once_and_tells_them(house):
     ]
     sent = mails("meeting-called")
     assert len(sent) == 3
-    assert sent[0].subject == "Notice: Board meeting, Mon 30 Nov 2026, 14:00 (Chicago)"
+    assert sent[0].subject == "Notice of meeting: Board meeting, Mon 30 Nov 2026, 14:00 (Chicago)"
     letter = db.session.scalars(select(Mail.text).where(Mail.key.startswith("meeting-called"))).first()
     assert "1. Room for the secretariat\n   Choose between two offers." in letter
     logged = db.session.scalars(select(AuditEntry.action).where(AuditEntry.object_kind == "meeting")).all()
@@ -98,7 +98,7 @@ def test_the_assembly_invites_the_delegates_of_its_members_and_its_chair(house):
 
 def test_a_short_notice_needs_a_reason_that_is_kept(house, at_d):
     meeting = plan(house, start=at_d + timedelta(days=3))
-    with pytest.raises(RuleBrokenError, match="gives 3"):
+    with pytest.raises(RuleBrokenError, match="allows only 3"):
         call_meeting(house["staff"], meeting)
     call_meeting(house["staff"], meeting, short_notice="All holders agreed.")
     assert meeting.short_notice == "All holders agreed."
@@ -254,7 +254,7 @@ def test_approved_minutes_never_change(house):
     with clock.frozen_at(AFTER):
         meeting = circulated(house)
         asked = ask_correction(house["chair"], meeting, text="A word.", item=list_items(meeting.id)[0])
-        with pytest.raises(RuleBrokenError, match="Still unanswered: 1"):
+        with pytest.raises(RuleBrokenError, match="1 still unanswered"):
             approve(house["staff"], meeting)
         answer_correction(house["staff"], asked, accepted=False, answer="The recording says otherwise.")
         with pytest.raises(RuleBrokenError, match="only after Thu 10 Dec 2026"):
@@ -343,7 +343,7 @@ def test_a_decision_item_embeds_its_vote_and_waits_for_its_declaration(house):
 def test_an_item_embeds_votes_of_its_own_body(house):
     vote = vote_on(house)
     meeting = plan(house, body=house.assembly)
-    with pytest.raises(RuleBrokenError, match="another body"):
+    with pytest.raises(RuleBrokenError, match="another governing body"):
         add_item(house["staff"], meeting, title="Admission", kind=ItemKind.DECISION, vote_id=vote.id)
 
 

@@ -51,7 +51,7 @@ def test_a_second_press_at_the_same_place_never_meets_somebody_else(house, staff
 def test_what_hinders_a_call_is_said_before_the_press(house, staff):
     agenda = [("Prices", ItemKind.INFORMATION, ""), ("Budget", ItemKind.DECISION, "Adopt it.")]
     asked = staff.get(f"/meetings/{plan(house, agenda=agenda).id}/call").text
-    assert "Item 1 needs competition clearance." in asked
+    assert "Item 1 needs competition law clearance." in asked
     assert "Item 2 needs" not in asked
     assert "/bodies/" not in asked.partition('id="faults"')[2].partition("</section>")[0], "it has people to invite"
     empty = make.body("AFTER", "Aftercare", BodyKind.COMMITTEE)
@@ -191,10 +191,10 @@ def test_who_came_back_unnoted_is_put_right_on_the_next_day(house, staff):
     db.session.commit()
     with clock.frozen_at(START + timedelta(days=1)):
         assert "left at 14:20" in staff.get(f"/meetings/{meeting}/minutes").text
-        assert "Returns" in staff.get(page).text
+        assert "Back in the meeting" in staff.get(page).text
         assert staff.post(press, data={"mark": f"{key} here"}).status_code == 303
         assert "left at" not in staff.get(f"/meetings/{meeting}/minutes").text
-        assert "Leaves" not in staff.get(page).text, "also where nobody noted the end"
+        assert "Leaving now" not in staff.get(page).text, "also where nobody noted the end"
         assert staff.post(press, data={"mark": f"{key} out"}).status_code == 409
 
 
@@ -203,8 +203,8 @@ def test_who_goes_home_after_the_end_was_there(house, staff):
         meeting = hold(house).id
         line = list_attendance(meeting)[0].id
         staff.post(f"/meetings/{meeting}/attendance", data={"mark": f"{line} here"})
-        assert "Leaves" in staff.get(f"/meetings/{meeting}/minutes/edit").text
+        assert "Leaving now" in staff.get(f"/meetings/{meeting}/minutes/edit").text
         assert staff.post(f"/meetings/{meeting}/end", data={"over": "yes"}).status_code == 303
-        assert "Leaves" not in staff.get(f"/meetings/{meeting}/minutes/edit").text
+        assert "Leaving now" not in staff.get(f"/meetings/{meeting}/minutes/edit").text
         assert staff.post(f"/meetings/{meeting}/attendance", data={"mark": f"{line} out"}).status_code == 409
         assert "Present (1)" in re.sub("<.*?>", "", staff.get(f"/meetings/{meeting}/minutes").text)

@@ -83,7 +83,7 @@ def test_planning_and_calling(house, sign_in):
     asked = staff.get(f"{page}/call").text
     assert "3 people" in text_in(asked, "confirm")
     assert post_call(staff, page).status_code == 303
-    assert "until the meeting is called" in staff.post(f"{page}/items/new", data=item | {"title": "Late"}).text
+    assert "once the meeting has been called" in staff.post(f"{page}/items/new", data=item | {"title": "Late"}).text
     moving = staff.get(f"{page}/edit").text
     assert "Move the meeting" in moving
     assert 'type="hidden" name="title"' in moving, "the title stays as it was announced"
@@ -105,7 +105,7 @@ def test_a_short_notice_asks_for_its_reason(house, sign_in, at_d):
     assert 'name="short_notice"' in staff.get(f"/meetings/{meeting}/call").text
     refused = post_call(staff, f"/meetings/{meeting}")
     assert refused.status_code == 422
-    assert "The statutes require 7 days&#39; notice. This date gives 2" in refused.text
+    assert "The statutes require 7 days&#39; notice, but this date allows only 2" in refused.text
     assert post_call(staff, f"/meetings/{meeting}", short_notice="All agreed.").status_code == 303
     assert "All agreed." in staff.get(f"/meetings/{meeting}").text
 

@@ -293,7 +293,11 @@ def test_the_sign_in_sheet_has_invited_names_and_does_not_say_why_a_member_has_n
     page = hall.get("~/attendance/sheet")
 
     rows = {name: text_in(page, f"member-{member}") for name, member in hall.members.items()}
-    assert (rows["gil"], rows["owen"], rows["jon"]) == ("Clinic M07 Gil", "Clinic M02 no vote Owen", "Clinic M09")
+    assert (rows["gil"], rows["owen"], rows["jon"]) == (
+        "Clinic M07 Gil",
+        "Clinic M02 no voting rights Owen",
+        "Clinic M09",
+    )
     assert "Hana" in rows["emil"]
     assert "Clinic M08 Ines" in " ".join(pdf_text(hall.get("~/attendance/sheet.pdf").data).split())
 

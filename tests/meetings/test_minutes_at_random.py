@@ -222,7 +222,7 @@ class Books:
     def check(self):
         minutes = lxml.html.fromstring(self.hall.get("~/minutes").text)
         at_opening = sum(at <= self.opened_at for at in self.arrivals.values())
-        assert re.search(rf"\b{at_opening} of the \d+ entitled to vote", words_in(minutes.get_element_by_id("quorum")))
+        assert re.search(rf"entitled to vote, {at_opening} were", words_in(minutes.get_element_by_id("quorum")))
         quoted = {
             found[0]: words_in(quote)
             for quote in minutes.iter("blockquote")

@@ -73,7 +73,7 @@ def test_only_a_later_meeting_of_the_same_body_approves(house):
     first = sent_out(house)
     with clock.frozen_at(NEXT + timedelta(minutes=5)):
         assembly = hold(house, start=NEXT, body=house.assembly, title="Assembly")
-        with pytest.raises(RuleBrokenError, match="same body"):
+        with pytest.raises(RuleBrokenError, match="same governing body"):
             approve(house["staff"], get_meeting(first), decided_in=assembly)
 
 

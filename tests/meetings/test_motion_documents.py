@@ -62,8 +62,8 @@ def file(content=b"The assets go to the founders."):
 @pytest.mark.parametrize("address", ["/papers/1/edit", "/papers/1/take-away", "/papers/on/motion-1"])
 def test_a_motion_whose_documents_changed_after_the_call_is_not_opened(hall, address):
     hall.post(address, file=file(), files=file(), title="New articles", reason="Wrong file")
-    assert "no longer applies" in pages.text_in(hall.get("/papers/on/motion-1"), "warning")
-    assert "requires notice" in hall.press(hall.block(2), "Put to the vote", "Show of hands")
+    assert "no longer valid" in pages.text_in(hall.get("/papers/on/motion-1"), "warning")
+    assert "requires you to give notice" in hall.press(hall.block(2), "Put to the vote", "Show of hands")
 
 
 def test_the_notice_names_the_document_and_holds_again_once_that_is_back(hall):

@@ -23,7 +23,7 @@ from tests.support.moving_in import stored
 pytestmark = pytest.mark.ci
 
 OPEN = ("Put to the vote", "Show of hands")
-COUNT = ("Everybody else: For", "Close and count")
+COUNT = ("Mark the rest in favour", "Close and count")
 WAIVED = "Every voter was present and agreed"
 
 
@@ -47,7 +47,7 @@ def test_words_changed_or_added_after_the_call_are_not_opened(hall):
     reword(hall)
     hall.prepare(3, "Article 9", "Article 9 is deleted.", hall.strict)
     for item in (3, 4):
-        assert "requires notice" in hall.press(hall.block(item), *OPEN)
+        assert "requires you to give notice" in hall.press(hall.block(item), *OPEN)
 
 
 def test_from_the_floor_only_the_words_of_the_agenda_have_notice(hall):
@@ -56,7 +56,7 @@ def test_from_the_floor_only_the_words_of_the_agenda_have_notice(hall):
             motion = FloorMotion(words, words, get_profile(hall.strict))
             return put_to_vote(hall.house["staff"], hall.item(2), Room.HANDS, motion)
 
-    with pytest.raises(RuleBrokenError, match="requires notice"):
+    with pytest.raises(RuleBrokenError, match="requires you to give notice"):
         move("The association is dissolved")
     db.session.rollback()
     assert move("Discharge of the board").opens_at
@@ -87,7 +87,7 @@ def test_a_rule_adopted_after_its_planned_day_can_be_counted_again(hall):
     attach_vote(hall.house["staff"], hall.item(3), stored(Vote)[-1].id)
     hall.press(hall.block(3), *OPEN, *COUNT)
     [first] = hall.votes(3)
-    assert "from its adoption" in first.text
+    assert "when it is adopted" in first.text
     with hall.at():
         assert put_to_vote(hall.house["staff"], hall.item(3), Room.HANDS, first, miscount="One too many").opens_at
 

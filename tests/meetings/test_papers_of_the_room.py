@@ -90,7 +90,7 @@ def test_the_true_winner_of_a_miscount_is_invited_and_the_minutes_tell_the_whole
     count(hall, hall.press(hall.block(3), "Miscounted?", "Show of hands", miscount="Swapped."), "1", "4")
     minutes = hall.read("~/minutes")
     assert minutes.count("was stopped, and its ballots were not counted") == 1
-    assert "Miscounted in the meeting and recounted: Swapped." in minutes
+    assert "The votes were miscounted at the meeting and have been recounted: Swapped." in minutes
     assert "Nora's term runs" in minutes
     assert ("Nora was elected" in minutes, minutes.count(" was elected")) == (True, 1)
     assert "nora@example.org" in {mail.to for mail in mails("")}
@@ -111,7 +111,7 @@ def test_a_certificate_on_second_call_does_not_read_as_if_the_quorum_was_missed(
     assert [has(paper, "second-call") for paper in papers] == [False, True]
     second = papers[1].text
     assert "No quorum is needed." in second
-    assert "There is no quorum" not in second
+    assert "No quorum is required" not in second
 
 
 def test_a_delegate_in_her_board_role_gets_the_assembly_as_a_delegate(hall):
@@ -166,7 +166,10 @@ def test_those_online_and_their_proxies_get_no_paper_and_the_minutes_say_so(hall
     assert "would change the outcome" in hall.correct(3, hall.election, marks1=1, marks2=3).text
     hall.correct(3, hall.election, marks2=0, invalid=1)
     minutes = hall.read("~/minutes")
-    assert "in the room: 4. Attending online, without a ballot paper: Clinic M04; Clinic M09." in minutes
+    assert (
+        "4 attended in person. The following attended online and had no ballot paper: Clinic M04; Clinic M09."
+        in minutes
+    )
     assert "Ballots: 3 valid, 0 blank, 1 invalid." in minutes
     assert "to “Dora: 3; Nora: 0;" in hall.read("/decisions/2026-001/certificate")
 
@@ -185,15 +188,15 @@ def test_the_minutes_give_the_mover_every_absent_member_the_notice_and_each_quor
         send_all()
     moved = mails("meeting-moved")[0]
     assert moved.subject == "Updated details: Annual assembly"
-    assert re.findall(r"Previous\w* \w+", moved.text) == ["Previous place"]
+    assert re.findall(r"Previous\w* \w+", moved.text) == ["Previous venue"]
     hall.mark(*NAMES[:7])
     hall.count(3, "Put to the vote", 6, 1)
     hall.circulate()
     hall.approve()
     minutes = hall.read("~/minutes")
-    for words in ("Proposed by Board.", "Absent (4)", "Clinic without a delegate.", "10 given, 7 required"):
+    for words in ("Proposed by Board.", "Absent (4)", "Clinic without a delegate.", "10. Days required: 7"):
         assert words in minutes
-    assert minutes.count("7 of 10") == 1
+    assert minutes.count("7 of the 10") == 1
     assert "7 of 10 were present or represented" in hall.read("/decisions/2026-001/certificate")
 
 

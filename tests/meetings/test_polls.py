@@ -55,7 +55,7 @@ def open_in_a_mixed_room(hall):
         absent = hall.house["jon"].member_id
         give_proxy(hall.house["staff"], hall.meeting, member_id=absent, holder=person(hall, "ines"), paper="Letter")
     hall.mark(*NAMES[:8])
-    hall.press(hall.block(3), "Put to the vote", "On phones", recusals="M04: supplier")
+    hall.press(hall.block(3), "Put to the vote", "Vote on phones", recusals="M04: supplier")
     fay = db.session.scalars(db.select(Elector.id).where(Elector.code == "M06")).one()
     db.session.add(BallotMandate(elector_id=fay, vote_id=hall.vote))
     db.session.commit()
@@ -82,7 +82,7 @@ def test_the_poll_brings_each_person_the_ballot_of_their_own_page(hall):
 def test_words_and_choices_are_drawn_once_and_each_phone_gets_its_own_name(hall):
     hall.call()
     hall.mark(*NAMES)
-    hall.press(hall.block(3), "Put to the vote", "On phones")
+    hall.press(hall.block(3), "Put to the vote", "Vote on phones")
     for number, name in enumerate(NAMES[3:], 4):
         ballot = hall.get("~/now?seen=0", hall.client(name), headers=SWAP).text
         assert set(re.findall(r"Clinic M\d+", ballot)) == {f"Clinic M0{number}"}
@@ -109,7 +109,7 @@ def test_the_secretarys_poll_counts_and_names_as_the_whole_list_does(hall):
 def test_the_register_hears_of_a_proxy_during_a_vote(hall):
     hall.call()
     hall.mark(*NAMES[:5])
-    hall.press(hall.block(3), "Put to the vote", "On phones")
+    hall.press(hall.block(3), "Put to the vote", "Vote on phones")
     seen = lxml.html.fromstring(hall.get("~/attendance/now", headers=SWAP).text).get_element_by_id("register-seen")
     poll = f"~/attendance/now?seen={seen.value}"
     assert hall.get(poll, headers=SWAP).status_code == 204
@@ -123,7 +123,7 @@ def test_the_register_hears_of_a_proxy_during_a_vote(hall):
 def test_a_new_count_reaches_the_chair_without_the_ballot(hall):
     hall.call()
     hall.mark(*NAMES[:5])
-    hall.press(hall.block(3), "Put to the vote", "On phones")
+    hall.press(hall.block(3), "Put to the vote", "Vote on phones")
     chair = hall.app.test_client().as_user(hall.house.people["irene"], f"seat:{hall.house.seats['chair']}")
     first = hall.get("~/now?seen=0", chair, headers=SWAP).text
     hall.mark("fay")

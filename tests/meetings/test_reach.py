@@ -83,9 +83,9 @@ def minuted(cluster, page):
 @pytest.mark.parametrize(
     ("day", "sent", "said"),
     [
-        (2, 13, "Days' notice: 7 given, 7 required. It was sent to every member, with the agenda."),
-        (3, 13, "Days' notice: 6 given, 7 required. The notice was emailed late to 13 recipients."),
-        (9, 0, "Days' notice: 0 given, 7 required. The notice was never emailed to 13 recipients."),
+        (2, 13, "Days of notice given: 7. Days required: 7. The notice was sent to every member, with the agenda."),
+        (3, 13, "Days of notice given: 6. Days required: 7. The notice was emailed late to 13 recipients."),
+        (9, 0, "Days of notice given: 0. Days required: 7. The notice was never emailed to 13 recipients."),
     ],
 )
 def test_notice_counts_from_the_day_on_which_the_mail_server_took_it(cluster, page, day, sent, said):
@@ -144,13 +144,13 @@ def test_a_corrected_time_zone_keeps_the_hour_and_puts_the_calendars_right(clust
     meeting = db.session.scalars(select(Meeting)).one()
     assert meeting.starts_at == clock.at_local(date(2026, 12, 9), time(10), "Asia/Tokyo")
     mailbox.one("meeting-moved", to=cluster.delegates[1].email).says("9 Dec 2026, 10:00")
-    assert "Days' notice: 7 given" in minuted(cluster, page)
+    assert "Days of notice given: 7. Days required:" in minuted(cluster, page)
 
 
 def test_minutes_without_a_record_of_emails_read_as_before(cluster, page):
     call(cluster, page)
     db.session.execute(delete(NoticeParty))
-    assert minuted(cluster, page).startswith("Days' notice: 8 given, 7 required. It was sent")
+    assert minuted(cluster, page).startswith("Days of notice given: 8. Days required: 7. The notice was sent")
 
 
 def test_the_secretariat_is_warned_and_a_move_gives_new_notice_in_one_email(cluster, page):
@@ -165,7 +165,7 @@ def test_the_secretariat_is_warned_and_a_move_gives_new_notice_in_one_email(clus
         [mail] = Mailbox().take(to=cluster.delegates[1].email)
         mail.says("Mon 14 Dec 2026", "Room for the secretariat")
         assert "notified in time" not in text_in(client.get("/"), "needs")
-    assert "10 given, 7 required. It was sent" in minuted(cluster, page)
+    assert "given: 10. Days required: 7. The notice was sent" in minuted(cluster, page)
 
 
 def test_minutes_do_not_claim_that_an_unsent_change_was_told(cluster, page):
@@ -188,11 +188,11 @@ def test_an_earlier_letter_counts_is_printed_as_a_statement_and_can_be_corrected
         call(cluster, page, **LETTER)
         send_all()
     assert minuted(cluster, page).startswith(
-        "The secretariat states that notice was also given on Thu 19 Nov 2026 (registered <letter>). Days' "
-        "notice: 20 given, 7 required."
+        "The secretariat states that notice was also given on Thu 19 Nov 2026 (registered <letter>). Days of "
+        "notice given: 20. Days required: 7."
     )
     press(cluster.secretary, f"{page}/posted-notice", **seen(cluster.secretary.client(), f"{page}/posted-notice"))
-    assert minuted(cluster, page).startswith("Days' notice: 4 given, 7 required.")
+    assert minuted(cluster, page).startswith("Days of notice given: 4. Days required: 7.")
 
 
 @pytest.mark.parametrize("with_votes", ["y", ""])

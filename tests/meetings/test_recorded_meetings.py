@@ -65,7 +65,7 @@ def test_a_meeting_that_was_held_is_recorded_and_found(app, house):
     assert "the blue heron" in coming.text
     page = staff.post("/meetings/record", data=form).location
     minutes = staff.get(page).text
-    assert "Recorded afterwards, on Fri 20 Nov 2026 by Petra Lund" in minutes
+    assert "Recorded after the meeting, on Fri 20 Nov 2026, by Petra Lund" in minutes
     assert "Fri 1 Mar 2019, 10:00" in minutes
     sheet = get_meeting(int(page.split("/")[2]))
     assert sheet.minutes_state is MinutesState.APPROVED
@@ -97,7 +97,7 @@ def test_minutes_that_were_never_approved_take_the_usual_way(app, house):
     file = (BytesIO(b"Founded by all."), "minutes.txt")
     data = FORM | {"body": 1, "text": "", "approved": "y", "files": file}
     page = staff.post("/meetings/record", data=data, content_type="multipart/form-data").location
-    assert "The minutes are in the file." in staff.get(page).text
+    assert "See the attached file for the minutes." in staff.get(page).text
     shown = staff.get(page.removesuffix("/minutes")).text
     file = re.search(r'href="(/papers/\d+)"', shown)[1]
     assert staff.get(file).data == b"Founded by all."

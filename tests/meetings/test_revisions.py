@@ -95,7 +95,7 @@ def test_a_new_version_is_announced_with_its_words_and_starts_the_days_again(hou
         assert has(facts.page(), "touched")
     with clock.frozen_at(NEXT + timedelta(days=11)):
         petra = client_of("petra")
-        assert "not sent" in refusal(petra.post("/meetings/1/approve"))
+        assert "not yet sent" in refusal(petra.post("/meetings/1/approve"))
         petra.post("/meetings/documents/3/remove")
         assert petra.post("/meetings/1/approve").status_code == 303
 
@@ -197,7 +197,7 @@ def test_corrections_wait_and_go_out_in_one_email_without_the_unchanged_file(hou
     with clock.frozen_at(NEXT):
         petra = client_of("petra")
         assert petra.post("/meetings/1/approve").status_code == 422
-        assert "Send the corrections" in petra.get("/").text
+        assert "Send out the corrected minutes" in petra.get("/").text
         send_form(petra, "/meetings/1/approve", "send-corrections")
         petra.post("/meetings/1/corrections/sending")
         assert len(Mailbox().take("minutes-revised")) == 3

@@ -37,7 +37,7 @@ def hall(app, at_d):
 def figures(hall, address="~/minutes"):
     """(present, of how many) for each moment in the head of the minutes."""
     head = lxml.html.fromstring(hall.get(address).text).get_element_by_id("quorum").text_content()
-    return [(int(here), int(of)) for here, of in re.findall(r"(\d+) of the (\d+) entitled to vote were", head)]
+    return [(int(here), int(of)) for of, here in re.findall(r"Of the (\d+) entitled to vote, (\d+) were", head)]
 
 
 def line_of(hall, name):
@@ -66,8 +66,8 @@ def test_late_comers_count_neither_for_the_opening_nor_for_the_second_call_nor_f
     seal(hall)
     extract = "~/minutes/extract?item=2&form=print"
     assert figures(hall) == figures(hall, extract) == [(3, 9), (4, 9)]
-    assert re.findall(r"at this vote: (\d of \d)", hall.get("~/minutes").text) == ["4 of 9", "9 of 9"]
-    assert re.findall(r"at this vote: (\d of \d)", hall.get(extract).text) == ["4 of 9"]
+    assert re.findall(r"for this vote: (\d of the \d)", hall.get("~/minutes").text) == ["4 of the 9", "9 of the 9"]
+    assert re.findall(r"for this vote: (\d of the \d)", hall.get(extract).text) == ["4 of the 9"]
     assert hall.get("~/minutes").text.count("arrived at") == 7, "six delegates and the chair"
 
     file = zipfile.ZipFile(io.BytesIO(hall.get("~/minutes/extract?item=2&form=file").data))
@@ -96,7 +96,7 @@ def test_a_meeting_that_starts_late_is_counted_when_it_is_opened(hall):
     hall.at(15)
     hall.mark(*NAMES[2:6])
     assert figures(hall) == [(2, 9)]
-    assert "4 voters were marked as present after the opening" in hall.get("~/circulate").text
+    assert "4 voters were marked as present after the meeting opened" in hall.get("~/circulate").text
     hall.post("~/open")
     hall.at(1)
     hall.mark(NAMES[6])
@@ -105,7 +105,7 @@ def test_a_meeting_that_starts_late_is_counted_when_it_is_opened(hall):
     minutes = hall.get("~/minutes").text
     assert f"called for {hour(0)} and opened at {hour(16)}" in minutes
     assert minutes.count("arrived at") == 1
-    assert "marked as present after the opening" not in hall.get("~/circulate").text
+    assert "marked as present after the meeting opened" not in hall.get("~/circulate").text
 
 
 @pytest.mark.slow

@@ -74,7 +74,7 @@ def test_the_page_opens_with_the_register(house, app):
     meeting = material.hold(house).id
     staff, page = app.test_client().as_user(house.people["petra"]), f"/meetings/{meeting}/minutes/edit"
     with clock.frozen_at(START - timedelta(minutes=30)):
-        assert "Who is here" in staff.get(f"/meetings/{meeting}").text
+        assert "Attendance list" in staff.get(f"/meetings/{meeting}").text
         shown = staff.get(page).text
         assert "Hana: Here" in shown
         assert "<textarea" not in shown

@@ -333,14 +333,14 @@ class AnnualAssembly:
     def check_minutes(self):
         minutes = lxml.html.fromstring(self.hall.get("~/minutes").text)
         head = re.findall(
-            r"(\d+) of the (\d+) entitled to vote were", minutes.get_element_by_id("quorum").text_content()
+            r"Of the (\d+) entitled to vote, (\d+) were", minutes.get_element_by_id("quorum").text_content()
         )
-        assert [(int(here), int(of)) for here, of in head] == self.moments
+        assert [(int(here), int(of)) for of, here in head] == self.moments
         assert [words for words in self.to_print if words not in minutes.text_content()] == []
         for vote_id, (here, of), had_notice in self.at_votes:
             procedure = minutes.get_element_by_id(f"procedure-{vote_id}").text
-            assert f"{here} of {of} eligible to vote" in procedure
-            assert ("not part of the notice" in procedure) != had_notice
+            assert f"{here} of the {of} eligible to vote" in procedure
+            assert ("not included in the notice" in procedure) != had_notice
 
 
 @pytest.mark.slow

@@ -20,7 +20,7 @@ from tests.support.paper_assembly import PaperAssembly
 pytestmark = pytest.mark.ci
 
 HALF_PAST = START + timedelta(minutes=30)
-SAID = "It was decided on second call."
+SAID = "The decision was taken at the second call."
 
 
 @pytest.fixture
@@ -56,7 +56,7 @@ def test_one_tick_makes_the_decisions_valid_and_every_paper_says_so(hall):
     hall.circulate()
     hall.approve()
     minutes = hall.get("~/minutes")
-    assert figures_in(minutes, "quorum") == ["14:00", "14:30", "3", "9"]
+    assert figures_in(minutes, "quorum") == ["14:00", "14:30", "9", "3"]
     assert SAID in text_in(minutes, "main")
     assert SAID in hall.read("/decisions/2026-001")
     with hall.at():

@@ -109,7 +109,10 @@ def test_a_mail_is_in_the_language_of_its_reader(house, petra):
     db.session.commit()
     assert petra.post("/meetings/proposals/1/take").status_code == 303
     mail = db.session.scalars(select(Mail).where(Mail.key.startswith("proposal:"))).one()
-    assert (mail.language, "It is on the agenda for this meeting: Board meeting." in mail.text) == ("en", True)
+    assert (mail.language, "Your proposal is on the agenda for this meeting: Board meeting." in mail.text) == (
+        "en",
+        True,
+    )
 
 
 def test_the_role_in_an_invitation(house, petra):

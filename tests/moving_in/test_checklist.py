@@ -20,7 +20,7 @@ def test_the_checklist_stays_on_home_until_the_association_has_moved_in(secretar
     secretary.post("/set-up/past/moving_in")
     bring_in(secretary, "decisions", "date,body,title\n2019-05-14,Board,Logo\n")
     assert cards(secretary) == ["checklist"]
-    assert "second person: 1" in text_in(secretary.get("/"), "checklist")
+    assert "second person to confirm: 1" in text_in(secretary.get("/"), "checklist")
     secretary.post("/set-up/past/moved_in")
     assert cards(secretary) == []
     assert leads_to(secretary.get("/move-in/"), "/votes/on-paper/1")

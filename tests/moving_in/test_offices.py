@@ -109,7 +109,7 @@ def test_a_new_body_gets_its_seats_once_and_loses_them_by_an_undo(secretary):
 
 
 def test_a_seat_needs_its_document(secretary):
-    assert "Row 3, Nora Quist: Enter the document" in pages.refusal(
+    assert "Row 3, Nora Quist: Enter the details" in pages.refusal(
         secretary.post(upload(secretary, "offices", OFFICES))
     )
 
@@ -118,7 +118,7 @@ def test_a_seat_needs_its_document(secretary):
     ("row", "words"),
     [
         ("Petra Lund,Vice-president,Board,2026-01-01,,{petra}", "cannot appoint yourself"),
-        ("Ina Holm,Vice-president,Board,2026-01-01,,{ina}", "at most 1 seat"),
+        ("Ina Holm,Vice-president,Board,2026-01-01,,{ina}", "hold no more than 1 seat"),
         ("Ana Lind,Vice-president,Board,2026-01-01,,{ina}", "belongs to Ina Holm"),
         ("Ana Lind,Vice-president,Board,2026-01-01,,", "email address"),
         ("Ana Lind,Vice-president,Board,2020-01-01,,a@example.org", "ended on"),
@@ -141,7 +141,7 @@ def test_a_running_office_is_checked_as_an_invitation_is(secretary, row, words):
 
 def test_the_preview_says_who_does_not_stay_until_followed(secretary):
     preview = secretary.get(upload(secretary, "offices", OFFICES))
-    assert preview.text.count("leaves on the end date") == 1
+    assert preview.text.count("will leave office on the end date") == 1
 
 
 def test_a_brazilian_president_chairs_a_new_body(secretary):
@@ -163,5 +163,5 @@ def test_a_title_that_may_be_the_chairs_is_proposed_unless_a_cell_says_no(secret
 def test_a_list_of_names_and_offices_hears_at_once_all_that_it_lacks(secretary):
     address = upload(secretary, "offices", "Name,Role\nNora Quist,President\n")
     said = pages.text_in(secretary.get(address, follow_redirects=True), "main")
-    assert "No column contains Start date." in said
-    assert "No column contains Email address. Required for current office holders." in said
+    assert "The file has no column for Start date." in said
+    assert "no column for Email address. Required for current office holders." in said

@@ -59,7 +59,7 @@ def test_a_credit_pays_the_next_invoice_and_can_then_not_be_undone(secretary):
     address = bring_in(secretary, "opening", ITEMS, on=ON)
     charge_costs(SYSTEM, stored(Member)[2], amount_minor=200_00, text="A stand", issued_on=TODAY)
     assert list_standing(TODAY)[3].owed_minor == 50_00
-    assert "Opening credit" in secretary.get("/dues/statements/3").text
+    assert "Opening credit balance" in secretary.get("/dues/statements/3").text
     assert "Hotel Seerose" in pages.refusal(secretary.post(f"{address}/undo"))
 
 
@@ -101,7 +101,7 @@ def test_an_undone_invoice_is_void_wherever_it_appears(secretary):
     assert names == ["void-1-invoice-R-17", "invoice-R-17"]
     void_paper, real_paper = (secretary.get(f"/dues/invoices/{key}/print") for key in (1, 3))
     said = pages.text_in(void_paper, "correction-1")
-    assert said == "Added on Fri 20 Nov 2026: This invoice is void: its import was undone. Do not pay it."
+    assert said == "Added on Fri 20 Nov 2026: This invoice is void because its import was undone. Do not pay it."
     assert ("How to pay" in void_paper.text, "How to pay" in real_paper.text) == (False, True)
     for address in ("/dues/?year=all", "/dues/statements/1", "/dues/invoices/1"):
         assert secretary.get(address).text.count("Void") == 1, address
@@ -127,7 +127,7 @@ def test_a_credit_note_stops_the_undo(secretary):
     [
         ("member,due,amount\nV01,2026-03-31,1.250\n", "unclear", "can be read in two ways"),
         ("member,due,amount,outstanding\nV01,2026-03-31,100,40\n", "unclear", "Choose one"),
-        ("member,due,amount\nV01,2026-03-31,150.00 CR\n", "faults", "is not an amount"),
+        ("member,due,amount\nV01,2026-03-31,150.00 CR\n", "faults", "is not a valid amount"),
         ("member,due,amount\nV01,2026-03-31,150.00 USD\n", "faults", "in EUR"),
     ],
 )

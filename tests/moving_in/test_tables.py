@@ -85,7 +85,7 @@ def test_unknown_headings_are_asked(secretary):
 def test_faulty_rows_are_named_and_left_out_only_on_request(secretary):
     address = upload(secretary, "tasks", "Task,Owner,Due\nCall,Nobody,2027-03-04\nAsk,V01,soon\nGo,V01,2027-03-04\n")
     faults = pages.text_in(secretary.get(address), "faults")
-    assert "2 Owner 'Nobody' matches no member" in faults
+    assert "2 Owner Govern cannot tell which member" in faults
     assert "3 Due 'soon' is not a date" in faults
     assert "2 rows have errors" in pages.refusal(secretary.post(address))
     secretary.post(address, data={"skip_faulty": "y"})
@@ -161,4 +161,4 @@ def test_an_imported_address_keeps_its_lines(secretary, as_workbook):
 )
 def test_a_column_that_may_turn_money_round_is_not_left_out_unasked(secretary, kind, table):
     page = secretary.get(upload(secretary, kind, table), follow_redirects=True)
-    assert "Can they be left out?" in page.text
+    assert "Is it safe to leave them out?" in page.text

@@ -87,7 +87,7 @@ def test_a_stay_ends_by_itself_or_is_lifted(house, rule):
     end_act(house.staff, lifted, effective_on=day + DAY, reason="Appeal rejected")
     assert state(second, day) is DecisionState.STAYED
     assert state(second, day + DAY) is DecisionState.IN_FORCE
-    with pytest.raises(RuleBrokenError, match="already ended"):
+    with pytest.raises(RuleBrokenError, match="already been ended"):
         end_act(house.staff, lifted, effective_on=day + DAY, reason="Again")
 
 

@@ -34,7 +34,7 @@ def row(page, title):
 def test_a_new_secretary_reads_what_is_due_and_where_it_is_done(app, keys):
     with clock.frozen_at(JANUARY):
         page = app.test_client().as_user(keys["staff"], "staff").get("/year").text
-        assert "All have been declared" in row(page, "Billing units for the 2027 dues")
+        assert "All billing units declared" in row(page, "Billing units for the 2027 dues")
         dues = row(page, "Dues 2027")
         assert 'href="/dues/years/2027"' in dues
         assert "0 of 4" in dues
@@ -49,7 +49,7 @@ def test_who_has_no_figure_to_declare_is_not_missed(app, keys):
     make.member(make.category("GOV", "Government departments", unit=""), "G01", "City")
     with clock.frozen_at(JANUARY):
         page = app.test_client().as_user(keys["staff"], "staff").get("/year").text
-        assert "All have been declared" in row(page, "Billing units for the 2027 dues")
+        assert "All billing units declared" in row(page, "Billing units for the 2027 dues")
         assert "0 of 5" in row(page, "Dues 2027")
 
 

@@ -89,7 +89,7 @@ def test_paper_is_no_way_around_the_departments(clerk, second, standard, ministr
     record(clerk, second, number="1", **standard, **NOW)
     page = record(clerk, second, number="2", **budget(line("L1", 100, {ministry: 50}), line("L2", 70)), **NOW)
     assert (in_force(TODAY), planned()) == ([], {"L1": 0, "L2": 70})
-    assert "not counted" in text_in(clerk.get("/reviews/2"), "in-short")
+    assert "votes counted outside Govern" in text_in(clerk.get("/reviews/2"), "in-short")
     send_letters()
     assert clerk.get("/votes/new?follows=2&part=L1").status_code == 200
     assert "a review" in undo(clerk, second, page)
@@ -105,7 +105,7 @@ def test_an_earlier_budget_can_be_spent_and_then_stays(clerk, second, ministry):
     page = record(clerk, second, decided_on="2025-11-30", **budget(line("L1", 100, {ministry: 50})))
     assert (planned(), stored(Review)) == ({"L1": 150}, [])
     assert booked(clerk, "40.00", "line:2026-L1").status_code == 303
-    assert "is committed or spent" in undo(clerk, second, page)
+    assert "has already been committed or spent" in undo(clerk, second, page)
 
 
 def test_an_earlier_budget_never_replaces_a_vote_even_one_held_while_it_waited(clerk, second, vote_on):
@@ -209,6 +209,6 @@ def test_an_earlier_tariff_never_replaces_a_later_decision(clerk, second):
     record(clerk, second, kind="tariff", draft=tariffs.save_draft(SYSTEM, json.dumps(document), from_year=2026).id)
     other = {"kind": "tariff", "draft": tariffs.save_draft(SYSTEM, json.dumps(document), from_year=2026).id}
 
-    assert "Decision 7/2019" in refusal(enter(clerk, number="6/2019", decided_on="2019-05-13", **other))
+    assert "decision (7/2019" in refusal(enter(clerk, number="6/2019", decided_on="2019-05-13", **other))
     record(clerk, second, number="8/2019", decided_on="2019-05-14", **other)
     assert [tariff.adopted_by for tariff in stored(Tariff)] == ["8/2019"]

@@ -20,7 +20,7 @@ from tests.support.moving_in import bring_in, faults_of_check, mails_after_work,
 from tests.support.pages import leads_to, refusal, text_in
 from tests.support.paper import enter, press, record, undo
 
-MARK = "Recorded result, not counted in Govern"
+MARK = "Recorded result (votes counted outside Govern)"
 PAGE = "/decisions/7~2019"
 
 
@@ -170,8 +170,8 @@ def test_a_table_keeps_numbers_results_and_ends(clerk, second):
     [
         ("2,2026-11-20,GA,Today,adopted", "separately"),
         ("2,2019-05-14,Senate,Logo,adopted", "not one of your governing bodies"),
-        ("2,2019-05-14,GA,Logo,suspended", "would be imported as being in force"),
-        ("2,2019-05-14,GA,Logo,", "adopted, rejected or elected"),
+        ("2,2019-05-14,GA,Logo,suspended", "would be imported as if it were in force"),
+        ("2,2019-05-14,GA,Logo,", "adopted”, “rejected” or “elected"),
         ("1,2019-05-14,GA,Other words,adopted", "different details"),
     ],
 )

@@ -62,7 +62,7 @@ def test_no_result_is_released_while_a_declared_owner_waits(house, answer, total
         send(delegate(house, place), Total=100)
     assert declare_owner(delegate(house, 0), owner=owner).status_code == 303
     with later():
-        assert "has declared its owner" in pages.refusal(office(house).post("/patients/2025"))
+        assert "has declared who owns it" in pages.refusal(office(house).post("/patients/2025"))
         assert list_results(today_here()) == []
         office(house).post(f"/interests/1/{answer}")
         office(house).post("/patients/2025")

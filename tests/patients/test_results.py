@@ -40,10 +40,13 @@ def test_markets_read_at_least_wherever_they_are_shown(house):
     table = pages.text_in(read_public(house, "?year=2023"), "markets")
     assert "Germany at least 300 at least 20" in table
     assert "not stated 950" in table
-    assert read_sheet(house, 2023)["Germany"][1].startswith("This is a minimum, because")
-    assert read_sheet(house, 2024)["Germany"] == ("500", "The markets are not comparable with 2023.")
+    assert read_sheet(house, 2023)["Germany"][1].startswith("The true figure may be higher, because")
+    assert read_sheet(house, 2024)["Germany"] == (
+        "500",
+        "The figures by market cannot be compared with those for 2023.",
+    )
     offered = str(list_measurements()["patients:2023:0"])
-    assert offered == "Patients from Germany in 2023: at least 300 (not every member said where its patients live)"
+    assert offered == "Patients from Germany in 2023: at least 300 (not all members reported where their patients live)"
 
 
 def test_what_is_stored_for_the_log_and_the_export_does_not_tell_who_gave_no_markets(house):
@@ -115,7 +118,9 @@ def test_the_next_answer_is_not_measured_against_a_struck_slip(house):
     release(house, 2024, [Figures(4900)])
     office(house).post("/patients/2024/note", data=STRIKE)
     ask(house)
-    assert "or more from 2023" in pages.refusal(send(delegate(house, 0), Total=4900))
+    assert "Check them and, if they are correct, send them again. If your answer for 2023" in pages.refusal(
+        send(delegate(house, 0), Total=4900)
+    )
     assert fill_in(delegate(house, 0), Total=510).status_code == 303
 
 
@@ -135,7 +140,7 @@ def test_a_goal_no_longer_quotes_or_takes_a_struck_figure(house):
             shown = pages.text_in(judge.get(address), card)
             assert "marked as wrong. Too few." in shown
             assert "1,000" not in shown
-        assert "no longer shown" in pages.refusal(judge.post(f"/tasks/goals/{goal_id}/finding", data=finding))
+        assert "no longer available" in pages.refusal(judge.post(f"/tasks/goals/{goal_id}/finding", data=finding))
         [mail] = Mailbox().take("goal-figure")
         mail.says("has been marked as wrong")
         assert f"/tasks/{goal_id}" in mail.button
@@ -148,7 +153,7 @@ def test_members_hear_that_a_year_is_struck_out_and_that_it_is_back(house):
     office(house).post("/patients/2024/note", data=STRIKE)
     Mailbox().one("patients-struck", to=house.emails[5]).says("The result for 2024 was wrong")
     office(house).post("/patients/2024/restoration")
-    Mailbox().one("patients-restored", to=house.emails[5]).says("no longer struck out")
+    Mailbox().one("patients-restored", to=house.emails[5]).says("has now been reinstated")
 
 
 @pytest.mark.parametrize(("strikes", "total"), [("y", None), ("", 1000)])
@@ -157,7 +162,7 @@ def test_a_note_names_no_member_and_is_withdrawn_without_changing_the_sums(house
     db.session.commit()
     release(house, 2024, CLINICS)
     naming = office(house).post("/patients/2024/note", data={"text": "Hospital Tejo made a typing mistake"})
-    assert "names Hospital do Tejo" in pages.refusal(naming)
+    assert "mentions Hospital do Tejo" in pages.refusal(naming)
     office(house).post("/patients/2024/note", data=STRIKE | {"strikes": strikes})
     feed = read_public(house, ".atom").text
     assert "<title>Patients from abroad · 2024</title>" in feed
@@ -171,4 +176,4 @@ def test_a_note_names_no_member_and_is_withdrawn_without_changing_the_sums(house
 def test_the_read_back_has_one_button_that_sends(house):
     ask(house)
     read_back = fill_in(delegate(house, 0), Total=510)
-    assert pages.text_in(read_back, "form-card").lower().count("send the figures") == 1
+    assert pages.text_in(read_back, "form-card").lower().count("submit the figures") == 1

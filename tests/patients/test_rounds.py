@@ -98,12 +98,12 @@ def test_an_answer_is_checked_corrected_and_taken_back(house):
     ask(house)
     clinic = delegate(house, 0)
     assert "In 2024: 100" in clinic.get("/patients/2025/answer").text
-    assert "Enter 0 if you had none" in pages.refusal(send(clinic))
+    assert "even if it is 0" in pages.refusal(send(clinic))
     assert "a number for Spain too" in pages.refusal(send(clinic, Total=120, Germany=60))
     assert "more than your total of 120" in pages.refusal(send(clinic, Total=120, Germany=60, Spain=61))
 
     doubted = send(clinic, Total=1200, Germany=60, Spain=0)
-    assert "three or more from 2024: Total number of patients." in pages.refusal(doubted)
+    assert "lower than in 2024: Total number of patients." in pages.refusal(doubted)
     (confirmed,) = html.fromstring(doubted.text).xpath("//input[@name='confirmed']/@value")
     assert send(clinic, Total=12000, Germany=60, Spain=0, confirmed=confirmed).status_code == 422
     assert send(clinic, Total=1200, Germany=60, Spain=0, confirmed=confirmed).status_code == 303
@@ -186,7 +186,7 @@ def test_years_with_other_members_are_not_comparable_but_a_merger_changes_nothin
     db.session.commit()
     play_year(house, 2025, range(5))
     chart = pages.text_in(office(house).get("/patients/"), "chart")
-    assert re.findall(r"(\d{4}) [a-z ]+ (\d{4}):", chart) == [("2024", "2023")]
+    assert re.findall(r"(\d{4}) cannot be compared [a-z ]+ (\d{4})", chart) == [("2024", "2023")]
     assert [result.patients.comparable for result in list_results(today_here())] == [None, False, True]
 
 

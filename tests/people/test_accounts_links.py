@@ -293,9 +293,9 @@ def test_somebody_known_accepts_one_more_capacity_and_gets_no_link(app, house):
     ("given", "told"),
     [
         ({"role": "delegate"}, "is already the voting representative"),
-        ({"document": ""}, "Enter the document"),
-        ({"role": "liaison"}, "This role does not go with"),
-        ({"role": "auditor"}, "This role does not go with"),
+        ({"document": ""}, "appointment document"),
+        ({"role": "liaison"}, "This role does not match"),
+        ({"role": "auditor"}, "This role does not match"),
         ({"role": "alternate", "target": ""}, "Choose the member, department or seat that this role is for"),
         ({"email": "no address"}, "Enter an email address"),
         ({"role": "admin"}, "Not a valid choice"),

@@ -55,7 +55,7 @@ def test_a_device_the_person_knows_keeps_its_way_in(app, house):
     assert guess(app, house.email, 12)[-2:] == [429, 429]
     locked = sign_in(app.test_client(), house.email)
     assert locked.status_code == 429, "a device nobody has seen is a stranger's"
-    assert "ask for a link by email" in locked.text
+    assert "ask for a sign-in link by email" in locked.text
     assert "/sign-in/link" in locked.text, "with the button for it"
     assert sign_in(own, house.email).status_code == 303
     assert is_in(own)

@@ -82,7 +82,7 @@ def test_the_owner_stops_it_without_signing_in(app, house):
     confirm(app, second, delegate.id)
     path = LINK.search(newest_mail(delegate.email).text)[1]
     client = app.test_client()
-    assert "Stop the request" in client.get(path).text
+    assert "Cancel the request" in client.get(path).text
     assert post(client, path, page=path).status_code == 303
     assert client.get(path).status_code == 410
     assert client.get(path + "x").status_code == 404

@@ -176,11 +176,11 @@ def test_the_assembly_s_no_is_final_and_without_a_quorum_it_is_asked_again(app, 
 def test_an_excluded_member_returns_by_the_decision_on_its_appeal(app, house):
     north = board.member(house, "North")
     on, back = date(2026, 6, 1), date(2026, 9, 1)
-    with pytest.raises(RuleBrokenError, match="Enter the decision"):
+    with pytest.raises(RuleBrokenError, match="Identify the decision"):
         move_member(SYSTEM, north, MemberStatus.EXCLUDED, on=on, reason="Arrears")
     move_member(SYSTEM, north, MemberStatus.EXCLUDED, on=on, reason="Arrears", document="2026-004")
     assert "North" not in board.on_roll(on)
-    with pytest.raises(RuleBrokenError, match="Enter the decision"):
+    with pytest.raises(RuleBrokenError, match="Identify the decision"):
         move_member(SYSTEM, north, MemberStatus.ACTIVE, on=back, reason="Appeal")
     move_member(SYSTEM, north, MemberStatus.ACTIVE, on=back, reason="Appeal upheld", document="2026-008")
     days = (on - timedelta(days=1), on, back - timedelta(days=1), back)

@@ -109,9 +109,9 @@ def test_everybody_concerned_hears_of_a_replacement_once(app, house):
         assert "Petra Lund, Secretariat has recorded" in texts[people[reader]]
         assert "Conor Hale no longer acts for St. Brannoc (voting representative)" in texts[people[reader]]
         assert (
-            "Nora Vance has been appointed for St. Brannoc (voting representative). Document: Letter of 19 November"
-            in texts[people[reader]]
-        )
+            "Nora Vance has been appointed to the following role: St. Brannoc (voting representative). Document: "
+            "Letter of 19 November"
+        ) in texts[people[reader]]
 
 
 def test_the_replaced_cannot_replace_himself(app, house):
@@ -219,7 +219,7 @@ def test_members_are_told_once_of_votes_the_secretariat_holds_already(app, house
     to, texts = mails()
     assert sorted(texts) == sorted(address_of(house[name]) for name in ("ana", "conor"))
     assert len(to) == len(texts)
-    assert "Samir Okoye in the secretariat can vote on behalf of St. Brannoc" in texts[address_of(house["ana"])]
+    assert "Samir Okoye, from the secretariat, can vote on behalf of St. Brannoc" in texts[address_of(house["ana"])]
 
 
 def invite(client, email, name, member_id, **given):
@@ -249,7 +249,7 @@ def test_an_address_known_under_another_name_is_asked_about(app, house):
     owen = address_of(house["owen"])
     refused = invite(browse(app, house["conor"], f"member:{house['member']}"), owen, "Olivia Costa", house["member"])
     assert refused.status_code == 422
-    assert "Ask the secretariat" in refused.text
+    assert "Contact the secretariat" in refused.text
     assert "Castell" not in refused.text
     staff = browse(app, house["petra"])
     for path in ("/people/invite", f"/members/{house['member']}/representatives/new"):
@@ -286,7 +286,7 @@ def named(house, email="bruno@example.org"):
 
 def test_the_secretariat_sees_the_document_before_a_named_delegate_votes(app, house, clerk):
     told = invite(clerk, "bruno@example.org", "Bruno Dias", house["other"], role="delegate")
-    assert "The secretariat will check the document first" in clerk.get(told.location).text
+    assert "The secretariat will check the appointment document first" in clerk.get(told.location).text
     question = f"/appointments/{named(house)}"
     _to, texts = mails()
     assert "bruno@example.org" not in texts, "the person is asked once the document is seen"

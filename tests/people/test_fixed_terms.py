@@ -114,7 +114,7 @@ def test_moving_up_names_the_renewal_that_it_cancels_and_the_new_seat_lapses_lik
         leave(office, small.treasurer.id, small.treasurer.appointment_id, last_day="2028-02-20")
         page = office.get(f"/people/invite?role=seat&target=seat:{small.treasurer.seat_id}")
         answer = press(office, page, "invite", email=sara.email, name=sara.name, document="Minutes")
-        assert "was to begin on Sun 12 Mar 2028" in flashed(office.get(answer.location), "warn")
+        assert "was due to begin on Sun 12 Mar 2028" in flashed(office.get(answer.location), "warn")
     with on("2028-03-20"):
         lapsed = {term.seat_id: user.id for term, user, _last_day in list_ending(small.board_id, date(2028, 3, 20))}
         assert lapsed[small.treasurer.seat_id] == sara.id

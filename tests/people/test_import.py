@@ -125,7 +125,7 @@ def test_each_fault_is_named_and_nothing_is_written(cluster):
     with pytest.raises(InputError) as refused:
         put(text)
     assert refused.value.faults == [
-        "row 2, joined_on: '2019-13-01' is not a date. Write it as 2026-05-31.",
+        "row 2, joined_on: '2019-13-01' is not a valid date. Use the format 2026-05-31.",
         "row 3, category: a new member needs a category",
         "row 4, name: no name",
         'row 6, public_body: "perhaps" is neither yes nor no',
@@ -170,13 +170,13 @@ def test_a_list_without_categories_and_with_figures_as_text(cluster):
 def test_files_that_cannot_be_read_are_refused_whole(cluster):
     for content, why in (
         (b"", "empty"),
-        (b"\xd0\xcf\x11\xe0rest", "not a readable ODS or XLS"),
-        (b"PK\x03\x04rest", "not a readable XLSX"),
-        (b"a\x00b,c\n", "not text, or is damaged"),
-        (b"town,web\nx,y\n", "No column contains the name"),
-        (b"name,organisation\nx,y\n", "both mean name"),
+        (b"\xd0\xcf\x11\xe0rest", "cannot be read as an ODS or XLS"),
+        (b"PK\x03\x04rest", "cannot be read as an XLSX"),
+        (b"a\x00b,c\n", "damaged or is not a text file"),
+        (b"town,web\nx,y\n", "No column of names was found"),
+        (b"name,organisation\nx,y\n", "both correspond to name"),
         (b'name,tier\n"open,x\n', "line"),
-        (b"name,tier\na,b,c\n", "more cells than the first row"),
+        (b"name,tier\na,b,c\n", "more cells than there are headings in the first row"),
     ):
         with pytest.raises(InputError, match=why):
             plan_of(content, {}, today=TODAY)
@@ -226,7 +226,7 @@ def test_what_builds_on_an_import_keeps_it(cluster):
     run, _plan = put(SMALL)
     member = db.session.scalar(select(Member).where(Member.name == "Beta Hospital"))
     appoint_representative(SYSTEM, member, factories.user(), role=Role.DELEGATE, valid_from=TODAY, document="Letter")
-    with pytest.raises(RuleBrokenError, match=r"have been used since: Beta Hospital\."):
+    with pytest.raises(RuleBrokenError, match=r"have since been used: Beta Hospital\."):
         undo_import(SYSTEM, run)
     assert count(Member) == 3
 
@@ -236,7 +236,7 @@ def test_what_was_changed_again_is_not_undone(cluster):
     run, _plan = put(SMALL.replace("https://c.example.org", "https://new.example.org"))
     member = db.session.scalar(select(Member).where(Member.name == "Gamma Spa"))
     change_member(SYSTEM, member, website="https://newest.example.org")
-    with pytest.raises(RuleBrokenError, match="These have changed since the import: Gamma Spa"):
+    with pytest.raises(RuleBrokenError, match="The following records have changed since the import: Gamma Spa"):
         undo_import(SYSTEM, run)
     assert member.website == "https://newest.example.org"
 
@@ -324,7 +324,7 @@ def test_the_command_names_faults_and_ends_with_1(command, tmp_path):
 def test_the_command_names_what_it_leaves_out(command, tmp_path):
     file = tmp_path / "members.csv"
     file.write_text("name,tier,beds\nAlpha,Gold,10\nTotal,,10\n", encoding="utf-8")
-    assert "row 3, name: 'Total' is left out: the row is a total" in command("members", file, "--dry-run").stdout
+    assert "row 3, name: 'Total' has been left out: the row is a total" in command("members", file, "--dry-run").stdout
 
 
 TIERS = ("Platinum", "Gold", "Silver", "Nonprofit", "Academic", "End User Supporter and Contributor")
@@ -374,7 +374,9 @@ def test_who_has_left_is_a_former_member_and_owes_only_for_its_last_year(lite_ap
     assert [(each.row, each.field) for each in plan.refused] == [(4, "left_on"), (5, "left_on")]
     assert [[row.code for row in list_payers(year)] for year in (2020, 2021)] == [["X1", "X2"], ["X2"]]
     assert put(text)[1].unchanged == 2
-    with pytest.raises(InputError, match="X2 is a member; record its departure and the reason on its page"):
+    with pytest.raises(
+        InputError, match="X2 is still a member; go to the member's page to record its departure and the reason"
+    ):
         put(text.replace("02-01,", "02-01,2026-01-01"))
 
 

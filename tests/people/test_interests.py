@@ -55,7 +55,7 @@ def test_the_next_ballot_waits_for_the_yearly_confirmation():
     cast_ballot(house.delegate("M01"), vote, YES)
     with clock.frozen_at(clock.start_of_day(date(2027, 11, 20), ZONE)):
         later = opened(house)
-        with pytest.raises(NotAllowedError, match="this takes one click"):
+        with pytest.raises(NotAllowedError, match="it only takes one click"):
             cast_ballot(house.delegate("M01"), later, YES)
 
 
@@ -100,7 +100,7 @@ def test_who_declares_for_whom():
     contact = factories.actor_of(house.delegates["M01"], Capacity.MEMBER, Role.DUES_CONTACT, member_id=own)
     with pytest.raises(NotAllowedError):
         actions.declare(contact, LINE, member_id=own)
-    with pytest.raises(NotAllowedError, match="You can only end your own"):
+    with pytest.raises(NotAllowedError, match="You can only mark an interest as ended if it is your own"):
         actions.end(house.delegate("M02"), mine)
     actions.end(house.delegate("M01"), mine)
     assert [holder for holder, *_tie in list_ties(date(2026, 11, 20))] == [("member", other)]
@@ -114,7 +114,7 @@ def test_who_declares_for_whom():
         ({"counterparty": Counterparty.DEPARTMENT}, "Choose the department"),
         ({"counterparty": Counterparty.OTHER, "name": ""}, "Enter the name of the other party"),
         ({"until": date(2025, 1, 1)}, "The end date is before the start date"),
-        ({"name": "x" * 201}, "at most 200"),
+        ({"name": "x" * 201}, "200 characters or fewer"),
     ],
 )
 def test_a_declaration_says_what_is_missing(changed, said):

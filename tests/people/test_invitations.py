@@ -73,7 +73,9 @@ def test_the_notice_is_an_invitation_that_moves_and_ends(app, house, called):
     ends = later + timedelta(hours=2)
     move_meeting(house["staff"], called, starts_at=later, ends_at=ends, place="Hall 2", mode=Mode.HYBRID)
     moved = sent(app)
-    assert [subject for subject, *_rest in moved] == ["Moved: Board meeting, now Mon 30 Nov 2026, 14:30 (Chicago)"] * 3
+    assert [subject for subject, *_rest in moved] == [
+        "Meeting moved: Board meeting, now on Mon 30 Nov 2026, 14:30 (Chicago)"
+    ] * 3
     again = moved[0][2]
     assert (again["UID"], again["LOCATION"]) == (event["UID"], "Hall 2")
     assert again["SEQUENCE"] > event["SEQUENCE"]
@@ -94,7 +96,7 @@ def test_the_notice_is_an_invitation_that_moves_and_ends(app, house, called):
 def test_another_day_needs_notice_or_a_reason(house, called, at_d):
     soon = at_d + timedelta(days=2)
     given = {"starts_at": soon, "ends_at": soon + timedelta(hours=1), "place": "", "mode": Mode.ONLINE}
-    with pytest.raises(RuleBrokenError, match=r"The statutes require 7 days' notice\. This date gives 2"):
+    with pytest.raises(RuleBrokenError, match=r"The statutes require 7 days' notice, but this date allows only 2"):
         move_meeting(house["staff"], called, **given)
     move_meeting(house["staff"], called, **given, short_notice="All agreed.")
     assert called.short_notice == "All agreed."
@@ -147,7 +149,7 @@ def test_an_alternate_is_chosen_by_name_and_is_on_the_list(app, house):
     lines = {line.name: line for line in list_attendance(key)}
     assert lines["Hana"].answer is Answer.ALTERNATE
     assert (lines["Rita"].answer, lines["Rita"].member_id) == (Answer.YES, house.members["M01"])
-    assert db.session.scalar(select(Mail.subject).where(Mail.user_id == rita_id)).startswith("Notice: ")
+    assert db.session.scalar(select(Mail.subject).where(Mail.user_id == rita_id)).startswith("Notice of meeting: ")
     client.post(address, data=start | {"answer": "yes"})
     assert "Rita" not in {line.name for line in list_attendance(key)}
 
@@ -207,7 +209,11 @@ def test_whoever_comes_instead_can_vote_and_is_told_what_holds_now(house, assemb
     with clock.frozen_at(later + timedelta(hours=1)):
         send(house, assembly, "Hana", "Rita")
     told = db.session.scalars(select(Mail.subject).where(Mail.user_id == rita).order_by(Mail.id)).all()
-    assert [subject.split(":")[0] for subject in told] == ["Notice", "No longer invited", "Notice"]
+    assert [subject.split(":")[0] for subject in told] == [
+        "Notice of meeting",
+        "You are no longer invited",
+        "Notice of meeting",
+    ]
 
 
 def test_each_mail_to_who_is_sent_called_off_and_sent_again_replaces_its_calendar_entry(app, house, assembly):
@@ -285,8 +291,8 @@ def test_the_list_follows_appointments_until_the_day(app, house):
     names = [line.name for line in list_attendance(meeting.id)]
     assert names == ["Irene", "Hana", "Owen", "Sofia"]
     told = {row.to: row.subject for row in mails("meeting-")}
-    assert told[sofia.email].startswith("Notice: ")
-    assert any(row.subject.startswith("No longer invited") for row in mails("meeting-left"))
+    assert told[sofia.email].startswith("Notice of meeting: ")
+    assert any(row.subject.startswith("You are no longer invited") for row in mails("meeting-left"))
     with clock.frozen_at(START + timedelta(hours=1)):
         end_appointment(
             house["staff"], db.session.scalars(select(Appointment).where(Appointment.user_id == sofia.id)).one()

@@ -316,7 +316,7 @@ def test_one_button_reminds_once_a_day_and_earlier_ballot_links_go_on_working(li
         }
         assert to_nia.items == [f"- {TITLE}"]
         assert (to_bea.facts["Role"], to_bea.items) == ("Dues contact", [])
-        assert "already been reminded today" in flashed(petra.post("/people/remind", follow_redirects=True), "warn")
+        assert "already been sent today" in flashed(petra.post("/people/remind", follow_redirects=True), "warn")
 
         assert lite_app.test_client().post(path_of(to_bea.button), data={"name": "Bea Stone"}).status_code == 303
         assert lite_app.test_client().post(ballot).location == page
@@ -346,7 +346,7 @@ def test_a_task_reaches_the_invited_and_its_link_accepts_and_opens_that_task(lit
     petra = lite_app.test_client().as_user(house.staff_user, "staff")
     staff = house.staff
     form = {"title": "Send the list", "owner": member_id, "due_on": due_on}
-    assert "nobody represents" in flashed(petra.post("/tasks/new", data=form, follow_redirects=True), "warn")
+    assert "has no representative" in flashed(petra.post("/tasks/new", data=form, follow_redirects=True), "warn")
 
     appointment = invite_to(staff, member_id)
     page = f"/tasks/{assign_task(staff, title='Send the report', member_id=member_id, due_on=due_on).id}"
@@ -396,5 +396,5 @@ def test_the_secretariat_hears_of_a_task_of_the_invited_only_when_it_falls_due_a
     with clock.frozen_at(D + timedelta(days=1)):
         remind_of_tasks()
         box.one("task-reminder", to=olga).says(
-            "Nobody represents the task's owner yet", "Other owners get their own reminders"
+            "The task's owner does not have a representative yet", "assigned to others. They get their own reminders"
         )

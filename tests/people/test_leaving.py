@@ -242,7 +242,7 @@ def test_the_page_lists_what_it_holds_and_one_act_records_it(app, house):
     email, user_id = person.email, person.id
     client = app.test_client().as_user(house.keeper.user_id)
     text = client.get(f"/members/{key}/leaving").text
-    for held in ("Board: M02", "Send the figures", "Delegate M02", "Its debts will remain"):
+    for held in ("Board: M02", "Send the figures", "Delegate M02", "The member's debts will remain"):
         assert held in text
     typed = {"how": "resigned", "on": str(LAST), "reason": "Letter of 2 November"}
     assert client.post(f"/members/{key}/leaving", data=typed).status_code == 303
@@ -315,8 +315,8 @@ def test_a_resignation_taken_back_before_its_day_changes_nothing(app, house):
     leaves(house, "M02", on=LAST)
     key, user_id, seat = house.keys["M02"], house.people["M02"], house.seats["M02"].id
     client, page = app.test_client().as_user(house.keeper.user_id), f"/members/{key}/status"
-    assert "To undo it" in client.get(page).text
-    assert "Leaves on" in client.get(f"/members/{key}").text
+    assert "To undo the change" in client.get(page).text
+    assert "Leaving date" in client.get(f"/members/{key}").text
     typed = {"status": "active", "on": str(LAST), "reason": "Taken back"}
     assert client.post(page, data=typed).status_code == 303
     told = db.session.scalars(select(Mail.subject).where(Mail.key.startswith("staying:"))).all()

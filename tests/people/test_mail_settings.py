@@ -216,7 +216,7 @@ def test_a_plain_relay_on_the_host_of_a_container_takes_mail(administrator, inbo
 
 
 @pytest.mark.parametrize(
-    ("host", "reason"), [("localhost", "is called host.docker.internal"), ("host.docker.internal", "public address")]
+    ("host", "reason"), [("localhost", "enter host.docker.internal"), ("host.docker.internal", "public address")]
 )
 def test_a_name_that_does_not_lead_to_the_host_of_the_container_is_explained(administrator, monkeypatch, host, reason):
     monkeypatch.setattr(socket, "gethostbyname", lambda _name: "1.2.3.4")

@@ -187,12 +187,12 @@ def test_categories_and_colleges_are_kept(app, cluster):
     assert client.post("/members/colleges/new", data={"code": "II", "name": "Travel"}).status_code == 303
     typed = {"code": "TOU", "name": "Travel operators", "unit": "employee", "college": ""}
     assert client.post("/members/categories/new", data=typed).status_code == 303
-    assert "No vote" in client.get("/members/categories").text
+    assert "No voting rights" in client.get("/members/categories").text
     category = db.session.scalar(select(Category.id).where(Category.code == "TOU"))
     post_seen(client, f"/members/categories/{category}/edit", typed | {"college": "II"})
     shown = client.get(f"/members/categories/{category}/edit").text
     assert re.findall(r'<option selected value="(\w+)"', shown) == ["II"]
-    assert "No vote" not in client.get("/members/categories").text
+    assert "No voting rights" not in client.get("/members/categories").text
     college = db.session.scalar(select(College.id).where(College.code == "II"))
     assert client.get(f"/members/colleges/{college}/edit").status_code == 200
     post_seen(client, f"/members/colleges/{college}/edit", {"code": "II", "name": "Hospitality and travel"})

@@ -73,7 +73,7 @@ def test_an_application_names_a_country_of_the_list(app, house):
 def test_an_application_is_admitted_by_the_boards_vote(app, house):
     address, vote_id = brought_to_the_board(app, house)
     visitor = app.test_client()
-    assert "Before the board" in visitor.get(address).text
+    assert "Put to the board" in visitor.get(address).text
     decide(app, house, vote_id, Choice.YES, Choice.YES, Choice.NO)
     found = db.session.scalar(select(Application))
     assert (found.outcome, found.decision) == ("admitted", "2026-001")
@@ -199,7 +199,7 @@ def test_a_resignation_keeps_its_notice(app, house):
     client, at = browse(app, house), f"/members/{house['North']}/status"
     refused = client.post(at, data=data)
     assert refused.status_code == 422
-    assert "Tue 2 Feb 2027 at the earliest" in refused.text
+    assert "cannot take effect before Tue 2 Feb 2027" in refused.text
     assert client.post(at, data=data | {"on": "2027-02-02"}).status_code == 303
 
 
@@ -241,14 +241,14 @@ def test_a_resignation_below_the_minimum_alerts_the_board_and_shows_the_liaison(
     data = {"status": "resigned", "on": "2026-11-20", "reason": "Letter of 19 November"}
     assert staff.post(f"/members/{places['villa']}/status", data=data).status_code == 303
     mails = db.session.scalars(select(Mail.subject).where(Mail.key.startswith("composition:"))).all()
-    assert mails == ["Below minimum: Recovery places with a nursing licence"] * 3
+    assert mails == ["Minimum membership not met: Recovery places with a nursing licence"] * 3
     item = db.session.scalar(select(AgendaItem).where(AgendaItem.meeting_id == places["meeting"]))
     assert item.title == "Composition: Recovery places with a nursing licence"
-    assert "Composition below minimum since Fri 20 Nov 2026" in item.purpose
+    assert "Minimum membership requirement not met since Fri 20 Nov 2026" in item.purpose
     assert "Villa Quieta" in item.purpose
     liaison = app.test_client().as_user(places["liaison"], "liaison:1")
     for page in ("/", "/members/composition"):
-        assert re.search("minimum .* Fri 20 Nov 2026", text_in(liaison.get(page), "main")), page
+        assert re.search("[Mm]inimum .* Fri 20 Nov 2026", text_in(liaison.get(page), "main")), page
 
 
 def test_a_suspended_member_still_counts_towards_a_minimum(places):
@@ -268,7 +268,7 @@ def test_is_told_once_and_ends_when_it_is_met_again(app, places):
     third = factories.member(recovery, "M18", "Third Place")
     add_licence(SYSTEM, third, number="RC-3", scope="nursing", valid_from=date(2021, 1, 1))
     db.session.commit()
-    assert "below minimum" not in browse(app, places).get("/members/composition").text
+    assert "Below the required minimum" not in browse(app, places).get("/members/composition").text
 
 
 def test_a_replaced_representative_loses_the_vote_at_once_and_the_new_one_has_it(app, house):

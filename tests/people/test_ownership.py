@@ -177,7 +177,7 @@ def test_a_similar_owner_is_asked_about_when_recording_and_accepting(app, house)
     staff.post("/interests/3/accept", data={"same_owner": "Grupo Luz Saúde"})
     declare_owner(staff, owner="Cruz Saúde", owned=ids(house, "M04"), same_owner="Cruz Saúde")
     assert declare_owner(staff, owner="Trofa Saúde", owned=ids(house, "M05")).status_code == 303
-    joined, alone = pages.text_in(staff.get("/patients/new"), "groups").split("each have a different recorded owner")
+    joined, alone = pages.text_in(staff.get("/patients/new"), "groups").split("A different owner is recorded for each")
     assert "Member M01 · Member M02 · Member M03 (owned by Grupo Luz Saúde)" in joined
     assert "Member M04 (owned by Cruz Saúde)" in alone
 

@@ -104,7 +104,7 @@ def test_a_mistake_or_a_refusal_has_no_past_until_that_is_corrected(small, endin
 
 
 def test_an_accepted_term_cannot_be_erased_as_a_mistake(small):
-    assert "has been accepted" in refusal(leave(small.secretary.client(), small.chair.id, mistake="y"))
+    assert "has already been accepted" in refusal(leave(small.secretary.client(), small.chair.id, mistake="y"))
 
 
 @pytest.mark.parametrize("who", ["unaccepted_director", "treasurer"])

@@ -245,7 +245,7 @@ def test_the_address_of_somebody_else_is_saved_only_as_a_shared_mailbox(house, e
     before = addresses()
     asked = edit(house, form, email=hana.upper())
     name = get_user(house.people["hana"]).name
-    assert f"This is the address of {name}. Do they share a mailbox?" in refusal(asked)
+    assert f"This email address is already used by {name}. Is it a shared mailbox?" in refusal(asked)
     assert save(house.secretary, guarded(asked)).status_code == 422
     asked_again = save(house.secretary, guarded(asked), email=grace, shares_mailbox=True)
     assert (asked_again.status_code, addresses()) == (422, before)

@@ -67,7 +67,7 @@ def test_an_invoice_number_that_went_out_after_the_backup_is_not_given_again(lit
     restore = backed_up()
     assert bill_new_member("Alder") == "2026-0003"
     restore()
-    with pytest.raises(RuleBrokenError, match="not issue new numbers"):
+    with pytest.raises(RuleBrokenError, match="not issue new document numbers"):
         bill_new_member("Birch")
     db.session.rollback()
 
@@ -89,10 +89,10 @@ def test_numbers_that_cannot_be_true_confirm_nothing(lite_app, at_d):
     for typed, reason in (
         ({"used": None}, "Choose whether"),
         ({"invoice_2026": ""}, "fill in this field"),
-        ({"invoice_2026": "1"}, "already has 2026-0002"),
-        ({"invoice_2026": "2025-0009"}, "not a number from 2026"),
+        ({"invoice_2026": "1"}, "already contains number 2026-0002"),
+        ({"invoice_2026": "2025-0009"}, "not belong to 2026"),
         ({"invoice_2026": "20260009"}, "not a number in the format"),
-        ({"used": "no", "invoice_2026": "3"}, "there was activity after the backup"),
+        ({"used": "no", "invoice_2026": "3"}, "the original installation must have been used after the backup"),
     ):
         assert reason in refusal(ada.post(PAGE, data=LOST | {"invoice_2026": "2"} | typed))
     assert (find_restore() is not None, list_gaps()) == (True, [])
@@ -189,6 +189,6 @@ def test_members_chairs_and_auditors_are_told_unless_somebody_says_that_nothing_
             for address in addresses:
                 mail = box.one("record-gap", to=address)
                 mail.says("missing from the records", *names[-2:])
-                assert "20 Nov 2026" in mail.facts["Start of the gap"]
-                assert f"{20 + days} Nov 2026" in mail.facts["End of the gap"]
+                assert "20 Nov 2026" in mail.facts["Start of the gap in the records"]
+                assert f"{20 + days} Nov 2026" in mail.facts["End of the gap in the records"]
     assert len(set(names)) == 3

@@ -49,4 +49,4 @@ def test_a_seat_is_not_given_for_days_on_which_somebody_else_held_it(app, seat):
     "others", [{"since": "2027-05-20"}, {"since": "2025-05-20", "role": "secretariat", "target": ""}]
 )
 def test_only_a_seat_that_is_held_already_has_an_earlier_first_day(app, seat, others):
-    assert "Leave it empty" in refusal(invite(app, seat, **others))
+    assert "Leave “In office since” empty" in refusal(invite(app, seat, **others))

@@ -89,8 +89,8 @@ def test_earlier_meetings_keep_their_voters_and_the_body_is_told(small):
     mails = Mailbox().take("seat-changed")
     assert len(mails) == 7
     mails[0].says(
-        "Other office, with a vote",
-        "Other office, without a vote",
+        "Other office (voting)",
+        "Other office (non-voting)",
         "Fri 20 Nov 2026",
         "Article 12",
         small.treasurer.name,
@@ -129,7 +129,7 @@ def test_only_a_vacant_seat_is_abolished_and_its_past_stays(small):
     secretary = small.secretary.client()
     seat_id = small.treasurer.seat_id
     page = secretary.get(f"/bodies/seats/{seat_id}/abolish")
-    assert "Only a vacant seat" in refusal(press(secretary, page, "form-card", reason="New statutes"))
+    assert "The seat must be vacant" in refusal(press(secretary, page, "form-card", reason="New statutes"))
     leave(secretary, small.treasurer.id)
     assert press(secretary, page, "form-card", reason="New statutes").status_code == 303
     assert seat_id not in [line.seat_id for line in seats_on(small.board_id, TODAY)]

@@ -181,7 +181,10 @@ def test_one_organisation_has_no_more_seats_than_the_body_allows(house, lite_app
     mark = seen(staff, f"/bodies/{board}")
     assert staff.post(f"/bodies/{board}/limit", data={"most": "-1"} | mark).status_code == 422
     assert staff.post(f"/bodies/{board}/limit", data={"most": "1"} | mark).status_code == 303
-    why = "Member M01 already has Board: Member M01. An organisation can have at most 1 seat on this body"
+    why = (
+        "Member M01 already holds Board: Member M01. An organisation can hold no more than 1 seat on this "
+        "governing body"
+    )
     owned = {"position": "5", "label": "Another", "member": member, "college": "0", "votes": "y", "kind": "ordinary"}
     owned |= seen(staff, f"/bodies/seats/{seat}")
     for address in (f"/bodies/{board}/seats/new", f"/bodies/seats/{seat}"):
@@ -202,5 +205,5 @@ def test_who_was_elected_before_the_limit_was_set_is_refused_the_seat_by_name(ho
     with story.after_closing(vote):
         house.board.most_seats = 1
         decision = declare(house.staff, vote)
-        with pytest.raises(RuleBrokenError, match="Member M01 already has Board: Member M01"):
+        with pytest.raises(RuleBrokenError, match="Member M01 already holds Board: Member M01"):
             seat_elected(house.staff, decision, on=clock.now().date())

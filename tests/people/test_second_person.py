@@ -120,7 +120,7 @@ def test_a_request_reaches_the_second_person_and_ends(app, at_d, kind, answer):
 def test_the_page_says_who_can_agree_or_whom_to_appoint(app, at_d, kind):
     office = Office(app, kind)
     asked = KINDS[kind](office)
-    assert "must agree: Olga Other." in office.asker.get(asked.page).text
+    assert "from a second person: Olga Other." in office.asker.get(asked.page).text
     end_appointment(SYSTEM, db.session.scalars(select(Appointment).filter_by(user_id=office.second_id)).one())
     assert re.search(r"Nobody is available to approve.*Appoint.*under People", office.asker.get(asked.page).text)
 

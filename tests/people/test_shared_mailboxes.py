@@ -70,7 +70,7 @@ def test_the_same_password_of_two_lets_nobody_in_as_the_other(app, house):
     db.session.commit()
     client = app.test_client()
     answer = sign_in(client, OFFICE, HERS)
-    assert "Ask for a link by email" in answer.text
+    assert "Ask for a sign-in link by email" in answer.text
     assert not is_in(client)
 
 

@@ -128,7 +128,7 @@ def test_the_checks_of_an_invitation_hold_and_a_refusal_changes_nothing(small, a
     secretary = small.secretary.client()
     for successor, why in ((small.secretary, "appoint yourself"), (small.delegates[1], "two members")):
         assert why in refusal(leave(secretary, andres.id, name=successor.name, email=successor.email))
-    assert "Enter the document" in refusal(leave(secretary, andres.id, document="", **NORA))
+    assert "appointment document" in refusal(leave(secretary, andres.id, document="", **NORA))
     assert leave(small.chair.client(), small.chair.id, **NORA).status_code == 403
     assert len(roles_of(andres.id)) == 2
     assert Mailbox().take() == []

@@ -98,7 +98,7 @@ def test_only_a_later_last_day_revives_an_ended_term_and_not_without_an_address(
     assert board.correct("2026-11-20", first="2025-02-01").status_code == 303
     assert not board.has_chair()
     get_user(board.clara_id).email = NO_ADDRESS
-    assert "no account" in refusal(board.correct("2026-12-31"))
+    assert "does not have an account" in refusal(board.correct("2026-12-31"))
     get_user(board.clara_id).email = "clara@example.org"
     board.correct("2026-12-31")
     assert board.has_chair()
@@ -152,7 +152,7 @@ def test_the_second_person_is_not_the_holder_and_agrees_to_what_they_saw(app, bo
     assert "your own" in agree(board.clara_id)
     assert "request has changed" in agree(colleague, "2025-01-01/2027-01-31")
     end_appointment(SYSTEM, get_appointment(board.term))
-    assert "term has changed" in agree(colleague)
+    assert "term of office has changed" in agree(colleague)
     assert board.last_days() == {date(2026, 12, 31)}
 
 

@@ -190,7 +190,7 @@ def test_who_stayed_after_the_term_leaves_when_somebody_follows(app, two_years):
         staff = app.test_client().as_user(two_years["staff"], "staff")
         bo = {"email": "bo@example.org", "name": "Bo Lind", "role": "seat", "target": f"seat:{two_years['seat']}"}
         asked = staff.post("/people/invite", data=bo | {"document": "Election of 2029"})
-        assert "Ada Reis holds this seat" in refusal(asked)
+        assert "Ada Reis currently holds this seat" in refusal(asked)
         other_roles = re.findall(r'name="(role-\d+)"', asked.text)
         assert press(staff, asked, "invite", **dict.fromkeys(other_roles, "stays")).status_code == 303
         assert not sits(app, two_years, "Ada Reis"), "the seat is the successor's before they accept"

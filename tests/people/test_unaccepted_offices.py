@@ -116,7 +116,7 @@ def test_a_notice_lists_all_and_tells_the_invited_nothing_closed(lite_app, house
     assert meeting.unreached.splitlines() == ["Mira Holt", "Eva Stone", "Raj Moss"]
     mail = Mailbox().one("meeting-called")
     assert mail.items == ["1. Confidential item", "2. Calendar"]
-    mail.never_says("Room for the secretariat", "Take note")
+    mail.never_says("Room for the secretariat", "Note the decisions")
     page = lite_app.test_client().post(urlsplit(mail.button).path, follow_redirects=True)
     assert "Room for the secretariat" in page.text
 

@@ -78,7 +78,7 @@ def test_a_notice_and_what_follows_it(house):
     given = {"ends_at": later + timedelta(hours=2), "place": "Town hall", "mode": meeting.mode}
     move_meeting(house["staff"], meeting, starts_at=later, **given)
     now = MEETING | {"Date and time": "Wed 2 Dec 2026, 15:00 (Chicago)", "Place": "Town hall"}
-    before = {"Previously scheduled for": WHEN, "Previous place": MEETING["Place"]}
+    before = {"Previously scheduled for": WHEN, "Previous venue": MEETING["Place"]}
     assert box.one("meeting-moved", to=house.to["hana"]).facts == now | before
 
     cancel_meeting(house["staff"], meeting, reason="The hall is flooded")
@@ -114,7 +114,7 @@ def test_a_second_notice_says_what_is_new(house):
     box = Mailbox()
     meeting = hold(house)
     with clock.frozen_at(START - timedelta(days=6)):
-        assert box.one("meeting-called", to=house.to["hana"]).subject.startswith("Notice: ")
+        assert box.one("meeting-called", to=house.to["hana"]).subject.startswith("Notice of meeting: ")
         hana = db.session.get(User, house.people["hana"])
         ask_whether_coming(hana, db.session.scalars(db.select(Appointment).filter_by(user_id=hana.id)).all())
         second = box.one("meeting-called", to=house.to["hana"])
@@ -218,7 +218,7 @@ def test_tasks(house):
     set_goal(
         house["staff"], owner=Owner(member_id=house.members["M03"]), judge=Owner(member_id=house.members["M02"]), **goal
     )
-    aim = {"Measured by": "Days", "Target": "Under 14", "Assessor": "Clinic M02", "Owner": "Clinic M03"}
+    aim = {"How it is measured": "Days", "Target": "Under 14", "Assessor": "Clinic M02", "Owner": "Clinic M03"}
     mail = box.one("task-event", to=house.to["owen"])
     assert (mail.subject, list(mail.facts.items())[:4]) == (
         "You will assess this goal: Halve the waiting",

@@ -77,7 +77,10 @@ def test_an_appointment_from_its_beginning_to_its_end(house):
     box.one("invitation", to=NIA).says("Petra Lund", "dues contact", "Member M01", days)
     mail = box.one("posts", to=house.marta.email)
     assert mail.items == [
-        f"- Nia Brook has been appointed for Member M01 (dues contact), {days}. Document: Letter 7/26"
+        (
+            f"- Nia Brook has been appointed to the following role: Member M01 (dues contact), {days}. "
+            "Document: Letter 7/26"
+        )
     ]
     agree(factories.actor_of(appointment.user), appointment)
     assert box.take(to=NIA) == []

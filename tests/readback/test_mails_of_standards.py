@@ -49,7 +49,7 @@ def test_an_agreement(world):  # noqa: F811
     box.one("agreement-ended", to=to_sorriso).says("Lumen Delegate", "Night cover")
     with clock.frozen_at(clock.now() + timedelta(days=1)):
         remind_members({"members": [world["lumen"]]})()
-        box.one("agreement-missing", to=to_lumen).says("You need an agreement for A-01")
+        box.one("agreement-missing", to=to_lumen).says("You need an agreement for clause A-01")
 
 
 @pytest.mark.reads_back("mail:standard-in-force", "mail:agreement-offered", "mail:agreement-resumed")

@@ -93,7 +93,7 @@ def test_before_a_vote_opens(house):
     box = Mailbox()
     vote = with_conflict(house)
     announce_vote(house.staff, vote)
-    assert box.one("vote-announced", to=house.to["M01"]).facts == {"Question": TITLE, "State": "Not open yet"}
+    assert box.one("vote-announced", to=house.to["M01"]).facts == {"Question": TITLE, "Status": "Not open yet"}
     box.one("recusal", to=house.to["M17"]).says(TITLE, "Member M17 cannot vote on this", "L3")
 
     contest(house.delegate("M17"), vote, "M17", reason="We no longer supply.")
@@ -265,7 +265,9 @@ def test_a_member_whose_vote_is_suspended_is_told_why(house):
     box.take()
     vote = story.prepare(house, house.rule)
     announce_vote(house.staff, vote)
-    box.one("suspended-notice", to=house.to["M02"]).says("Member M02", "284 days overdue", "Before this vote opens")
+    box.one("suspended-notice", to=house.to["M02"]).says(
+        "Member M02", "284 days overdue", "The member can take part only if"
+    )
     story.open_now(house, vote)
     remind_due()
     box.one("suspended-opening", to=house.to["M02"]).says("Member M02", "284 days overdue", CLOSES)
@@ -285,5 +287,5 @@ def test_an_unconfirmed_address_hears_of_a_suspended_vote_but_not_of_the_debt(ho
     story.open_now(house, vote)
     remind_due()
     for mail in (notice, box.one("suspended-opening", to=address)):
-        mail.says("Member M02 cannot vote")
+        mail.says("Member M02 cannot take part")
         assert "overdue" not in mail.text

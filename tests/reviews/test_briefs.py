@@ -40,7 +40,7 @@ def test_request_and_notice_enclose_the_amounts_the_text_and_its_documents(prepa
     with story.after_closing(vote):
         declare(house.staff, vote)
         notice = Mailbox().one("review-started")
-    for mail, state in ((request, "Not decided yet"), (notice, "Answer within 15 calendar days")):
+    for mail, state in ((request, "Not decided yet"), (notice, "Respond within 15 calendar days")):
         [content] = mail.files.values()
         for said in (state, "L2 Line L2 55.00 Total 755.00", "We go to three fairs.", "Berlin in March"):
             assert said in pdf_text(content)

@@ -43,7 +43,7 @@ def test_a_deputy_is_confirmed_accepts_answers_and_stays_when_the_liaison_leaves
     backwards = {"valid_from": "2026-11-02", "valid_to": "2026-11-01"}
     assert "before the start date" in refusal(world["helena"].post(PAGE, data=FORM | backwards))
     key = name_deputy(world, valid_to="2027-06-30")
-    assert "already been named" in refusal(world["helena"].post(PAGE, data=FORM))
+    assert "already been appointed to act" in refusal(world["helena"].post(PAGE, data=FORM))
     asked = mailbox.one("liaison-named")
     asked.says("Helena Voss", "Marc Olin", "Department of Tourism")
     facts = {"Start date": "Fri 23 Oct 2026", "Last day": "Wed 30 Jun 2027", "Document": "Order 12/2026"}

@@ -100,7 +100,7 @@ def test_an_objection_agrees_to_the_other_lines_and_can_be_lifted(office):
         assert get_line(L2).review.effective_at == clock.now()
         assert db.session.scalars(select(Task.state)).all() == ["cancelled"]
         certificate = office.client("member").get(f"/reviews/{L6}/certificate")
-    assert text_in(certificate, f"line-{L2}").endswith("Objected")
+    assert text_in(certificate, f"line-{L2}").endswith("Objection raised")
     assert "Objection lifted: L2" in text_in(certificate, "correction-1")
     assert "No objection: L2 Line L2; L6" in text_in(certificate, "correction-2")
     assert "Here it is" in text_in(certificate, "remark-1")
@@ -143,7 +143,7 @@ def test_a_wrong_tick_is_undone_by_two_people_and_costs_the_department_no_day(of
         assert states() == ["running", "objected"]
         assert get_line(L2).last_day == DAY_0 + timedelta(32)
         mail = Mailbox().one("review-undone", to=get_user(office.people["tourism"][0]).email)
-        assert mail.items == ["- In progress: L2 Line L2", "- Objected: L6 Line L6"]
+        assert mail.items == ["- In progress: L2 Line L2", "- Objection raised: L6 Line L6"]
         mail.never_says("suspended")
         office.confirm(2)
         assert states() == ["no_objection", "objected"]
@@ -160,7 +160,7 @@ def test_undoing_a_question_lets_the_days_run_unless_another_one_waits(office):
 
 def test_undoing_a_confirmed_lifting_brings_the_objection_back(office):
     office.write("tourism", "objects", L2, text="No")
-    assert "lifts the objection to L2" in office.write("staff", "agrees", L2, dated=3).text
+    assert "entry will lift the objection to L2" in office.write("staff", "agrees", L2, dated=3).text
     office.confirm(2)
     with on_day(30):
         office.write("staff", "agrees", dated=29)
@@ -253,10 +253,10 @@ def test_silence_on_some_lines_is_not_reported_as_silence_on_the_decision(office
         record_deemings()
         mails = Mailbox().take("review-deemed", to=get_user(office.people["staff"][0]).email)
     assert [mail.subject.partition(":")[0] for mail in mails] == [
-        "No answer on some lines",
-        "No answer by the deadline",
+        "No response to some lines",
+        "No response by the deadline",
     ]
-    mails[0].says("This counts as no objection to those lines only.")
+    mails[0].says("For those lines only, the department is treated as having no objection.")
     assert mails[0].items == ["- L6 Line L6"]
 
 

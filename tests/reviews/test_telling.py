@@ -163,7 +163,7 @@ def test_a_review_copies_the_choice_to_wait_for_an_answer(world, app):
         assert item.headline.startswith("Ask the department for its answer")
         page = app.test_client().as_user(world["tomas"]).get(f"/reviews/{key}")
         assert (
-            "was due by Sat 7 Nov 2026. The part under review takes effect only once the department agrees"
+            "was due by Sat 7 Nov 2026. The part under review will take effect only once the department agrees"
             in text_in(page, "until-when")
         )
 

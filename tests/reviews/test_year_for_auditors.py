@@ -69,28 +69,28 @@ def test_the_sheet_has_each_decision_line_amount_answer_and_date(year):
         "Amount",
         "Last day",
         "Department's answer",
-        "Date of answer",
+        "Date answered",
         "Current status of the decision",
     )
     assert columns(rows, *headings) == [
         ("2026-001", "L2", "18000.00", "2026-11-07", "No objection", "2026-10-25", ""),
-        ("2026-001", "L3", "12000.00", "2026-11-07", "Objected", "2026-10-25", ""),
-        ("2026-001", "L4", "5000.00", "2026-11-10", "No answer by the deadline", "2026-11-10", ""),
-        ("2026-001", "L6", "8000.00", "2026-11-07", "No answer by the deadline", "2026-11-07", ""),
+        ("2026-001", "L3", "12000.00", "2026-11-07", "Objection raised", "2026-10-25", ""),
+        ("2026-001", "L4", "5000.00", "2026-11-10", "No response by the deadline", "2026-11-10", ""),
+        ("2026-001", "L6", "8000.00", "2026-11-07", "No response by the deadline", "2026-11-07", ""),
         (
             "2026-002",
             "L2",
             "18000.00",
             "2026-11-12",
-            "No answer by the deadline",
+            "No response by the deadline",
             "2026-11-12",
             "Annulled on Wed 2 Dec 2026",
         ),
     ]
     objection = rows[1]
     assert (objection["Decided"], objection["Answered by"]) == ("2026-10-23", "Helena Voss, Department of Tourism")
-    assert objection["Legal ground"] == "Eligibility for public funding"
-    assert objection["What would resolve the objection"] == "Put it out to tender"
+    assert objection["Legal grounds"] == "Eligibility for public funding"
+    assert objection["How to resolve the objection"] == "Put it out to tender"
     assert "Three agencies." in rows[2]["Questions and late answers"]
     assert "so it does not block the decision" in rows[3]["Questions and late answers"]
     assert read_sheet(client, address.replace("2026", "2025") + "/export") == []
@@ -105,7 +105,7 @@ def test_the_pdf_says_the_same(year):
         "Department of Tourism",
         "Decision 2026-001: Budget 2027 Decided on Fri 23 Oct 2026",
         "Last day: Sat 7 Nov 2026 18,000.00 No objection, Sun 25 Oct 2026",
-        "12,000.00 Objected, Sun 25 Oct 2026",
+        "12,000.00 Objection raised, Sun 25 Oct 2026",
         "Legal ground: Eligibility for public funding “Put it out to tender” Written by Helena Voss",
         "5,000.00 No answer by the deadline, Tue 10 Nov 2026",
         "Question from the department, dated Sun 25 Oct 2026 “Who bids?”",
@@ -119,10 +119,10 @@ def test_the_pdf_says_the_same(year):
 @pytest.mark.slow
 def test_what_the_reader_may_not_read_is_left_out_and_the_file_says_so(year, monkeypatch):
     client, address, world = year
-    assert "Incomplete" not in client.get(address).text
+    assert "This list is incomplete" not in client.get(address).text
     monkeypatch.setattr(years, "barred_in_all", lambda _by_role: Barred({}, frozenset({world["second"]})))
     assert {row["Decision"] for row in read_sheet(client, f"{address}/export")} == {"2026-001"}
     assert "2026-incomplete.csv" in client.get(f"{address}/export").headers["Content-Disposition"]
     paper = client.get(address).text
-    assert "Incomplete" in paper
+    assert "This list is incomplete" in paper
     assert "2026-002" not in paper

@@ -48,10 +48,10 @@ def test_the_first_draft_is_three_quarters_of_a_line_and_more_than_half_of_all()
     draft = BUDGET | {"L2": line("L2", 15000, 45000)}
     said = [breach.say("EUR").replace(NO_BREAK, " ") for breach in find_breaches(list(draft.values()), AGREED)]
     assert said == [
-        "Tourism: 75 % of line L2 (EUR 45,000.00 of EUR 60,000.00)."
-        " The maximum is 50 %, in this case EUR 30,000.00: Agreement 7.",
-        "Public money: 52.13 % of all lines (EUR 98,000.00 of EUR 188,000.00)."
-        " The maximum is 50 %, in this case EUR 94,000.00: Agreement 7.",
+        "Share paid by Tourism: 75 % of line L2 (EUR 45,000.00 out of EUR 60,000.00). The maximum under Agreement "
+        "7 is 50 %, which in this case is EUR 30,000.00.",
+        "Share paid by Public money: 52.13 % of all lines (EUR 98,000.00 out of EUR 188,000.00). The maximum under "
+        "Agreement 7 is 50 %, which in this case is EUR 94,000.00.",
     ]
     assert find_breaches(list(BUDGET.values()), AGREED) == []
 
@@ -107,7 +107,7 @@ def test_shares_as_people_write_them(text, share):
 
 @pytest.mark.parametrize("text", ["", "half", "0", "101", "-5", "1/0", "nan", "1e400", "1/00"])
 def test_what_is_no_share(text):
-    with pytest.raises(InputError, match="not a share"):
+    with pytest.raises(InputError, match="not a valid share"):
         read_share(text)
 
 

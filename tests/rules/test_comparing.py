@@ -189,7 +189,7 @@ def test_what_is_no_text_is_refused_with_its_name(tmp_path, content):
 def test_work_grows_with_the_text_and_ends_at_a_stated_size(piece):
     short, long = (piece * (length // len(piece)) for length in (4_000, 16_000))
     assert steps_of(texts.compare, long, f"Other.\n\n{long}") < 6 * steps_of(texts.compare, short, f"Other.\n\n{short}")
-    with pytest.raises(InputError, match="no longer than 1,000,000 characters"):
+    with pytest.raises(InputError, match="up to 1,000,000 characters"):
         texts.compare(piece * 1_000_001, "")
 
 

@@ -44,14 +44,14 @@ def test_the_only_accent_may_stand_at_the_end_of_a_long_file(encoding):
 def test_an_encoding_that_is_named_holds_or_is_refused():
     assert decode("Işık".encode("cp1254"), encoding="cp1254", country="PT") == "Işık"
     for encoding in ("utf-8", "no such"):
-        with pytest.raises(InputError, match=f"not in the encoding '{encoding}'"):
+        with pytest.raises(InputError, match=f"cannot be read using the character encoding '{encoding}'"):
             decode("Işık".encode("cp1254"), encoding=encoding)
 
 
 def test_what_cannot_be_read_is_refused_with_its_cause():
     with pytest.raises(InputError, match="Line 2 contains characters that cannot be read"):
         decode("Name\nBiałystok\n".encode("cp852"), country="PL")
-    with pytest.raises(InputError, match="not text"):
+    with pytest.raises(InputError, match="not a text file"):
         decode(bytes(range(256)))
 
 

@@ -94,7 +94,10 @@ def _processor_time():
         (lambda: SENTENCE.encode() * 70_000, "characters"),
         (lambda: b"Keys.\n" * 20_000, "lines"),
         (lambda: b"Keys are kept.\n\n" * 6000, "paragraphs"),
-        (lambda: b"Staff must " + b"wash and " * 2000 + b"dry:\n\n" + b"- hands\n" * 4000, "lead-in"),
+        (
+            lambda: b"Staff must " + b"wash and " * 2000 + b"dry:\n\n" + b"- hands\n" * 4000,
+            "the opening words",
+        ),
     ],
 )
 def test_a_file_beyond_a_limit_is_refused_within_two_seconds_for_the_true_cause(make, cause):

@@ -225,7 +225,7 @@ def _pages(number):
     [
         (lambda: _packed({"word/document.xml": b" " * 17_000_000}), "too large"),
         (lambda: _packed({"word/document.xml": b"<d>" + b"<p/>" * 500_001 + b"</d>"}), "too large"),
-        (lambda: _packed({"word/document.xml": b"<tbl>" * 70 + b"</tbl>" * 70}), "deeply nested"),
+        (lambda: _packed({"word/document.xml": b"<tbl>" * 70 + b"</tbl>" * 70}), "inside one another"),
         (lambda: _packed({"word/document.xml": b'<!DOCTYPE d [<!ENTITY e "x">]><d>&e;</d>'}), "damaged"),
         (lambda: _packed({"xl/workbook.xml": b"<w/>"}), "not a Word file"),
         (lambda: b"\xd0\xcf\x11\xe0", "Word file is in an old format"),

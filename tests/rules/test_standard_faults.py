@@ -27,11 +27,14 @@ def test_what_names_its_source_may_be_announced(text):
 @pytest.mark.parametrize(
     ("text", "told"),
     [
-        ("C-1 MUST The log is kept.", "C-1 has no source"),
-        ("C-1 MUST The log is kept. [exceeds: FLR art. 5]", "Say why C-1 goes beyond the law"),
-        ("C-1 MUST The log is kept. [fills a gap]", "Say why C-1 goes beyond the law, or which gap it fills"),
+        ("C-1 MUST The log is kept.", "Clause C-1 has no source"),
+        ("C-1 MUST The log is kept. [exceeds: FLR art. 5]", "Explain why clause C-1 goes beyond the law"),
+        (
+            "C-1 MUST The log is kept. [fills a gap]",
+            "Explain why clause C-1 goes beyond the law, or what gap in the law it fills",
+        ),
         ("C-1 MUST The log is kept. [restates: FLT art. 5]", "C-1: add “FLT” to the list of laws"),
-        ("C-1 SHOULD (HOS, HOTELS) The log is kept.", "C-1: “HOTELS” is not one of"),
+        ("C-1 SHOULD (HOS, HOTELS) The log is kept.", "C-1: “HOTELS” is not a known category"),
         ("C-1 SHOULD One.\n\nC-1 SHOULD Two.", "Two clauses have the code C-1"),
     ],
 )

@@ -231,7 +231,7 @@ def test_ods_and_xls_are_read_as_a_text_is():
 
 def test_a_damaged_ods_or_xls_file_is_refused():
     for content in (ods(ods_row(["Name"]))[:150], xls([["Name"]])[:700]):
-        with pytest.raises(InputError, match="not a readable ODS or XLS"):
+        with pytest.raises(InputError, match="cannot be read as an ODS or XLS"):
             read_sheet(content)
 
 
@@ -280,7 +280,7 @@ def test_a_day_may_be_an_english_ordinal(written: str, day: int) -> None:
     ],
 )
 def test_a_period_is_not_read_as_its_first_day(written):
-    with pytest.raises(InputError, match="is a period"):
+    with pytest.raises(InputError, match="is a date range"):
         read_day(written)
 
 

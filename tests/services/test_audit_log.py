@@ -199,7 +199,7 @@ def test_a_row_with_a_duplicated_position_is_named():
         connection.execute(COPY.format(id=77, mac="mac", source=2))
         connection.execute("INSERT INTO audit_seal SELECT 4, 77, leaf_hash FROM audit_seal WHERE position = 1")
     report = verify_log()
-    assert "another entry has its position" in texts(report)
+    assert "another entry already has the same position" in texts(report)
     assert named(report) & {5, 77}
 
 
@@ -216,7 +216,7 @@ def test_two_entries_that_changed_places_are_named():
 @pytest.mark.usefixtures("log")
 def test_an_altered_head_is_named():
     tamper("UPDATE audit_head SET signed_at = '2026-01-01 10:00:00.000000' WHERE size = 8")
-    assert "audit log checkpoint for 8 entries has been altered" in texts(verify_log())
+    assert "audit log checkpoint covering 8 entries has been altered" in texts(verify_log())
 
 
 @pytest.mark.usefixtures("log")

@@ -52,7 +52,7 @@ def test_a_witness_shows_rewritten_history():
     seal()
     db.session.commit()
     assert verify_log().holds
-    assert "the first 10 entries were changed" in texts(verify_log(witness))
+    assert "the first 10 entries has been changed" in texts(verify_log(witness))
 
 
 @pytest.mark.usefixtures("log")
@@ -96,7 +96,7 @@ def test_a_new_signing_key_is_itself_recorded(log):
     old = find_latest_head().key_id
     log.extensions.pop("govern_signing_key")
     (log.config["GOVERN"].instance / "signing.key").write_text("07" * 32)
-    assert "signed with the key" in texts(verify_log())
+    assert "signed with key" in texts(verify_log())
     with pytest.raises(RuleBrokenError, match="signed with another key"):
         seal()
     replace_keys(SYSTEM, ["signing"])

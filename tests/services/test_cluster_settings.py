@@ -106,8 +106,8 @@ def test_holidays_are_added_pasted_and_removed(petra):
     assert list_holidays(2028, 2028) == {date(2028, 4, 25), date(2028, 12, 25)}
     wrong = petra.post("/settings/holidays/import", data={"days": "2027-02-30\nEaster\n01-01"})
     assert wrong.status_code == 422
-    assert "Line 1, 2027-02-30" in wrong.text
-    assert "Line 2, Easter" in wrong.text
+    assert "Line 1 (2027-02-30)" in wrong.text
+    assert "Line 2 (Easter" in wrong.text
     key = db.session.scalar(select(Holiday.id).where(Holiday.year == 2027))
     assert petra.post(f"/settings/holidays/{key}/remove").status_code == 303
     assert petra.post(f"/settings/holidays/{key}/remove").status_code == 404

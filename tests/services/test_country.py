@@ -104,7 +104,7 @@ def test_a_bill_keeps_the_paper_and_formats_of_its_day(small_cluster, before, af
 def test_a_holiday_that_could_be_two_days_is_said_back(small_cluster, country, typed, day, said):
     secretary = choose(small_cluster, country=country, locale="en")
     answer = secretary.post("/settings/holidays/import", data={"days": typed}, follow_redirects=True)
-    assert f"{typed} was read as {said}." in answer.text
+    assert f"{typed} has been interpreted as {said}." in answer.text
     assert list_holidays(2027, 2027) == {date(2027, *day)}
 
 

@@ -73,11 +73,11 @@ def test_an_upload_that_is_empty_too_large_or_unknown_is_refused():
     for content, said in (
         (b"", "empty"),
         (b"x" * (8 * 1024 * 1024 + 1), "larger than 8 MB"),
-        (b"MZ\0\0", "type of file"),
+        (b"MZ\0\0", "because of its file type"),
     ):
         with pytest.raises(InputError, match=said):
             check_upload("file.doc", content)
-    with pytest.raises(InputError, match="type of file"):
+    with pytest.raises(InputError, match="because of its file type"):
         check_upload("scan.pdf", b"words", allowed={PDF})
 
 

@@ -47,8 +47,8 @@ def test_a_restore_that_a_command_confirms_names_the_clusters_hours(lite_app):
         confirm_restore(SYSTEM)
         facts = Mailbox().one("record-gap", to=address).facts
         [note] = [note for finding in run_checks() for note in finding.notes]
-    assert facts["Start of the gap"] == "Mon 30 Nov 2026, 19:30 (Chicago)"
-    assert facts["End of the gap"] == "Mon 30 Nov 2026, 19:45 (Chicago)"
+    assert facts["Start of the gap in the records"] == "Mon 30 Nov 2026, 19:30 (Chicago)"
+    assert facts["End of the gap in the records"] == "Mon 30 Nov 2026, 19:45 (Chicago)"
     assert "between 2026-11-30 19:30 and 2026-11-30 19:45 America/Chicago" in note
 
 

@@ -137,7 +137,7 @@ def test_a_very_wide_logo_cannot_push_an_email_or_a_letterhead_apart(client):
         (lambda: b'<svg xmlns="http://www.w3.org/2000/svg"/>', "Save the logo as a PNG"),
         (lambda: saved(flag(800, 400), "JPEG")[:2000], "cannot be read as an image"),
         (lambda: saved(Image.new("RGBA", (9, 9))), "is empty"),
-        (lambda: saved(Image.new("1", (7000, 7000))), "too many pixels"),
+        (lambda: saved(Image.new("1", (7000, 7000))), "too large"),
         (lambda: saved(flag()) + bytes(20 * 1024 * 1024), "20 MB or smaller"),
     ],
 )

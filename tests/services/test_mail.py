@@ -153,7 +153,7 @@ def test_a_certificate_nobody_vouches_for_is_refused(app, server):
 @pytest.mark.parametrize(
     ("name", "is_trusted", "advice"),
     [
-        ("mail.example.org", True, "The mail server's certificate is not valid for this name."),
+        ("mail.example.org", True, "The mail server's certificate does not match the server name you entered."),
         ("localhost", False, "cannot be trusted: unable to get local issuer certificate."),
     ],
 )

@@ -206,7 +206,7 @@ def test_what_microsoft_refuses_is_explained_and_not_kept(administrator, provide
     wrong = use_microsoft(administrator, secret="other")
     assert "AADSTS7000222" in refusal(wrong)
     provider.takes_tokens = False
-    assert "Check its permissions" in use_microsoft(administrator).text
+    assert "does not allow this application to use the mailbox" in use_microsoft(administrator).text
     assert config.current().mail_url == ""
     provider.takes_tokens = True
     assert use_microsoft(administrator).status_code == 303
@@ -369,7 +369,7 @@ def test_a_port_that_swallows_connections_is_named(administrator, provider, monk
     # With its backlog full, a socket drops what comes, as a firewall does.
     with socket.create_server(("127.0.0.1", 0), backlog=0) as wall, socket.create_connection(wall.getsockname()):
         port = wall.getsockname()[1]
-        assert f"Port {port} seems to be blocked" in refusal(save(administrator, provider, port=port))
+        assert f"port {port}, which seems to be blocked" in refusal(save(administrator, provider, port=port))
 
 
 def test_who_uses_microsoft_365_is_not_told_to_choose_it(administrator, provider):
@@ -382,9 +382,9 @@ def test_who_uses_microsoft_365_is_not_told_to_choose_it(administrator, provider
 @pytest.mark.reads_back("mail:secret-expires")
 def test_a_secret_that_runs_out_is_announced_in_time(administrator, provider):
     use_microsoft(administrator, expires_on="2026-12-21")
-    assert "Renew the secret" not in administrator.get("/").text
+    assert "Renew the Microsoft 365 client secret" not in administrator.get("/").text
     with clock.frozen_at(clock.now() + timedelta(days=1)):
-        assert "Renew the secret" in to_do(administrator.get("/"))["/settings/mail"]
+        assert "Renew the Microsoft 365 client secret" in to_do(administrator.get("/"))["/settings/mail"]
         assert "expiry date" in administrator.get("/settings/").text
     warned = []
     for days_left in (31, 30, 29, 8, 7, 2, 1, 0):

@@ -110,10 +110,10 @@ def test_what_cannot_be_taken_is_named_and_the_rest_is_kept(staff, item):
         "empty.pdf": (b"", "is empty"),
         "locked.pdf": (pdf(password="secret"), "is password-protected"),
         "torn.pdf": (b"%PDF-1.7\nhalf a file", "is damaged"),
-        "tool.exe": (b"MZ\x90\x00\x03", "not a type of file"),
-        "page.html": (b"<script>alert(1)</script>", "not a type of file"),
+        "tool.exe": (b"MZ\x90\x00\x03", "here because of its file type"),
+        "page.html": (b"<script>alert(1)</script>", "here because of its file type"),
         "letter.doc": (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", "Save it as DOCX"),
-        "IMG_1.heic": (b"\x00\x00\x00\x18ftypheic\x00", "as JPEG"),
+        "IMG_1.heic": (b"\x00\x00\x00\x18ftypheic\x00", "as a JPEG"),
         "again.jpg": (PHOTO, "has already been added"),
     }
     files = [(name, content) for name, (content, _told) in faulty.items()]
@@ -220,7 +220,7 @@ def test_the_recused_see_neither_name_nor_file(house, staff, reader):
         ]
         assert [answer.status_code for answer in late] == [422] * 2
         assert "has opened" in late[0].text
-        assert "The vote on this item is open" in late[1].text
+        assert "The vote on this item has opened." in late[1].text
 
 
 def test_the_papers_of_a_motion_stand_in_its_exported_decision(app, at_d):

@@ -256,7 +256,7 @@ def test_nobody_votes_for_one_member_while_acting_for_a_recused_one(house):
     both = house.delegates["M01"]
     factories.appointment(both, Capacity.MEMBER, Role.ALTERNATE, member_id=house.members["M17"].id)
     vote = story.open_now(house, prepared(house))
-    with pytest.raises(RuleBrokenError, match="You also represent somebody with a conflict of interest"):
+    with pytest.raises(RuleBrokenError, match="you also represent somebody with a conflict of interest"):
         cast_ballot(house.delegate("M01"), vote, story.YES)
 
 
@@ -266,7 +266,7 @@ def test_nor_while_sitting_elsewhere_for_the_recused_one(house):
     theirs = factories.seat(committee, 1, "Travel", member_id=house.members["M17"].id)
     factories.appointment(house.holders["M01"], Capacity.SEAT, Role.SEAT, seat_id=theirs.id)
     vote = story.open_now(house, prepared(house, body=house.board))
-    with pytest.raises(RuleBrokenError, match="You also represent somebody with a conflict of interest"):
+    with pytest.raises(RuleBrokenError, match="you also represent somebody with a conflict of interest"):
         cast_ballot(house.seat("M01"), vote, story.YES)
 
 

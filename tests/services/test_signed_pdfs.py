@@ -222,7 +222,7 @@ def test_an_upload_with_anything_but_signatures_is_refused_with_the_reason(hall)
     assert page > 0
     refused = {
         "no new signature": [pdf],
-        "other changes besides signatures": [
+        "other than signatures": [
             sign(pdf, "Irene Sol", before=other_words),
             sign(edited(pdf, other_words), "Irene Sol"),
             edited(signed, other_words),
@@ -235,12 +235,12 @@ def test_an_upload_with_anything_but_signatures_is_refused_with_the_reason(hall)
             sign(pdf, "Irene Sol", place=(0, (left, bottom, right, top))),
             sign(pdf, "Irene Sol", place=(page, (left, bottom, right, top + 60))),
         ],
-        "does not match": [pdf + signed[len(pdf) :].replace(b"/T (Signature", b"/T (Signatura")],
+        "signatures is invalid": [pdf + signed[len(pdf) :].replace(b"/T (Signature", b"/T (Signatura")],
         "rewrote the whole file": [sign(rewritten(pdf), "Irene Sol"), sign(hall.get(CERTIFICATE).data, "Irene Sol")],
         "expired on": [sign(pdf, "Irene Sol", until=datetime(2025, 3, 1, tzinfo=UTC))],
         "locks the document": [sign(pdf, "Irene Sol", certify=True)],
         "damaged": [signed[:-700]],
-        "not a type of file": [b"Signed, Irene"],
+        "here because of its file type": [b"Signed, Irene"],
     }
     for reason, files in refused.items():
         for number, file in enumerate(files):
@@ -250,7 +250,7 @@ def test_an_upload_with_anything_but_signatures_is_refused_with_the_reason(hall)
     assert (count_signed(), hall.meeting.signed_at) == (0, None)
     assert upload(hall, signed).status_code == 303
     assert "no new signature" in pages.refusal(upload(hall, signed))
-    assert "after you downloaded it" in pages.refusal(upload(hall, sign(pdf, "Petra Lund"), hall.staff))
+    assert "since you downloaded it" in pages.refusal(upload(hall, sign(pdf, "Petra Lund"), hall.staff))
 
 
 @pytest.mark.parametrize("engine_name", ["sqlite"])

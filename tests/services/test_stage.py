@@ -51,7 +51,7 @@ def test_statutes_move_the_stage_to_forming(petra):
     record_stage(SYSTEM, StageDraft(Stage.EXPLORING, day))
     with pytest.raises(InputError, match="statutes"):
         record_stage(SYSTEM, StageDraft(Stage.FORMING, day))
-    with pytest.raises(InputError, match="cannot follow the current one"):
+    with pytest.raises(InputError, match="cannot move from its current stage"):
         record_stage(SYSTEM, StageDraft(Stage.OPERATING, day, STATUTES))
     record_stage(SYSTEM, StageDraft(Stage.FORMING, day, STATUTES))
     assert find_stage(day).stage is Stage.FORMING
@@ -83,7 +83,7 @@ def test_a_stage_is_set_on_its_page_and_keeps_what_was_typed(petra):
 
 def test_a_stage_is_neither_set_ahead_nor_before_the_one_in_force(petra):
     day = today()
-    with pytest.raises(InputError, match="cannot begin in the future"):
+    with pytest.raises(InputError, match="cannot be in the future"):
         record_stage(SYSTEM, StageDraft(Stage.FORMING, day.replace(year=day.year + 1)))
     record_stage(SYSTEM, StageDraft(Stage.FORMING, day))
     with pytest.raises(InputError, match="when the previous stage began"):

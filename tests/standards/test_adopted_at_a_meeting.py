@@ -122,7 +122,10 @@ def test_the_minutes_are_no_way_round_a_period_for_comments(story):
     adopt_rule(story.cluster, purpose="standard", consultation_days=14)
     story.wait(days=2)
     meeting = minute(story, story.draft)
-    assert "needs both notice and a quorum" in story.office.get(f"/meetings/{meeting}/decisions").text
+    assert (
+        "can only be adopted if notice was given and there was a quorum"
+        in story.office.get(f"/meetings/{meeting}/decisions").text
+    )
 
 
 def test_a_board_without_a_rule_for_standards_is_not_asked_about_them(story):

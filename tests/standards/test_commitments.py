@@ -102,7 +102,7 @@ def test_other_members_read_nothing_and_the_auditor_answers_nothing(world):
     address = f"/standards/commitments/{world['lumen']}"
     assert client_of(world, "sorriso").get(address).status_code == 403
     auditor = world["app"].test_client().as_user(world["auditor"], "office")
-    assert "Does not agree" in auditor.get(address).text
+    assert "Disagrees" in auditor.get(address).text
     assert "listed building" in auditor.get(f"{address}/{world['care']}/C-01").text
     assert auditor.post(f"{address}/{world['care']}/C-01", data={"choice": "kept"}).status_code == 403
 

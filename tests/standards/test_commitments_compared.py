@@ -53,7 +53,7 @@ def test_others_tell_shown_from_says_so_and_not_yet_and_read_no_reason(answered)
         assert row(client, lumen) == told
         assert row(client, general) == {"C-01": "Not yet", "C-05": "", "C-09": "With evidence", "A-01": ""}
     auditor = answered["app"].test_client().as_user(answered["auditor"], "office")
-    more = {"C-01": "Not yet: Does not agree", "C-05": "Not yet: Exception", "A-01": "Not yet: No agreement"}
+    more = {"C-01": "Not yet: Disagrees", "C-05": "Not yet: Exception", "A-01": "Not yet: No agreement"}
     assert row(auditor, lumen) == told | more
 
 
@@ -167,7 +167,10 @@ def test_a_changed_test_or_proof_asks_again_with_its_own_days_and_the_old_file_s
     follow(89)
     assert mails(shown["people"]["lumen"]) == []
     follow(90)
-    assert mails(shown["people"]["lumen"]) == ["You need an agreement for A-01", "1 clause is waiting for your answer"]
+    assert mails(shown["people"]["lumen"]) == [
+        "You need an agreement for clause A-01",
+        "1 clause is waiting for your answer",
+    ]
     say(client, shown, "lumen", "C-05")
     assert state(shown, "lumen", "C-05") == "unproven"
 

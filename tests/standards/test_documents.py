@@ -152,7 +152,9 @@ def test_who_heard_that_it_is_in_force_hears_of_a_late_condition_and_of_its_susp
     assert own not in to_do(story.member.get("/"))
     assert tags(story.member.get(STANDARD), "editions") == ["bad"]
     story.press("/register-acts/1/end", reason="The appeal failed.", effective_on="2027-02-01")
-    mailbox.one("vote-register", to=story.delegate.email).says("The suspension of decision", "is lifted", "1 Feb 2027")
+    mailbox.one("vote-register", to=story.delegate.email).says(
+        "The suspension of decision", "has been lifted", "1 Feb 2027"
+    )
 
 
 def test_it_binds_only_whom_she_says(begin):
@@ -234,7 +236,7 @@ def test_another_file_asks_again_and_voters_get_no_count_of_changes(begin):
     story.bring(revised)
     assert figures_in(story.page(), "stakes") == ["1"]
     call = call_of(story)
-    call.says("Doctor on call · — · X", "can miss changes in tables", "no longer applies", "Ten years", "answer again")
+    call.says("Doctor on call · — · X", "may miss changes in tables", "no longer applies", "Ten years", "respond again")
     call.never_says("1 change")
     ballot = story.member.get(story.vote)
     [(compared, _added, both)] = file_changes(ballot)
@@ -292,7 +294,7 @@ def test_no_guess_takes_a_paragraph_off_a_checklist(begin):
     answer_by_clause(story)
     story.move()
     assert list(story.words.values()) == ["Alcance", "Estarán obligados a registrar cada caso."]
-    assert "the document prevails" in text_in(story.office.get(story.vote), "proposal")
+    assert "the document takes precedence" in text_in(story.office.get(story.vote), "proposal")
 
 
 def test_a_table_of_contents_exempts_no_sentence_of_a_typed_text():
@@ -318,7 +320,7 @@ def test_what_was_just_chosen_stays_and_a_table_on_the_checklist_has_no_signs(be
 def test_a_scan_is_answered_once(begin):
     story = begin(pdf([]))
     answer_by_clause(story)
-    assert "cannot make a checklist" in flashed(story.page(), "warn")
+    assert "cannot create a checklist" in flashed(story.page(), "warn")
     story.move()
     assert list(story.words) == ["1"]
 
@@ -385,7 +387,7 @@ def test_pasted_words_cannot_replace_a_document_that_is_a_motion(begin):
     story = begin()
     story.move()
     action, data = fill(story.page(), "edition-form", text=FIRST)
-    assert "Upload a file" in refusal(story.office.post(action, data=data))
+    assert "To replace it, upload a file" in refusal(story.office.post(action, data=data))
 
 
 @pytest.mark.parametrize("is_revised", [False, True])
@@ -410,4 +412,4 @@ def test_a_typed_text_replaces_the_document_only_until_members_are_given_it(begi
     story.save()
     story.announce()
     _action, data = fill(story.page(), "edition-form")
-    assert "Upload a file to replace it" in refusal(story.office.post(story.draft, data=data | {"text": FIRST}))
+    assert "To replace it, upload a file" in refusal(story.office.post(story.draft, data=data | {"text": FIRST}))

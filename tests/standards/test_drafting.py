@@ -219,7 +219,7 @@ def test_no_text_goes_to_the_vote_before_it_is_known_whom_it_binds(demo_app):
     draft = client.post("/standards/new", data={"text": STAYS}).location
     assert "2. Recovery hotels" in text_in(client.get(draft), "questions")
     untouched = preview(client, draft) | GAP
-    assert "Choose who 1 paragraph applies to" in refusal(client.post(f"{draft}/vote", data=untouched))
+    assert "1 paragraph needs you to confirm who it applies to" in refusal(client.post(f"{draft}/vote", data=untouched))
     answered = untouched | {"binds-3": "several", "binds-3-categories": ["REC", "TOU"], "title": "Stays"}
     for outdated in ({"shown": "0"}, {"shown": ""}, {"shown": None}):
         assert client.post(f"{draft}/vote", data=answered | outdated).status_code == 422

@@ -89,7 +89,7 @@ def test_the_other_member_says_no_and_both_read_whose_agreement_it_was(world):
     lumen, sorriso = client_of(world, "lumen"), client_of(world, "sorriso")
     say(lumen, world, "lumen", "A-01")
     address = add(lumen, world, "lumen", "A-01", source=f"member-{world['sorriso']}").headers["Location"]
-    assert "You have declined to confirm it" in sorriso.post(f"{address}/end", follow_redirects=True).text
+    assert "You have declined to confirm the agreement" in sorriso.post(f"{address}/end", follow_redirects=True).text
     clause = re.search(
         r"/standards/commitments/\d+/\d+/A-01", lumen.get(f"/standards/commitments/{world['lumen']}").text
     )[0]
@@ -163,7 +163,9 @@ def test_a_partner_that_drops_out_counts_no_more_and_whoever_relied_on_it_is_tol
     db.session.commit()
     assert state(world, "lumen", "A-01") == "no_partner"
     assert lumen.get("/standards/network").text.count("Sorriso") == (0 if drop_out is leave else 1)
-    assert mails(world["people"]["lumen"])[1:] == ["Your agreement with Sorriso Dental does not currently count"]
+    assert mails(world["people"]["lumen"])[1:] == [
+        "Your agreement with Sorriso Dental does not currently count as evidence"
+    ]
     assert link in lumen.get("/").text
 
 

@@ -127,7 +127,7 @@ def test_each_line_that_is_unclear_is_named_and_nothing_is_written(lite_app, mon
     done = invoke(standard, [str(file), "--json"])
     assert done.exit_code == 1
     assert [each["line"] for each in json.loads(done.stdout)["refused"]] == [3, 5, 7]
-    assert "keys.txt: line 7: K-1 is already on line 3." in done.stderr
+    assert "keys.txt: line 7: The code K-1 is already used on line 3." in done.stderr
     assert db.session.scalar(select(Standard.id)) is None
 
 

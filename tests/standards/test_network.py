@@ -25,7 +25,7 @@ from tests.support.pages import refusal, tags, text_in
 
 pytestmark = pytest.mark.ci
 
-GAP = (set(), ["You need an agreement for A-01"])
+GAP = (set(), ["You need an agreement for clause A-01"])
 AWAITS_CHECK = (set(), [])
 COVERED = ({"General Hospital"}, [])
 
@@ -63,7 +63,7 @@ def lumen(world, days=0):
 def test_a_gap_closes_with_the_check_and_opens_with_the_end(world):
     name_hospitals(world)
     wrong = add(client_of(world, "lumen"), world, "lumen", "A-01", source=f"member-{world['sorriso']}")
-    assert "A-01 does not accept a partner in the category “Clinics”" in refusal(wrong)
+    assert "A-01 does not allow a partner in the category “Clinics”" in refusal(wrong)
     page = agree(world, verdict=None)
     assert lumen(world) == AWAITS_CHECK
     for verdict, expected in (("accepted", COVERED), ("returned", GAP), ("accepted", COVERED)):
@@ -91,7 +91,7 @@ def test_an_agreement_covers_its_own_days_and_only_a_checked_renewal_ends_the_wa
     agree(world, covers_from=day(2), covers_to=day(40))
     agree(world, covers_from=day(41), covers_to=day(45))
     renewal = agree(world, verdict=None, covers_from=day(46), covers_to="9999-12-31")
-    ending = (COVERED[0], ["Your agreement for A-01 is about to end"])
+    ending = (COVERED[0], ["Your agreement for clause A-01 is about to end"])
     assert [lumen(world, days) for days in (1, 2, 14, 15, 45)] == [GAP, COVERED, COVERED, ending, ending]
     assert lumen(world, 46) == AWAITS_CHECK
     staff_of(world).post(f"{renewal}/verdict", data={"verdict": "accepted"})
@@ -110,7 +110,7 @@ def test_an_imported_member_has_its_gap_at_once_and_the_import_can_still_be_undo
     run = upload_import(SYSTEM, file_name="m.csv", content=b"name,tier\nNova,CLI\n", given={}, today=TODAY)
     apply_import(SYSTEM, run, today=TODAY)
     staff = make.actor_of(get_user(world["staff"]), Capacity.STAFF, Role.SECRETARIAT)
-    assert "Nova needs an agreement for A-01" in [item.headline for item in list_pending(staff)]
+    assert "Nova needs an agreement for clause A-01" in [item.headline for item in list_pending(staff)]
     undo_import(SYSTEM, run)
     assert not [item for item in list_pending(staff) if "Nova" in item.headline]
 
@@ -133,7 +133,7 @@ def test_an_edition_that_names_a_category_keeps_the_answers_and_the_agreements_t
     name_hospitals(world)
     assert lumen(world) == COVERED
     assert [state(world, name, "A-01") for name in ("lumen", "sorriso")] == ["shown", "no_partner"]
-    assert "The agreement does not count for Sorriso Dental" in staff_of(world).get(page).text
+    assert "The agreement does not count as evidence for Sorriso Dental" in staff_of(world).get(page).text
 
 
 def test_a_partners_public_state_stands_beside_its_name(world):

@@ -230,7 +230,7 @@ def test_the_next_edition_sets_no_deadline_in_the_past(story):
     story.carry()
     work()
     [news] = [mail for mail in mailbox.take(to=story.delegate.email) if mail.subject.endswith("is in force")]
-    news.says("has still not answered 4 clauses", "must answer 1 clause by")
+    news.says("has still not responded to 4 clauses", "must respond to 1 clause by")
 
 
 @pytest.mark.parametrize("stage", ["draft", "noticed", "next edition"])

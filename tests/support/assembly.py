@@ -153,7 +153,7 @@ class Assembly:
 
     def adopt_by_hands(self, block):
         """From the form that opens a vote to its result."""
-        return self.press(block, "Show of hands", "Everybody else: For", "Close and count")
+        return self.press(block, "Show of hands", "Mark the rest in favour", "Close and count")
 
     def amend(self, vote_id, place, words):
         """Propose other words for the clause at this place, counted from 0."""

@@ -118,7 +118,7 @@ def ask_paper_undo(office):
     office.second.post(**find_form(office.second, answered_on, "Confirm"))
     office.box.one("second-person-agreed")
     office.send(f"{page}/undo-request")
-    return MadeRequest(page, "Agree and undo", lambda: db.session.scalar(select(PaperVote.undone_at)))
+    return MadeRequest(page, "Agree to undo", lambda: db.session.scalar(select(PaperVote.undone_at)))
 
 
 def ask_findings(office):

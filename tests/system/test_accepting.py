@@ -149,7 +149,7 @@ def test_nobody_agrees_with_themselves_or_with_a_proposal_they_have_not_seen(hou
 
     house.admin.as_user(house.users["admin"], "staff")
     assert propose(house).status_code == 303
-    assert "answered or replaced" in refusal(answer(house.auditor, key=seen))
+    assert "dealt with or replaced" in refusal(answer(house.auditor, key=seen))
     assert answer(house.auditor, "refusal").status_code == 303
     assert (has(house.auditor.get(SYSTEM), "proposal"), len(faults())) == (False, 1)
 

@@ -132,7 +132,7 @@ def test_a_download_opens_with_the_auditors_key_which_the_server_never_keeps(hou
 def test_the_key_counts_only_once_it_was_saved_and_pasted_back(house):
     key = shown_key(house.chair)
     for typed, reason in (
-        (make_recovery_key(), "does not match the key on this page"),
+        (make_recovery_key(), "does not match the one on this page"),
         ("age1abc", "not a recovery key"),
     ):
         answer = house.chair.post(f"{SYSTEM}/key", data={"shown": key, "typed": typed})

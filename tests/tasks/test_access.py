@@ -57,7 +57,7 @@ def test_a_task_with_a_members_files_goes_to_no_other_owner(world, app):
         "due_on": TODAY + timedelta(days=7),
     }
     answer = post_seen(petra, f"/tasks/{key}/edit", typed)
-    assert "documents that another owner must not read" in answer.text
+    assert "A new owner would not be allowed to read" in answer.text
     assert sofia.get(file).status_code == 403
 
 

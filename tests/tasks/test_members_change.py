@@ -54,13 +54,13 @@ def test_the_secretariat_takes_over_an_open_task_once_and_the_pages_say_so(world
     merge(world)
     repeat_tasks()
     repeat_tasks()
-    [mail] = mails("The secretariat has taken over: Report")
+    [mail] = mails("Task taken over by the secretariat: Report")
     assert (mail.user_id, MERGED in mail.text) == (world["petra"], True)
     petra = app.test_client().as_user(world["petra"])
     page = petra.get(f"/tasks/{key}")
-    assert text_in(page, "task-state").endswith("Secretariat, for Lumen Eye Clinic")
+    assert text_in(page, "task-state").endswith("Secretariat, on behalf of Lumen Eye Clinic")
     assert text_in(page, "history").count(MERGED) == 1
-    assert "Secretariat, for Lumen Eye Clinic" in text_in(petra.get("/tasks/"), f"task-row-{key}")
+    assert "Secretariat, on behalf of Lumen Eye Clinic" in text_in(petra.get("/tasks/"), f"task-row-{key}")
 
 
 def test_a_task_goes_back_to_a_member_that_has_not_left_after_all(world):

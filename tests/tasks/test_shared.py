@@ -90,7 +90,7 @@ def test_a_category_gets_it_and_the_giver_hears_whom_no_mail_reaches(world, app)
     hotel, circle = make.member(hotels).id, f"category:{hotels.id}"
     petra = app.test_client().as_user(world["petra"])
     made = petra.post("/tasks/new", data=NEW | {"owner": circle}, follow_redirects=True)
-    assert "1 owner has no representative" in flashed(made, "warn")
+    assert "1 task owner has no representative" in flashed(made, "warn")
     assert list(db.session.scalars(select(Task.member_id).order_by(Task.id))) == [None, hotel]
 
 
@@ -106,7 +106,7 @@ def test_the_giver_sees_one_row_and_reminds_the_rest_once_a_day(world, app):
     assert leads_to(petra.get(f"/tasks/?owner=all&of={world['chamber']}"), f"/tasks/{parts[1]}")
     row = petra.post(f"/tasks/{key}/remind", data={"list": ""}, headers={"HX-Request": "true"})
     assert "1 owner will get a reminder" in row.text
-    assert "already been reminded" in flashed(petra.post(f"/tasks/{key}/remind", follow_redirects=True), "warn")
+    assert "already been sent" in flashed(petra.post(f"/tasks/{key}/remind", follow_redirects=True), "warn")
     assert mailed("Reminder") == [world["sofia"]]
 
 
@@ -211,7 +211,7 @@ def test_a_row_says_how_late_a_repeating_task_is_and_how_many_are_reminded(world
     task.due_on = TODAY - timedelta(days=4)
     key = task.id
     row = text_in(app.test_client().as_user(world["petra"]).get("/tasks/"), f"task-row-{key}")
-    assert [words in row for words in ("4 days", "Every month", "email to 1 owner")] == [True, True, True]
+    assert [words in row for words in ("4 days", "Every month", "email to 1 task owner")] == [True, True, True]
 
 
 def test_the_giver_sees_whose_part_was_declined_and_is_not_sent_to_find_another_owner(world):

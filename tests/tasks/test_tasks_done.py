@@ -130,7 +130,7 @@ def test_a_comment_reaches_the_other_side_and_no_other_member(world, app):
     assert sofia.post(f"/tasks/{task}/comments", data={"comment-note": "Mine too"}).status_code == 403
     assert "Half is done." in hana.get(f"/tasks/{task}").text
     assert "Half is done." not in sofia.get(f"/tasks/{task}").text
-    mail = db.session.scalars(select(Mail).where(Mail.subject.startswith("Comment on the task"))).one()
+    mail = db.session.scalars(select(Mail).where(Mail.subject.startswith("New comment on a task"))).one()
     assert mail.user_id == world["petra"]
 
 

@@ -144,7 +144,7 @@ def test_what_it_superseded_stands_again(house):
     day = clock.local_day(later.declared_at, ZONE)
     enter_act(house.staff, earlier, ActKind.SUPERSEDED, reason="New words", effective_on=day, by=later.number)
     assert states_on([earlier], day)[earlier.id][0] is DecisionState.SUPERSEDED
-    assert f"The replacement of decision {earlier.number} no longer applies." in annul(house, later)
+    assert f"Decision {earlier.number} is no longer treated as replaced." in annul(house, later)
     assert states_on([earlier], day)[earlier.id][0] is DecisionState.IN_FORCE
 
 
@@ -183,7 +183,7 @@ def test_who_was_to_take_a_seat_later_does_not(house):
         day = clock.local_day(decision.declared_at, ZONE)
         places = seat_elected(house.staff, decision, on=day + timedelta(days=20))
     told = annul(house, decision)
-    assert told.count("will not take the seat") == len(places) == 2
+    assert told.count("will not take up the seat") == len(places) == 2
     assert not list_seat_holders([place.seat.id for place in places], day + timedelta(days=20))
 
 

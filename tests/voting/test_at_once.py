@@ -97,7 +97,7 @@ def open_it(house):
 def test_a_text_is_not_revised_while_its_vote_opens(app, house):
     open_it(house)
     refused = meanwhile(app, lambda: revise(house))()
-    assert "the text can no longer be changed" in refused[0]
+    assert "You can no longer change this text, because voting on it has opened" in refused[0]
     vote, motion = db.session.get_one(Vote, house.vote), db.session.get_one(Motion, house.motion)
     assert vote.text == motion.text
 

@@ -120,8 +120,8 @@ def test_what_a_body_cannot_hold_is_refused_and_reserved_seats_are_copied(client
     db.session.commit()
     for change, said in (
         (HALF | {"tie": "casting_vote"}, "Nobody has a casting vote"),
-        ({"body": board, "proxies": "1"}, "Proxies are not allowed in a body made up of seats"),
-        ({"body": board, "electorate": "category:HOS"}, "Seats do not have a category"),
+        ({"body": board, "proxies": "1"}, "Proxies are not allowed in a board or any other body with individual seats"),
+        ({"body": board, "electorate": "category:HOS"}, "seats, voting cannot be limited to a category"),
         (
             {"purpose": "election", "weight_cap": "1/5"},
             "cannot cap a member&#39;s share of the votes in an election",
@@ -158,7 +158,7 @@ def test_the_preview_says_what_it_takes_and_writes_nothing(client, house):
     assert "18 of 23 members" in text_in(part, "simulation")
     assert "Quorum: at least 16 of 23 members." in part.text
     whole = client.post("/votes/rules/preview", data=filled(house))
-    assert "Effect with today's voters" in whole.text
+    assert "How this would work with the current voters" in whole.text
     assert db.session.scalars(db.select(RuleProfile)).all() == []
     broken = client.post("/votes/rules/preview", data=filled(house) | {"criteria-0-threshold": "often"}, headers=htmx)
     assert "Condition 1, Majority: Enter a share such as 2/3" in broken.text
@@ -225,7 +225,7 @@ def test_a_quorum_adopted_as_more_than_a_number_keeps_its_meaning_in_the_next_ve
 
 def test_what_it_says_names_a_method_that_cannot_fill_the_seats(client, house):
     typed = filled(house) | {"purpose": "election", "method": "schulze", "seats": "3"}
-    assert "This method fills only one seat." in client.post("/votes/rules/preview", data=typed).text
+    assert "This method can fill only one seat." in client.post("/votes/rules/preview", data=typed).text
 
 
 def test_a_rounded_share_is_asked_about_once(client, house):
@@ -286,7 +286,7 @@ def test_a_rule_for_elections_says_what_elections_use(client, house):
 
 def test_a_secret_rule_by_weight_is_refused_before_anybody_relies_on_it(client, house):
     refused = client.post("/votes/rules/new", data=filled(house, counting="weight", secrecy="secret"))
-    assert (refused.status_code, "In a secret vote each ballot must carry the same weight" in refused.text) == (
+    assert (refused.status_code, "In a secret vote, every ballot must carry the same weight" in refused.text) == (
         422,
         True,
     )
@@ -299,7 +299,7 @@ def test_the_preview_of_an_election_tells_its_quorum_and_no_majority(client, hou
     assert "3 seats to fill." in text
     assert "Quorum: at least 16 of 23 members." in text
     assert "Quorum: at least two thirds of the members must take part." in text
-    for of_a_motion in ("passes with", "smallest group", "abstaining"):
+    for of_a_motion in ("passes with", "Smallest group", "abstaining"):
         assert of_a_motion not in text
 
 
@@ -308,17 +308,17 @@ def test_the_preview_of_an_election_tells_its_quorum_and_no_majority(client, hou
     [
         ({"criteria-0-threshold": "often"}, "Enter a share such as 2/3 or 75 %."),
         ({"criteria-0-threshold": "50 % + 1"}, "choose “more than” and enter 1/2."),
-        ({"criteria-0-threshold": "0 %", "criteria-0-comparison": "at_most"}, "Enter a share above 0"),
+        ({"criteria-0-threshold": "0 %", "criteria-0-comparison": "at_most"}, "Enter a share that is greater than 0"),
         (
             {"criteria-0-threshold": "100 %", "criteria-0-comparison": "more_than"},
-            "A vote cannot require more than all the votes.",
+            "A rule cannot require more than 100 per cent of the votes.",
         ),
-        ({"criteria-0-threshold": "75"}, "75 would be more than the total. Did you mean 75 per cent?"),
-        ({"method": "irv", "seats": "3"}, "This method fills only one seat"),
+        ({"criteria-0-threshold": "75"}, "A share of 75 would be more than 100 per cent. Did you mean 75 per cent?"),
+        ({"method": "irv", "seats": "3"}, "This method can fill only one seat"),
         ({"method": "stv-scottish", "seats": "3", "reserve_II": "1"}, "Seats can be reserved only with plurality"),
         ({"criteria-0-threshold": ""}, "Enter the majority required."),
         ({"least_days": "20", "most_days": "10"}, "(20 days) is longer than the maximum (10 days)"),
-        ({"source": ""}, "Enter where this rule was adopted"),
+        ({"source": ""}, "Enter the document and article"),
         ({"seats": "3"}, "Choose an election method"),
         ({"name": ""}, "Name: fill in this field."),
         ({"criteria-1-threshold": "1/2"}, "Condition 2, Majority calculated from: "),
@@ -391,7 +391,7 @@ def test_a_cap_that_trims_stands_in_the_rule_and_in_the_next_version_of_the_form
     profile = find_newest_profile("statutes")
     # Members with 4 of 58 votes are above a twentieth: member_cap would have refused the rule, and every vote with it.
     assert parse_rule(rule_data(profile)).weight_cap == Fraction(1, 20)
-    assert "No voter counts for more than 5 % of the votes present" in client.get("/votes/rules").text
+    assert "No voter can account for more than 5 % of the votes present" in client.get("/votes/rules").text
     assert fields_of(client.get("/votes/rules/new?code=statutes"))["weight_cap"] == "5 %"
 
 
@@ -409,6 +409,6 @@ def test_figures_of_a_part_that_is_off_are_not_dropped_silently(client, house, f
     off = {"has_second_call": "", "second_call_opening_days": "14", "second_call_quorum-0-share": ""}
     typed = filled(house, colleges_threshold="1/2", **off)
     refused = client.post("/votes/rules/new", data=typed | figure)
-    assert (refused.status_code, "These fields apply only when" in refused.text) == (422, True)
+    assert (refused.status_code, "Some fields apply only when" in refused.text) == (422, True)
     assert client.post("/votes/rules/new", data=typed).status_code == 303
     assert terms_of(find_newest_profile("statutes")).second_call is None

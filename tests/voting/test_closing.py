@@ -180,7 +180,7 @@ def test_a_vote_after_a_missed_quorum_asks_to_vote_again(cluster):
         work()
         mail = Mailbox().one("vote", to=voter.email)
         assert mail.subject == f"Vote again: {TITLE}"
-        mail.says("Too few people voted last time.")
+        mail.says("Too few people voted last time to reach the quorum.")
         assert has(voter.client().get(f"/votes/{vote_id}"), "held-again")
         assert leads_to(voter.client().get(f"/votes/{first_id}"), f"/votes/{vote_id}")
         assert "held again" in text_in(cluster.secretary.client().get(f"/votes/{vote_id}"), "chat-message")

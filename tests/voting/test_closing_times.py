@@ -15,7 +15,7 @@ from tests.support import votes as story
 from tests.support.pages import notices
 
 pytestmark = [pytest.mark.ci, pytest.mark.usefixtures("lite_app", "at_d")]
-FAR = "The vote would be open for "
+FAR = "The vote would stay open for "
 
 
 @pytest.fixture
@@ -33,7 +33,7 @@ def test_an_extension_is_looked_at_before_anybody_is_told(office):
     address, before = f"/votes/{vote_id}/extension", get_vote(vote_id).closes_at
     slip = {"closes_on": "2027-03-15", "closes_at": "16:00", "reason": "The network was down."}
     shown = staff.post(f"{address}/check", data=slip)
-    assert (shown.status_code, f"{FAR}115 more days" in shown.text) == (200, True)
+    assert (shown.status_code, f"{FAR}another 115 days" in shown.text) == (200, True)
     assert get_vote(vote_id).closes_at == before
     again = staff.post(f"{address}/check", data=slip | {"again": "1"}).text
     assert ('value="2027-03-15"' in again, 'value="16:00"' in again, "The network was down.<" in again) == (True,) * 3
@@ -85,7 +85,7 @@ def test_the_check_says_who_has_no_vote_for_arrears_and_how_far_the_bank_is_read
     factories.add(BankStatement(import_id=file.id, account_id=account.id, last_day=date(2026, 3, 3)))
     shown.append(staff.post(f"/votes/{vote}/check", data={"closes_on": "2026-12-04"}).text)
     assert all("1 member cannot vote: dues are overdue" in text for text in shown)
-    assert "Before this vote opens, the payment must be recorded" in shown[0]
+    assert "The member can take part only if its payment is recorded" in shown[0]
     assert "No bank statement has been imported" in shown[0]
     assert "Tue 3 Mar 2026" in notices(shown[1], "warn")
 

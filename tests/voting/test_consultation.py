@@ -53,7 +53,7 @@ def test_all_who_were_asked_hear_of_a_withdrawal_and_nothing_of_ballots(house, c
     page = clerk.post("/votes/1/withdraw", data={"reason": "A new draft follows."}, follow_redirects=True)
     assert "counted" not in flashed(page) + text_in(page, "withdrawn")
     box.one("vote-withdrawn", to=house.voter).says("before it opened", "A new draft follows.")
-    box.one("vote-withdrawn", to=house.asked).says("does not need to comment further", "A new draft follows.")
+    box.one("vote-withdrawn", to=house.asked).says("No further comments are needed", "A new draft follows.")
     assert box.take("vote-withdrawn") == []
 
 

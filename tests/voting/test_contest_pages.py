@@ -75,7 +75,7 @@ def test_the_form_prepares_an_election_and_the_candidates_answer(lite_app, house
     more = client.post("/votes/options/new", data=sent | {"more": "1"})
     assert (more.status_code, more.text.count('name="options-9-label"')) == (200, 1)
     refused = client.post("/votes/options/new", data=sent | {"reserve_II": "3"})
-    assert (refused.status_code, "3 seats are reserved" in refused.text) == (422, True)
+    assert (refused.status_code, "You have reserved 3 seats" in refused.text) == (422, True)
     answer = client.post("/votes/options/new", data=sent)
     assert answer.status_code == 303
     vote_id = int(answer.location.rsplit("/", 1)[1])
@@ -266,7 +266,7 @@ def test_who_is_nominated_finds_it_at_home_until_it_has_answered(app, house):
 def test_an_election_says_nothing_of_marks_and_lots_before_there_are_any(app, house):
     vote = material.prepare(house, material.board_election(house), answered=False)
     said = staff(app, house).get(f"/votes/{vote.id}").text
-    assert ("up to 0 options" in said, "by lots, which are drawn and published when the vote opens" in said) == (
+    assert ("up to 0 options" in said, "made and published when the vote opens" in said) == (
         False,
         True,
     )

@@ -87,7 +87,7 @@ def test_an_unfilled_reserved_seat_is_vacant_and_never_filled_from_another_colle
 
 def test_only_the_college_votes_and_the_others_are_told_why(house):
     vote = material.opened(house, material.board_election(house))
-    with pytest.raises(NotAllowedError, match="Only members of college II vote"):
+    with pytest.raises(NotAllowedError, match="Voting is limited to members of college II"):
         mark(house, vote, "M01", MARSH)
     assert turnout_of(vote).heads_entitled == len(material.COLLEGE_II)
 
@@ -288,7 +288,7 @@ def test_faults_are_told_before_anything_is_written(house):
         material.prepare(house, material.board_election(house, reserved={"II": 5}))
     vote = material.opened(house, material.board_election(house))
     assert vote.kind is VoteKind.OPTIONS
-    with pytest.raises(RuleBrokenError, match="cannot be changed"):
+    with pytest.raises(RuleBrokenError, match="can no longer be changed"):
         revise_contest(house.staff, vote, material.board_election(house))
 
 

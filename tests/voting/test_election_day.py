@@ -155,7 +155,7 @@ def test_the_body_and_the_winner_are_told_that_the_seat_was_declined(board):
     decline_seat(board.staff, decision, "Ada", move_up=True)
     for name in ("Bo", "Ada"):
         mail = box.one("seat-declined", to=board.people[name].email)
-        assert mail.items == ["- Ada was elected, but has declined the seat.", "- Cy takes the seat instead."]
+        assert mail.items == ["- Ada was elected, but has declined the seat.", "- Cy will take the seat instead."]
     assert "ended" not in kinds_sent(board, "Ada")
 
 

@@ -279,7 +279,7 @@ def test_a_vote_that_is_held_again_has_one_file(votes):
     papers = db.select(Attachment.sha256).filter_by(on_id=get_vote(votes.id).motion_id)
     assert db.session.scalars(papers).all() == [hash_of(revised)]
     call = votes.call()
-    call.says("Doctor on call · X · X", "can miss changes in tables")
+    call.says("Doctor on call · X · X", "may miss changes in tables")
     call.never_says("SHA-256", "has not changed")
 
 
@@ -302,7 +302,7 @@ def test_voters_hear_of_an_amendment_and_of_another_file_and_can_read_both_files
         assert compared == "words"
         assert [votes.member.get(each.removesuffix("/read")).data for each in (old, new)] == [noticed, revised]
         assert "Ten" in text_in(votes.member.get(new), "main")
-    call.says("*Ten* years, <b>not</b> five.", "Doctor on call · — · X", "can miss changes in tables")
+    call.says("*Ten* years, <b>not</b> five.", "Doctor on call · — · X", "may miss changes in tables")
 
 
 @pytest.mark.parametrize(("times", "is_folded"), [(1, False), (100, True)])
@@ -406,7 +406,7 @@ def test_an_amendment_says_when_it_was_made_to_another_file(votes):
         assert "data-to-earlier-file" in votes.office.get(undecided).text
         step = f"/votes/{key_in(press(votes.cluster.secretary, f'{undecided}/vote'))}"
         answer = votes.office.post(f"{step}/open", data=ticked_for(step) | {"closes_on": "2026-12-20"})
-        assert "notice of the vote on that document again" in refusal(answer)
+        assert "notice for the vote on that document" in refusal(answer)
         assert leads_to(answer, f"{votes.page}/notice")
         assert in_cluster_language(TO_EARLIER_FILE) in text_in(votes.office.get(step), "proposal")
         votes.announce()

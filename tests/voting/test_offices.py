@@ -54,7 +54,7 @@ def test_officers_elected_one_by_one_get_their_own_offices(board):
     assert chair.role is Role.CHAIR
     assert is_elected_term(chair)
     assert appointment_text(chair) == "Board (chair)"
-    assert "Office to fill: Treasurer (Board)." in loads(find_certificate(decision.id).document)["sentences"]
+    assert "Office to be filled: Treasurer (Board)." in loads(find_certificate(decision.id).document)["sentences"]
 
 
 def test_an_election_goes_by_the_kind_of_a_seat_and_not_by_its_name(board):
@@ -96,7 +96,7 @@ def test_an_ordinary_seat_waits_only_for_an_office_that_ends_soon(board, days_le
 
 
 def test_an_office_is_one_seat(board):
-    with pytest.raises(InputError, match="An office has only one seat"):
+    with pytest.raises(InputError, match="An office can be held by only one person"):
         board.prepare("Chair", "Ada", "Bo", seats=2)
 
 
@@ -128,7 +128,7 @@ def test_a_winner_whose_term_is_to_come_counts_for_elections_and_appointments(bo
     board.elect("Chair", "Ada", "Cy")
     assert board.elect("Treasurer", "Abe", "Cy").outcome != "elected"
     treasurer = board.seats["Treasurer"]
-    with pytest.raises(RuleBrokenError, match="Member M01 already has Chair"):
+    with pytest.raises(RuleBrokenError, match="Member M01 already holds Chair"):
         appoint(board.staff, board.people["Abe"], Capacity.SEAT, Role.SEAT, valid_from=today_here(), seat_id=treasurer)
 
 
@@ -236,7 +236,7 @@ def test_an_office_is_not_filled_again_while_its_winner_waits(board):
 def test_a_winner_begins_earlier_if_the_holder_has_left(board):
     holder = board.sit("Bo", "Chair", days_left=300)
     decision = board.elect("Chair", "Ada", "Cy")
-    with pytest.raises(RuleBrokenError, match="Ada is due to take the seat Chair"):
+    with pytest.raises(RuleBrokenError, match="Ada is due to take up the seat “Chair"):
         board.open(board.prepare("Chair", "Abe", "Cy"))
     end_appointment(board.staff, holder)
     seat_one(board.staff, decision, "Ada", seat_id=None)
@@ -257,10 +257,11 @@ def test_two_elections_are_not_open_at_once_if_their_results_could_clash(board, 
 
 def test_the_particulars_stay_as_they_were_and_every_round_has_its_ballots(board):
     first = board.open(board.prepare("Chair", "Ada", "Bo", "Cy"))
-    assert rules_of(get_contest(first.id))[0] == "Approval: choose several."
+    assert rules_of(get_contest(first.id))[0] == "Approval voting: choose several."
     board.decide(first, "Ada", "Ada", "Bo", "Bo", "Cy")
     run_off = board.open(find_further(first))
-    assert rules_of(get_contest(run_off.id))[0] == "Approval: choose several, most votes wins."
+    method = rules_of(get_contest(run_off.id))[0]
+    assert method == "Approval voting: each voter can choose several options, and those with the most votes win."
     decision = board.decide(run_off, "Ada", "Ada", "Bo", "", "")
     result = loads(decision.result)
     assert remarks(result["count"], result["ballots"]) == ["Ballots: 3 valid, 2 blank, 0 invalid."]
@@ -309,7 +310,7 @@ def test_the_form_names_the_office(lite_app, board):
     db.session.commit()
     address = staff.post("/votes/options/new", data=typed).location
     prepared = staff.get(address).text
-    assert "Office to fill: Chair (Board)." in prepared
+    assert "Office to be filled: Chair (Board)." in prepared
     assert "after Cy&#39;s term ends" in prepared
 
 
@@ -344,7 +345,7 @@ def test_ballot_result_and_certificate_name_the_office(lite_app, board):
     voter = lite_app.test_client().as_user(board.house.delegates["M05"].id)
     db.session.commit()
     ballot = voter.get(f"/votes/{running}").text
-    assert "Office to fill: Chair (Board)." in ballot
+    assert "Office to be filled: Chair (Board)." in ballot
     assert "If elected, Bo will give up the seat Treasurer." in ballot
     for page in ("", "/certificate"):
-        assert "Office to fill: Treasurer (Board)." in voter.get(f"/votes/{decided}{page}").text
+        assert "Office to be filled: Treasurer (Board)." in voter.get(f"/votes/{decided}{page}").text

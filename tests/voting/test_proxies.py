@@ -89,7 +89,7 @@ def test_the_principals_own_ballot_replaces_the_proxys_and_not_the_other_way_rou
     cast_by_proxy(house.delegate("M02"), vote.id, proxy, NO)
     cast_by_proxy(house.delegate("M02"), vote.id, proxy, ABSTAIN)
     cast_ballot(house.delegate("M01"), vote, YES)
-    with pytest.raises(RuleBrokenError, match="has voted directly"):
+    with pytest.raises(RuleBrokenError, match="has cast its own vote"):
         cast_by_proxy(house.delegate("M02"), vote.id, proxy, NO)
     assert ballots(vote) == {"M01": YES}
 
@@ -99,7 +99,7 @@ def test_the_cap_names_which_and_how_many():
     house = story.found(members=["M01", "M02", "M03"], weights=False)
     vote = opened(house, cap=1)
     given(house, vote, "M01", "M03")
-    with pytest.raises(RuleBrokenError, match="Delegate M03 already holds a proxy for: M01"):
+    with pytest.raises(RuleBrokenError, match="Delegate M03 already holds a proxy for M01"):
         given(house, vote, "M02", "M03")
     none = opened(house, cap=0)
     with pytest.raises(RuleBrokenError, match="does not allow proxies"):
@@ -117,14 +117,14 @@ def test_the_cap_counts_what_was_accepted_before_whatever_was_given_first(app):
     cast_by_proxy(holder, votes[1].id, second, YES)
     with clock.frozen_at(clock.now() + timedelta(minutes=1)):
         answer_proxy(holder, first, accept=True)
-        with pytest.raises(RuleBrokenError, match="holds a proxy for: M02"):
+        with pytest.raises(RuleBrokenError, match="holds a proxy for M02"):
             cast_by_proxy(holder, votes[1].id, first, YES)
         cast_by_proxy(holder, votes[0].id, first, YES)
     assert ballots(votes[1]) == {"M02": YES}
     addresses = [f"/votes/{vote.id}" for vote in votes]
     page = app.test_client().as_user(holder.user_id, f"member:{holder.member_id}").get
     told = [
-        "You cannot vote on behalf of this member: you are already voting on behalf of M02" in page(address).text
+        "You cannot vote on behalf of this member. You are already voting on behalf of M02" in page(address).text
         for address in addresses
     ]
     assert told == [False, True]
@@ -150,7 +150,7 @@ def test_what_stands_under_a_revoked_proxy_counts_against_the_cap(monkeypatch):
     for vote, cast in casts.items():
         cast(first)
         revoke_proxy(house.delegate("M13"), first)
-        with pytest.raises(RuleBrokenError, match="holds a proxy for: M13"):
+        with pytest.raises(RuleBrokenError, match="holds a proxy for M13"):
             given(house, vote, "M16", "M17")
         # The member may put its vote into the same hands again.
         first = given(house, vote, "M13", "M17", whole_meeting=True)
@@ -162,7 +162,7 @@ def test_what_stands_under_a_revoked_proxy_counts_against_the_cap(monkeypatch):
     answer_proxy(holder, second, accept=True)
     casts.pop(named)(second)
     for cast in casts.values():
-        with pytest.raises(RuleBrokenError, match="holds a proxy for: M13"):
+        with pytest.raises(RuleBrokenError, match="holds a proxy for M13"):
             cast(second)
 
 
@@ -193,7 +193,7 @@ def test_a_proxy_for_the_meeting_does_not_stand_beside_one_for_a_vote_of_it():
 def test_refused_for_whoever_has_no_vote_and_for_a_recused_holder():
     house = story.found(members=["M01", "M02", "M03", "M19"], weights=False)
     vote = opened(house, cap=3, recusals={"M03": "supplier"})
-    with pytest.raises(RuleBrokenError, match="Member M19 cannot vote here"):
+    with pytest.raises(RuleBrokenError, match="Member M19 cannot take part in this vote"):
         given(house, vote, "M19", "M01")
     with pytest.raises(RuleBrokenError, match="Member M03 cannot vote"):
         given(house, vote, "M03", "M01")
@@ -315,7 +315,7 @@ def test_between_options_as_on_motions():
         lines = {elector.code: holder for elector, _text, holder, _voter in list_named_contents(vote)}
     assert lines == {"M13": "Delegate M16", "M16": None, "M17": None}
     contests.mark(house, vote, "M13", "Elena Marsh")
-    with pytest.raises(RuleBrokenError, match="has voted directly"):
+    with pytest.raises(RuleBrokenError, match="has cast its own vote"):
         mark_by_proxy(holder, vote.id, proxy, first)
 
 
@@ -327,11 +327,11 @@ def test_a_secret_ballot_is_sealed_for_the_member_and_says_nothing_of_its_proxy(
     first, second = accepted(house, vote, "M01", "M02"), accepted(house, vote, "M03", "M01")
     cast_by_proxy(house.delegate("M02"), vote.id, first, NO)
     cast_by_proxy(house.delegate("M01"), vote.id, second, NO)
-    with pytest.raises(RuleBrokenError, match="does not allow changes"):
+    with pytest.raises(RuleBrokenError, match="does not allow it to be changed"):
         cast_by_proxy(house.delegate("M02"), vote.id, first, YES)
     # Final is what the member cast, not what was cast for it.
     secret.cast(house, vote, "M01", "yes")
-    with pytest.raises(RuleBrokenError, match="does not allow changes"):
+    with pytest.raises(RuleBrokenError, match="does not allow it to be changed"):
         secret.cast(house, vote, "M01", "no")
     receipt, code = find_own_receipt(house.delegate("M03"), vote.id)
     assert (receipt.rank, code) == (PROXY, "M03")

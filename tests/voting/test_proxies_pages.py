@@ -42,7 +42,7 @@ def test_the_pages_give_accept_and_vote_by_proxy(app):
     assert giver.post(f"{address}/proxies/new", data=form | {"document": ""}).status_code == 422
     assert giver.post(f"{address}/proxies/new", data=form).status_code == 303
     assert "Member M01" in to_do(holder.get("/"))["/votes/proxies"]
-    assert tags(holder.get("/votes/proxies"), "carried") == ["warn"], "not answered yet"
+    assert tags(holder.get("/votes/proxies"), "carried") == ["warn"], "not responded to yet"
     assert other.post("/votes/proxies/1/answer", data={"answer": "accept"}).status_code == 403
     assert holder.post("/votes/proxies/1/answer", data={"answer": "accept"}).status_code == 303
     assert "By proxy for Member M01" in holder.get(address).text
@@ -54,7 +54,7 @@ def test_the_pages_give_accept_and_vote_by_proxy(app):
     assert holder.get(address).text.count("You voted") == 2
     # The member may still vote itself, and its proxy then stands behind it.
     assert giver.post(f"{address}/ballots", data={"choice": "abstain"}).status_code == 303
-    assert "The member has voted directly" in holder.get(address).text
+    assert "The member has cast its own vote" in holder.get(address).text
     assert holder.post(f"{address}/proxies/1/ballots", data={"choice": "no"}).status_code == 409
     rows = db.session.execute(db.select(Elector.code, Ballot.choice).join(Ballot)).all()
     assert dict(map(tuple, rows)) == {"M01": ABSTAIN, "M02": YES}

@@ -46,7 +46,7 @@ def test_a_used_rule_is_corrected_and_stays_provable(demo_app, at_d):
         "/decisions/2026-001",
     ):
         assert NEW in clerk.get(page).text, page
-    assert f"It was “{original}”" in clerk.get(f"/votes/rules/{rule.id}").text
+    assert f"It was previously “{original}”" in clerk.get(f"/votes/rules/{rule.id}").text
     assert find_last_payload("rule.name_corrected")["with"]["before"] == {"name": original}
     assert NEW not in "".join(db.session.scalars(select(Certificate.document)))
     seal_all()

@@ -154,7 +154,7 @@ def test_opening_asks_for_the_key_first(house):
     with pytest.raises(RuleBrokenError, match="Choose the key holders first"):
         story.open_now(house, vote)
     name_holders(house.staff, vote, [house.staff.user_id], needed=1)
-    with pytest.raises(RuleBrokenError, match="a passphrase is needed from"):
+    with pytest.raises(RuleBrokenError, match="must set a passphrase"):
         story.open_now(house, vote)
     set_passphrase(house.staff, vote, derive_key(PASSPHRASE))
     story.open_now(house, vote)
@@ -179,7 +179,7 @@ def test_naming_holders_again_keeps_who_is_ready(house):
 @pytest.mark.parametrize(
     ("rule", "given", "why"),
     [
-        (story.BUDGET, {"counting": "weight"}, "each ballot must carry the same weight"),
+        (story.BUDGET, {"counting": "weight"}, "every ballot must carry the same weight"),
         (story.STANDARD, {}, "colleges are counted separately"),
         (story.simple(tie="casting_vote"), {"body": "board"}, "a secret ballot cannot show"),
     ],

@@ -47,7 +47,7 @@ def test_one_person_raises_one_hand(app, house):
         mark_rest(house["staff"], db.session.get(Meeting, room.meeting), Presence.PRESENT)
         db.session.commit()
     hands = room.opened()
-    assert "Hana is already voting on behalf of Clinic M01. Somebody else must vote here" in hands
+    assert "Hana is already voting on behalf of Clinic M01. Somebody else must cast this vote" in hands
     [poll] = re.findall(r'hx-get="([^"]+/count)"', hands)
     with room.at():
         assert "Hana is already" in app.test_client().as_user(house.people["petra"]).get(poll, headers=SWAP).text

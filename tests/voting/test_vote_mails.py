@@ -164,7 +164,7 @@ def test_an_alternate_is_told_without_ballots_and_a_later_day_is_named(house):
     (mail,) = to(alternate, "You now act")
     assert "ballot-link" not in mail.text
     (mail,) = to(later, "From Mon")
-    assert mail.subject == "From Mon 4 Jan 2027 you will act for Member M02 (dues contact)"
+    assert mail.subject == "You will act for Member M02 (dues contact) from Mon 4 Jan 2027"
 
 
 def test_who_is_recused_by_hand_can_be_told_before_the_vote_opens(app, house):
@@ -190,7 +190,7 @@ def test_who_is_recused_by_hand_is_told_and_who_knew_is_not_told_again(house):
     story.open_now(house, vote, recusals={"M02": "sells the land"})
     (mail,) = to(house.delegates["M02"])
     assert mail.subject == f"You cannot vote (conflict of interest): {TITLE}"
-    assert "Member M02 cannot vote on this: conflict of interest. Reason: sells the land." in mail.text
+    assert "Member M02 cannot vote on this item because of a conflict of interest. Reason: sells the land." in mail.text
     assert "help@example.org" in mail.text
     assert [mail.subject for mail in to(house.delegates["M17"])] == [f"You cannot vote (conflict of interest): {TITLE}"]
     assert to(house.delegates["M01"]) == []

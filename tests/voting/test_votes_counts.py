@@ -243,7 +243,7 @@ def test_f04d_a_public_member_needs_time_for_its_mandate():
     vote = story.prepare(house, profile)
     with pytest.raises(
         RuleBrokenError,
-        match="at least 30 days, because these members need a resolution of their own governing body: M20",
+        match="at least 30 days, because these members need a resolution from their own governing body: M20",
     ):
         story.open_now(house, vote, days=10)
     story.open_now(house, vote, days=30)
@@ -338,7 +338,7 @@ def test_text_is_fixed_once_a_vote_on_it_has_opened():
     assert motion.text == "Line\nend"
     story.open_now(house, vote)
     assert (vote.text, vote.text_hash) == (motion.text, sha256_hex(b"Line\nend"))
-    with pytest.raises(RuleBrokenError, match="can no longer be changed"):
+    with pytest.raises(RuleBrokenError, match="can no longer change this text"):
         revise_motion(house.staff, motion, title="A", text="B", mover="C", subjects=[])
 
 

@@ -124,7 +124,7 @@ def test_nobody_votes_by_what_the_list_proposes(room):
     assert " checked" not in hands
     refused = room.post("/close", hands, **{hand(hands, "Board: Clinic M02"): "no"})
     assert refused.status_code == 422
-    assert "No answer yet: Board: Clinic M01." in refused.text
+    assert "No vote has been entered for: Board: Clinic M01." in refused.text
     assert refused.text.count(" checked") == 1
     room.post("/close", room.post("/close", refused.text, others="yes").text)
     result = loads(room.decision().result)["criteria"][0]
@@ -202,7 +202,7 @@ def test_whoever_comes_in_meanwhile_is_not_taken_for_a_yes(room):
     room.mark("Irene", Mark.HERE)
     refused = room.post("/close", hands)
     assert refused.status_code == 422
-    assert "No answer yet: Board: independent chair" in refused.text
+    assert "No vote has been entered for: Board: independent chair" in refused.text
     room.post("/close", refused.text, **{hand(refused.text, "Board: independent chair"): "yes"})
     assert loads(room.decision().result)["criteria"][0]["yes"] == "3"
 
@@ -221,13 +221,14 @@ def test_a_rule_that_needs_days_says_how_to_proceed(room):
         db.session.commit()
     refused = room.post("", room.get().text, room="hands")
     assert refused.status_code == 422
-    assert "open for at least 7 days, so it cannot be decided in the meeting. Open it from its own page" in refused.text
+    assert "open for at least 7 days, so it cannot be decided in the meeting. Go to the vote" in refused.text
     assert "Choose between two offers." in refused.text
     assert db.session.scalar(db.select(db.func.count()).select_from(Vote)) == 0
 
 
 @pytest.mark.parametrize(
-    ("days", "late", "refused"), [(10, False, ""), (11, False, "The rule requires 11 days"), (10, True, "notice")]
+    ("days", "late", "refused"),
+    [(10, False, ""), (11, False, "The rule requires 11 days"), (10, True, "notice")],
 )
 def test_the_call_of_the_meeting_gives_notice_of_what_stood_in_it(room, days, late, refused):
     """The meeting was called ten days before; an item that came up in the room had no notice at all."""
@@ -238,7 +239,7 @@ def test_the_call_of_the_meeting_gives_notice_of_what_stood_in_it(room, days, la
         db.session.commit()
     answer = room.post("", room.get().text, room="hands")
     assert (answer.status_code, refused in answer.text) == (422 if refused else 200, True)
-    assert ("It cannot be decided today" in answer.text) is bool(refused)
+    assert ("This matter cannot be decided today" in answer.text) is bool(refused)
 
 
 def test_without_scripts_each_step_is_a_page(room):
@@ -371,7 +372,7 @@ def test_whoever_has_to_confirm_interests_first_raises_no_hand(room):
         confirm(room.house["hana"])
         db.session.commit()
     hands = room.opened()
-    assert "Has not confirmed their interests this year" in hands
+    assert "has not confirmed their interests this year" in hands
     room.post("/close", hands)
     result = loads(room.decision().result)
     assert (result["quorum"][0]["took_part"], result["criteria"][0]["yes"]) == ("2", "1")

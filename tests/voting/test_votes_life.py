@@ -151,14 +151,14 @@ def test_a_statutes_vote_of_ten_days_is_refused_because_M20_needs_thirty(house):
     vote = story.prepare(house, mandated(house))
     with pytest.raises(
         RuleBrokenError,
-        match="at least 30 days, because these members need a resolution of their own governing body: M20",
+        match="at least 30 days, because these members need a resolution from their own governing body: M20",
     ):
         story.open_now(house, vote, days=10)
 
 
 def test_its_ballot_needs_the_number_of_the_resolution(house):
     vote = story.open_now(house, story.prepare(house, mandated(house)), days=30)
-    with pytest.raises(InputError, match="resolution of its own governing body"):
+    with pytest.raises(InputError, match="resolution from its own governing body"):
         cast_ballot(house.delegate("M20"), vote, YES)
     cast_ballot(house.delegate("M20"), vote, YES, mandate="2026/118")
     cast_ballot(house.delegate("M20"), vote, NO)  # replacing keeps the number
@@ -225,7 +225,7 @@ def test_a_vote_not_opened_in_time_expires(house):
 def test_notice_and_bounds_count_the_days_the_rule_names(house):
     days = terms(notice_days=5, day_kind="working", least_days=3, most_days=8)
     vote = story.prepare(house, story.adopt(house, story.simple(), terms=days))
-    with pytest.raises(RuleBrokenError, match="requires notice"):
+    with pytest.raises(RuleBrokenError, match="requires you to give notice"):
         story.open_now(house, vote)
     announce_vote(house.staff, vote)  # a Friday
     now = clock.now()
@@ -234,7 +234,7 @@ def test_notice_and_bounds_count_the_days_the_rule_names(house):
     with clock.frozen_at(now + timedelta(days=7)):
         with pytest.raises(InputError, match="at least 3 working days"):
             story.open_now(house, vote, days=4)
-        with pytest.raises(InputError, match="at most 8 working days"):
+        with pytest.raises(InputError, match="more than 8 working days"):
             story.open_now(house, vote, days=14)
         story.open_now(house, vote, days=7)
 
@@ -294,7 +294,7 @@ def test_an_officer_certifies_and_the_clock_does_not(house):
         assert find_decision_of(vote.id) is None
         assert stage_of(get_vote(vote.id), clock.now()) is Stage.TALLIED
         assert declare_due() == 0
-        with pytest.raises(RuleBrokenError, match="has changed since you saw it"):
+        with pytest.raises(RuleBrokenError, match="has changed since you last saw it"):
             declare(house.staff, vote, seen="0" * 64)
         decision = declare(house.staff, vote)
     certificate = find_certificate(decision.id)

@@ -107,7 +107,7 @@ def test_days_for_a_resolution_are_proposed_and_no_slip(lite_app, house):
     key, client = story.prepare(house, profile).id, sign_in(lite_app, house, "staff")
     assert "The rule suggests 30 days." in client.get(f"/votes/{key}/opening").text
     last = clock.now().date() + timedelta(days=30)
-    assert "The vote would be open for" not in client.post(f"/votes/{key}/check", data={"closes_on": str(last)}).text
+    assert "The vote would stay open for" not in client.post(f"/votes/{key}/check", data={"closes_on": str(last)}).text
 
 
 def test_notice_opens_the_discussion_and_a_date_ends_it(lite_app, house):
@@ -229,7 +229,7 @@ def test_an_election_without_quorum_is_held_again_and_what_hinders_it_is_told(li
         open_due_calls()
         assert "The options have changed" in staff.get(f"/votes/{further}").text
         assert f"/votes/{further}" in to_do(staff.get("/"))
-        with pytest.raises(RuleBrokenError, match="requires notice"):
+        with pytest.raises(RuleBrokenError, match="requires you to give notice"):
             story.open_now(attached(house), get_vote(further))
         revise_contest(office, get_vote(further), draft)
         opened = story.open_now(attached(house), get_vote(further))
@@ -272,5 +272,5 @@ def test_the_check_before_opening_names_seat_holders_who_have_not_accepted(app, 
     address = f"/votes/{meetings.vote_on(board, opened=False).id}/check"
     petra = app.test_client().as_user(board.people["petra"])
     said = text_in(petra.post(address, data={"closes_on": "2026-12-10"}), "main")
-    assert "1 seat holder has not accepted yet" in said
-    assert "once they have accepted: Owen." in said
+    assert "1 seat holder has not accepted their seat yet" in said
+    assert "once they accept their seats: Owen." in said

@@ -132,7 +132,7 @@ def test_locked_ballots_say_the_cause_and_the_way_out(lite_app, house):
         "Ask the secretariat": door(house, "M19"),
         "Only the voting representative or a deputy can vote": (contact.id, f"member:{house.members['M01'].id}"),
         "on the day this vote opened": (late.id, f"member:{joined.id}"),
-        "You cannot take part in this vote. Only": (chair.id, f"seat:{seat.id}"),
+        "You cannot take part in this vote. It is open only": (chair.id, f"seat:{seat.id}"),
     }
     address = f"/votes/{vote.id}"
     for sentence, who in told.items():
@@ -166,7 +166,7 @@ def test_after_closing_any_get_shows_the_result_whatever_a_job_did(lite_app, hou
         assert "You voted in favour" in page
         page = reader(lite_app, people["M01"]).get(f"/votes/{vote_id}/count").text
         assert "48 for out of" in page
-        assert "Closed, not declared" in reader(lite_app, people["M01"]).get("/votes/?view=closed").text
+        assert "Closed, awaiting declaration" in reader(lite_app, people["M01"]).get("/votes/?view=closed").text
         file = reader(lite_app, people["auditor"]).get(f"/votes/{vote_id}/count-file")
         read = parse_motion(json.loads(file.data))
         assert count_motion(read.rule, read.electors).outcome == "adopted"

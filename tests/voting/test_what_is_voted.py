@@ -165,7 +165,9 @@ def test_nor_does_a_repeated_copy_of_it(house, rule_vote, repeats):
 def test_a_vote_on_a_rule_in_the_sentences_of_an_earlier_release_still_opens(house, rule_vote):
     old_ending = "in good standing on the record date."
     text, replaced = re.subn(
-        r"(Who can vote \(.+\): .+) that are eligible when voting opens\.", rf"\1 {old_ending}", rule_vote.motion.text
+        r"Voters (\(.+\): .+) that are eligible when voting opens\.",
+        rf"Who can vote \1 {old_ending}",
+        rule_vote.motion.text,
     )
     assert replaced == 1
     rule_vote.motion.text = text
@@ -387,7 +389,7 @@ def test_the_board_does_not_replace_the_tariff_that_the_assembly_adopted(house, 
     clerk.post(f"/votes/tariffs/{save_draft(house.staff, tariff(5000), from_year=2027).id}")
     reread(house)
     change_profile(house.staff, newest(Vote), find_profile_in_force("ordinary-board", LATER))
-    with pytest.raises(RuleBrokenError, match="Only the same body"):
+    with pytest.raises(RuleBrokenError, match="only the body"):
         story.open_now(house, newest(Vote))
 
 
@@ -461,7 +463,7 @@ def election(house, monkeypatch):
 
 def test_no_candidate_is_the_only_key_holder(house, election):
     secrets.locked_up(house, election, [house.delegate("M13"), house.delegate("M17")])
-    with pytest.raises(RuleBrokenError, match="Only candidates"):
+    with pytest.raises(RuleBrokenError, match="All the key holders for this election are candidates"):
         story.open_now(house, election)
     story.open_now(house, secrets.locked_up(house, election, [house.delegate("M13"), house.staff], needed=2))
 
@@ -478,7 +480,7 @@ def test_a_key_holder_who_leaves_is_noticed_and_can_still_open_the_ballots(app, 
     warned = db.session.scalars(db.select(Mail.user_id).where(Mail.key.startswith("duties:"))).all()
     assert set(warned) == {holder.user_id, staff.user_id}
     reread(house)
-    with pytest.raises(RuleBrokenError, match="Holds a key"):
+    with pytest.raises(RuleBrokenError, match="is needed to open the ballots"):
         confirm_erasure(secrets.trustees("Rui")[0], request_erasure(staff, house.delegates["M13"], reason="Letter"))
     with clock.frozen_at(closing):
         gone = app.test_client().as_user(holder.user_id)

@@ -52,7 +52,7 @@ def press(client, page, field, position):
         ("0095-03-24", "Did you mean 1995?", ["1995-03-24"]),
         ("20255-03-24", "Did you mean 2025?", ["2025-03-24"]),
         ("2205-03-24", "Did you mean 2025?", ["2025-03-24", "2205-03-24"]),
-        ("1448-03-24", "Hijri year, which began in 2026", ["1448-03-24"]),
+        ("1448-03-24", "Hijri year that began in 2026", ["1448-03-24"]),
         ("0777-03-24", "Check the date", []),
     ],
 )

@@ -56,7 +56,7 @@ def assign_cost(actor: Actor, leg_id: int, use: Use) -> Booking:
     """Say which line or order a cost was for. That can be changed until the cost is in a department's statement."""
     cost = db.session.execute(select(COSTS).where(COSTS.c.id == leg_id)).one_or_none()
     if cost is None:
-        raise InputError(_("Only an expense can have a budget line. Choose an expense account."))
+        raise InputError(_("Only expenses can be assigned to a budget line. Choose an expense account."))
     reversed_by = select(COSTS.c.id).where(COSTS.c.reverses_id == cost.entry_id)
     if cost.reverses_id is not None or db.session.scalar(reversed_by.limit(1)) is not None:
         raise RuleBrokenError(_("This expense has been reversed."))
@@ -64,7 +64,12 @@ def assign_cost(actor: Actor, leg_id: int, use: Use) -> Booking:
     if booked is not None and use_of(booked).key == use.key:
         return _name_bill(actor, booked, use)
     if is_in_statement(leg_id):
-        raise RuleBrokenError(_("This expense is already in a statement to a department. Correct its entry instead."))
+        raise RuleBrokenError(
+            _(
+                "This expense has already been included in a statement to a government department. "
+                "Correct its entry in the accounts instead."
+            )
+        )
     place, order = find_use(use.key)
     line = place.line
     fund = get_fund(cost.fund_code)

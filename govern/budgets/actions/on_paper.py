@@ -61,7 +61,10 @@ def _check_undo(entry: PaperDecision) -> None:
     for use in (Booking, Order):
         if code := db.session.scalar(select(use.line).where(use.year == year, use.line.in_(codes)).limit(1)):
             raise RuleBrokenError(
-                _("You cannot undo this, because money on %(code)s is committed or spent.", code=code)
+                _(
+                    "You cannot undo this because money has already been committed or spent on budget line %(code)s.",
+                    code=code,
+                )
             )
 
 

@@ -20,7 +20,11 @@ def place_order(actor: Actor, place: Place, *, what: str, supplier: str, minor: 
         raise InputError(_("Enter a description, a supplier and an amount for the order."))
     if place.year < today_here().year:
         raise RuleBrokenError(
-            _("The year %(year)s has ended. Choose a line in this year's budget for the order.", year=str(place.year))
+            _(
+                "You cannot place an order for %(year)s because that year has ended. "
+                "Choose a line in this year's budget.",
+                year=str(place.year),
+            )
         )
     # The lock lets one order in at a time, so that two cannot both take the last money of a line.
     db.session.scalars(select(Budget).where(Budget.year == place.year).with_for_update()).all()
@@ -44,8 +48,8 @@ def _check_left(year: int, line: BudgetLine, minor: int) -> None:
     currency = get_cluster().currency
     raise RuleBrokenError(
         _(
-            "%(left)s left on %(code)s: %(planned)s planned, %(ordered)s committed, %(spent)s spent. This order "
-            "exceeds what is left by %(over)s.",
+            "This order exceeds the %(left)s left on budget line %(code)s by %(over)s (%(planned)s planned, "
+            "%(ordered)s committed, %(spent)s spent).",
             code=line.code,
             over=Money(minor - usage.left, currency),
             left=Money(usage.left, currency),

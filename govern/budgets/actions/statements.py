@@ -81,7 +81,10 @@ def _check_not_contested(claims: Sequence[Claim]) -> None:
         if claim.is_contested:
             raise RuleBrokenError(
                 _("A department has objected to %(code)s.", code=claim.line_name),
-                _("You can claim an expense marked “Objected” once the objection is lifted or a new amount is agreed."),
+                _(
+                    "You can claim an expense marked “Objection raised” once the objection is lifted or a new "
+                    "amount is agreed."
+                ),
             )
 
 

@@ -161,7 +161,7 @@ def _ask_about_grant(
     options = {value: " + ".join(names) or _("Expected income") for value, names in choices.items()}
     options[_value_of_none(sources)] = _("None: this funder's contributions are additional income")
     answer = answers.get(GRANT + payer.code, "")
-    text = _("%(name)s: which row of income includes its grant?", name=payer.name)
+    text = _("Which income row includes the grant from %(name)s?", name=payer.name)
     if answer not in options:
         if answer and not proposed:
             text += " " + _("The income has changed. Answer this question again.")

@@ -16,7 +16,7 @@ class IncomeLineForm(PassageForm):
     template = "budgets/income_amendment.html"
     source = StringField(_l("Source of income"), [Length(max=200)])
     amount = StringField(_l("Amount"), description=_l("Leave empty to delete this source of income."))
-    included = CheckboxList(_l("Includes the shares of"))
+    included = CheckboxList(_l("Funders whose contributions are included in this income"))
     on_top = CheckboxList(_l("Funders whose contributions are not included in this income"))
     stated: Income
     currency: str

@@ -40,7 +40,7 @@ class LimitForm(FlaskForm):
         choices=[SelectChoice(key, PROOF_NAMES[key]) for key in PROOFS],
         default=sorted(USUAL),
     )
-    from_year = IntegerField(_l("Applies from budget year"), [Required(), NumberRange(*YEARS)])
+    from_year = IntegerField(_l("First budget year it applies to"), [Required(), NumberRange(*YEARS)])
 
     def offer(self, departments: Sequence[tuple[int, str]], kinds: Sequence[str]) -> LimitForm:
         """Fill the lists; 0 stands for all public payers together."""
@@ -57,4 +57,4 @@ class LimitForm(FlaskForm):
 
 class PayerForm(FlaskForm):
     name = StringField(_l("Name"), [Required(), Length(max=LONGEST)])
-    public = BooleanField(_l("This funder uses public money"))
+    public = BooleanField(_l("This funder provides public money"))

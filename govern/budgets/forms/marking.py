@@ -110,7 +110,7 @@ def _choose(key: str, options: Mapping[str, str], as_read: str, chosen: marks.Ma
     """Return a choice whose options keep their order, because an arrow key chooses the next one at once."""
     mark = chosen.get(key, "").partition(" ")[0]
     if mark and mark in options:
-        return Choice(key, {**options, "": _("As detected")}, mark)
+        return Choice(key, {**options, "": _("Detect automatically")}, mark)
     unmarked = {"" if value == as_read else value: words for value, words in options.items()}
     if "" not in unmarked:
         unmarked = {"": "\N{EN DASH}", **unmarked}
@@ -128,7 +128,7 @@ def _offer_amounts(reading: Reading) -> Choice | None:
     if options.keys() <= {as_read}:
         return None
     if reading.is_column_guessed or as_read == columns.PART:
-        options[columns.PART] = _("Several columns, added up")
+        options[columns.PART] = _("The sum of several columns")
     return _choose(AMOUNTS, options, as_read, reading.marks)
 
 
@@ -170,7 +170,7 @@ def _name_marks() -> dict[str, str]:
         marks.LINE: _("Line"),
         marks.INCOME: _("Income"),
         marks.COST: _("Expense"),
-        marks.LESS: _("Subtract"),
+        marks.LESS: _("Deduction"),
         marks.HEADING: pgettext("row of a sheet", "Heading"),
         marks.SUM: _("Total"),
         marks.OUT: _("Left out"),
@@ -179,7 +179,10 @@ def _name_marks() -> dict[str, str]:
             mark: _("%(kind)s, including the rows under it", kind=sides_and_out[kind])
             for mark, kind in marks.WITH_ROWS.items()
         },
-        **{mark: _("%(kind)s from this row on", kind=sides_and_out[kind]) for mark, kind in marks.FROM_HERE.items()},
+        **{
+            mark: _("%(kind)s from this row onwards", kind=sides_and_out[kind])
+            for mark, kind in marks.FROM_HERE.items()
+        },
         marks.LEVEL: _("Only rows with the same indentation as this one"),
     }
 
@@ -227,7 +230,7 @@ def list_roles(drafting: Drafting) -> dict[str, str]:
         columns.INCOME: _("Income"),
         **drafting.columns,
         columns.OWN: _("Cluster's contribution"),
-        NEW_PUBLIC: _("A new funder: public money"),
-        NEW_PRIVATE: _("A new funder: private money"),
+        NEW_PUBLIC: _("New public funder"),
+        NEW_PRIVATE: _("New private funder"),
         columns.SKIP: _("Left out"),
     }

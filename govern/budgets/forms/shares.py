@@ -31,7 +31,12 @@ class SharesQuestion:
 
     def check(self) -> None:
         if self.lost and self.answer != self.mark:
-            raise InputError(_("Some shares are lower than before. Enter them again, or confirm that this is right."))
+            raise InputError(
+                _(
+                    "Some funders' shares are lower than before. Enter the shares again, or confirm that the lower "
+                    "amounts are correct."
+                )
+            )
 
 
 def ask_about_shares(

@@ -93,7 +93,8 @@ def find_income_faults(motion: Motion) -> list[str]:
     example = f"{currency} {grouped(2_000_000, currency)}"
     return [
         _(
-            "This income row cannot be read: %(row)s. Keep the wording as it is, and write amounts like %(value)s.",
+            "This income row cannot be read: %(row)s. Keep the original wording, and enter amounts in the format "
+            "%(value)s.",
             row=row,
             value=example,
         )

@@ -343,7 +343,7 @@ def explain_hold(line: BudgetLine) -> Hold:
         usable = Money(line.usable, get_cluster().currency)
         return Hold(
             _("The change to %(code)s has not been agreed yet.", code=line.code),
-            _("Until the change is agreed, %(amount)s can be used.", amount=usable),
+            _("Until the change is agreed, up to %(amount)s can be spent.", amount=usable),
         )
     if line.effect.state is EffectState.OBJECTED:
         return Hold(

@@ -25,7 +25,9 @@ def _propose_income(drafting: Drafting) -> tuple[Income | None, str]:
     """Return last year's income or else the dues, and a sentence on where it comes from."""
     last_year = drafting.year - 1
     if not drafting.plan and (income := find_adopted_income(last_year)):
-        return income, _("The income below is copied from the %(year)s budget. Check each amount.", year=str(last_year))
+        return income, _(
+            "The income below has been copied from the %(year)s budget. Check each amount.", year=str(last_year)
+        )
     if dues := find_dues(drafting.year):
         income = Income((Source(in_cluster_language(messages.gettext("Membership dues")), dues.minor),))
         return income, _("These are the dues for %(year)s. Add any other income.", year=str(dues.year))

@@ -133,7 +133,11 @@ def save_draft(year: int) -> Response:
     is_own_choice = len(offered_rules({"budget"})) > 1 and form.profile.data not in {"", _usual_rule_code()}
     if vote is None and is_own_choice:
         flash_message(
-            _("The rule is not saved with a draft. Choose it again when you put the draft to the vote."), kind="warn"
+            _(
+                "Your choice of voting rule is not saved with the draft. "
+                "Choose the rule again when you put the draft to the vote."
+            ),
+            kind="warn",
         )
     return redirect(draft_address(year), code=303)
 
@@ -177,7 +181,7 @@ def _save(drafting: Drafting, form: DraftForm, grid: Grid) -> Motion:
     if begun and any(vote.opens_at for vote in votes_of(begun.id)):
         motion = None
     if not grid.check():
-        raise InputError(_("Enter at least one line."))
+        raise InputError(_("Enter at least one budget line."))
     currency = current_user.cluster.currency
     lines = drafting.changes(grid.lines)
     income = _check_income(drafting, form, grid)

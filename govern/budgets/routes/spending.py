@@ -184,7 +184,12 @@ def held(cost: HeldPayment) -> Response:
 def _why_fixed(proof: Proof) -> str:
     """Return why the paper of a proof can no longer be removed, or ""."""
     if is_in_statement(proof.cost.id) and papers_of("proof", proof_key(proof.cost.id, proof.kind)):
-        return str(_("This supporting document is part of a statement to a department. It cannot be removed."))
+        return str(
+            _(
+                "You cannot remove this supporting document because it is part of a statement to a government "
+                "department."
+            )
+        )
     return ""
 
 

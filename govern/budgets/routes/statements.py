@@ -94,7 +94,8 @@ def send(department: Department) -> Response:
         done = _("The statement has been issued. A link to it will be emailed to %(names)s.", names=names)
     else:
         done = _(
-            "The statement has been issued. Govern cannot email it to any of the liaisons, so send the PDF yourself."
+            "The statement has been issued. Govern cannot email it to any of the government liaisons, so you will "
+            "need to send the PDF yourself."
         )
     if submitted(form, lambda: send_statement(actor(), key, until=today_here(), chosen=chosen), done):
         return redirect(url_for(".account", department_id=key), code=303)

@@ -163,13 +163,13 @@ def _row_in_words(row: str) -> str:
     if income is None:
         return row
     if income.on_top:
-        on_top = _("These funders' shares are additional to this income: %(names)s", names=_names(income.on_top))
+        on_top = _("These funders' shares are in addition to this income: %(names)s", names=_names(income.on_top))
         return f"- {on_top}"
     [source] = income.sources
     name = ", ".join(filter(None, [_("Expected income"), source.name]))
     text = f"- {name}: {formats.current().money(source.minor, currency)}"
     if source.payers:
-        included = _("includes the shares of: %(names)s", names=_names(source.payers))
+        included = _("includes the shares funded by %(names)s", names=_names(source.payers))
         text += f" ({included})"
     return text
 
@@ -280,19 +280,19 @@ def _say_cover(cover: Cover, currency: str) -> Iterator[str]:
     yield _say_gap(cover.gap, currency)
     for excess in cover.beyond:
         yield _(
-            "This budget needs %(amount)s more from %(name)s than the grant shown in the expected income.",
+            "This budget relies on %(name)s for %(amount)s more than the grant shown under expected income.",
             amount=money(excess.minor, currency),
             name=excess.name,
         )
     for grant in cover.unused:
         amount = money(grant.minor, currency)
         yield _(
-            "The income includes %(amount)s of the grant “%(name)s” that is not assigned to any expense yet.",
+            "The income includes %(amount)s from the grant “%(name)s” that has not yet been allocated to any expense.",
             amount=amount,
             name=grant.name,
         )
     if is_whole and cover.in_doubt:
-        yield _("Money from these funders may be counted twice: %(names)s.", names=", ".join(cover.in_doubt))
+        yield _("Money from these funders may have been counted twice: %(names)s.", names=", ".join(cover.in_doubt))
 
 
 def _say_gap(gap: int, currency: str) -> str:
@@ -525,7 +525,7 @@ def describe_limits(review: Correspondence) -> list[tuple[str, str]]:
     plan = {earlier.code: earlier for earlier in earlier_lines}
     remarks = []
     cut_codes = _find_cut_below_use(budget.year, decided, plan)
-    is_too_low = _("This is less than has already been spent or committed.")
+    is_too_low = _("This amount is less than what has already been spent or committed.")
     for line in review.lines:
         if line.review.subject_code in cut_codes:
             remarks.append(("warn", f"{line.name}: {is_too_low}"))

@@ -190,7 +190,7 @@ class RowReader:
                 amounts[column.role] = amounts.get(column.role, 0) + self.read_amount(cell)
         if is_line:
             if any(fractions.values()) and TOTAL not in amounts:
-                raise InputError(_("Percentages need a column for the line total."))
+                raise InputError(_("To use percentages, the sheet needs a column with the total for each budget line."))
             for role, fraction in fractions.items():
                 amounts[role] = round(fraction * amounts.get(TOTAL, 0))
         amounts.setdefault(TOTAL, sum(amounts.values()))
@@ -219,7 +219,8 @@ class RowReader:
             if mark in figure.body and not self.is_exact:
                 raise InputError(
                     _(
-                        "%(text)s could be read as two different amounts. Write thousands without a separator.",
+                        "%(text)s could be read as two different amounts. "
+                        "Enter the amount without a thousands separator.",
                         text=cell,
                     )
                 ) from None

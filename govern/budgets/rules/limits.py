@@ -108,12 +108,16 @@ class Use:
         if self.unsorted:
             values = {"said": sentence, "codes": ", ".join(self.unsorted), "cost": name_of_kind(self.limit.cost)}
             sentence = _(
-                "%(said)s %(codes)s counts as %(cost)s, because it has no type of expense from the list.", **values
+                "%(said)s Spending on %(codes)s is treated as %(cost)s because no type of expense has been chosen "
+                "from the list.",
+                **values,
             )
         if self.beside:
             titles = ", ".join(self.beside)
             sentence = _(
-                "%(said)s This applies if these open votes also pass: %(titles)s.", said=sentence, titles=titles
+                "%(said)s This assumes that the motions in these open votes also pass: %(titles)s.",
+                said=sentence,
+                titles=titles,
             )
         return sentence
 
@@ -122,12 +126,12 @@ class Use:
         if self.code:
             lines = _("line %(code)s", code=self.code)
         elif limit.cost:
-            lines = _("all lines for %(cost)s", cost=name_of_kind(limit.cost))
+            lines = _("all budget lines of type “%(cost)s”", cost=name_of_kind(limit.cost))
         else:
             lines = _("all lines")
         return _(
-            "%(payer)s: %(share)s of %(lines)s (%(paid)s of %(whole)s). The maximum is %(most)s, in "
-            "this case %(allowed)s: %(document)s.",
+            "Share paid by %(payer)s: %(share)s of %(lines)s (%(paid)s out of %(whole)s). "
+            "The maximum under %(document)s is %(most)s, which in this case is %(allowed)s.",
             payer=limit.name,
             share=percent(Fraction(self.paid, self.whole)),
             lines=lines,
@@ -228,7 +232,7 @@ def read_share(text: str) -> Fraction:
     if not 0 < share <= 1:
         raise InputError(
             _(
-                '"%(value)s" is not a share. Enter a percentage, such as 50, or a fraction, such as 1/3.',
+                "“%(value)s” is not a valid share. Enter a percentage, such as 50, or a fraction, such as 1/3.",
                 value=text.strip()[:40],
             )
         )

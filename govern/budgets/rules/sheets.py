@@ -202,7 +202,7 @@ def _ask_about_unit(reading: Reading, heading_row: int) -> int:
     words = find_large_unit(no_lines)
     if not words:
         return 1
-    text = _("The sheet says “%(words)s”. How are its amounts written?", words=words)
+    text = _("The sheet says “%(words)s”. How are the amounts expressed?", words=words)
     options = {"1": _("In full"), "1000": _("In thousands"), "1000000": _("In millions")}
     question = ask(UNIT, text, options, reading.marks)
     reading.questions.append(question)
@@ -229,7 +229,7 @@ def _column_faults(columns: Sequence[Column]) -> Iterator[str]:
     for column in columns:
         names.setdefault(column.role, []).append(column.name)
     if UNDECIDED in names:
-        yield _("Choose what these columns contain: %(names)s.", names=names[UNDECIDED])
+        yield _("Specify what these columns contain: %(names)s.", names=names[UNDECIDED])
     elif TITLE not in names or all(role in NO_AMOUNTS for role in names):
         yield _("A budget needs a column of titles and a column of amounts.")
     for role, same in names.items():

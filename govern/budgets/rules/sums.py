@@ -323,7 +323,7 @@ def describe_difference(misfit: Span, currency: str) -> str:
     if not rows:
         return _("Row %(row)s is a total, but there are no budget lines in its column.", row=misfit.sum.row)
     return _(
-        "Row %(row)s says %(theirs)s, but the lines in rows %(first)s to %(last)s add up to %(ours)s.",
+        "Row %(row)s shows %(theirs)s, but the budget lines in rows %(first)s to %(last)s add up to %(ours)s.",
         row=misfit.sum.row,
         theirs=Money(to_minor(misfit.sum.amounts[role]), currency),
         first=rows[0],

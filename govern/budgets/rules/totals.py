@@ -38,7 +38,9 @@ def compare_totals(tables: Sequence[Table], currency: str) -> Totals:
             elif spans and any(line.row in table.guessed for line in table.lines_of(side)):
                 # Income that was taken for costs would otherwise pass, because each part adds up.
                 ours = Money(totals.ours[side], currency)
-                totals.differences.append(_("None of the totals in the sheet equals %(ours)s.", ours=ours))
+                totals.differences.append(
+                    _("None of the totals in the sheet matches Govern's total of %(ours)s.", ours=ours)
+                )
             for span in spans:
                 rows = span.rows
                 counted = [line for line in table.lines_of(side) if span is main or line.row in rows]
@@ -95,7 +97,7 @@ def _compare_results(table: Table, results: Sequence[Item], balance: int, curren
         table.ours[result.row] = to_minor(meant[0] if meant else balance)
         if not meant:
             text = _(
-                "Row %(row)s says %(theirs)s, but income minus expenses is %(ours)s.",
+                "Row %(row)s shows %(theirs)s, but income minus expenses is %(ours)s.",
                 row=result.row,
                 theirs=Money(to_minor(result.total), currency),
                 ours=Money(to_minor(balance), currency),

@@ -155,7 +155,7 @@ def add_entry(case: Case, author: Author, step: Step, text: str = "", files: Seq
     Refuse files beyond the number that one side may add. Their names are not kept, since they may tell who sent them.
     """
     if len(files) + sum(len(earlier.files) for earlier in case.entries if earlier.side is author.side) > MOST_FILES:
-        raise InputError(_("Each side can add at most %(most)s files to a case. Send fewer.", most=MOST_FILES))
+        raise InputError(_("Each side can add up to %(most)s files to a case. Send fewer files.", most=MOST_FILES))
     case_files = [
         CaseFile(media_type=upload.media_type, sha256=sha256_hex(upload.content), content=upload.content)
         for upload in files

@@ -115,7 +115,7 @@ def draw_case_number() -> str:
 
 def _check_day(day: date) -> None:
     if day > today_here():
-        raise InputError(_("This date is in the future. Enter the date it happened."))
+        raise InputError(_("The date cannot be in the future. Enter the date of the incident."))
 
 
 def doubts_of(case: Case) -> list[str]:
@@ -130,7 +130,12 @@ def correct(move: StepInProgress, *, member_id: int, happened_on: date) -> None:
     _check_day(happened_on)
     # A member that knows of the case cannot be swapped, and nobody is accused in their own complaint.
     if member_id != case.member_id and (case.told or member_id == case.complainant_id):
-        raise InputError(_("You cannot transfer this case to that member. Refuse the complaint and ask for a new one."))
+        raise InputError(
+            _(
+                "You cannot transfer this case to that member. Refuse the complaint and ask the complainant to make "
+                "a new one."
+            )
+        )
     case.member_id = member_id
     case.happened_on = happened_on
     # Only the complainant and the secretariat read this entry.
@@ -176,7 +181,7 @@ def change_clauses(move: StepInProgress, *, clause: Sequence[str]) -> None:
     before = case.charges
     _set_clauses(move, clause)
     if case.charges == before:
-        raise InputError(_("The case already covers these clauses. Tick others, or cancel."))
+        raise InputError(_("The case already covers these clauses. Select different clauses, or cancel."))
     drop_draft(case)
     # After talks the member's days are still to come.
     if case.state is not State.TALKS:

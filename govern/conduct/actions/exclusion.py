@@ -54,7 +54,7 @@ def propose_exclusion(move: StepInProgress) -> None:
     if statements and (words := find_name_parts(case, statements[-1])):
         move.doubts.append(
             _(
-                "The member's statement contains %(words)s. Ask the member for a statement that does not name anybody.",
+                "The member's statement mentions %(words)s. Ask the member for a statement that does not name anybody.",
                 words=words,
             )
         )
@@ -65,7 +65,7 @@ def propose_exclusion(move: StepInProgress) -> None:
         parts = [
             gettext("%(name)s is excluded from the cluster on the basis of the report on case %(number)s:", **named),
             _quote_report(case),
-            gettext("The member may speak before the vote, and does not vote."),
+            gettext("The member may speak before the vote but may not vote."),
         ]
         if statements:
             parts += [gettext("The member's statement:"), statements[-1]]
@@ -81,7 +81,7 @@ def _quote_report(case: Case) -> str:
     for report in reports_of(case, today_here()):
         if report.number == case.sanction_number:
             return report.text
-    raise RuleBrokenError(_("The report on the exclusion is not public, so the assembly cannot vote on it."))
+    raise RuleBrokenError(_("The exclusion report is not public, so the assembly cannot vote on the exclusion."))
 
 
 def exclude(move: StepInProgress) -> None:

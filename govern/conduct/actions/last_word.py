@@ -89,4 +89,4 @@ def check_submission(before: Position, entry: CaseEntry) -> None:
         return
     if entry.step is Step.WRITE:
         raise InputError(explain_closing(entry.side))
-    raise InputError(_("The panel has closed submissions. Leave the note empty."))
+    raise InputError(_("The panel is no longer accepting submissions. Leave the note empty."))

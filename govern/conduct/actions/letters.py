@@ -73,9 +73,9 @@ def _check_scan_is_enough(case: Case, side: Side, kind: LetterKind, files: Seque
     if not files:
         raise InputError(_("Add a scan of the letter, or type what it says."))
     if kind is LetterKind.STATEMENT:
-        raise InputError(_("Type out the statement. The assembly gets only the text, not the scan."))
+        raise InputError(_("Type out the statement. The assembly will receive only the text, not the scan."))
     if side is Side.COMPLAINANT and case.hides_scans and kind is not LetterKind.PRIVATE:
-        raise InputError(_("Type what the letter says, because the member will not get the scan."))
+        raise InputError(_("Type out the text of the letter, because the member will not receive the scan."))
 
 
 def _note_known(case: Case, letter: CaseEntry, kind: LetterKind) -> None:

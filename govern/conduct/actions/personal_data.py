@@ -47,7 +47,9 @@ def _end_link(move: StepInProgress) -> None:
 def check_link_undisputed(case: Case, step: Step, side: Side) -> None:
     """Let nobody erase or move a case with a link that the secretariat wants to end, since a stranger may hold it."""
     if side is Side.COMPLAINANT and step in ABOUT_DATA and case.asked_step in {Step.ADDRESS, Step.NEW_LINK}:
-        raise RuleBrokenError(_("The secretariat is replacing this link. Wait for the new one, or write a message."))
+        raise RuleBrokenError(
+            _("The secretariat is replacing this link. Wait for the new link, or send the secretariat a message.")
+        )
 
 
 def check_removal(case: Case, *, words: Sequence[str], file_ids: Sequence[int]) -> None:

@@ -59,7 +59,8 @@ def _check_numbers(case: Case, report: str) -> None:
     if found := names_in(report, sorted(numbers)):
         raise InputError(
             _(
-                "Leave out %(numbers)s, because this would link an anonymous report to a report that names the member.",
+                "Remove %(numbers)s from the text. Otherwise, readers could link an anonymous report to a report "
+                "that names the member.",
                 numbers=found,
             )
         )

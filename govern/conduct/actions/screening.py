@@ -96,5 +96,9 @@ def check_found(case: Case, words: Sequence[str]) -> None:
     found = find_words(written, words)
     if missing := [word for word in words if word not in found]:
         raise InputError(
-            _("Not found: %(words)s. Copy whole words from the text, each passage on its own line.", words=missing)
+            _(
+                "These words were not found: %(words)s. Copy whole words from the text, and put each passage on its "
+                "own line.",
+                words=missing,
+            )
         )

@@ -17,7 +17,7 @@ def undo_letter(move: StepInProgress, *, letter_id: int) -> None:
     case = move.case
     letter = next((entry for entry in case.entered_letters if entry.id == letter_id), None)
     if letter is None or letter.side is None:
-        raise InputError(_("Choose the letter."))
+        raise InputError(_("Choose a letter."))
     letter.circle = Circle.OFFICE
     letter.held = None
     since = case.entries[case.entries.index(letter) :]

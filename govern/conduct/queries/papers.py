@@ -69,7 +69,7 @@ def list_warnings(case: Case, papers: Sequence[Paper]) -> list[str]:
     if numbers := find_long_numbers("\n".join(paper.text for paper in papers)):
         warnings.append(_("These numbers could identify the complainant: %(numbers)s.", numbers=numbers))
     if any(paper.files for paper in papers):
-        warnings.append(_("Open each file. Govern cannot see a name or a face in a picture or a PDF."))
+        warnings.append(_("Open each file and check it. Govern cannot detect names or faces in images or PDFs."))
     return warnings
 
 

@@ -219,7 +219,7 @@ def describe_case(reading: CaseReading) -> dict[str, Any]:
 def _name_complainant(case: Case, name: str) -> str:
     match case.source:
         case Source.PERSON:
-            return name or (_("Name known only to the secretariat") if case.name else _("Not named"))
+            return name or (_("Name known only to the secretariat") if case.name else _("No name given"))
         case Source.OFFICE:
             return str(_("Secretariat"))
         case Source.SELF:

@@ -40,7 +40,7 @@ OFFERS = {
         _("Refuse the complaint"),
         _("Complaint refused"),
         _REASON,
-        _("The complainant will see the reason. Say who else could help."),
+        _("The complainant will see your reason. Tell them who else may be able to help."),
         usual=True,
     ),
     Step.CORRECT: Offer(_("Correct the member or the date"), _("Member or date corrected"), forms.CorrectForm),
@@ -48,7 +48,7 @@ OFFERS = {
         _("We have reached an agreement"),
         _("Agreement confirmed"),
         _NOTE,
-        _("The case will close when both parties confirm this. Nothing will be published."),
+        _("The case will be closed once both parties have confirmed the agreement. Nothing will be published."),
         usual=True,
     ),
     Step.DISAGREE: Offer(
@@ -69,14 +69,14 @@ OFFERS = {
         _("Respond to the appeal"),
         _("Response to the appeal"),
         forms.AnswerForm,
-        _("The appeal panel will read this before it rules."),
+        _("The appeal panel will read your response before making its ruling."),
         usual=True,
     ),
     Step.LAST_WORD: Offer(
         _("Respond to the new material"),
         _("The member's response"),
         forms.AnswerForm,
-        _("The panel will read this before it rules."),
+        _("The panel will read your response before making its ruling."),
         usual=True,
     ),
     Step.WAIVE: Offer(
@@ -91,8 +91,8 @@ OFFERS = {
         _("Submissions closed"),
         _NOTE,
         _(
-            "The complainant and the secretariat will not be able to add anything. What they have already sent "
-            "still counts, and any deadline already set for a response still applies."
+            "The complainant and the secretariat will not be able to add anything. What they have already sent will "
+            "still be considered, and any existing deadline for a response will still apply."
         ),
     ),
     Step.OPEN_SUBMISSIONS: Offer(_("Reopen submissions"), _("Submissions reopened"), _NOTE),
@@ -107,8 +107,8 @@ OFFERS = {
         _("Linked cases changed"),
         forms.LinkForm,
         _(
-            "Anybody with ties to a party in one case cannot sit on the panel for the other case. The parties "
-            "will not see that the cases are linked."
+            "Nobody with ties to a party in one case can sit on the panel for the other. "
+            "The parties will not see that the cases are linked."
         ),
     ),
     Step.TAKE_OVER: Offer(
@@ -126,8 +126,8 @@ OFFERS = {
         _("Redactions or withheld files changed"),
         forms.CoverForm,
         _(
-            "The member and the panel will not see these words and files. You and the complainant will still be "
-            "able to see them."
+            "The member and the panel will not see this text or these files. "
+            "You and the complainant will still be able to see them."
         ),
     ),
     Step.REMOVE: Offer(
@@ -135,8 +135,8 @@ OFFERS = {
         _("Text or files deleted"),
         forms.RemoveForm,
         _(
-            "The text and files you choose will be permanently deleted from what the complainant and the "
-            "secretariat have sent."
+            "The text and files you choose will be permanently deleted from the material sent by the complainant "
+            "and the secretariat."
         ),
     ),
     Step.ADDRESS: Offer(
@@ -151,9 +151,9 @@ OFFERS = {
         _("The complainant's data has been erased"),
         forms.OwnDataForm,
         _(
-            "The name, address, private link, texts and files will be permanently deleted. Any "
-            "undecided complaint or appeal will be withdrawn. If the case continues, what the member "
-            "has already read will be kept until it closes."
+            "The name, address, private link, written statements and files will be permanently deleted. Any "
+            "undecided complaint or appeal will be withdrawn. If the case continues, anything the member has "
+            "already read will be kept until the case is closed."
         ),
     ),
     Step.APPROVE: Offer(_("Confirm the request"), _("Request confirmed"), forms.SeenForm, usual=True),
@@ -169,7 +169,7 @@ OFFERS = {
         _("Appoint the panel"),
         _("Appointed to the panel"),
         forms.SeatForm,
-        _("Three people sit on the panel. At least two of them must not act for any member."),
+        _("The panel is made up of three people. No more than one of them may act for a member organisation."),
         usual=True,
     ),
     Step.STAND_IN: Offer(
@@ -177,8 +177,8 @@ OFFERS = {
         _("Stand-in appointed"),
         forms.StandInForm,
         _(
-            "For this case only. First ask the person about any ties to a party. They do not need a seat, and "
-            "will get an email once the panel is complete."
+            "The stand-in is appointed for this case only. First ask them whether they have ties to either party. "
+            "They do not need a seat on a governing body, and will get an email once the panel is complete."
         ),
         usual=True,
     ),
@@ -186,7 +186,10 @@ OFFERS = {
         _("Respond to the draft"),
         _("Responded to the draft"),
         forms.ConfirmForm,
-        _("The parties will get the ruling when all three panel members have responded and two agree."),
+        _(
+            "The ruling will be sent to the parties once all three panel members have responded and at least two "
+            "agree with it."
+        ),
         usual=True,
     ),
     Step.DRAFT: Offer(
@@ -211,16 +214,16 @@ OFFERS = {
         _("Appeal received"),
         _PAPERS,
         _(
-            "Explain what is wrong with the ruling. A different panel of three will decide, and its ruling will "
-            "be final."
+            "Explain what is wrong with the ruling. A different panel of three people will decide the appeal, and "
+            "its ruling will be final."
         ),
         usual=True,
     ),
     Step.PROVE: Offer(
         _("Send evidence"),
-        _("Evidence sent for the undertaking"),
+        _("Evidence sent to show that the undertaking was fulfilled"),
         _PAPERS,
-        _("Show that you have done what the ruling requires. The complainant will not see this."),
+        _("Show that you have done what the ruling requires. The complainant will not see your evidence."),
         usual=True,
     ),
     Step.KEPT: Offer(
@@ -230,7 +233,7 @@ OFFERS = {
         _("Ask for better evidence"),
         _("The evidence is insufficient"),
         _REASON,
-        _("The complainant will not see this."),
+        _("The complainant will not see what you write here."),
         usual=True,
     ),
     Step.PUBLISH: Offer(
@@ -248,8 +251,8 @@ OFFERS = {
         _("Report shared with the parties"),
         forms.ReportForm,
         _(
-            "Say what happened and what others can learn. Mention any undertaking, and how long a suspension lasts. "
-            "Do not name anybody. The parties will see the report before it is published."
+            "Explain what happened and what others can learn from it. Mention any undertaking and the length of any "
+            "suspension. Do not name anybody. The parties will see the report before it is published."
         ),
         usual=True,
     ),
@@ -257,7 +260,7 @@ OFFERS = {
         _("I have read the report"),
         _("Report read"),
         _NOTE,
-        _("If anything in the report is wrong or could identify you, write a message instead."),
+        _("If anything in the report is wrong or could identify you, write a message instead of confirming."),
         usual=True,
     ),
     Step.PLEAD: Offer(
@@ -268,12 +271,12 @@ OFFERS = {
         usual=True,
     ),
     Step.PROPOSE: Offer(
-        _("Propose the exclusion to the assembly"),
+        _("Ask the assembly to exclude the member"),
         _("Exclusion proposed"),
         _PLAIN,
         _(
-            "Govern will draft a vote that includes the report and the member's statement. Give notice of it as "
-            "you would for any other vote."
+            "Govern will create a draft vote that includes the report and the member's statement. "
+            "Give notice of the vote in the usual way."
         ),
         usual=True,
     ),
@@ -281,7 +284,7 @@ OFFERS = {
         _("Record the exclusion"),
         _("Member excluded"),
         _PLAIN,
-        _("The assembly has decided to exclude the member, which will leave the cluster today."),
+        _("The assembly has decided to exclude the member. The member will leave the cluster today."),
         usual=True,
     ),
     Step.RESUME: Offer(_("Resume"), _("Case resumed"), _NOTE, usual=True),
@@ -289,7 +292,7 @@ OFFERS = {
         _("Write a message"),
         _("Message"),
         forms.MessageForm,
-        _("Everybody involved in the case will see this unless you tick the box."),
+        _("Everybody involved in the case will see this message unless you tick the box."),
     ),
     Step.NAME: Offer(_("Show my name to the member and the panel"), _("The complainant's name is shown"), _PLAIN),
     Step.WITHDRAW: Offer(
@@ -311,15 +314,18 @@ OFFERS = {
         _("Record a letter"),
         _("The letter has been saved."),
         forms.LetterForm,
-        _("The letter counts as if the sender had responded in Govern. It does not shorten their deadline."),
+        _(
+            "The letter will be treated as a response made in Govern. "
+            "Recording it does not bring the sender's deadline forward."
+        ),
     ),
     Step.UNDO_LETTER: Offer(
         _("Undo the record of a letter"),
         _("Record of a letter undone"),
         forms.UndoLetterForm,
         _(
-            "The letter will be hidden and no longer count, and the parties will be notified. Anybody who has "
-            "already opened it or been sent a copy will still have it."
+            "The letter will be hidden and disregarded, and the parties will be notified. "
+            "Anybody who has already opened it or been sent a copy will still have it."
         ),
     ),
     Step.SENT: Offer(_("I have sent the letter"), _("Letter sent"), forms.SentForm),
@@ -329,8 +335,8 @@ OFFERS = {
         _REASON,
     ),
     Step.DROP_BACK: Offer(
-        _("Withdraw the referral of the undertaking"),
-        _("Referral of the undertaking withdrawn"),
+        _("Withdraw the referral to the panel"),
+        _("Undertaking no longer referred to the panel"),
         _REASON,
         _("The panel will not rule on whether the undertaking was broken. The earlier rulings still apply."),
     ),
@@ -341,10 +347,10 @@ OFFERS = {
         _("Neither the text of the report nor the result will be public. The ruling still applies."),
     ),
     Step.RESTORE: Offer(
-        _("Publish a withdrawn report again"),
-        _("Report published again"),
+        _("Republish a withdrawn report"),
+        _("Report republished"),
         forms.WhichReportForm,
-        _("The report will be published again with the same wording and dates."),
+        _("The report will be republished with the same wording and dates."),
     ),
     Step.EXTEND: Offer(_("Extend the deadline"), _("Deadline extended"), forms.ExtendForm),
     Step.PAUSE: Offer(
@@ -375,7 +381,7 @@ DONE = {step: offer.done for step, offer in OFFERS.items()} | {
     # Only older versions stored a letter under this step, and each was an appeal.
     Step.LETTER: _("Appeal received by letter"),
     Step.SANCTION: _("Decision against the member"),
-    Step.FALL: _("Two panel members disagree with the draft: a new one is needed"),
+    Step.FALL: _("Two panel members disagree with the draft, so a new draft is needed"),
     Step.RULE: _("Ruling given by the panel"),
     Step.ASK: _("Time given to respond"),
     Step.ASK_COMPLAINANT: _("Time given to the complainant to respond"),
@@ -391,23 +397,26 @@ DONE = {step: offer.done for step, offer in OFFERS.items()} | {
 }
 STATES = {
     State.RECEIVED: _("Received"),
-    State.TALKS: _("Parties seeking agreement"),
+    State.TALKS: _("Settlement talks"),
     State.ANSWER: _("Awaiting response"),
     State.PANEL: _("With the panel"),
     State.RULED: _("Open to appeal"),
     State.APPEAL: _("Under appeal"),
-    State.REMEDY: _("Being put right"),
+    State.REMEDY: _("Remedy in progress"),
     State.CLOSED: _("Closed"),
 }
 MEANINGS = {
-    State.RECEIVED: _("The secretariat checks whether the complaint is about a clause of the standards."),
+    State.RECEIVED: _("The secretariat checks whether the complaint relates to a clause in one of the standards."),
     State.TALKS: _("The parties try to reach an agreement. They can write to each other here."),
-    State.ANSWER: _("The member responds to the complaint. Then a panel decides."),
-    State.PANEL: _("Three people who do not compete with the member read the documents and decide."),
-    State.RULED: _("Each party accepts the ruling or appeals. If nobody appeals, it becomes final after the deadline."),
-    State.APPEAL: _("A different panel of three decides. Its ruling is final."),
+    State.ANSWER: _("The member responds to the complaint. A panel then makes a ruling."),
+    State.PANEL: _("Three people who are not competitors of the member read the documents and make a ruling."),
+    State.RULED: _(
+        "Each party can accept the ruling or appeal. If nobody appeals by the deadline, the ruling becomes final."
+    ),
+    State.APPEAL: _("A different panel of three people decides the appeal. Its ruling is final."),
     State.REMEDY: _(
-        "The member does what the ruling requires and provides evidence. The secretariat then confirms this."
+        "The member does what the ruling requires and provides evidence. "
+        "The secretariat then confirms that the breach has been put right."
     ),
     State.CLOSED: _("The case is closed. Its documents and personal data will be deleted after twelve months."),
 }
@@ -424,15 +433,15 @@ OUTCOMES = {
 RUNGS = {
     Rung.NONE: _("No breach"),
     Rung.ADVICE: _("Breach: recommendation"),
-    Rung.UNDERTAKING: _("Breach: undertaking"),
+    Rung.UNDERTAKING: _("Breach: undertaking required"),
     Rung.REPRIMAND: _("Breach: public reprimand"),
     Rung.SUSPENSION: _("Breach: voting rights suspended"),
     Rung.EXCLUSION: _("Breach: exclusion proposed to the assembly"),
 }
 RUNGS_ON_UNDERTAKING = {
     Rung.NONE: _("Undertaking not broken"),
-    Rung.ADVICE: _("Undertaking broken: recommendation"),
-    Rung.UNDERTAKING: _("Undertaking broken: new undertaking"),
+    Rung.ADVICE: _("Undertaking broken: recommendation made"),
+    Rung.UNDERTAKING: _("Undertaking broken: new undertaking required"),
     Rung.REPRIMAND: _("Undertaking broken: public reprimand"),
     Rung.SUSPENSION: _("Undertaking broken: voting rights suspended"),
     Rung.EXCLUSION: _("Undertaking broken: exclusion proposed to the assembly"),
@@ -447,7 +456,7 @@ SIDES = {
 }
 CIRCLES = {
     Circle.COMPLAINANT: _("Only for the complainant and the secretariat"),
-    Circle.MEMBER: _("Not for the complainant"),
+    Circle.MEMBER: _("Hidden from the complainant"),
     Circle.OFFICE: _("Only for the secretariat"),
     Circle.PANEL: _("Only for the panel"),
     Circle.APPEAL: _("Only for the panel"),
@@ -455,18 +464,18 @@ CIRCLES = {
 LETTERS = {
     (Side.MEMBER, LetterKind.RESPONSE): _("The member's response"),
     (Side.MEMBER, LetterKind.APPEAL): _("The member's appeal"),
-    (Side.MEMBER, LetterKind.PROOF): _("The member's evidence for the undertaking"),
+    (Side.MEMBER, LetterKind.PROOF): _("The member's evidence of meeting the undertaking"),
     (Side.MEMBER, LetterKind.STATEMENT): _("The member's statement for the assembly"),
     (Side.MEMBER, LetterKind.MESSAGE): _("Another letter from the member"),
-    (Side.MEMBER, LetterKind.PRIVATE): _("Another letter from the member, not for the complainant"),
+    (Side.MEMBER, LetterKind.PRIVATE): _("Another letter from the member, hidden from the complainant"),
     (Side.COMPLAINANT, LetterKind.RESPONSE): _("The complainant's response to the appeal"),
     (Side.COMPLAINANT, LetterKind.APPEAL): _("The complainant's appeal"),
     (Side.COMPLAINANT, LetterKind.MESSAGE): _("Another letter from the complainant"),
-    (Side.COMPLAINANT, LetterKind.PRIVATE): _("Another letter from the complainant, only for the secretariat"),
+    (Side.COMPLAINANT, LetterKind.PRIVATE): _("Another letter from the complainant, for the secretariat only"),
 }
 COPIES = {Side.MEMBER: _("Print the member's copy"), Side.COMPLAINANT: _("Print the complainant's copy")}
 BY_LETTER = {
-    Step.DISAGREE: _("Try to reach an agreement with the other party, and tell us whether you have."),
+    Step.DISAGREE: _("Try to reach an agreement with the other party, and tell us the outcome."),
     Step.ANSWER: _("You can respond to the complaint."),
     Step.REPLY: _("You can respond to the appeal."),
     Step.LAST_WORD: _("You can respond to the new material."),
@@ -504,7 +513,11 @@ def say_told(side: Side, reach: Reach, day: date | None) -> str:
         case Reach.LETTER:
             return _("%(party)s: the secretariat sent a letter on %(day)s.", party=SIDES[side], day=day)
         case Reach.OWN:
-            return _("%(party)s had written about the case by %(day)s, and so knew of it.", party=SIDES[side], day=day)
+            return _(
+                "%(party)s had written about the case by %(day)s, and was therefore aware of it.",
+                party=SIDES[side],
+                day=day,
+            )
         case Reach.DROPPED:
             return _("%(party)s was not notified.", party=SIDES[side])
     return _("%(party)s has not been notified yet.", party=SIDES[side])

@@ -100,6 +100,9 @@ def by_laws() -> Response:
         crumbs=[(_("Complaints"), url_for("conduct.index"))],
         back=url_for("conduct.index"),
         title=_("Rules for complaints"),
-        lead=_("Calendar days, as in your statutes. A deadline on a weekend or holiday moves to the next working day."),
+        lead=_(
+            "Enter the periods set in your statutes, in calendar days. "
+            "A deadline that falls on a weekend or holiday moves to the next working day."
+        ),
         submit=_("Save"),
     )

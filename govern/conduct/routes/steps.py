@@ -116,7 +116,12 @@ def _admit(form: StepForm, reading: CaseReading, at: Position) -> Notes:
     no_clause = (
         []
         if names
-        else [_("No clause is binding on this member. Refuse the complaint, or enter your standards first.")]
+        else [
+            _(
+                "No clause is binding on this member. Refuse the complaint, or add the cluster's standards to "
+                "Govern first."
+            )
+        ]
     )
     return [*doubts_of(reading.case), *no_clause] if at.state is State.RECEIVED else []
 
@@ -145,7 +150,7 @@ def _seat(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
     free = [holder for holder in others if not why_cannot_sit(case, holder)]
     # Whoever has left this panel can be chosen again, but is not proposed.
     left = {sitter.user_id for sitter in case.sitters}
-    was_here_before = " " + _("(was on this panel before)")
+    was_here_before = " " + _("(previously on this panel)")
     offer(
         form.people,
         {holder.user.id: holder.user.name + (was_here_before if holder.user.id in left else "") for holder in free},
@@ -162,8 +167,8 @@ def _seat(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
     if case.matter:
         notes.append(
             _(
-                "This case is linked to another. Anybody who sits on the panels of both cases will see "
-                "material that this member cannot respond to, so choose other people."
+                "This case is linked to another. Anybody who sits on both panels would see material that this "
+                "member cannot respond to, so choose different people for each panel."
             )
         )
     if len(bench) + len(proposed) < BENCH:
@@ -190,7 +195,12 @@ def _draft(form: StepForm, reading: CaseReading, at: Position) -> Notes:
     # Whether the member claimed to comply matters only for a clause that did not bind it, in the first round.
     if case.round or not any(charge.shields for charge in case.charges):
         del form.claimed
-    notes = [_("If you find a breach, Govern proposes “%(measure)s”.", measure=names[proposed_rung(case)])]
+    notes = [
+        _(
+            "If you find that there was a breach, the proposed measure is “%(measure)s”.",
+            measure=names[proposed_rung(case)],
+        )
+    ]
     if case.appealed is not None:
         notes.insert(
             0,
@@ -204,15 +214,17 @@ def _draft(form: StepForm, reading: CaseReading, at: Position) -> Notes:
         )
         notes += _list_notes_on_undertaking(case.appealed)
     if at.held or at.last_word:
-        notes.append(_("To save your text in the meantime, copy it into a message for the panel only."))
+        notes.append(
+            _("To avoid losing your text in the meantime, copy it into a message that only the panel can see.")
+        )
     if case.needs_findings:
         offer(form.broken, {charge.label: f"{charge.clause}: {charge.words}" for charge in case.charges})
         if earlier := find_earlier(case):
             clauses = "; ".join(charge.clause for charge in list_repeated(earlier, case.charges))
             notes.append(
                 _(
-                    "This takes into account the earlier breach of %(clauses)s. That breach counts only if you "
-                    "find the same breach again.",
+                    "The proposed measure takes into account the earlier breach of %(clauses)s. "
+                    "The earlier breach is relevant only if you find that it has been repeated.",
                     clauses=clauses,
                 )
             )
@@ -220,7 +232,7 @@ def _draft(form: StepForm, reading: CaseReading, at: Position) -> Notes:
         del form.broken
     # A later round begins when an undertaking is said to be broken.
     if case.round:
-        notes.append(_("You decide only whether the undertaking was broken. The first ruling stands."))
+        notes.append(_("Decide only whether the undertaking was broken. The first ruling still applies."))
         notes.append(
             _("If the undertaking was broken and the member must still fulfil it, enter it again with a new deadline.")
         )
@@ -234,7 +246,7 @@ def _list_notes_on_undertaking(appealed: Ruling) -> Notes:
     if appealed.remedy_by <= today_here():
         notes.append(
             _(
-                "The deadline was %(day)s. If you keep the undertaking, set a new deadline.",
+                "The deadline was %(day)s. If you uphold the undertaking, set a new deadline.",
                 day=shown(appealed.remedy_by),
             )
         )
@@ -258,7 +270,8 @@ def _write(form: StepForm, reading: CaseReading, at: Position) -> Notes:
         return [explain_closing(reading.side)]
     return [
         _(
-            "If the panel can read your message, it must give the member %(days)s days to respond before it rules.",
+            "If your message is visible to the panel, the member must be given %(days)s days to respond before the "
+            "panel rules.",
             days=LAST_WORD_DAYS,
         )
     ]
@@ -308,7 +321,7 @@ def name_reports(case: Case) -> dict[int, str]:
     names = {}
     for position, reported in enumerate(case.reports, 1):
         result = labels.name_result(reported.measure, on_undertaking=reported is not case)
-        naming = _("names the member") if names_member(reported) else _("anonymous")
+        naming = _("identifies the member") if names_member(reported) else _("anonymous")
         names[position] = f"{position}. {result} ({case.number_of(reported)}, {naming})"
     return names
 
@@ -347,13 +360,13 @@ def _report(_form: StepForm, reading: CaseReading, _at: Position) -> Notes:
     case = reading.case
     *earlier, newest = case.reports
     if any(each.is_public and each.report_number == newest.report_number for each in earlier):
-        return [_("This will be added below the published report. Write only about the undertaking.")]
+        return [_("Your text will be added below the published report. Write only about the undertaking.")]
     if newest.report_number:
         return [
             _(
-                "This report will be published separately, as case %(number)s, because only one of the two "
-                "reports names the member. Do not repeat or refer to the earlier report. If readers could still "
-                "guess that the two are connected, withdraw the anonymous one.",
+                "This report will be published separately, as case %(number)s, because only one of the two reports "
+                "identifies the member. Do not repeat or refer to the earlier report. "
+                "If readers could still guess that the two are connected, withdraw the anonymous report.",
                 number=newest.report_number,
             )
         ]
@@ -363,7 +376,12 @@ def _report(_form: StepForm, reading: CaseReading, _at: Position) -> Notes:
 def _back(_form: StepForm, reading: CaseReading, at: Position) -> Notes:
     if not at.undertaken or reading.case.undertaking.remedy:
         return []
-    return [_("The last ruling set no new undertaking. Do not refer a breach that a panel has already ruled on.")]
+    return [
+        _(
+            "The last ruling did not require a new undertaking. Do not refer a breach back to the panel if it has "
+            "already been ruled on."
+        )
+    ]
 
 
 def _letter(form: StepForm, reading: CaseReading, at: Position) -> Notes:
@@ -374,15 +392,15 @@ def _letter(form: StepForm, reading: CaseReading, at: Position) -> Notes:
         form.text.description = ""
         notes.append(
             _(
-                "If the letter is from the complainant, type what it says but leave out their name. The member "
-                "will not get the scan."
+                "If the letter is from the complainant, type in its contents but leave out their name. "
+                "The member will not receive the scanned copy."
             )
         )
     if at.is_final and at.appeal_by and Step.APPEAL in possible.values():
         notes.append(
             _(
-                "If the member's appeal is dated %(day)s or earlier, any suspended voting rights are restored "
-                "until it is decided. All other measures stay in effect.",
+                "If the member's appeal is dated %(day)s or earlier, any suspended voting rights will be restored "
+                "until the appeal is decided. All other measures will stay in effect.",
                 day=shown(at.appeal_by),
             )
         )
@@ -408,7 +426,7 @@ def _sent(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
     notice = untold[-1]
     return [
         _(
-            "%(party)s: the copy that you sent must include “%(step)s”, dated %(day)s.",
+            "%(party)s: check that the copy you sent includes “%(step)s”, dated %(day)s.",
             party=labels.SIDES[notice.side],
             step=labels.DONE[notice.entry.step],
             day=shown(notice.entry.on),

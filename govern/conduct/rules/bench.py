@@ -14,7 +14,7 @@ def check_bench(independent: Sequence[bool]) -> None:
     ``independent`` says of each person who would sit whether they act for no member.
     """
     if len(independent) > BENCH:
-        raise RuleBrokenError(_("A panel consists of three people. Choose fewer."))
+        raise RuleBrokenError(_("You have chosen too many people. A panel has three members."))
     if independent.count(False) > BENCH // 2:
         raise RuleBrokenError(
             _("Only one of the three panel members may act for a member organisation. Choose an independent person.")

@@ -34,7 +34,9 @@ def strip_metadata(upload: CheckedUpload) -> CheckedUpload:
         return upload
     content = strip_picture(upload.content)
     if content is None:
-        raise InputError(_("The picture %(name)s is damaged. Save it again, or send a screenshot.", name=upload.name))
+        raise InputError(
+            _("The image %(name)s is damaged. Save it again, or send a screenshot instead.", name=upload.name)
+        )
     return CheckedUpload(upload.name, upload.media_type, content)
 
 

@@ -23,8 +23,8 @@ def check_report(text: str, people: Sequence[str], others: Iterable[str]) -> Non
     if found:
         raise InputError(
             _(
-                "The report names %(names)s. Write “the member” or “the complainant”. Govern will add the"
-                " member's name where the ruling requires it.",
+                "The report mentions %(names)s by name. Write “the member” or “the complainant” instead. "
+                "Govern will add the member's name where the ruling requires it.",
                 names=list(dict.fromkeys(found)),
             )
         )

@@ -57,29 +57,31 @@ def check_terms(terms: Terms, *, proposed: int, highest: int, shielded: bool, to
         if undertakes or terms.stop:
             faults.append(
                 _(
-                    "If there is no breach, the member does not have to do anything. Clear the fields for the "
-                    "undertaking and the dangerous practice."
+                    "If there is no breach, the member does not have to do anything. "
+                    "Leave the undertaking and dangerous practice fields blank."
                 )
             )
     else:
         if shielded and not terms.claimed:
             faults.append(
                 _(
-                    "The clause was not binding on the member on that date. It is a breach only if the member"
-                    " claimed to comply."
+                    "The clause was not binding on the member on that date. "
+                    "You can find a breach only if the member claimed to comply with the clause."
                 )
             )
         if terms.rung != proposed and not terms.departure:
             faults.append(_("Say why you are not choosing the proposed measure."))
         is_complete = terms.remedy and terms.remedy_by and terms.remedy_by > today
         if undertakes and not is_complete:
-            faults.append(_("An undertaking must say what the member has to do, and have a deadline after today."))
+            faults.append(
+                _("An undertaking must state what the member has to do, and its deadline must be after today.")
+            )
 
     if terms.rung == Rung.SUSPENSION:
         if not 1 <= (terms.months or 0) <= LONGEST_SUSPENSION:
             faults.append(_("Voting rights can be suspended for 1 to 12 months. Enter the number of months."))
     elif terms.months:
-        faults.append(_("The number of months applies only if voting rights are suspended. Clear that field."))
+        faults.append(_("Leave the number of months blank unless you are suspending voting rights."))
     if faults:
         raise InputError(faults)
 
@@ -89,4 +91,4 @@ def check_findings(rung: int, broken: int) -> None:
     if rung and not broken:
         raise InputError(_("Tick each clause that was breached, or choose “No breach”."))
     if broken and not rung:
-        raise InputError(_("You have ticked a clause as breached. Choose a measure, or untick the clause."))
+        raise InputError(_("You have marked a clause as breached. Choose what action to take, or untick the clause."))

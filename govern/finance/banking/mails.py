@@ -25,8 +25,8 @@ def tell_of_own_payment(actor: Actor, words: str, amount: Money, day: date, *, p
         with translated_for(user):
             facts = [Fact(_("Description"), words, wraps=True), Fact(_("Amount"), amount), Fact(_("Date"), day)]
             lead = _(
-                "%(name)s has recorded a payment that may be to themselves or their organisation. Check that it "
-                "is correct.",
+                "%(name)s has recorded a payment that may have been made to them or to their own organisation. "
+                "Check that it is correct.",
                 name=actor.name,
             )
             queue_mail(

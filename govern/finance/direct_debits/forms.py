@@ -22,13 +22,13 @@ class MandateForm(FlaskForm):
     bic = StringField(_l("BIC"), [Length(max=LONG)])
     holder = StringField(_l("Account holder"), [Length(max=70)])
     signed_on = DateField(_l("Signed on"), [Required()])
-    collected_before_on = DateField(_l("Last collection before Govern"), [Optional()])
+    collected_before_on = DateField(_l("Last collection before you started using Govern"), [Optional()])
     reference = StringField(_l("Mandate reference"), [Length(max=35)])
     one_off = BooleanField(_l("One-off collection"))
 
 
 class LastCollectionForm(EditForm):
-    collected_before_on = DateField(_l("Last collection before Govern"), [Optional()])
+    collected_before_on = DateField(_l("Last collection before you started using Govern"), [Optional()])
 
 
 class BatchForm(FlaskForm):

@@ -40,7 +40,7 @@ def invoice_words(
         text += _replacement_parts(replaced)
     if invoice.kind == CHARGE and asks_refund_back(invoice):
         text.append(
-            _("We refunded this amount to you from a credit on your account, but that credit no longer exists.")
+            _("We refunded this amount to you because your account was in credit, but that credit no longer exists.")
         )
     if asked.member_id != invoice.member_id:
         text.append(_("You took over this invoice when %(member)s merged into your organisation.", member=billed))
@@ -70,7 +70,7 @@ def invoice_words(
         others = _money(asked.others_minor)
         text.append(_("You owe %(amount)s on other invoices.", amount=others))
         if asked.payment and not asked.payment.offer and _has_running_offer(invoice):
-            text.append(_("The discount on this invoice applies only if earlier invoices are also paid in time."))
+            text.append(_("The discount on this invoice applies only if earlier invoices are also paid on time."))
     role = capacity_key(Capacity.MEMBER, asked.member_id)
     to_pay_minor = asked.next_part_minor or asked.to_pay_minor
     if asked.payment and _is_discounted_until_due(asked):
@@ -79,7 +79,7 @@ def invoice_words(
         "subject": _invoice_subject(invoice, to_pay_minor),
         "text": text,
         "button": (_("See the invoice"), link(f"/dues/invoices/{invoice.id}", role)),
-        "small": _("The invoice itself has not changed. This email shows what is outstanding today."),
+        "small": _("This email shows what is outstanding today."),
     }
 
 
@@ -99,7 +99,10 @@ def correct_paper(invoice: Invoice, payment: NextPayment | None) -> str:
         return ""
     paper = get_paper(invoice)
     if paper.debit is not None:
-        return _("The invoice says that we will collect the amount. That no longer applies: pay by bank transfer.")
+        return _(
+            "The invoice says that we will collect the amount by direct debit. "
+            "This no longer applies, so pay by bank transfer instead."
+        )
     # The invoice asked for no payment, so it names no account that could mislead.
     if not paper.payable_minor:
         return ""
@@ -183,7 +186,7 @@ def notice_words(notice: AccountNotice, today: date) -> Words:
     standing = standing_of(notice.member_id, day)
     text: list[Part] = [notice.text]
     if day > today:
-        text.append(_("This is how your account will stand on %(day)s unless you pay before then.", day=day))
+        text.append(_("Unless you pay before %(day)s, this will be the status of your account on that date.", day=day))
     text += _vote_parts(notice, standing, is_ahead=day > today)
     text += account_parts(notice.member_id, standing, day)
     return {"subject": notice.subject, "text": text, "button": dues_button(notice.member_id)}
@@ -201,8 +204,8 @@ def invited_words(notice: AccountNotice, today: date) -> Words | None:
         return None
     result = outcomes[0].text
     why = _(
-        "You have been invited to be this member's voting representative. Once you accept, you can read the "
-        "reason under Our dues."
+        "You have been invited to be this member's voting representative. "
+        "Once you accept the invitation, you can see the reason for this change under Our dues."
     )
     return {"subject": result, "text": [Outcome(result, good=standing.good), why]}
 
@@ -265,7 +268,7 @@ def payment_parts(asked: PaymentRequest) -> list[Part]:
         amount = _money(figures.under_way_minor)
         parts.append(
             _(
-                "We will collect %(amount)s by direct debit on %(day)s. Do not pay it yourself.",
+                "We will collect %(amount)s by direct debit on %(day)s. Do not make a separate payment.",
                 amount=amount,
                 day=figures.collect_on,
             )
@@ -307,9 +310,9 @@ def next_payment_parts(payment: NextPayment) -> list[Part]:
     if payment.offer is not None:
         day = Fact(_("Pay by"), payment.offer.until_on)
     elif payment.has_later_parts:
-        day = Fact(_("Oldest amount due since"), payment.due_on)
+        day = Fact(_("Earliest due date"), payment.due_on)
     elif payment.is_late:
-        day = Fact(_("Due since"), payment.due_on)
+        day = Fact(_("Was due on"), payment.due_on)
     else:
         day = Fact(_("Pay by"), payment.due_on)
     sender = payment.sender

@@ -167,7 +167,9 @@ _IS_DECLARED = UnitDeclaration.state == DeclarationState.DECLARED
 
 def _list_declared(_actor: Actor, _today: date) -> Iterator[PendingItem]:
     if count := db.session.scalar(select(func.count()).where(_IS_DECLARED)):
-        headline = ngettext("Check %(num)s billing unit declaration", "Check %(num)s billing unit declarations", count)
+        headline = ngettext(
+            "Check %(num)s declaration of billing units", "Check %(num)s declarations of billing units", count
+        )
         yield PendingItem(DECLARED, headline, link_to("dues.units"))
 
 

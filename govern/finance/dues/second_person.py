@@ -104,7 +104,9 @@ RELIEF = RequestKind(
         action=_("Answer"),
         personal=True,
         headline_for_many=lambda num: ngettext(
-            "%(num)s concession or write-off to decide on", "%(num)s concessions or write-offs to decide on", num
+            "%(num)s concession or write-off to approve or refuse",
+            "%(num)s concessions or write-offs to approve or refuse",
+            num,
         ),
     ),
     roles=STAFF_ROLES | {Role.TREASURER},

@@ -18,8 +18,8 @@ LINE = re.compile(r"(\d{1,4})(?:\s+(\S+))?")
 
 
 class TermsForm(EditForm):
-    levels = TextAreaField(_l("Reminder levels"), [InputRequired(_l("Write each level on its own line."))])
-    tolerance = StringField(_l("No reminder for this amount or less"))
+    levels = TextAreaField(_l("Reminder levels"), [InputRequired(_l("Enter one reminder level per line."))])
+    tolerance = StringField(_l("Do not send reminders for amounts up to"))
     bank_days = IntegerField(_l("Maximum age of the latest bank statement, in days"), [Optional(), NumberRange(0, 90)])
     gap_days = IntegerField(_l("Days between reminders"), [Required(), NumberRange(0, 365)])
 
@@ -41,7 +41,11 @@ class TermsForm(EditForm):
             found = LINE.fullmatch(line.strip())
             if found is None:
                 faults.append(
-                    _("Line %(number)s must be a number of days and any fee, such as 45 or 75 10.00.", number=number)
+                    _(
+                        "Line %(number)s must contain a number of days, followed by a fee if there is one. "
+                        "For example, “45” or “75 10.00”.",
+                        number=number,
+                    )
                 )
                 continue
             levels.append(Level(int(found[1]), minor_typed(found[2], currency) if found[2] else 0))
@@ -52,7 +56,7 @@ class TermsForm(EditForm):
 
 
 class TextForm(FlaskForm):
-    level = IntegerField(_l("Level"), [InputRequired(_l("Enter the level, such as 1.")), NumberRange(1, 5)])
+    level = IntegerField(_l("Level"), [InputRequired(_l("Enter the reminder level, such as 1.")), NumberRange(1, 5)])
     language = StringField(
         _l("Language"), [InputRequired(_l("Enter the language code, such as en.")), Length(min=2, max=8)]
     )

@@ -52,7 +52,8 @@ class ReminderText:
         payment = ask_invoice(fee, on).payment if fee else None
         if payment is not None:
             sentence = _(
-                "The fee for this reminder is {fee}. It is on a separate invoice, %(number)s. Pay it by %(day)s.",
+                "The fee for this reminder is {fee} and is charged separately on invoice %(number)s. "
+                "Pay it by %(day)s.",
                 number=payment.invoice.number,
                 day=payment.due_on,
             )
@@ -78,7 +79,7 @@ class ReminderText:
         if not self.is_ours:  # the cluster's own words stay whole
             text += box
         address = link("/dues/mine", capacity_key(Capacity.MEMBER, self.case.member_id))
-        return {"subject": self.subject, "text": text, "button": (_("Pay, or ask for instalments"), address)}
+        return {"subject": self.subject, "text": text, "button": (_("Pay or ask to pay in instalments"), address)}
 
 
 def _values(case: Case, standing: Standing, fee_minor: int, on: date) -> dict[str, str]:

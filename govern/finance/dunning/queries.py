@@ -198,7 +198,7 @@ def _late_instalment(row: Any, what: str) -> LateInstalment:
 
 def _why_not_reminded(row: Any) -> str:
     if not row.to_pay_minor:
-        return _("It is being collected by direct debit.")
+        return _("The amount is being collected by direct debit.")
     if row.held:
         return _("Reminders are paused, because the member has been given more time.")
     if row.until_on is not None:

@@ -214,7 +214,7 @@ def hold(member: Card) -> Response:
         reason = text_value(form.reason)
         terms_actions.pause_reminders(actor(), member.member, until_on=until, reason=reason, today=today_here())
 
-    if submitted(form, act, _("Reminders have been paused until that date.")):
+    if submitted(form, act, _("Reminders have been paused until the date you chose.")):
         return redirect(url_for("dunning.member", member_id=member.member.id), code=303)
     return _member(member, _override_of(member.member.id), form, form)
 

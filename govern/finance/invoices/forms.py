@@ -58,7 +58,7 @@ class SenderForm(FlaskForm):
         [Length(max=LONG)],
         default=lambda: _("Membership dues are outside the scope of VAT."),
     )
-    tax_name = StringField(_l("Tax name"), [Length(max=20)])
+    tax_name = StringField(_l("Name of the tax"), [Length(max=20)])
     tax_rate = StringField(
         _l("Percentage"),
         [Optional(), Regexp(r"[\s%]*\d\d?([.,]\d\d?)?\s*+%?\s*$", message=_l("Enter the rate, such as 18."))],

@@ -59,7 +59,7 @@ def order(invoice: Invoice) -> Response:
     form = editing(OrderForm, purchase_order=find_order(invoice))
     if form.validate_on_submit():
         name_order(actor(), invoice, text_value(form.purchase_order))
-        flash_message(_("The purchase order is now on the invoice."))
+        flash_message(_("The purchase order number has been added to the invoice."))
         return redirect(url_for("dues.invoice", invoice_id=invoice.id), code=303)
     return page("invoices/order.html", form=form, invoice=invoice)
 
@@ -90,7 +90,7 @@ def billing() -> Response:
     if submitted(
         form,
         lambda: set_billing(actor(), form.read(before), from_day=today),
-        _("Saved. This will apply to new invoices."),
+        _("Your changes have been saved and will apply to new invoices."),
     ):
         if before.pay_to and sender_on(today).pay_to not in ("", before.pay_to):
             return redirect(url_for("dues.new_account"), code=303)

@@ -76,13 +76,17 @@ class _Archive:
                 file = fetch_download(part)
                 self._add_file(part, file.name, file.content)
             else:
-                self._left_out.add(str(_("%(kind)s: those that this server no longer shows.", kind=section)))
+                self._left_out.add(
+                    str(_("%(kind)s: anything that is no longer available on this server.", kind=section))
+                )
         except NotAllowedError:
             # Only the kind is named, as the title may be closed to the person too.
-            self._left_out.add(str(_("%(kind)s: those that you do not have permission to read.", kind=section)))
+            self._left_out.add(str(_("%(kind)s: anything you do not have permission to read.", kind=section)))
         except NotFoundError:
             if not (isinstance(part, Download) and part.is_optional):
-                self._left_out.add(str(_("%(kind)s: those that this server no longer shows.", kind=section)))
+                self._left_out.add(
+                    str(_("%(kind)s: anything that is no longer available on this server.", kind=section))
+                )
         except GovernError as error:
             # One damaged file must not keep a cluster from all the others.
             self.faults.append(f"{part.folder}, {part.title!s}: {error}")

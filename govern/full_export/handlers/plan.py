@@ -55,17 +55,17 @@ def _list_accounts(actor: Actor, year: int) -> Iterator[Download]:
     if count_lines(year) > AT_ONCE:
         # A PDF is laid out in memory as a whole, so a long year comes as a page to print.
         endpoint = "overview.annex"
-    title = _("Annex to the annual accounts %(year)s", year=str(year))
+    title = _("Annex to the annual accounts for %(year)s", year=str(year))
     yield Download(folder, title, endpoint, values, f"annex-{year}", is_optional=True)
 
 
 def list_left_out(scope: Scope) -> Iterator[str]:
     if scope.year is not None:
         yield _("Other years, and all non-financial records.")
-        yield _("Mandates and reminders.")
+        yield _("Direct debit mandates and payment reminders.")
         return
     if not scope.with_cases:
-        yield _("Complaints, which are confidential. Whoever runs the server can export them.")
+        yield _("Complaints, because they are confidential. Whoever runs the server can export them.")
     yield _("Ballots in votes that are open or were withdrawn.")
     yield from LEFT_OUT
     if unknown := list_unknown_tables():

@@ -97,7 +97,7 @@ def _write(export: ExportJob, go_on: Callable[[], bool]) -> None:
             faults = write_archive(out, actor, scope_of(export), scratch=Path(scratch), progress=note_progress)
         unfinished.replace(path_of(export))
     if faults:
-        _end(export, _("Some files could not be created. The index in the ZIP says which, and why."))
+        _end(export, _("Some files could not be created. The index in the ZIP file lists them and gives the reasons."))
     else:
         _end(export, "")
 

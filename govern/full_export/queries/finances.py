@@ -61,7 +61,7 @@ def list_year_tables(actor: Actor, year: int) -> Iterator[Part]:
         # On a day that is still to come, debts would be shown as later than they are.
         yield from in_both_formats(folder, _("Amounts owed by members"), "dues.receivables_file", on=min(last, today))
     for endpoint in ("dues.export", "dues.export_xlsx"):
-        yield Download(folder, _("Invoices for this year, with amounts paid"), endpoint, {"year": year}, f"dues-{year}")
+        yield Download(folder, _("Invoices for the year, with amounts paid"), endpoint, {"year": year}, f"dues-{year}")
     if may_read_ledger(actor):
         yield _issued_in(year)
     if may_read_bank(actor):
@@ -96,7 +96,7 @@ def _issued_in(year: int) -> Sheet:
         .where(Invoice.kind != OPENING, Invoice.sequence > 0, Invoice.dated_on.is_(None))
         .order_by(Invoice.issued_on, Invoice.id)
     )
-    title = _("Invoices and credit notes issued in this year")
+    title = _("Invoices and credit notes issued during the year")
     return sheet_of(statement, folder=f"books/{year}", title=title, stem=f"invoices-{year}")
 
 
@@ -139,5 +139,5 @@ def list_use_statements(year: int) -> Iterator[Download]:
         reached[row.department_id] = row.to_on
         has_rest_of_year = date(year, 1, 1) <= before < date(year, 12, 31)
         if row.to_on.year == year or row.has_costs or has_rest_of_year:
-            title = _("Statement for a department, up to %(day)s", day=row.to_on)
+            title = _("Statement for a government department, up to %(day)s", day=row.to_on)
             yield Download(f"books/{year}", title, "budgets.statement_pdf", {"statement_id": row.id})

@@ -26,7 +26,7 @@ def list_page_lists() -> Iterator[Download]:
     yield from in_both_formats("lists", pgettext("questions", "Votes"), "votes.export", "votes", view="all")
     yield from in_both_formats("lists", _("Tasks"), "tasks.export", "tasks", owner="all", show="all")
     for endpoint in ("dues.open_items", "dues.open_items_xlsx"):
-        yield Download("lists", _("Open items"), endpoint, {}, "open-items")
+        yield Download("lists", _("Outstanding instalments"), endpoint, {}, "open-items")
 
 
 def list_importable(actor: Actor) -> Iterator[Part]:

@@ -112,7 +112,7 @@ LEFT_OUT = {
         notice_party notice_mail""",
     _("Sealed ballots, their keys, and receipts. The count for each decision is included instead."): """
         sealed_ballot opened_ballot ballot_box key_holder ballot_receipt""",
-    _("The audit log's proofs, and the values in its entries. These are included in backups."): """
+    _("The audit log's verification data and the values recorded in its entries. Both are included in backups."): """
         audit_seal audit_head cosignature witness""",
     _("Earlier versions of comments, which only their authors can see."): "comment_wording",
     _(

@@ -75,7 +75,7 @@ def assign(line: str) -> Response:
         action = Action(form.action.data) if form.action.data else None
         actions.choose_action(actor(), line, action)
         actions.count_figures()
-        flash_message(_("The budget line has been assigned for all years."))
+        flash_message(_("The budget line's action area has been saved for all years."))
     return redirect(url_for(".figure", figure_id=f"money-{OTHER}"), code=303)
 
 

@@ -39,7 +39,7 @@ def proofs() -> Response:
 
 def _contents(folder: list[tuple[IndicatorRow, list[ExportFile]]]) -> ExportFile:
     """Return the table of contents, with what is missing first."""
-    head = (_("State"), _("Number"), _("Indicator"), _("Figure"), _("Period"), _("Threshold"), _("Files"))
+    head = (_("Status"), _("Number"), _("Indicator"), _("Figure"), _("Period"), _("Threshold"), _("Files"))
     missing = []
     present = []
     for row, files in folder:
@@ -78,7 +78,7 @@ def _proofs(row: IndicatorRow) -> Iterable[ExportFile]:
         return number
 
     rows = [(item.title, cell(item.part), cell(item.whole)) for item in source.items(today_here())]
-    table = xlsx_file(indicator.number, (source.title, _("Counts"), _("of")), rows)
+    table = xlsx_file(indicator.number, (source.title, _("Value"), _("Out of")), rows)
     yield ExportFile(f"{indicator.number} {indicator.name}.xlsx", table)
 
 

@@ -27,7 +27,7 @@ KINDS = {
 MEANINGS = {
     Kind.ASSOCIATION: _("An association: organisations with a common interest."),
     Kind.HUB: _("A hub: organisations in the same field, without shared management."),
-    Kind.PORTAL: _("A portal: organisations that are advertised together."),
+    Kind.PORTAL: _("A portal: organisations that are marketed together."),
 }
 PAGES = {
     "member": ("members.show", "member_id"),
@@ -143,6 +143,6 @@ def write_compliance(shown: Amount, breaches: Amount) -> str:
 TAKING_PART = {
     "votes": _("Votes cast"),
     "meetings": _("Meetings attended"),
-    "dues": _("Quarterly checks at which no dues were overdue"),
+    "dues": _("Quarterly checks that found no arrears"),
     "tasks": _("Tasks completed"),
 }

@@ -38,7 +38,7 @@ AREAS: Sequence[tuple[Message, Sequence[Indicator]]] = (
         _("Management and cooperation"),
         (
             Indicator("2.1", _("Maturity of cluster management"), "years"),
-            Indicator("2.2.1", _("People who manage the cluster"), "secretariat"),
+            Indicator("2.2.1", _("Cluster management staff"), "secretariat"),
             Indicator("2.2.2", _("Qualifications of the management team")),
             Indicator("2.2.3", _("Training plan for the management team")),
             Indicator("2.2.4", _("Stability of the management team"), "secretariat-kept"),
@@ -60,7 +60,7 @@ AREAS: Sequence[tuple[Message, Sequence[Indicator]]] = (
         _("Strategy and services"),
         (
             Indicator("4.1.1", _("Strategy development process"), "agreed-goals"),
-            Indicator("4.1.2", _("Documentation of the strategy")),
+            Indicator("4.1.2", _("Strategy documentation")),
             Indicator("4.1.3", _("Implementation plan"), "planned-tasks"),
             Indicator("4.1.4", _("Financial control"), "closed-years"),
             Indicator("4.1.5", _("Review of strategy and plan"), "judged-goals"),

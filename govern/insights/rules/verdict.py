@@ -54,7 +54,7 @@ def _not_most(amount: Amount) -> bool:
 
 DEMARCATED = Test(
     _("Location"),
-    _("Is the cluster based in one area?"),
+    _("Is the cluster concentrated in one region?"),
     (Fact("territory", _half, _("Fewer than half of the members have a recorded location in the territory.")),),
 )
 DEFINED = Test(
@@ -62,12 +62,12 @@ DEFINED = Test(
     _("Does the cluster cover every service a patient needs?"),
     (
         Fact("kinds", _any, _("All members are in the same category.")),
-        Fact("public-side", _any, _("No department or public body takes part.")),
+        Fact("public-side", _any, _("No government department or public body is involved in the cluster.")),
     ),
 )
 ORGANISED = Test(
     _("Management"),
-    _("Does the cluster have leadership and staff?"),
+    _("Does the cluster have leaders and staff in place?"),
     (
         Fact("board", _half, _("The cluster has no board, or fewer than half of the board's seats are filled.")),
         Fact("secretariat", _any, _("The secretariat has no staff.")),
@@ -83,10 +83,10 @@ GOVERNED = Test(
 )
 GROWN = Test(
     _("Maturity"),
-    _("Does the cluster do more than promotion?"),
+    _("Does the cluster's work go beyond promotion?"),
     (
         Fact("goals", _any, _("No goal has been set.")),
-        Fact("money-promotion", _not_most, _("Promotion gets more money than everything else combined.")),
+        Fact("money-promotion", _not_most, _("More money goes to promotion than to all other activities combined.")),
     ),
 )
 TESTS = (DEMARCATED, DEFINED, ORGANISED, GOVERNED, GROWN)

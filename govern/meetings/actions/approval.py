@@ -87,8 +87,8 @@ def _ask_to_confirm_corrections(actor: Actor, meeting: Meeting, decided_in: Meet
     if not confirmers:
         raise RuleBrokenError(
             _(
-                "The minutes have changed since the meeting that approved them, and nobody else who attended "
-                "that meeting can confirm them in Govern. Approve them after %(day)s instead.",
+                "The minutes have changed since the meeting that approved them, and nobody else who attended that "
+                "meeting can confirm them in Govern. Approve the minutes after %(day)s instead.",
                 day=meeting.corrections_until,
             )
         )
@@ -105,7 +105,7 @@ def confirm_corrected(actor: Actor, meeting: Meeting, seen: str) -> None:
     """
     db.session.refresh(meeting, with_for_update=True)
     if meeting.corrected_for_id is None or seen != revision_mark(meeting):
-        raise RuleBrokenError(_("The minutes have changed since you opened this page. Compare them again."))
+        raise RuleBrokenError(_("The minutes have changed since you opened this page. Check them again."))
     decided_in = get_meeting(meeting.corrected_for_id)
     _check_approvable(meeting, decided_in)
     if all(user.id != actor.user_id for user, _role in list_approval_confirmers(meeting, decided_in)):
@@ -133,7 +133,7 @@ def _check_approvable(meeting: Meeting, decided_in: Meeting | None) -> None:
         )
     if get_notes(meeting.id).marks:
         raise RuleBrokenError(
-            _("Decisions or tasks are marked in the document and have not been sent. Send or remove them first.")
+            _("Some decisions or tasks have been marked in the document but not yet sent. Send or remove them first.")
         )
     check_objections_ruled(AgendaItem.meeting_id == meeting.id)
     recheck_decisions(meeting)

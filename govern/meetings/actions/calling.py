@@ -70,7 +70,7 @@ def call_meeting(actor: Actor, meeting: Meeting, *, short_notice: str = "", post
     for item in items:
         check_released(item, *vote_texts.get(item.id, ()))
     if meeting.starts_at <= clock.now():
-        raise RuleBrokenError(_("This meeting's start time has passed. Change it first."))
+        raise RuleBrokenError(_("This meeting's start time has passed. Change the start time first."))
     for vote, _item, _motion in list_prepared(meeting.id):
         if vote.announced_at is None:
             announce_vote(actor, vote, expires_at=vote.expires_at, with_agenda=True)
@@ -119,7 +119,9 @@ def state_posted_notice(actor: Actor, meeting: Meeting, posted: PostedNotice | N
     """Enter, correct or remove the statement on notice outside Govern, until the minutes are approved."""
     lock_unsealed(meeting)
     if not meeting.called or meeting.cancelled_at:
-        raise RuleBrokenError(_("You can only record a notice for a meeting that has been called or held."))
+        raise RuleBrokenError(
+            _("You can only record that notice was given for a meeting that has been called or held.")
+        )
     if posted is not None and meeting.recorded:
         # Govern fixed no wording at a call, so it cannot tell which words that notice had.
         posted = PostedNotice(posted.on, posted.how, with_votes=False)

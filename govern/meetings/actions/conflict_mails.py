@@ -28,7 +28,10 @@ def send_all_entered(meeting: Meeting) -> None:
 def send_entered(conflict: ItemConflict) -> None:
     text = [
         _("The secretariat has recorded a conflict of interest for %(name)s in this item.", name=conflict.name),
-        _("You will see only its title and result. If this is wrong, you can object, and the chair will decide."),
+        _(
+            "You will only see the item's title and result. If there is no conflict of interest, you can object, "
+            "and the chair will decide."
+        ),
     ]
     _tell_party(conflict, "entered", text)
 
@@ -38,7 +41,7 @@ def send_withdrawn(conflict: ItemConflict) -> None:
 
 
 def send_ruling(conflict: ItemConflict) -> None:
-    ruling = _describe_end(conflict) if conflict.lifted else _("The conflict of interest stands.")
+    ruling = _describe_end(conflict) if conflict.lifted else _("The conflict of interest still applies.")
     # The key holds a hash of the ruling, so that a changed one is mailed again.
     mark = digest([conflict.lifted, conflict.ruling])[:12]
     _tell_party(conflict, f"ruled:{mark}", [ruling, Quote(conflict.ruling, _("Reason for the ruling"))])

@@ -37,7 +37,11 @@ def set_conflicts(actor: Actor, item: AgendaItem, parties: Mapping[InterestedPar
     stored = {party_of(conflict): conflict for conflict in list_item_conflicts(item.id)}
     if lifted := [conflict.name for party, conflict in stored.items() if conflict.lifted and party in parties]:
         raise RuleBrokenError(
-            _("The chair has decided that the following can vote: %(names)s. Remove them from the list.", names=lifted)
+            _(
+                "The chair has decided that the following can vote: %(names)s. "
+                "Remove them from the list of conflicts of interest.",
+                names=lifted,
+            )
         )
 
     for party, conflict in stored.items():

@@ -162,7 +162,7 @@ def correct_attendance(actor: Actor, meeting: Meeting, change: ListChange | None
     db.session.refresh(meeting, with_for_update=True)
     check_circulated(meeting.minutes_state)
     # The register of circulated minutes opens only once it finds the accepted correction in the database.
-    correction = add_own_correction(actor, meeting, _("The secretariat has corrected the list."))
+    correction = add_own_correction(actor, meeting, _("The secretariat has corrected the attendance list."))
     correction.text_before, correction.text_after = _change_list(actor, meeting, change)
     if correction.text_before == correction.text_after:
         raise InputError(_("The attendance list already shows this."))

@@ -68,9 +68,7 @@ def _count_totals(detail: VoteDetail, count: Numbers | RoomCount) -> dict[str, o
     if isinstance(count, Numbers):
         hands = get_typed_numbers(vote).together
         if count.together != hands:
-            raise InputError(
-                _("The figures must add up to %(hands)s, the same total as was counted at the meeting.", hands=hands)
-            )
+            raise InputError(_("The figures must add up to %(hands)s, the total counted at the meeting.", hands=hands))
         return count_with_numbers(detail, count).to_dict()
     on_phones = select(OptionBallot.elector_id).where(OptionBallot.vote_id == vote.id)
     others = select(func.count()).where(

@@ -114,9 +114,9 @@ def correct_figures(actor: Actor, decided: ItemDecision, figures: Numbers | None
     lock_unapproved(decided.item.meeting)
     db.session.refresh(decided)
     if decided.decision is None or decided.annulled_at:
-        raise RuleBrokenError(_("This decision is not confirmed, or has been undone."))
+        raise RuleBrokenError(_("This decision has not been confirmed, or has been undone."))
     if figures is None:
-        raise InputError(_("Enter numbers of 0 or more."))
+        raise InputError(_("Each number must be 0 or more."))
     stated = decided.result
     if figures == stated.figures:
         return
@@ -191,7 +191,7 @@ def ask_again(_arguments: object = None) -> None:
 
 def _to_columns(actor: Actor, item: AgendaItem, decided: ItemDecision, draft: DecidedDraft) -> dict[str, object]:
     if draft.replaces_number and draft.replaces_number not in list_replaceable(item.meeting_id, by=decided):
-        raise InputError(_("Choose a decision of this meeting that has not been replaced yet."))
+        raise InputError(_("Choose a decision from this meeting that has not already been replaced."))
     result = draft.result
     if earlier := _find_standing(item, draft.replaces_number):
         # Other words do not change how the meeting went. This is checked again when they are confirmed.
@@ -285,7 +285,7 @@ def in_words(decided: ItemDecision) -> str:
     with translated_for():
         lines = [decided.title, decided.text, decided.mover, decided.result.headline, *decided.result.remarks]
         if decided.replaces_number:
-            lines.append(str(_("Entered to replace decision %(number)s.", number=decided.replaces_number)))
+            lines.append(str(_("This decision replaces decision %(number)s.", number=decided.replaces_number)))
     return "\n".join(filter(None, lines))
 
 

@@ -117,7 +117,7 @@ def correct_decided(actor: Actor, earlier: ItemDecision, words: DecidedDraft) ->
     lock_unapproved(meeting)
     db.session.refresh(earlier)
     if earlier.decision is None or earlier.annulled_at:
-        raise RuleBrokenError(_("This decision is not confirmed, or has been undone."))
+        raise RuleBrokenError(_("This decision has not been confirmed, or has been undone."))
     written = list_decided(meeting.id)
     if any(each.earlier is earlier for each in pair_corrections(written)):
         raise RuleBrokenError(_("The decisions have changed since you opened this page. Read them again."))

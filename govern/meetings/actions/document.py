@@ -71,7 +71,7 @@ def read_document(file: Upload | None, pasted: str) -> ReadDocument:
     if len(file.content) > LARGEST_DOCUMENT:
         raise InputError(
             _(
-                "The file is larger than %(most)s MB. Leave out any annexes or pictures.",
+                "The file is larger than %(most)s MB. Remove any annexes or images.",
                 most=LARGEST_DOCUMENT // MEGABYTE,
             )
         )

@@ -79,7 +79,7 @@ def add_election(
     if replaces is None:
         replaces = next((each for each in replaceable if each.is_election and each.annulled_at), None)
     elif replaces not in replaceable:
-        raise InputError(_("Choose a decision of this meeting that has not been replaced yet."))
+        raise InputError(_("Choose a decision from this meeting that has not already been replaced."))
     elif why := why_not_correctable(replaces):
         raise RuleBrokenError(why)
 
@@ -156,8 +156,8 @@ def _find_or_add(actor: Actor, chosen: int | Newcomer) -> User:
     if any(same_name(name, chosen.name) for name in known):
         raise InputError(
             _(
-                "%(name)s is already in Govern. Choose them from the list. If this is somebody else, write the name "
-                "so that the two can be told apart.",
+                "%(name)s is already in Govern. Choose them from the list. "
+                "If you mean a different person, add something to the name to tell the two apart.",
                 name=chosen.name,
             )
         )
@@ -170,7 +170,12 @@ def _check_people(people: Mapping[Seat, User], first_day: date) -> None:
     chosen = list(people.values())
     for seat, person in people.items():
         if chosen.count(person) > 1:
-            raise InputError(_("%(name)s is chosen for more than one seat. Choose one.", name=person.name))
+            raise InputError(
+                _(
+                    "You have selected %(name)s for more than one seat. Choose only one seat for this person.",
+                    name=person.name,
+                )
+            )
         check_seat_owner(person, seat.id, max(first_day, today_here()))
 
 

@@ -155,8 +155,8 @@ def _check_words_kept(mark: ParagraphMark, kept_from: Sequence[str]) -> None:
     if kept_from and mark.paragraphs and mark.item_id is None:
         raise RuleBrokenError(
             _(
-                "This item is withheld from %(names)s, but its text is in the main document. Upload the document "
-                "without that text, and enter it separately under the item.",
+                "This item is withheld from %(names)s, but its text is in the main document. "
+                "Upload the document without that text, and enter the text separately under the item.",
                 names=list(kept_from),
             )
         )

@@ -38,7 +38,9 @@ def attach_vote(actor: Actor, item: AgendaItem, vote_id: int) -> None:
     check_decidable(item.title)
     vote = get_vote(vote_id)
     if vote.body_id != item.body_id:
-        raise RuleBrokenError(_("This vote belongs to another body. Choose a vote for the body that is meeting."))
+        raise RuleBrokenError(
+            _("This vote belongs to another governing body. Choose one that belongs to the body holding this meeting.")
+        )
     if is_taken(vote_id) or vote in list_votes(item):
         raise RuleBrokenError(_("This vote belongs to another agenda item. Choose another vote."))
     # The item continues an earlier matter, so the vote inherits the conflicts of interest of that one.
@@ -55,7 +57,7 @@ def detach_vote(actor: Actor, item: AgendaItem, vote_id: int) -> None:
     if link is None or link.item_id != item.id:
         raise RuleBrokenError(_("This vote is not part of this item. Reload the page."))
     if vote.opens_at is not None:
-        raise RuleBrokenError(_("This vote has opened, so it must stay under its agenda item."))
+        raise RuleBrokenError(_("You cannot remove this vote from its agenda item because voting has opened."))
     _unlink(actor, link)
 
 

@@ -129,7 +129,7 @@ def _describe_approval(meeting: Meeting) -> str:
         if decided.decision is not None and not decided.annulled_at:
             sentences.append(
                 _(
-                    "Decision %(old)s has been corrected, and is now %(new)s.",
+                    "Decision %(old)s has been corrected, and its new number is %(new)s.",
                     old=decided.replaces_number,
                     new=decided.decision.number,
                 )
@@ -149,7 +149,7 @@ def send_to_invited(meeting: Meeting, invitation: Appointment, *, key: str, subj
         to=invitation.user.email,
         subject=subject,
         text=[*text, link_accepts(invitation)],
-        button=(_("Accept and read the minutes"), address),
+        button=(_("Accept invitation and read minutes"), address),
         small=_(
             "This link is just for you and only works once. Do not forward it. Once you have used it,"
             " sign in here: %(page)s",
@@ -219,7 +219,12 @@ def _list_decisions(lines: Sequence[ItemLine]) -> tuple[Listing, str]:
         for decided in line.decided:
             if decided.decision is None:
                 result = outcomes.get(decided.result.register_outcome, _("elected"))
-                items.append(Item(f"{decided.title}: {result}", note=_("It has no effect until it is confirmed.")))
+                items.append(
+                    Item(
+                        f"{decided.title}: {result}",
+                        note=_("This decision will not take effect until it is confirmed."),
+                    )
+                )
     others = len(items[MOST_DECISIONS:])
     more = ngettext("and %(num)s more", "and %(num)s more", others) if others else ""
     return Listing(items[:MOST_DECISIONS], _("Decided:")), more
@@ -269,7 +274,10 @@ def send_request_to_confirm(meeting: Meeting, reader: User, role: Actor, *, firs
             to=reader.email,
             subject=_("Confirm the decisions: %(title)s", title=meeting.shown_title),
             text=[
-                _("The decisions of this meeting have been recorded. They take effect once you confirm them."),
+                _(
+                    "The decisions made at this meeting have been recorded. "
+                    "They will take effect once you confirm them."
+                ),
                 Facts(
                     [Fact(_("Meeting"), meeting.shown_title, wraps=True), Fact(_("Date"), meeting_day_text(meeting))]
                 ),
@@ -287,7 +295,8 @@ def send_request_to_confirm_minutes(meeting: Meeting, decided_in: Meeting, reade
             subject=_("Confirm the corrected minutes: %(title)s", title=meeting.shown_title),
             text=[
                 _(
-                    "These minutes have been corrected. Check that they say what the meeting of %(day)s approved.",
+                    "These minutes have been corrected. Check that they match what was approved at the meeting on "
+                    "%(day)s.",
                     day=meeting_day_text(decided_in),
                 ),
                 Facts(

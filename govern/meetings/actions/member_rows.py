@@ -70,7 +70,12 @@ def record_proxy(actor: Actor, meeting: Meeting, member_id: int, *, holder_line_
     with _changing(actor, meeting, member_id) as row:
         holder = next((line for line in list_possible_holders(meeting, member_id) if line.id == holder_line_id), None)
         if holder is None:
-            raise InputError(_("Choose somebody who attended for another member. Mark them as present first."))
+            raise InputError(
+                _(
+                    "Choose somebody who attended on behalf of another member. "
+                    "You must mark that person as present first."
+                )
+            )
         given = row.proxy
         is_unchanged = given and given.accepted and given.is_held_by(holder) and given.document == paper
         if not is_unchanged:
@@ -117,7 +122,7 @@ def _changing(actor: Actor, meeting: Meeting, member_id: int) -> Iterator[Member
     correction = None
     if meeting.minutes_state is MinutesState.CIRCULATED:
         # The list of circulated minutes opens only once it finds the correction in the database.
-        correction = add_own_correction(actor, meeting, _("The secretariat has corrected the list."))
+        correction = add_own_correction(actor, meeting, _("The secretariat has corrected the attendance list."))
     lock_register(actor, meeting)
     row = get_member_row(meeting, member_id)
     before = _in_words(row)

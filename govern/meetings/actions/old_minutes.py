@@ -37,7 +37,10 @@ def remove_old_minutes(actor: Actor, minutes: OldMinutes) -> None:
     *later, first = list_versions(OLD_MINUTES, minutes.id)
     if later:
         raise RuleBrokenError(
-            _("You cannot undo this import, because the following have been used since: %(what)s.", what=first.title)
+            _(
+                "You cannot undo this import, because the following records have since been used: %(what)s.",
+                what=first.title,
+            )
         )
     if first.file_id is not None:
         take_away(actor, get_paper(first.id), reason=in_cluster_language(_("The import has been undone.")))

@@ -34,7 +34,9 @@ def propose_item(actor: Actor, body: Body, *, title: str, purpose: str, demands:
     if not purpose.strip():
         raise InputError(_("Say what you want the governing body to do."))
     if demands and (body.kind is not BodyKind.ASSEMBLY or not body.demand_percent):
-        raise InputError(_("Members cannot request a meeting of this body. Propose the item without the request."))
+        raise InputError(
+            _("Members cannot request a meeting of this body. Propose the item without requesting a meeting.")
+        )
     fields = {"title": title.strip(), "purpose": purpose.strip(), "by": actor.signature, "user_id": actor.user_id}
     proposal = Proposal(body_id=body.id, at=clock.now(), demands=demands, **fields)
     db.session.add(proposal)
@@ -61,7 +63,7 @@ def join_demand(actor: Actor, proposal: Proposal) -> None:
     # The key of the mail keeps those who join later from sending it again.
     for user in list_holders({Role.SECRETARIAT, Role.CHAIR}, today_here()):
         with translated_for(user):
-            subject = _("Members request a general assembly: %(title)s", title=proposal.title)
+            subject = _("Members have requested a general assembly: %(title)s", title=proposal.title)
             members = Listing([Item(name) for name in demanded.members.values()])
             queue_mail(
                 key=f"assembly-demanded:{proposal.id}:{user.id}",
@@ -83,7 +85,7 @@ def take_over(actor: Actor, proposal: Proposal) -> int:
     proposal.item_id = item.id
     proposal.answered_at = clock.now()
     db.session.flush()
-    _mail_answer(proposal, _("It is on the agenda for this meeting: %(title)s.", title=meeting.title))
+    _mail_answer(proposal, _("Your proposal is on the agenda for this meeting: %(title)s.", title=meeting.title))
     return meeting.id
 
 
@@ -96,7 +98,9 @@ def turn_down(actor: Actor, proposal: Proposal, *, reason: str) -> None:
     if proposal.demands and list_demands([proposal])[proposal.id].binds:
         raise RuleBrokenError(_("Enough members have requested this general assembly, so you must call it."))
     if not reason.strip():
-        raise InputError(_("Say why it will not be put on an agenda. The person who proposed it will see the reason."))
+        raise InputError(
+            _("Explain why this item will not be put on an agenda. The person who proposed it will see the reason.")
+        )
     proposal.answer = reason.strip()
     proposal.answered_at = clock.now()
     db.session.flush()

@@ -37,7 +37,7 @@ def give_proxy(actor: Actor, meeting: Meeting, *, member_id: int, holder: User, 
     if actor.is_staff:
         document = paper
     else:
-        document = in_cluster_language(_("Given in Govern by %(name)s", name=actor.name))
+        document = in_cluster_language(_("Granted in Govern by %(name)s", name=actor.name))
     most = most_proxies(meeting)
     meeting_proxies.get().grant(actor, meeting, member_id=member_id, holder=holder, document=document, most=most)
     excuse(meeting, member_id)
@@ -100,8 +100,8 @@ def _tell_giver(meeting: Meeting, proxy: Proxy) -> None:
 
 def _word(meeting: Meeting, proxy: Proxy) -> Words:
     said = _(
-        "The secretariat has recorded that %(holder)s holds the proxy of %(member)s for this meeting. If that is "
-        "wrong, tell the secretariat.",
+        "The secretariat has recorded %(holder)s as the proxy holder for %(member)s at this meeting. "
+        "If that is wrong, tell the secretariat.",
         holder=proxy.holder_name,
         member=get_member(proxy.member_id).name,
     )

@@ -32,7 +32,7 @@ def correct_day(actor: Actor, meeting: Meeting, day: date) -> None:
     check_unapproved(meeting.state, meeting.minutes_state)
     _check_nothing_is_dated(meeting)
     if day > today_here() or _shifted(meeting.ended_at or meeting.ends_at, shift) > clock.now():
-        raise InputError(_("This time is in the future. Enter it once it has passed."))
+        raise InputError(_("This time is in the future. Wait until it has passed before you enter it."))
 
     before = {"starts_at": meeting.starts_at, "ends_at": meeting.ends_at}
     old_title = approval_title(meeting)

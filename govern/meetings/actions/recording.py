@@ -40,7 +40,7 @@ def record_held(  # noqa: PLR0913 - what is known of such a meeting
 ) -> Meeting:
     """Enter a meeting that was held outside Govern. ``people`` are the name and organisation of those who came."""
     if ends_at > clock.now():
-        raise InputError(_("This meeting is in the future. Schedule it instead."))
+        raise InputError(_("This meeting has not taken place yet. Schedule it instead of recording it."))
     meeting = plan_meeting(
         actor, body, title=title, starts_at=starts_at, ends_at=ends_at, place=place, mode=Mode.UNSTATED
     )
@@ -52,7 +52,7 @@ def record_planned(actor: Actor, meeting: Meeting, people: Sequence[tuple[str, s
     """Record that a planned meeting was held, though it was never called in Govern. It keeps its agenda."""
     lock_prepared(meeting)
     if not meeting.has_passed_uncalled:
-        raise InputError(_("This meeting is in the future. Schedule it instead."))
+        raise InputError(_("This meeting has not taken place yet. Schedule it instead of recording it."))
     # The body can read the agenda from now on, as after a call.
     vote_texts = words_to_vote(meeting.id)
     for item in list_items(meeting.id):
@@ -94,7 +94,7 @@ def file_whole(actor: Actor, meeting: Meeting, *, text: str, files: Sequence[Upl
     """Keep the minutes of a recorded meeting as a single item, and seal them: they were approved at the time."""
     if not text.strip() and not files:
         raise InputError(_("Paste the minutes or choose a file."))
-    minute = text.strip() or in_cluster_language(_("The minutes are in the file."))
+    minute = text.strip() or in_cluster_language(_("See the attached file for the minutes."))
     item = AgendaItem(meeting_id=meeting.id, position=1, title=meeting.title, kind=ItemKind.INFORMATION, minute=minute)
     db.session.add(item)
     db.session.flush()

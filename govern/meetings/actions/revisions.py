@@ -165,7 +165,7 @@ def _list_changes(
     return [
         list_of_changes(changes),
         Listing(_list_unconfirmed(meeting, guarded), _("Waiting for a second person to confirm")),
-        Listing(_list_unchanged(meeting, guarded), _("Not changed, although the paragraph it came from has changed")),
+        Listing(_list_unchanged(meeting, guarded), _("Not updated after the paragraph in the minutes was changed")),
     ]
 
 
@@ -180,9 +180,11 @@ def _quote_version(version: DocumentVersion) -> list[Item]:
 def _list_unconfirmed(meeting: Meeting, guarded: Collection[int]) -> list[Item]:
     items = []
     for draft in list_decided(meeting.id, IS_DRAFT, ItemDecision.item_id.not_in(guarded)):
-        note = _("It has no effect until it is confirmed.")
+        note = _("This decision will not take effect until it is confirmed.")
         if draft.replaces_number:
-            note = _("Decision %(number)s changes only if this correction is confirmed.", number=draft.replaces_number)
+            note = _(
+                "Decision %(number)s will only change if this correction is confirmed.", number=draft.replaces_number
+            )
         items.append(Item(draft.title, note=note))
     return items
 

@@ -36,7 +36,12 @@ def open_meeting(actor: Actor, meeting: Meeting) -> None:
     """Note that the chair opens the meeting now."""
     db.session.refresh(meeting, with_for_update=True)
     if meeting.opened_at is not None or not is_running(meeting, clock.now()):
-        raise RuleBrokenError(_("This meeting has already been opened or is not in progress. Reload the page."))
+        raise RuleBrokenError(
+            _(
+                "You cannot open this meeting because it has already been opened or is not taking place now. "
+                "Reload the page."
+            )
+        )
     state_times(actor, meeting, opened_at=clock.now())
 
 
@@ -45,7 +50,7 @@ def state_times(actor: Actor, meeting: Meeting, *, opened_at: datetime, ended_at
     db.session.refresh(meeting, with_for_update=True)
     if meeting.state is not MeetingState.HELD or meeting.minutes_state is MinutesState.APPROVED:
         raise RuleBrokenError(
-            _("The times can be entered from the start of the meeting until its minutes are approved.")
+            _("You can only enter the times after the meeting has started and before its minutes are approved.")
         )
     if ended_at is not None and find_open_vote(meeting.id):
         raise RuleBrokenError(_("A vote is still open. Close it or withdraw it before you enter the end time."))
@@ -94,7 +99,7 @@ def check_second_call_unfixed(meeting: Meeting, new_time: datetime | None) -> No
         if row.Vote.room is not None and row.Vote.opens_at and row.Vote.opens_at >= earlier:
             raise RuleBrokenError(
                 _(
-                    "A vote opened in Govern on %(moment)s. You cannot change whether it was held on first or "
+                    "A vote was opened in Govern on %(moment)s. You cannot change whether it was held on first or "
                     "second call.",
                     moment=row.Vote.opens_at,
                 )

@@ -35,7 +35,9 @@ def open_second_call(actor: Actor, meeting: Meeting) -> None:
     """
     db.session.refresh(meeting, with_for_update=True)
     if meeting.second_call_at is not None or not is_running(meeting, clock.now()):
-        raise RuleBrokenError(_("The meeting is not in progress, or is already on second call. Reload the page."))
+        raise RuleBrokenError(
+            _("The meeting is not in progress, or has already been opened on second call. Reload the page.")
+        )
     check_second_call(meeting, clock.now(), after_minutes=second_call_after(meeting))
     check_none_open(meeting)
     meeting.second_call_at = clock.now()
@@ -81,7 +83,7 @@ def state_second_call(
 def _open_at(actor: Actor, meeting: Meeting, starts_at: datetime, opened_at: datetime) -> None:
     """Check the time of a second call, and make it that of the opening."""
     if day_here(starts_at) != day_of_meeting(meeting):
-        raise InputError(_("The first call must be on the day of the meeting."))
+        raise InputError(_("The first call must be on the same day as the meeting."))
     if opened_at >= min(meeting.ended_at or meeting.ends_at, clock.now()):
         raise InputError(_("The end time must be after the opening time."))
     meeting.starts_at = starts_at

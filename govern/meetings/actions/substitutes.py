@@ -33,13 +33,17 @@ def _change(actor: Actor, meeting: Meeting, substitute: Attendance, holder: Atte
         what = _("%(name)s stood in for %(holder)s.", name=substitute.name, holder=holder.name)
     else:
         raise InputError(
-            _("To stand in, %(name)s must be present and %(holder)s absent.", name=substitute.name, holder=holder.name)
+            _(
+                "%(name)s can only stand in if they are present and %(holder)s is absent.",
+                name=substitute.name,
+                holder=holder.name,
+            )
         )
     if any(not decided.annulled_at for decided in list_decided(meeting.id, ~IS_DRAFT)):
         raise RuleBrokenError(
             _(
-                "Decisions have been confirmed on the basis of these voters. Undo the decisions before you "
-                "change who stood in."
+                "Decisions have already been confirmed using the current list of voters. "
+                "Undo those decisions before you change who stood in for whom."
             )
         )
 

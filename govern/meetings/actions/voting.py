@@ -210,7 +210,7 @@ def check_none_open(meeting: Meeting) -> None:
 def _draft_vote(actor: Actor, item: AgendaItem, proposal: FloorMotion) -> Vote:
     """Prepare a vote on a motion from the floor, and put it under the item."""
     if proposal.profile.body_id != item.body_id:
-        raise RuleBrokenError(_("Choose a rule that applies to the body that is meeting."))
+        raise RuleBrokenError(_("Choose a voting rule that applies to the governing body holding this meeting."))
     motion = draft_motion(actor, title=proposal.title, text=proposal.text, mover="", subjects=())
     # It inherits the conflicts of interest of an undecided vote on the same matter, so that rewording a motion does not
     # let a recused member back in.
@@ -245,11 +245,13 @@ def _vote_to_open(actor: Actor, item: AgendaItem, vote: Vote, miscount: str) -> 
     meeting_votes = [row.Vote for row in list_meeting_votes(item.meeting_id)]
     if detail.decision is None or admits_member or not may_count_again(vote, meeting_votes):
         raise RuleBrokenError(
-            _("This vote cannot be repeated here. Its result can be annulled only as set out in its rule.")
+            _("This vote cannot be repeated here. The result can only be annulled as set out in the voting rule.")
         )
     if miscount.strip():
         # The certificate quotes a rule that may allow no annulment, so it must say why this one is different.
-        miscount = in_cluster_language(_("Miscounted in the meeting and recounted: %(why)s", why=miscount.strip()))
+        miscount = in_cluster_language(
+            _("The votes were miscounted at the meeting and have been recounted: %(why)s", why=miscount.strip())
+        )
     annul(actor, detail.decision, reason=miscount, miscounted=True)
     if vote.amends_id is not None and vote.amendment_id is not None:
         return prepare_amendment(actor, item, get_vote(vote.amends_id), vote.amendment_id)

@@ -98,8 +98,8 @@ def _check_unchanged(items: Sequence[AgendaItem], seen: str | None) -> None:
         now = "; ".join(f"{item.position}. {item.title}" for item in items)
         raise InputError(
             _(
-                "Somebody changed the agenda while you were writing. It now reads: %(now)s. Add that to your "
-                "text, then save again.",
+                "Somebody changed the agenda while you were editing it. It now reads: %(now)s. "
+                "Add their changes to your text, then save again.",
                 now=now,
             )
         )
@@ -117,8 +117,8 @@ def _check_size(items: Sequence[ItemText]) -> None:
         )
     faults = [
         _(
-            "Line %(line)s: a title can have at most %(most)s characters. Write the rest after a dash or "
-            "below the title.",
+            "Line %(line)s: the title must be %(most)s characters or fewer. "
+            "Put any further text after a dash or below the title.",
             line=item.line,
             most=LONGEST,
         )
@@ -159,7 +159,11 @@ def _recognise(texts: Sequence[ItemText], old_items: Sequence[AgendaItem]) -> tu
     for text, item, is_sure in zip(texts, matches, matched_by_title, strict=True):
         if item and not is_sure and _has_votes_or_papers(item):
             remarks.append(
-                _("“%(was)s” is now “%(title)s” and keeps its votes and documents.", was=item.title, title=text.title)
+                _(
+                    "“%(was)s” has been renamed “%(title)s”. Its votes and documents have been kept.",
+                    was=item.title,
+                    title=text.title,
+                )
             )
     return matches, remarks
 
@@ -181,7 +185,7 @@ def _drop_items(dropped: Sequence[AgendaItem]) -> list[str]:
     for item in dropped:
         delete_item(item)
     return [
-        _("The votes on “%(title)s” have been taken off the agenda. You can find them under Voting.", title=title)
+        _("The votes on “%(title)s” have been taken off the agenda. You can find them under Votes.", title=title)
         for title in titles
     ]
 
@@ -241,8 +245,8 @@ def _check_recognised(lost: Sequence[AgendaItem]) -> None:
         if item.confidential or item.id in with_conflict or not guarded.isdisjoint([item.earlier_vote_id, *vote_ids]):
             faults.append(
                 _(
-                    "The item “%(title)s” is confidential or involves a conflict of interest, and is missing "
-                    "from your text. Keep its title here. You can reword or remove it afterwards on the "
+                    "The item “%(title)s” is missing from your text. It is confidential or involves a conflict of "
+                    "interest, so you must keep its title here. You can reword or remove the item afterwards on the "
                     "meeting's page.",
                     title=item.title,
                 )

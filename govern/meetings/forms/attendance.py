@@ -103,12 +103,17 @@ class MemberRowForm(FlaskForm):
 
     def validate_holder(self, field: SelectField) -> None:
         if self.came.data == BY_PROXY and not field.data:
-            raise ValidationError(_l("Choose somebody who attended for another member. Mark them as present first."))
+            raise ValidationError(
+                _l(
+                    "Choose somebody who attended on behalf of another member. "
+                    "You must mark that person as present first."
+                )
+            )
 
 
 class SecondCallForm(FlaskForm):
     second_call = BooleanField(_l("The meeting was opened on second call"))
-    first_call = TimeField(_l("First call at"), validators=[Optional()])
+    first_call = TimeField(_l("Time of first call"), validators=[Optional()])
     opened = TimeField(_l("Opened at"), validators=[Optional()], id="second-call-at")
 
 

@@ -24,7 +24,7 @@ UNANSWERED = "?"
 
 
 def figure_field(label: str | LazyString) -> IntegerField:
-    return IntegerField(label, [Optional(), NumberRange(0, MOST_VOTES, message=_l("Enter numbers of 0 or more."))])
+    return IntegerField(label, [Optional(), NumberRange(0, MOST_VOTES, message=_l("Each number must be 0 or more."))])
 
 
 class StatedFiguresForm(EditForm):
@@ -37,7 +37,7 @@ class StatedFiguresForm(EditForm):
         if all(field.data is None for field in (self.yes, self.no, self.abstain)):
             return None
         if self.yes.data is None:
-            raise InputError(_("Enter how many voted for it, or leave all the figures empty."))
+            raise InputError(_("Enter the number of votes in favour, or leave all the figures blank."))
         return Numbers(self.yes.data, self.no.data or 0, self.abstain.data or 0)
 
 
@@ -52,12 +52,12 @@ class DecidedForm(StatedFiguresForm):
     title = StringField(_l("Title"), [Length(max=LONGEST_TITLE)])
     mover = StringField(_l("Proposed by"), [Length(max=LONGEST_TITLE)])
     rule = SelectField(_l("Rule"), [Optional()], coerce=int)
-    secret = BooleanField(_l("It was a secret ballot on paper"))
+    secret = BooleanField(_l("The vote was by secret paper ballot"))
     inquorate = BooleanField(_l("There was no quorum at that point in the meeting"))
     confidential = BooleanField(_l("Make this item confidential"))
     replaces = SelectField(
-        _l("Does it replace a decision that was minuted wrongly?"),
-        [NoneOf([UNANSWERED], message=_l("Choose which decision it replaces, if any."))],
+        _l("Does this decision replace one that was recorded incorrectly in the minutes?"),
+        [NoneOf([UNANSWERED], message=_l("Choose the decision being replaced, if any."))],
         default="",
         validate_choice=False,
     )

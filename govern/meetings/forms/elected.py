@@ -34,8 +34,8 @@ class ElectionForm(StatedFiguresForm):
     first_day = DateField(_l("Start date"), [Required()])
     last_day = DateField(_l("Last day"), [Optional()])
     weighted = BooleanField(_l("The figures are weighted votes, not numbers of voters"))
-    secret = BooleanField(_l("It was a secret ballot on paper"))
-    words = TextAreaField(_l("Additional wording of the decision"), [Length(max=LONGEST_TEXT)])
+    secret = BooleanField(_l("The vote was by secret paper ballot"))
+    words = TextAreaField(_l("Additional wording for the decision"), [Length(max=LONGEST_TEXT)])
     seats: Sequence[Seat] = ()
     candidates: Mapping[int, Newcomer] = {}
     """Those in the notice who have no account, under keys below 0."""

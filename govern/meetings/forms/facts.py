@@ -68,7 +68,7 @@ def place_marks(notes: Notes, latest: Mapping[int | None, MinutesDocument]) -> N
 class FactsForm(FlaskForm):
     chaired = SelectField(_l("Chaired by"), coerce=int, default=0, validate_choice=False)
     guests = TextAreaField(_l("Guests"), [Length(max=LONGEST_NOTE)])
-    own_item = StringField(_l("Or the title of another item"), [Length(max=LONGEST_TITLE)])
+    own_item = StringField(_l("Or enter the title of another item"), [Length(max=LONGEST_TITLE)])
     approves = CheckboxList(_l("Previous minutes approved at this meeting"), validate_choice=False)
     settles = CheckboxList(_l("This version includes the requested corrections"), validate_choice=False)
     done = CheckboxList(_l("Tick the tasks reported as done"), validate_choice=False)
@@ -126,7 +126,10 @@ class FactsForm(FlaskForm):
             faults += [_link_to_mark(mark, fault) for fault in _list_faults(mark, form)]
         if title := text_value(self.own_item):
             faults.append(
-                _("Select “Continue” below “%(title)s” to say who may not read it, or clear that field.", title=title)
+                _(
+                    "Select “Continue” below “%(title)s” to choose who must not see that item, or clear the field.",
+                    title=title,
+                )
             )
         if faults:
             raise InputError(faults)

@@ -23,7 +23,7 @@ class NomineeForm(FlaskForm):
     person = SelectField(_l("Who do you nominate?"), coerce=int, default=0)
     name = StringField(_l("Name, if the person is not on the list"), validators=[Length(max=LONGEST_TITLE)])
     college = SelectField(_l("College"), default="")
-    email = StringField(_l("Their email address"), validators=[Length(max=LONGEST_TITLE)])
+    email = StringField(_l("Nominee's email address"), validators=[Length(max=LONGEST_TITLE)])
     accepts = BooleanField(_l("The person accepts the nomination"))
 
     def offer(self, people: Mapping[int, str], colleges: Iterable[str]) -> None:

@@ -45,7 +45,7 @@ UNDECIDED = -1
 
 class ItemChoiceForm(FlaskForm):
     item = SelectField(_l("Agenda item"), [Optional()], coerce=int, default=0)
-    heading = StringField(_l("Or the title of another item"), [Length(max=LONGEST_TITLE)])
+    heading = StringField(_l("Or enter the title of another item"), [Length(max=LONGEST_TITLE)])
 
     def offer_items(self, items: Sequence[AgendaItem]) -> None:
         choices = [SelectChoice(0, _("Choose"))]
@@ -74,7 +74,7 @@ class MarkedTaskForm(GivingForm, ItemChoiceForm):
     """``unread_date`` is what the document gives as the date, where that names no certain day."""
 
     # A task that has been finished since it was chosen is no longer offered, and stays as it is.
-    replaces = SelectField(_l("Does it replace an open task?"), coerce=int, default=0, validate_choice=False)
+    replaces = SelectField(_l("Does this task replace an open task?"), coerce=int, default=0, validate_choice=False)
     unread_date = HiddenField()
     undated = BooleanField(_l("Due by the next meeting (no fixed date)"))
 
@@ -83,7 +83,7 @@ class MarkedTaskForm(GivingForm, ItemChoiceForm):
         if not (self.named or text_value(self.outsider)) and self.owner.data == key_of(SECRETARIAT):
             self.people.errors = [_("Choose who will do the task.")]
         if self.replaces.data == UNDECIDED:
-            self.replaces.errors = [_("Choose which open task it replaces, if any.")]
+            self.replaces.errors = [_("Choose which open task this one replaces, or choose “No”.")]
         if self.unread_date.data and not (self.due_on.data or self.due_on.errors or self.undated.data):
             self.due_on.errors = [_("The document says “%(words)s”. Enter that date.", words=self.unread_date.data)]
 

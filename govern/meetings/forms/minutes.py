@@ -85,22 +85,22 @@ class AnswerForm(FlaskForm):
     )
     new_text = TextAreaField(_l("Corrected text of the item"), validators=[Length(max=LONGEST_TEXT)])
     written_on = HiddenField()
-    answer = TextAreaField(_l("Reply to the person who asked"), validators=[Length(max=LONGEST_NOTE)])
+    answer = TextAreaField(_l("Reply to the requester"), validators=[Length(max=LONGEST_NOTE)])
 
 
 class ListChangeForm(FlaskForm):
     """What a correction changes on the attendance list; what is left empty stays."""
 
     person = SelectField(_l("Person on the list"), coerce=int, default=-1)
-    name = StringField(_l("Correct name"), validators=[Length(max=LONGEST_TITLE)])
-    organisation = StringField(_l("Correct organisation"), validators=[Length(max=LONGEST_TITLE)])
+    name = StringField(_l("Corrected name"), validators=[Length(max=LONGEST_TITLE)])
+    organisation = StringField(_l("Corrected organisation"), validators=[Length(max=LONGEST_TITLE)])
     presence = SelectField(
-        _l("Correct attendance"),
+        _l("Corrected attendance"),
         default="",
         choices=[
-            SelectChoice("", _l("Current version")),
+            SelectChoice("", _l("Unchanged")),
             *(SelectChoice(p.value, text) for p, text in PRESENCES.items() if p is not Presence.INVITED),
-            SelectChoice(OFF, _l("Neither present nor invited: remove from the list")),
+            SelectChoice(OFF, _l("Remove from the list (not invited and did not attend)")),
         ],
     )
 
@@ -108,7 +108,7 @@ class ListChangeForm(FlaskForm):
         """Fill the list of people: -1 while nobody is chosen, then one who is missing, then the attendance list."""
         self.person.choices = [
             SelectChoice(-1, _l("Choose a person")),
-            SelectChoice(MISSING, _l("Somebody who is missing from the list")),
+            SelectChoice(MISSING, _l("Somebody not on the list")),
             *(SelectChoice(line.id, f"{line.name}, {line.organisation}".strip(", ")) for line in lines),
         ]
 

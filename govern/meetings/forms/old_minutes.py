@@ -20,8 +20,8 @@ READERS = {
 }
 MEANINGS = {
     Readers.USUAL: _l(
-        "Assembly minutes: all members, office holders, departments and observers. Another body's"
-        " minutes: those who sit on it, the secretariat and auditors."
+        "Assembly minutes can be read by all members, office holders, departments and observers. "
+        "The minutes of any other body can be read by those who sit on it, the secretariat and auditors."
     ),
     Readers.BODY: _l("The same people as above, except government departments, observers and the treasurer."),
     Readers.KEEPERS: _l("For minutes that mention prices, disputes or staff matters."),
@@ -39,6 +39,6 @@ def a_past_day(_form: BaseForm, field: Field) -> None:
 
 
 class OldMinutesForm(EditForm):
-    body_id = SelectField(_l("Governing body that met"), [Required()], coerce=int)
+    body_id = SelectField(_l("Meeting held by"), [Required()], coerce=int)
     held_on = DateField(_l("Date"), [Required(), a_past_day])
     readers = readers_field()

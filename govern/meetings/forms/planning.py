@@ -99,7 +99,7 @@ class ItemForm(EditForm):
     minutes_planned = IntegerField(
         _l("Duration in minutes"),
         default=15,
-        validators=[NumberRange(min=1, max=LONGEST_ITEM, message=_l("Enter 1 to 600 minutes."))],
+        validators=[NumberRange(min=1, max=LONGEST_ITEM, message=_l("Enter a duration between 1 and 600 minutes."))],
     )
     confidential = BooleanField(_l("Confidential"))
 
@@ -116,7 +116,7 @@ class ItemForm(EditForm):
 
 
 class RecordForm(TimeForm):
-    body = SelectField(_l("Governing body that met"), coerce=int)
+    body = SelectField(_l("Meeting held by"), coerce=int)
     day = DateField(_l("Date"), validators=[Required()])
     starts = TimeField(_l("Started at"), validators=[Required()])
     ends = TimeField(_l("Ended at"), validators=[Required()])
@@ -141,10 +141,10 @@ class LateItemForm(ItemForm):
 
 
 class ProposalForm(BodyForm):
-    body = SelectField(_l("Governing body to consider it"), coerce=int)
+    body = SelectField(_l("Which governing body is this for?"), coerce=int)
     title = StringField(_l("Title"), validators=[Required(), Length(max=LONGEST_TITLE)])
     purpose = TextAreaField(_l("Purpose"), validators=[Required(), Length(max=LONGEST_NOTE)])
-    demands = BooleanField(_l("We request a general assembly on this item"))
+    demands = BooleanField(_l("We request a general assembly to consider this item"))
 
 
 class VoteForm(FlaskForm):
@@ -155,7 +155,7 @@ class VoteForm(FlaskForm):
 
     def validate_vote(self, field: SelectField) -> None:
         if not field.data:
-            raise ValidationError(_l("Choose the vote on this item."))
+            raise ValidationError(_l("Choose the vote that relates to this item."))
 
 
 class PostedNoticeFields(FlaskForm):

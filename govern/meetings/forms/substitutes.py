@@ -25,7 +25,7 @@ class SubstituteForm(Form):
         super().__init__(MultiDict[str, str](typed), prefix=prefix, holder=stored.id if stored else 0)
         self.line = line
         self.holders = holders
-        self.holder.label.text = _("Did %(name)s vote in somebody's place?", name=line.name)
+        self.holder.label.text = _("Did %(name)s vote in place of somebody else?", name=line.name)
         self.holder.choices = [SelectChoice(0, _("No")), *(SelectChoice(each.id, each.name) for each in holders)]
 
     @property

@@ -25,17 +25,19 @@ HAND = "hand"
 class OpeningForm(RecusingForm):
     """What is said when a vote opens in the room. ``release``: for words that wait; ``miscount``: for a repeat."""
 
-    release = StringField(_l("Reason why competitors may vote on this"), validators=[Length(max=LONGEST_NOTE)])
+    release = StringField(_l("Why competitors are allowed to vote on this"), validators=[Length(max=LONGEST_NOTE)])
     miscount = StringField(_l("Reason for the recount"), validators=[Length(max=LONGEST_NOTE)])
     # How many requests for a secret ballot the page has shown.
     demands_seen = HiddenField()
     # The fingerprint of the prepared wording that the page has shown.
     words_seen = HiddenField()
-    waives_notice = BooleanField(_l("Every voter is present and agrees to decide this without notice"))
+    waives_notice = BooleanField(_l("All voters are present and agree to hold this vote without prior notice"))
     # Hidden: the page says beside the buttons that opening the vote is a confirmation under competition law.
     competition = BooleanField(
         validators=[
-            DataRequired(_l("Confirm that nothing here is a matter that competitors must decide independently."))
+            DataRequired(
+                _l("Confirm that this vote does not cover any matter that competitors must decide independently.")
+            )
         ]
     )
 
@@ -79,7 +81,11 @@ class HandsForm(FlaskForm):
         unmarked = [field.label.text for field in self._raised() if not field.raw_data]
         if unmarked:
             self.form_errors.append(
-                _("No answer yet: %(names)s. Choose one for each, or select “Everybody else: For”.", names=unmarked)
+                _(
+                    "No vote has been entered for: %(names)s. Choose a vote for each voter, or select “Mark the "
+                    "rest in favour”.",
+                    names=unmarked,
+                )
             )
             return False
         return bool(super().validate(extra_validators))
@@ -93,7 +99,7 @@ def hands_form(voices: Sequence[Voice], *, phones: bool, **given: Any) -> HandsF
     choices = [
         SelectChoice(Choice.YES.value, _l("For")),
         SelectChoice(Choice.NO.value, _l("Against")),
-        SelectChoice(Choice.ABSTAIN.value, _l("Abstains")),
+        SelectChoice(Choice.ABSTAIN.value, _l("Abstain")),
         SelectChoice(NO_HAND, _l("Did not vote")),
     ]
     preselected = NO_HAND if phones else None

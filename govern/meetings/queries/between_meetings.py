@@ -62,7 +62,7 @@ def _write_item(batch: Sequence[str], *, advisory: bool) -> ItemText:
         title = ngettext(
             "Decision taken online: %(numbers)s", "Decisions taken online: %(numbers)s", len(batch), numbers=numbers
         )
-        purpose = _("Take note of what was decided between meetings.")
+        purpose = _("Note the decisions taken between meetings.")
     return ItemText(title, purpose, minutes_planned=5, kind=ItemKind.INFORMATION)
 
 

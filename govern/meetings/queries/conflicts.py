@@ -89,4 +89,4 @@ def check_objections_ruled(*conditions: ColumnElement[bool]) -> None:
     """Refuse while an objection to a conflict waits under an item that meets the conditions."""
     waiting = select(ItemConflict.name).where(AWAITS_RULING)
     if names := list(db.session.scalars(waiting.join(ItemConflict.item).where(*conditions))):
-        raise RuleBrokenError(_("The chair must first rule on the objection from: %(names)s.", names=names))
+        raise RuleBrokenError(_("The chair must first rule on the objection raised by %(names)s.", names=names))

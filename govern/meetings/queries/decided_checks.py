@@ -359,7 +359,10 @@ class DecisionChecker:
         if shortfalls and self._needs_no_notice_in_govern(decided, checked.profile):
             shortfalls.discard(Shortfall.NOTICE_UNKNOWN)
         if result.binds_members and shortfalls:
-            needs = _("A rule, fee scale, standard or budget needs both notice and a quorum. Put it to a new vote.")
+            needs = _(
+                "A rule, fee scale, standard or budget can only be adopted if notice was given and there was a "
+                "quorum. Hold a new vote."
+            )
             raise RuleBrokenError(*result.warnings, needs)
         if result.binds_members and checked.confidential:
             raise RuleBrokenError(
@@ -380,7 +383,9 @@ class DecisionChecker:
         check_settleable(vote, self.meeting)
         motion = get_motion(vote.motion_id)
         if (motion.shown_title, motion.text) != (checked.decided.title, checked.decided.text):
-            raise RuleBrokenError(_("The motion has changed since this was written. Edit the decision, or delete it."))
+            raise RuleBrokenError(
+                _("The motion has changed since this decision was entered. Edit the decision, or delete it.")
+            )
         subjects = subjects_of(motion.id)
         if checked.confidential:
             check_confidential(subjects)
@@ -423,7 +428,10 @@ def describe_other_amount(correction: DecisionCorrection) -> str:
 def _check_correction(correction: DecisionCorrection) -> None:
     if correction.keeps_words:
         raise RuleBrokenError(
-            _("Two people must first undo decision %(number)s from its page.", number=correction.number)
+            _(
+                "Decision %(number)s must be undone first. Two people have to do this on the decision's page.",
+                number=correction.number,
+            )
         )
     if why := why_not_correctable(correction.earlier):
         raise RuleBrokenError(why)
@@ -491,7 +499,10 @@ def check_settleable(vote: Vote, meeting: Meeting) -> None:
     )
     if must_be_counted:
         raise RuleBrokenError(
-            _("Admissions, exclusions and amendments need a vote in Govern. For an election, enter who was elected.")
+            _(
+                "Admissions, exclusions and amendments must be put to a vote in Govern. "
+                "For an election, enter who was elected."
+            )
         )
 
 
@@ -510,16 +521,16 @@ def check_decisions_confirmed(meeting: Meeting) -> None:
         if decided.decision and has_lost_paragraph(decided, latest):
             raise RuleBrokenError(
                 _(
-                    "The source paragraph of decision %(number)s has changed. Correct the decision from its page "
-                    "first.",
+                    "The paragraph that decision %(number)s is based on has changed. "
+                    "Go to the decision's page and correct the decision first.",
                     number=decided.decision.number,
                 )
             )
         if Shortfall.ATTENDANCE in decided.result.shortfalls:
             raise RuleBrokenError(
                 _(
-                    "The attendance has changed, and no longer supports the decision under item %(item)s. Undo that"
-                    " decision and enter it again.",
+                    "The attendance list has changed and is no longer consistent with the decision under item "
+                    "%(item)s. Undo that decision and enter it again.",
                     item=decided.item.position,
                 )
             )

@@ -117,8 +117,8 @@ def why_not_correctable(decided: ItemDecision) -> str:
         return ""
     if decided.is_election:
         return _(
-            "Seats have been filled under decision %(number)s, so its wording cannot be changed. If it is wrong, "
-            "two people must undo it from its page.",
+            "Seats have been filled under decision %(number)s, so its wording cannot be changed. "
+            "If the decision is wrong, undo it on the decision's page. This needs two people.",
             number=decision.number,
         )
     has_subject = exists().where(Subject.motion_id == decided.motion_id)
@@ -130,14 +130,14 @@ def why_not_correctable(decided: ItemDecision) -> str:
     found = db.session.execute(select(has_subject.label("has_subject"), is_relied_on.label("is_relied_on"))).one()
     if found.has_subject or _adopts_more_than_words(decided):
         return _(
-            "Decision %(number)s concerns a rule, fee scale, standard, budget or document, so its wording cannot "
-            "be changed. If it is wrong, two people must undo it from its page.",
+            "Decision %(number)s concerns a rule, fee scale, standard, budget or document, so its wording cannot be "
+            "changed. If the decision is wrong, two people must undo it on the decision's page.",
             number=decision.number,
         )
     if found.is_relied_on:
         return _(
-            "A later vote, a fee scale or an entry in the register refers to decision %(number)s, so its wording "
-            "cannot be changed. If it is wrong, two people must undo it from its page.",
+            "You cannot change the wording of decision %(number)s because a later vote, a fee scale or an entry in "
+            "the register refers to it. If the decision is wrong, two people must undo it on the decision's page.",
             number=decision.number,
         )
     return ""

@@ -33,8 +33,8 @@ from govern.texts.differences import Difference, list_differences
 from govern.voting.votes.queries.access import Barred, barred_for
 
 IN_DOUBT = _(
-    "Some readers cannot open the document, because an item was withheld from them after it was sent. Send it "
-    "again, or a version without that item, under “Check the minutes”."
+    "Some readers cannot open the document because an item was withheld from them after the document was sent. "
+    "Go to “Check the minutes” and either send the document again or send a version without that item."
 )
 _LATER = aliased(MinutesDocument)
 
@@ -163,7 +163,7 @@ def check_documents_sent(meeting: Meeting) -> None:
 def check_none_waits(documents: Iterable[MinutesDocument]) -> None:
     if any(document.sent_at is None for document in documents):
         raise RuleBrokenError(
-            _("A document has been uploaded and not sent. Send or remove it under “Check the minutes” first.")
+            _("A document has been uploaded but not yet sent. Send or remove it under “Check the minutes” first.")
         )
 
 

@@ -103,7 +103,7 @@ def check_seating(rows: Sequence[MinutedSeat], result: StatedResult, terms: Term
         raise RuleBrokenError(_("The secretariat must first record which voters attended."))
     if Shortfall.QUORUM in result.shortfalls:
         raise RuleBrokenError(
-            _("Nobody can be elected without a quorum. Correct the attendance, or delete the election.")
+            _("Nobody can be elected without a quorum. Correct the attendance list, or delete the election.")
         )
     if result.advisory:
         raise RuleBrokenError(_("Under its voting rule, this election is advisory and does not fill any seats."))
@@ -121,7 +121,12 @@ def check_majority(result: StatedResult, terms: Terms) -> None:
         return
     others = figures.no + figures.abstain if terms.majority == "all" else figures.no
     if figures.yes <= others:
-        raise InputError(_("Under its rule, this election needs more than half of the votes. Check the figures."))
+        raise InputError(
+            _(
+                "Under the voting rule for this election, more than half of the votes are needed to win. "
+                "Check the figures."
+            )
+        )
 
 
 def list_bodies_to_elect(meeting: Meeting) -> list[Body]:

@@ -38,7 +38,7 @@ def first_items(last: Meeting) -> list[ItemText]:
         open_tasks = select(Task.id).where(is_of_body(last.body_id), Task.state.in_(UNFINISHED))
         if last.state is not MeetingState.CANCELLED and has_rows(open_tasks):
             title = _("Progress on tasks")
-            purpose = _("Go through the open tasks from earlier meetings.")
+            purpose = _("Review the open tasks from earlier meetings.")
             items.append(ItemText(title, purpose, minutes_planned=10, kind=ItemKind.INFORMATION))
         items += propose_taking_note(last)
     for item in list_left_over(last):

@@ -31,9 +31,13 @@ def may_read_papers(actor: Actor, item: AgendaItem) -> bool:
 def why_fixed(item: AgendaItem) -> str:
     """Return the reason why the item's papers can no longer change, or "" while they can."""
     if item.meeting.minutes_state is MinutesState.APPROVED:
-        return str(_("The minutes have been approved, and the documents form part of them."))
+        return str(
+            _("The minutes have been approved. The documents form part of the minutes and can no longer be changed.")
+        )
     if item.meeting.state is MeetingState.CANCELLED:
         return str(_("The meeting has been cancelled."))
     if any(vote.opens_at is not None for vote in list_votes(item)):
-        return str(_("The vote on this item is open, and the documents form part of it."))
+        return str(
+            _("The vote on this item has opened. The documents form part of the vote and can no longer be changed.")
+        )
     return ""

@@ -42,7 +42,9 @@ class Turnout:
             names = [line.name_with_organisation for line in self.without_vote]
             sentences.append(_("Attended without a vote: %(names)s.", names="; ".join(names)))
         if unused := [proxy.member for proxy in self.proxies if not proxy.counts]:
-            sentences.append(_("The proxies of these members do not count here: %(names)s.", names="; ".join(unused)))
+            sentences.append(
+                _("Proxies from these members are not counted at this meeting: %(names)s.", names="; ".join(unused))
+            )
         return sentences
 
 

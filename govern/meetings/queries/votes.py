@@ -197,7 +197,10 @@ def check_words_not_called(vote: Vote) -> None:
         return
     if terms_of(get_profile(vote.profile_id)).notice_days:
         raise RuleBrokenError(
-            _("This wording went out with the notice of a meeting. Put the amendment to the vote at that meeting.")
+            _(
+                "This wording has already been sent out with the notice of a meeting. "
+                "Put the amendment to the vote at that meeting."
+            )
         )
 
 

@@ -98,7 +98,7 @@ def remove_vote(agenda_item: AgendaItem) -> Response:
     """Take a vote off an agenda item. The vote itself stays."""
     # No vote has the key 0, so a missing field ends as "not found".
     detach_vote(actor(), agenda_item, request.form.get("vote", 0, type=int))
-    flash_message(_("The vote has been removed from the item. You can find it under Voting."))
+    flash_message(_("The vote has been removed from the item. You can find it under Votes."))
     return back_to_agenda(agenda_item)
 
 

@@ -98,6 +98,6 @@ def add_to_minutes(meeting: Meeting) -> Response:
     def act() -> None:
         approval_actions.add_to_minutes(actor(), meeting, form.text.data or "", item=items.get(form.item.data))
 
-    if submitted(form, act, _("Your addition has been saved below the minutes.")):
+    if submitted(form, act, _("Your addendum has been added below the minutes.")):
         return redirect(url_for(".minutes", meeting_id=meeting.id, _anchor="addenda"), code=303)
     return show_minutes(meeting, form)

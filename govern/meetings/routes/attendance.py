@@ -118,7 +118,9 @@ def add_alternate(meeting: Meeting) -> Response:
     add_voter(actor(), meeting, chosen)
     if wants_fragment():
         return show_register(meeting)
-    flash_message(_("%(name)s is here for %(organisation)s.", name=chosen.name, organisation=chosen.organisation))
+    flash_message(
+        _("%(name)s is attending on behalf of %(organisation)s.", name=chosen.name, organisation=chosen.organisation)
+    )
     return back_to_register(meeting)
 
 
@@ -153,7 +155,7 @@ def give_duty(attendance: Attendance) -> Response:
 @allow(may_manage_meetings, attendance=get_attendee)
 def mark_from_start(attendance: Attendance) -> Response:
     attendance_actions.mark_from_start(actor(), attendance)
-    flash_message(_("%(name)s now counts as present from the start.", name=attendance.name))
+    flash_message(_("%(name)s is now recorded as present from the start of the meeting.", name=attendance.name))
     return back_to_register(attendance.meeting)
 
 

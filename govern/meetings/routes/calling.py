@@ -135,7 +135,7 @@ def _faults(
     for item in items:
         # The item or one of its votes mentions what competitors must decide alone, such as prices.
         if blocking_words(item) or blocking_sentences(item, *vote_texts.get(item.id, ())):
-            text = _("Item %(number)s needs competition clearance.", number=item.position)
+            text = _("Item %(number)s needs competition law clearance.", number=item.position)
             yield text, url_for(".release", agenda_item_id=item.id)
     if not notice.recipients:
         text = _(
@@ -151,11 +151,12 @@ def delete(meeting: Meeting) -> Response:
     way_on = (_("Cancel the meeting"), url_for(".cancel", meeting_id=meeting.id))
     if meeting.recorded:
         way_on = (_("Read the minutes"), url_for(".minutes", meeting_id=meeting.id))
-    note = _("Its agenda and any draft minutes will be deleted too. Votes and proposed items will be kept.")
+    note = _("The meeting's agenda and any draft minutes will be deleted too. Votes and proposed items will be kept.")
     if meeting.was_approved_before:
         note = _(
-            "Its minutes, their files and anything added to them will be deleted too. Any PDF of them will no longer "
-            "be valid: tell anybody you gave one to. You can then record the meeting again."
+            "The meeting's minutes will be deleted too, along with their files and any addenda. Any PDF of the "
+            "minutes will no longer be valid, so tell anybody you have given a copy to. "
+            "You can then record the meeting again."
         )
     return deletion_page(
         deletion_of_meeting(meeting),

@@ -32,7 +32,7 @@ def release(agenda_item: AgendaItem) -> Response:
     if submitted(
         form,
         lambda: release_item(actor(), agenda_item, reason=form.reason.data or ""),
-        _("The item has been cleared."),
+        _("The item has been cleared for discussion."),
     ):
         ask_to_confirm(agenda_item.meeting)
         # An auditor can release an item of a meeting that is not called yet, and may not read that meeting.

@@ -72,8 +72,8 @@ def set_item_readers(agenda_item: AgendaItem) -> Response:
     if form.conflicts.data and agreed_by_item([item.id]):
         flash_message(
             _(
-                "This item has tasks. People with a conflict of interest cannot see them, so check who they are "
-                "assigned to."
+                "This item has tasks that people with a conflict of interest cannot see. "
+                "Check who the tasks are assigned to."
             ),
             kind="warn",
         )
@@ -110,7 +110,7 @@ def rule_conflict(agenda_item: AgendaItem) -> Response:
 def _ruling_form(**data: Any) -> RulingForm:
     form = RulingForm(prefix="ruling", **data)
     form.lifted.choices = {
-        "stands": _("The conflict of interest stands."),
+        "stands": _("The conflict of interest still applies."),
         "lifted": _("There is no conflict of interest."),
     }
     return form

@@ -133,8 +133,10 @@ def ask_about_missing_ballots(vote: Vote, voices: list[Voice], form: FlaskForm) 
         return False
     form.form_errors.append(
         ngettext(
-            "%(num)s of %(all)s has not voted. Wait, or select the button again to count the votes without them.",
-            "%(num)s of %(all)s have not voted. Wait, or select the button again to count the votes without them.",
+            "%(num)s of %(all)s voters has not voted yet. Wait, or select the button again to count the votes "
+            "without this voter.",
+            "%(num)s of %(all)s voters have not voted yet. Wait, or select the button again to count the votes "
+            "without these voters.",
             silent,
             all=len(voices),
         )

@@ -70,7 +70,7 @@ def new_decided(agenda_item: AgendaItem) -> Response:
         actions.add_decided(actor(), item, form.to_draft(vote.vote.id if vote else None))
         actions.ask_to_confirm(item.meeting)
 
-    if submitted(form, act, _("The decision has been saved. It takes effect once it is confirmed.")):
+    if submitted(form, act, _("The decision has been saved. It will take effect once it is confirmed.")):
         return back_to_item(item)
     if not form.errors:
         check_unapproved(item.state, item.minutes_state)
@@ -119,12 +119,12 @@ def edit_decided(decided: ItemDecision) -> Response:
             actions.close_item(actor(), item, closed=bool(form.confidential.data))
         actions.ask_to_confirm(item.meeting)
 
-    if submitted(form, act, _("The decision has been saved. It takes effect once it is confirmed.")):
+    if submitted(form, act, _("The decision has been saved. It will take effect once it is confirmed.")):
         return back_from_decided(item)
     if not form.errors:
         check_unapproved(item.state, item.minutes_state)
         if decided.annulled_at:
-            raise RuleBrokenError(_("This decision is not confirmed, or has been undone."))
+            raise RuleBrokenError(_("This decision has not been confirmed, or has been undone."))
         if why_fixed and not (is_confirmed and has_lost_paragraph(decided, latest)):
             raise RuleBrokenError(why_fixed)
     settled_id = None if is_confirmed else decided.vote_id

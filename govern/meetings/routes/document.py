@@ -49,7 +49,9 @@ def _reads_original(reader: Actor, meeting: Meeting) -> bool:
 
 def _why_fixed(meeting: Meeting) -> str:
     if meeting.minutes_state is MinutesState.APPROVED:
-        return messages.gettext("The minutes have been approved, and the documents form part of them.")
+        return messages.gettext(
+            "The minutes have been approved. The documents form part of the minutes and can no longer be changed."
+        )
     return ""
 
 
@@ -100,7 +102,8 @@ def upload_minutes(meeting: Meeting) -> Response:
 def minutes_file_limits() -> str:
     return str(
         _(
-            "Word, OpenDocument, PDF or text. Up to %(size)s MB, %(pages)s pages of PDF and %(characters)s characters.",
+            "Use a Word, OpenDocument, PDF or text file of up to %(size)s MB and %(characters)s characters. "
+            "A PDF can have up to %(pages)s pages.",
             size=LARGEST_DOCUMENT // MEGABYTE,
             pages=MOST_PDF_PAGES,
             characters=formats.current().number(LONGEST_DOCUMENT),

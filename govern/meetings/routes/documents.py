@@ -230,7 +230,9 @@ def _list_annulments(meeting: Meeting, line: ItemLine) -> list[Addition]:
                 "Decision %(number)s (item %(item)s) was annulled.", number=decision.number, item=line.item.position
             )
             if not decision.numbered:
-                text = _("The result of an amendment (item %(item)s) was annulled.", item=line.item.position)
+                text = _(
+                    "The result of the vote on an amendment (item %(item)s) was annulled.", item=line.item.position
+                )
             additions.append(Addition(day_at_the_time(annulled_at), text, corrects=True))
     return additions
 

@@ -77,7 +77,7 @@ def _find_mark(item: AgendaItem) -> ParagraphMark | None:
         return None
     mark = next((each for each in get_notes(item.meeting_id).marks if each.key == request.args["mark"]), None)
     if mark is None:
-        raise RuleBrokenError(_("The minutes have changed since you opened this page. Compare them again."))
+        raise RuleBrokenError(_("The minutes have changed since you opened this page. Check them again."))
     return mark
 
 
@@ -145,7 +145,7 @@ def _answer(  # noqa: PLR0913 - what the three ways to this form bring with them
         return written
 
     if form.validate_on_submit() and (written := attempt(form, act)):
-        flash_message(_("The decision has been saved. It takes effect once it is confirmed."))
+        flash_message(_("The decision has been saved. It will take effect once it is confirmed."))
         _warn_of_unsettled(prepared, body)
         _warn_of_obstacle(written, is_marked=mark is not None)
         return redirect(back, code=303) if mark is not None else back_from_decided(item)
@@ -202,7 +202,7 @@ def _warn_of_unsettled(prepared: Sequence[PreparedElection], body: Body) -> None
 def _choose_body(bodies: Sequence[Body], likely_ids: Sequence[int | None]) -> Body:
     """Return the body that the address names, or else the likeliest."""
     if not bodies:
-        raise RuleBrokenError(_("Add the governing body and its seats under Board and committees first."))
+        raise RuleBrokenError(_("First add the governing body and its seats on the “Board and committees” page."))
     by_id: dict[int | None, Body] = {body.id: body for body in bodies}
     if "body" not in request.args:
         return next((by_id[key] for key in likely_ids if key in by_id), bodies[0])

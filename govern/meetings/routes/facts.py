@@ -181,7 +181,7 @@ class FactsPage:
         """Do what the pressed button says, and return the address at which to go on."""
         button, _space, subject = request.form.get("press", "").partition(" ")
         if button and request.form["shown"] != self.shown:
-            raise InputError(_("The minutes have changed since you opened this page. Compare them again."))
+            raise InputError(_("The minutes have changed since you opened this page. Check them again."))
         if button in {"send", "enter"}:
             return self._finish(sends=button == "send")
         if button in OTHER_PAGES:
@@ -222,7 +222,13 @@ class FactsPage:
     def _add_mark(self, kind: str, place: str) -> str:
         """Mark the piece that ``place`` names as "document.index". Without an index the fields start empty."""
         if len(self.notes.marks) >= MOST_MARKS:
-            raise InputError(_("You can mark up to %(most)s paragraphs at a time. Send these first.", most=MOST_MARKS))
+            raise InputError(
+                _(
+                    "You can mark up to %(most)s paragraphs at a time. "
+                    "Send the ones you have marked before marking any more.",
+                    most=MOST_MARKS,
+                )
+            )
         document_id, _dot, index = place.partition(".")
         document = next((each for each in self.latest.values() if str(each.id) == document_id), None)
         if document is None:
@@ -249,7 +255,7 @@ class FactsPage:
     def _finish(self, *, sends: bool) -> str:
         facts = self.form.to_facts()
         if not request.form.get("may_read"):
-            raise InputError(_("Confirm that all the readers named below may read this."))
+            raise InputError(_("Confirm that everybody listed below is allowed to read this text."))
         # While the document stays unsent, only its doubtful passages matter: a decision may quote one.
         asked_about = self.items if sends else []
         if describe_document_doubts(self.latest, self.readers, asked_about) and not request.form.get("not_secret"):

@@ -107,11 +107,18 @@ def describe_document_doubts(
         _title, says_closed = read_closed_title(paragraph)
         if says_closed:
             doubts.append(
-                _("“%(words)s” is in the main document. All its readers will see the text that follows.", words=words)
+                _(
+                    "“%(words)s” appears in the main document. Everybody who can read the document will see the "
+                    "text that follows those words.",
+                    words=words,
+                )
             )
         elif paragraph in kept_apart and len(paragraph) >= SHORTEST_SECRET:
             doubts.append(
-                _("“%(words)s” appears both in an item's separate text and in the main document.", words=words)
+                _(
+                    "“%(words)s” appears both in the main document and in the separate text for an agenda item.",
+                    words=words,
+                )
             )
     return doubts
 
@@ -129,10 +136,10 @@ def describe_opening_doubts(meeting: Meeting, facts: Mapping[str, Any], people: 
     if meeting.opened_at and had_quorum:
         return []
     doubt = ngettext(
-        "%(num)s voter was marked as present after the opening at %(hour)s, and does not count towards the "
-        "quorum at that time. If that is wrong, go back and select “Correct the times”.",
-        "%(num)s voters were marked as present after the opening at %(hour)s, and do not count towards the "
-        "quorum at that time. If that is wrong, go back and select “Correct the times”.",
+        "%(num)s voter was marked as present after the meeting opened at %(hour)s, and does not count towards the "
+        "quorum at the start. If that is wrong, go back and select “Correct the times”.",
+        "%(num)s voters were marked as present after the meeting opened at %(hour)s, and do not count towards the "
+        "quorum at the start. If that is wrong, go back and select “Correct the times”.",
         len(late),
         hour=formats.current().hour(meeting.opening_time),
     )
@@ -144,7 +151,7 @@ def _describe_sensitive(lines: Sequence[ItemLine]) -> list[str]:
     found = {line.item.position: sensitive_words(line.item.minute) for line in lines if line.item.released_at is None}
     return [
         _(
-            "Item %(item)s mentions: %(words)s. Competitors must decide these matters independently.",
+            "Item %(item)s contains these words: %(words)s. Competitors must decide such matters independently.",
             item=item,
             words=", ".join(words),
         )
@@ -174,7 +181,7 @@ def _describe_hint(hint: Hint) -> str:
     item: dict[str, object] = {"item": hint.item, "who": hint.who}
     match hint.doubt:
         case Doubt.SILENT:
-            return str(_("Item %(item)s: present but did not vote: %(who)s.", **item))
+            return str(_("Present for item %(item)s but did not vote: %(who)s.", **item))
         case Doubt.VOTED_AWAY:
             return str(_("Item %(item)s: %(who)s voted but is recorded as absent.", **item))
         case Doubt.NAMED_AWAY:
@@ -183,7 +190,11 @@ def _describe_hint(hint: Hint) -> str:
             # For this kind of hint ``who`` holds the day, in ISO format.
             day = formats.current().day(date.fromisoformat(hint.who))
             return str(
-                _("Item %(item)s mentions %(day)s, but its tasks are due on other dates.", item=hint.item, day=day)
+                _(
+                    "Item %(item)s mentions %(day)s, but the tasks under that item have different due dates.",
+                    item=hint.item,
+                    day=day,
+                )
             )
         case Doubt.NO_CHAIR:
             return str(_("No chair has been recorded. Select the name of the person who chaired the meeting."))

@@ -39,7 +39,7 @@ def new_election(agenda_item: AgendaItem) -> Response:
         flash_message(
             _("Vote linked to an agenda item"),
             href=url_for("votes.show", vote_id=vote.id),
-            href_text=_("Record who accepts their nomination"),
+            href_text=_("Record who has accepted their nomination"),
         )
         contests.warn_of_vacant_seats(vote.id)
         return back_to_agenda(agenda_item)

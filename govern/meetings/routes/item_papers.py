@@ -27,9 +27,9 @@ def _warn_of_notice(item: AgendaItem) -> str:
         return ""
     return str(
         _(
-            "The notice has gone out. If you change these documents, the agenda will say so, but nobody will be "
-            "emailed and the vote can still open. If a document is to be adopted, attach it to the motion instead "
-            "and give notice again."
+            "The notice has already been sent. If you change these documents, the agenda will show that they have "
+            "changed, but nobody will be emailed and the vote can still open. "
+            "If a document is to be adopted, attach it to the motion instead and give notice again."
         )
     )
 

@@ -59,7 +59,7 @@ DUTIES = {Duty.CHAIR: _l("Chairs the meeting"), Duty.MINUTES: _l("Takes the minu
 MARKS = {
     Mark.HERE: _l("Here"),
     Mark.ONLINE: _l("Online"),
-    Mark.OUT: _l("Leaves"),
+    Mark.OUT: _l("Leaving now"),
     Mark.EXCUSED: _l("Excused"),
     Mark.ABSENT: _l("Absent"),
 }
@@ -76,7 +76,7 @@ def presses(person: Attendance, *, is_over: bool) -> list[tuple[Mark, str]]:
     # Somebody who left comes back the way they attended.
     back = Mark.ONLINE if person.presence is Presence.ONLINE else Mark.HERE
     if person.out_since is not None:
-        return [(back, str(_("Returns")))]
+        return [(back, str(_("Back in the meeting")))]
     return [(mark, str(MARKS[mark])) for mark in ARRIVALS]
 
 
@@ -96,9 +96,9 @@ def took_part_words(needed: Quorum) -> str:
     """Word a quorum for the minutes: how many took part, and whether that was enough."""
     figures = {"here": needed.here, "all": needed.entitled}
     if needed.unit == BY_WEIGHT:
-        sentence = _("%(here)s of %(all)s votes were present or represented.", **figures)
+        sentence = _("Those present or represented held %(here)s of the %(all)s votes.", **figures)
     else:
-        sentence = _("%(here)s of the %(all)s entitled to vote were present or represented.", **figures)
+        sentence = _("Of the %(all)s entitled to vote, %(here)s were present or represented.", **figures)
     if not needed.least:
         return str(sentence)
     if needed.holds:

@@ -180,7 +180,8 @@ def circulate(meeting: Meeting) -> Response:
         if titles := [task.title for task in list_made_tasks(meeting.id, ())]:
             hints.append(
                 _(
-                    "These tasks came from a document that you removed. Add them to the text: %(tasks)s.",
+                    "These tasks came from a document that you removed: %(tasks)s. "
+                    "Add them to the text of the minutes.",
                     tasks="; ".join(titles),
                 )
             )

@@ -152,7 +152,9 @@ def _ask_about_wording(item: AgendaItem, chosen: VoteLine | None, form: OpeningF
     has_floor = describe_floor(item, chosen).nominees is not None
     if form.words_seen.data == _mark_words(chosen, has_floor=has_floor):
         return False
-    form.form_errors.append(_("The wording changed after you opened this page. Read it, then confirm again."))
+    form.form_errors.append(
+        _("The wording has changed since you opened this page. Read the new wording, then confirm again.")
+    )
     return True
 
 
@@ -173,8 +175,8 @@ def _ask_about_rule(item: AgendaItem, form: OpeningForm) -> bool:
     form.doubted.data = str(form.rule.data)
     form.form_errors.append(
         _(
-            "The rule “%(rule)s” seems to apply to this matter. Choose it, or select the button again to keep "
-            "your choice.",
+            "The rule “%(rule)s” seems to apply to this matter. Choose that rule, or select the button again to "
+            "keep your current choice.",
             rule=meant.name,
         )
     )

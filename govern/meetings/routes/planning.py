@@ -119,7 +119,11 @@ def _write(meeting: Meeting, agenda: str, offered: Sequence[AgendaItem | ItemTex
         flash_message(str(remark), kind="info")
     if left_out:
         flash_message(
-            _("Left out, because it does not belong to any item: %(lines)s", lines=" / ".join(left_out)), kind="info"
+            _(
+                "This text was left out because it does not belong to any agenda item: %(lines)s",
+                lines=" / ".join(left_out),
+            ),
+            kind="info",
         )
 
 

@@ -18,9 +18,9 @@ from govern.web import formats
 WAYS = {
     "online": _l("The vote was held online."),
     "paper": _l("The vote was by paper ballot."),
-    "phones": _l("Voters used their phones to vote."),
+    "phones": _l("Votes were cast on phones."),
     "hands": _l("The vote was by show of hands."),
-    "mixed": _l("Voters used their phones or a show of hands to vote."),
+    "mixed": _l("Votes were cast on phones or by show of hands."),
 }
 
 
@@ -35,7 +35,12 @@ def describe_quorums(meeting: Meeting, facts: Mapping[str, Any]) -> list[str]:
 
     sentences = []
     if meeting.opened_at and meeting.opened_at == meeting.second_call_at:
-        sentences.append(_("The first call was for %(hour)s.", hour=formats.current().hour(meeting.starts_at)))
+        sentences.append(
+            _(
+                "The meeting was scheduled to start at %(hour)s (first call).",
+                hour=formats.current().hour(meeting.starts_at),
+            )
+        )
     elif meeting.opened_at:
         sentences.append(_describe_opening(meeting))
     if meeting.second_call_at:
@@ -84,7 +89,7 @@ def describe_procedure(particulars: Mapping[str, Any]) -> str:
     elif particulars["amendment"]:
         sentences.append(_("This amendment came from the floor, and was not part of the notice."))
     elif particulars["from_floor"]:
-        sentences.append(_("This wording was not part of the notice."))
+        sentences.append(_("This wording was not included in the notice."))
     if particulars["restarted"]:
         sentences.append(_("An earlier vote on this matter was stopped, and its ballots were not counted."))
     sentences.append(str(WAYS[particulars["way"]]))
@@ -109,12 +114,15 @@ def describe_procedure(particulars: Mapping[str, Any]) -> str:
         )
     if particulars["way"] != "online":
         figures = {"here": particulars["present"], "all": particulars["voters"]}
-        sentences.append(_("Present or represented at this vote: %(here)s of %(all)s eligible to vote.", **figures))
+        sentences.append(
+            _("Present or represented for this vote: %(here)s of the %(all)s eligible to vote.", **figures)
+        )
     if online := particulars.get("without_paper"):
         in_room = particulars["present"] - len(online)
         sentences.append(
             _(
-                "Of these, in the room: %(here)s. Attending online, without a ballot paper: %(names)s.",
+                "Of these, %(here)s attended in person. The following attended online and had no ballot paper: "
+                "%(names)s.",
                 here=in_room,
                 names="; ".join(online),
             )

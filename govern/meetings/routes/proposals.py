@@ -46,7 +46,7 @@ def proposals() -> Response:
 def join_demand(proposal: Proposal) -> Response:
     """The own member demands an assembly for this item too."""
     proposals_actions.join_demand(actor(), proposal)
-    flash_message(_("Your organisation has joined the request for this assembly."))
+    flash_message(_("Your organisation now supports the request for this general assembly."))
     return redirect(url_for(".proposals", _anchor=f"proposal-{proposal.id}"), code=303)
 
 
@@ -55,7 +55,9 @@ def join_demand(proposal: Proposal) -> Response:
 def take_over(proposal: Proposal) -> Response:
     """Put a proposed item on the agenda that is being prepared; if there is none, lead to planning a meeting."""
     if proposal.answered_at is None and find_prepared_meeting(proposal.body_id) is None:
-        flash_message(_("No meeting of this body is scheduled. Schedule one here, then add the proposal."), kind="info")
+        flash_message(
+            _("This governing body has no meeting scheduled. Schedule one here, then add the proposal."), kind="info"
+        )
         last = next(iter(list_latest(proposal.body_id)), None)
         return redirect(url_for(".new", after=last.id if last else None), code=303)
     # Nothing is entered here. The form only carries a refusal to the page.
@@ -76,7 +78,7 @@ def turn_down(proposal: Proposal) -> Response:
         attempt(form, lambda: proposals_actions.turn_down(actor(), proposal, reason=form.reason.data or ""))
     if form.errors:
         return _show_proposals(form, declining=proposal.id)
-    flash_message(_("The person who proposed it will get your reason by email."))
+    flash_message(_("Your reason will be emailed to the person who made the proposal."))
     return redirect(url_for(".proposals"), code=303)
 
 

@@ -49,8 +49,8 @@ def record_held() -> Response:
         if same_day is not None and not (same_day.has_passed_uncalled and has_document):
             form.form_errors = [
                 _(
-                    "This body already has a meeting on that date. Use that meeting, or confirm that this was a "
-                    "different one."
+                    "This governing body already has a meeting on that date. "
+                    "Use the existing meeting, or confirm that you are recording a different one."
                 )
             ]
         elif next_page := attempt(form, lambda: _record(form, same_day)):
@@ -74,7 +74,7 @@ def _record(form: RecordForm, planned: Meeting | None) -> str:
     upload = None
     if not form.approved.data:
         if len(files) > 1:
-            raise InputError(_("Choose one file with the minutes. You can add other documents afterwards."))
+            raise InputError(_("Choose a single file containing the minutes. You can add other documents afterwards."))
         upload = read_document(files[0] if files else None, text)
     # The write lock is taken only now, so that nobody waits while large files are read.
     start_writing()

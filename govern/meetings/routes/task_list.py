@@ -48,4 +48,4 @@ def _get_listed(meeting: Meeting, task: Task) -> ListedTask:
     for listed in list_tasks_for(actor(), meeting):
         if listed.id == task.id:
             return listed
-    raise RuleBrokenError(_("The task has changed, so this is no longer possible. Reload the page."))
+    raise RuleBrokenError(_("The task has changed, so this action is no longer possible. Reload the page."))

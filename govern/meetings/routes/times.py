@@ -29,7 +29,7 @@ from govern.web.shell import wants_fragment
 @bp.post("/<int:meeting_id>/open")
 @allow(may_manage_meetings, meeting=get_meeting)
 def open_meeting(meeting: Meeting) -> Response:
-    run_and_flash(lambda: roll_calls.open_meeting(actor(), meeting), _("The meeting is open."))
+    run_and_flash(lambda: roll_calls.open_meeting(actor(), meeting), _("The meeting has been opened."))
     return redirect(url_for(".edit_minutes", meeting_id=meeting.id), code=303)
 
 

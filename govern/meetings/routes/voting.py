@@ -173,8 +173,8 @@ def second_call(meeting: Meeting) -> Response:
     open_second_call(actor(), meeting)
     flash_message(
         _(
-            "The meeting is open on second call. The usual quorum still applies to any vote whose "
-            "rule does not provide for a second call today."
+            "The meeting has been opened on second call. The usual quorum still applies to a vote if its voting "
+            "rule does not allow a second call on the same day."
         )
     )
     return redirect(url_for(".edit_minutes", meeting_id=meeting.id), code=303)

@@ -128,4 +128,6 @@ def may_check_decisions(actor: Actor, meeting: MeetingHead) -> bool:
 def check_may_ask_correction(actor: Actor, meeting: MeetingHead) -> None:
     """Raise NotAllowedError unless the actor may ask for a correction to these minutes."""
     if not may_ask_correction(actor, meeting):
-        raise NotAllowedError(_("Only people who belong to the body that met can ask for corrections."))
+        raise NotAllowedError(
+            _("Only people who belong to the governing body that held the meeting can ask for corrections.")
+        )

@@ -28,7 +28,7 @@ def check_approving(
         raise RuleBrokenError(_("Circulate the minutes before you approve them."))
     if unanswered:
         raise RuleBrokenError(
-            _("Answer the correction requests first. Still unanswered: %(unanswered)s.", unanswered=unanswered)
+            _("Answer the correction requests first (%(unanswered)s still unanswered).", unanswered=unanswered)
         )
     if undeclared:
         raise RuleBrokenError(_("Declare the results first. Items with an open vote: %(items)s.", items=undeclared))
@@ -113,7 +113,7 @@ def check_signing(minutes: MinutesState, signed_at: datetime | None) -> None:
 def check_addendum(minutes: MinutesState, text: str) -> None:
     """Refuse an empty addendum, and one to minutes that are not sealed yet and can still be corrected."""
     if minutes is not MinutesState.APPROVED:
-        raise RuleBrokenError(_("The minutes have not been approved yet. Correct them instead."))
+        raise RuleBrokenError(_("The minutes have not been approved yet. Correct them instead of adding an addendum."))
     if not text.strip():
         raise RuleBrokenError(_("Enter the text to be added."))
 
@@ -121,6 +121,6 @@ def check_addendum(minutes: MinutesState, text: str) -> None:
 def check_deciding(minuted: DatedMeeting, deciding: DatedMeeting, now: datetime) -> None:
     """Refuse to let a meeting approve minutes unless it is a later meeting of the same body, and has begun."""
     if minuted.body_id != deciding.body_id or deciding.starts_at <= minuted.starts_at:
-        raise RuleBrokenError(_("Choose a later meeting of the same body."))
+        raise RuleBrokenError(_("Choose a later meeting of the same governing body."))
     if deciding.starts_at > now:
         raise RuleBrokenError(_("That meeting has not begun yet."))

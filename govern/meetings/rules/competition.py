@@ -72,8 +72,8 @@ def check_subject(title: str) -> None:
     if names_no_subject(title):
         raise RuleBrokenError(
             _(
-                "“%(title)s” does not say what will be discussed. Name one subject, for example “%(example)s”. "
-                "Add an item for each other subject.",
+                "“%(title)s” does not say what will be discussed. Enter one specific subject, for example "
+                "“%(example)s”. Add a separate item for each subject.",
                 title=title.strip(),
                 example=EXAMPLE,
             )
@@ -145,8 +145,8 @@ def check_released(item: GuardedItem, *texts: str) -> None:
     if words:
         raise RuleBrokenError(
             _(
-                "Item %(position)s mentions “%(words)s”, which competitors must decide independently. The "
-                "secretariat or the auditor must clear it first, giving a reason.",
+                "Item %(position)s mentions “%(words)s”, a matter that competitors must decide independently. "
+                "The secretariat or the auditor must first give clearance for the item and state a reason.",
                 position=item.position,
                 words="”, “".join(words),
             )

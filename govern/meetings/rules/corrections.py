@@ -11,8 +11,8 @@ from govern.meetings.rules.minutes import text_mark
 CORRECTION_DAYS = 10
 """So many days after their latest version went out, silence approves minutes."""
 CHANGED_SINCE = _(
-    "This item was changed after you opened the page. The current text is shown next to yours. "
-    "Combine them, then send the answer again."
+    "This item has changed since you opened the page. The current text is shown next to yours. "
+    "Combine the two texts, then send your answer again."
 )
 
 
@@ -103,5 +103,5 @@ def check_list_change(change: ListChange | None) -> ListChange:
     if change is None or change.is_empty:
         raise RuleBrokenError(_("Choose the person and enter the correction."))
     if change.line_id is None and not change.name:
-        raise RuleBrokenError(_("Give the name of the person who is missing from the list."))
+        raise RuleBrokenError(_("Enter the name of the person who is missing from the list."))
     return change

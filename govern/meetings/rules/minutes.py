@@ -33,7 +33,7 @@ def check_tasks(state: MeetingState, minutes: MinutesState) -> None:
     if state is not MeetingState.HELD:
         raise RuleBrokenError(_("Tasks can be assigned once the meeting has started."))
     if minutes is MinutesState.APPROVED:
-        raise RuleBrokenError(_("The minutes have been approved. Assign the task under Tasks instead."))
+        raise RuleBrokenError(_("The minutes have already been approved. Assign the task on the Tasks page instead."))
 
 
 def check_unapproved(state: MeetingState, minutes: MinutesState) -> None:

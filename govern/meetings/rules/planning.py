@@ -26,7 +26,7 @@ def check_period(starts_at: datetime, ends_at: datetime) -> None:
 def check_prepared(state: MeetingState) -> None:
     """Refuse a change once the meeting is called: the notice has fixed its agenda."""
     if state is not MeetingState.PREPARED:
-        raise RuleBrokenError(_("The agenda can be changed only until the meeting is called."))
+        raise RuleBrokenError(_("The agenda cannot be changed once the meeting has been called."))
 
 
 def check_late_item(state: MeetingState, minutes: MinutesState, agreed_by: str) -> None:
@@ -63,12 +63,15 @@ def check_call(  # noqa: PLR0913 - all that a call rests on
     """
     check_prepared(state)
     if given < 0:
-        raise RuleBrokenError(_("This meeting's start time has passed. Change it first."))
+        raise RuleBrokenError(_("This meeting's start time has passed. Change the start time first."))
     if not items:
         raise RuleBrokenError(_("The agenda is empty. Add at least one item before you call the meeting."))
     if not participants:
         raise RuleBrokenError(
-            _("Nobody can be invited: all seats on this body are vacant, and no member has a voting representative.")
+            _(
+                "Nobody can be invited because all seats on this governing body are vacant and no member has a "
+                "voting representative."
+            )
         )
     _check_notice(given, asked, short_notice)
 
@@ -78,10 +81,10 @@ def _check_notice(given: int, asked: int, reason: str) -> None:
     if given < asked and not reason.strip():
         raise RuleBrokenError(
             ngettext(
-                "The statutes require %(num)s day's notice. This date gives %(given)s. Choose a later date, or "
-                "say why the notice is shorter. The reason will be recorded.",
-                "The statutes require %(num)s days' notice. This date gives %(given)s. Choose a later date, or "
-                "say why the notice is shorter. The reason will be recorded.",
+                "The statutes require %(num)s day's notice, but this date allows only %(given)s. "
+                "Choose a later date, or explain why the notice is shorter. The reason will be recorded.",
+                "The statutes require %(num)s days' notice, but this date allows only %(given)s. "
+                "Choose a later date, or explain why the notice is shorter. The reason will be recorded.",
                 asked,
                 given=given,
             )
@@ -141,4 +144,4 @@ def check_posted_notice(posted: PostedNotice, *, today: date, meets_on: date) ->
     if posted.on > min(today, meets_on):
         raise InputError(_("The date of the notice cannot be in the future or after the meeting."))
     if meets_on - posted.on >= timedelta(days=365):
-        raise InputError(_("That notice would be a year or more before the meeting. Check the year."))
+        raise InputError(_("The date of the notice is a year or more before the meeting. Check the year."))

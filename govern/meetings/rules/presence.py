@@ -156,4 +156,4 @@ def check_second_call(meeting: MeetingTimes, at: datetime, *, after_minutes: int
         raise RuleBrokenError(_("The notice of this meeting did not announce a second call."))
     earliest = meeting.starts_at + timedelta(minutes=after_minutes)
     if at < earliest:
-        raise RuleBrokenError(_("The second call can be opened from %(moment)s.", moment=earliest))
+        raise RuleBrokenError(_("The meeting can be opened on second call from %(moment)s.", moment=earliest))

@@ -28,7 +28,7 @@ def check_room(meeting: MeetingTimes, now: datetime) -> None:
         return
     state = state_of(meeting, now)
     if state is not MeetingState.HELD:
-        raise RuleBrokenError(_("Attendance can be recorded from an hour before the meeting."))
+        raise RuleBrokenError(_("You can record attendance from one hour before the meeting starts."))
     # The page outlives the draft, because tasks can still be assigned while the minutes circulate.
     check_tasks(state, meeting.minutes_state)
 

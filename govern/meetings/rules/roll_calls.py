@@ -47,7 +47,7 @@ def check_times(
     if opened_at < earliest:
         raise InputError(_("The opening time cannot be earlier than %(moment)s.", moment=earliest))
     if max(opened_at, ended_at or opened_at) > now:
-        raise InputError(_("This time is in the future. Enter it once it has passed."))
+        raise InputError(_("This time is in the future. Wait until it has passed before you enter it."))
     if ended_at is not None and ended_at <= opened_at:
         raise InputError(_("The end time must be after the opening time."))
     for moment in sorted(business):
@@ -55,8 +55,8 @@ def check_times(
         if moment < opened_at or is_after_end:
             raise InputError(
                 _(
-                    "A vote or the second call began on %(moment)s. Enter opening and closing times that include "
-                    "that moment.",
+                    "The meeting was in progress on %(moment)s, when a vote began or it was opened on second call. "
+                    "Enter opening and closing times that cover that moment.",
                     moment=moment,
                 )
             )

@@ -35,7 +35,10 @@ def check_decidable(title: str) -> None:
     """Refuse a vote under a title like "Any other business": whoever stayed away could not know of it."""
     if names_no_subject(title):
         raise RuleBrokenError(
-            _("Nothing can be decided under “%(title)s”. Add an item that names the matter.", title=title)
+            _(
+                "Nothing can be decided under “%(title)s”. Add an agenda item whose title says what is to be decided.",
+                title=title,
+            )
         )
 
 
@@ -44,13 +47,13 @@ def check_voting(meeting: MeetingTimes, item: GuardedItem, now: datetime) -> Non
     if not is_running(meeting, now):
         raise RuleBrokenError(
             _(
-                "You can vote here only while the meeting is in progress. Draft the vote under Voting, then add "
-                "it to this item."
+                "You can vote here only while the meeting is in progress. "
+                "Draft the vote under Votes, then add it to this item."
             )
         )
     check_decidable(item.title)
     if blocking_words(item):
-        raise RuleBrokenError(_("This item needs competition clearance first, with a reason."))
+        raise RuleBrokenError(_("This item needs competition law clearance first, and a reason must be given."))
 
 
 def may_count_again(vote: CountedVote, others: Sequence[CountedVote]) -> bool:

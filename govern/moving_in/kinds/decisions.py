@@ -46,7 +46,7 @@ COLUMNS = (
     Column("body", _("Decided by"), required=True, hint=_("The name or code of a governing body.")),
     Column("title", _("Title"), required=True, longest=LONGEST_TITLE),
     Column("text", _("Text"), Holds.LINES, longest=LONGEST_TEXT),
-    Column("outcome", _("Result"), hint=_("Enter adopted, rejected or elected.")),
+    Column("outcome", _("Result"), hint=_("Enter “adopted”, “rejected” or “elected”.")),
     Column(
         "ended_on",
         _("No longer in force from"),
@@ -59,7 +59,7 @@ COLUMNS = (
         hint=_("Enter yes if only the governing body that took the decision may read it."),
     ),
     Column(
-        "votes_for", _("Votes for"), hint=_("The numbers of votes are added below the text of the decision."), rare=True
+        "votes_for", _("Votes for"), hint=_("The vote counts will be added below the text of the decision."), rare=True
     ),
     Column("votes_against", _("Votes against"), rare=True),
     Column("abstentions", _("Abstentions"), rare=True),
@@ -93,7 +93,8 @@ def plan_decisions(_actor: Actor, rows: Sequence[Row]) -> Plan[NewDecision]:
         with plan.checking(row):
             if row["decided_on"] >= set_up_on:
                 why = _(
-                    "Only decisions from before %(day)s can be imported from a table. Record this one separately.",
+                    "Only decisions taken before %(day)s can be imported from a table. "
+                    "Record this decision separately.",
                     day=set_up_on,
                 )
                 raise CellError("decided_on", why)
@@ -107,11 +108,11 @@ def plan_decisions(_actor: Actor, rows: Sequence[Row]) -> Plan[NewDecision]:
                 continue
             remark = ""
             if decision.number and numbered.number != decision.number:
-                remark = _("Another decision already has this number, so the date will be added to tell them apart.")
+                remark = _("Another decision already has this number, so the date will be added to tell the two apart.")
             outcome = OUTCOMES[decision.outcome].word
             plan.add(row, numbered, remark, number=numbered.number, body=body.name, outcome=outcome)
     if not has_results:
-        plan.notes.append(_("The table gives no results, so every decision will be recorded as adopted."))
+        plan.notes.append(_("The table does not include any results, so every decision will be recorded as adopted."))
     plan.notes.append(_("Everybody who can sign in will be able to read the decisions, except confidential ones."))
     plan.notes.append(_("A second person must confirm the whole table. The members will not get an email."))
     return plan
@@ -134,7 +135,7 @@ def _find_body(text: str, bodies: Bodies) -> Body:
     if len(found) != 1:
         names = ", ".join(sorted({body.name for body in chain.from_iterable(bodies.values())}))
         why = _(
-            "'%(name)s' is not one of your governing bodies: %(names)s. Correct it, or add that body.",
+            "'%(name)s' is not one of your governing bodies (%(names)s). Correct the name, or add the governing body.",
             name=text,
             names=names,
         )
@@ -145,16 +146,16 @@ def _find_body(text: str, bodies: Bodies) -> Body:
 def _read_decision(row: Row, body: Body, *, has_results: bool) -> NewDecision:
     if find_meaning(row["outcome"], "held_up_decisions"):
         why = _(
-            "A decision that is '%(state)s' would be imported as being in force. Import it once that "
-            "is settled. Or enter “adopted”, and suspend it in the register as soon as it is "
-            "confirmed.",
+            "A decision marked '%(state)s' would be imported as if it were in force. Wait until its status is "
+            "settled before you import it. Alternatively, enter “adopted”, then suspend the decision in the "
+            "register as soon as the import is confirmed.",
             state=row["outcome"],
         )
         raise CellError("outcome", why)
     # Where other rows state their result, an empty cell may as well mean "postponed".
     outcome = find_meaning(row["outcome"], "decision_outcomes") if has_results else "adopted"
     if outcome is None:
-        raise CellError("outcome", _("Enter adopted, rejected or elected."))
+        raise CellError("outcome", _("Enter “adopted”, “rejected” or “elected”."))
     with in_column("confidential"):
         confidential = read_yes_or_no(row["confidential"])
     return NewDecision(
@@ -213,7 +214,9 @@ def _address_of(run: TableImport) -> str:
 
 
 def _refuse_undo(_actor: Actor, _run: TableImport) -> None:
-    raise RuleBrokenError(_("Undoing a record needs two people: one to request it and another to approve it."))
+    raise RuleBrokenError(
+        _("It takes two people to undo a recorded decision: one to make the request and another to approve it.")
+    )
 
 
 def follow_paper_vote(actor: Actor, paper_vote: PaperVote) -> None:
@@ -275,7 +278,7 @@ def _find_end(decision: Decision, vote: Vote, state: DecisionState, today: date)
 DECISIONS = TableKind(
     key="decisions",
     title=_("Earlier decisions"),
-    lead=_("Decisions taken before Govern, with their original dates and numbers."),
+    lead=_("Decisions taken before you started using Govern, with their original dates and numbers."),
     columns=COLUMNS,
     may_import=may_write_bylaws,
     plan=plan_decisions,

@@ -55,7 +55,7 @@ def _check(entry: PaperDecision) -> None:
     for office in _list_elected(entry.draft_id):
         if office.row["first_day"] < entry.decided_on:
             raise RuleBrokenError(
-                _("The term for %(name)s would begin before the election. Check both dates.", name=office.row["name"])
+                _("%(name)s's term would begin before the election. Check both dates.", name=office.row["name"])
             )
 
 

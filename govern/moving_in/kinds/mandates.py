@@ -38,7 +38,7 @@ COLUMNS = (
     Column("bic", _("BIC"), rare=True),
     Column("scheme", _("Scheme"), hint=_("CORE or B2B. Leave empty for CORE.")),
     Column("one_off", _("One-off collection"), hint=_("Yes or no. Leave empty for no."), rare=True),
-    Column("ended_on", _("Ended on"), Holds.DAY, hint=_("Mandates that have ended are left out."), rare=True),
+    Column("ended_on", _("Ended on"), Holds.DAY, hint=_("Mandates that have ended will not be imported."), rare=True),
 )
 
 
@@ -160,7 +160,7 @@ MANDATES = TableKind(
     store=store_mandates,
     undo=undo_mandates,
     unread_advice=_(
-        "Every mandate without an end date will be imported as active. Delete cancelled ones from the file."
+        "Every mandate without an end date will be imported as active. Delete any cancelled mandates from the file."
     ),
     list_rows=list_mandate_rows,
     list_page="direct_debits.mandates",

@@ -76,8 +76,8 @@ def plan_offices(actor: Actor, rows: Sequence[Row]) -> Plan[Office]:
     if board_name:
         plan.notes.append(
             _(
-                "The list does not name a governing body, so its seats will be added to %(body)s. To use a "
-                "different one, add the column “Body”.",
+                "The list does not specify a governing body, so the seats will be added to %(body)s. "
+                "To use a different body, add a column called “Body”.",
                 body=board_name,
             )
         )
@@ -99,13 +99,16 @@ def plan_offices(actor: Actor, rows: Sequence[Row]) -> Plan[Office]:
     if endless:
         plan.notes.append(
             _(
-                "Future terms of office in %(names)s will have no end date until you set their length under "
-                "Board and committees.",
+                "Future terms of office in %(names)s will have no end date until you set their length under “Board "
+                "and committees”.",
                 names=endless,
             )
         )
     plan.notes.append(
-        _("New office holders will not get an email or access yet. Next, you will choose when the invitations go out.")
+        _(
+            "New office holders will not be emailed or given access yet. "
+            "In the next step, you will choose when to send the invitations."
+        )
     )
     return plan
 
@@ -248,7 +251,9 @@ class _Planner:
         others = [other.name for other in self.people_at[email] if other.active]
         if user is None and others and not self.has_ended(row):
             why = _(
-                "This address belongs to %(names)s. Use that name, or invite this person under People.", names=others
+                "This email address belongs to %(names)s. Use that name, or go to People and invite the person "
+                "named in this row.",
+                names=others,
             )
             raise CellError("email", why)
         return email, user
@@ -265,8 +270,8 @@ class _Planner:
         for other in own:
             if other.overlaps(tenure):
                 why = _(
-                    "%(name)s already holds this office with different dates, from %(day)s. "
-                    "Correct this row, or the dates of that term.",
+                    "%(name)s is already recorded in this office with different dates, starting on %(day)s. "
+                    "Correct this row or the dates of the existing term.",
                     name=other.name,
                     day=other.first,
                 )
@@ -280,7 +285,9 @@ class _Planner:
             why = _("Enter the governing body. It is required for everybody except treasurers, auditors and observers.")
             raise CellError("body", f"{row['office']} ({row['name']}): {why}")
         if office.stays:
-            raise CellError("stays", _("This applies only to a seat on a governing body. Leave it empty."))
+            raise CellError(
+                "stays", _("This column applies only to seats on a governing body. Leave it empty in this row.")
+            )
         role = Role(meaning)
         tenure = self._tenure(row["name"], office.user, row["first_day"], office.last, stays=False)
         if not self._is_known(row, tenure, self.officers[role]):
@@ -302,7 +309,11 @@ class _Planner:
             return
         if row["last_day"] is None and office.last and office.last < self.today:
             raise CellError(
-                "last_day", _("A term starting on that date ended on %(day)s. Enter the end date.", day=office.last)
+                "last_day",
+                _(
+                    "The term of office that started on this date ended on %(day)s. Enter the end date.",
+                    day=office.last,
+                ),
             )
         seat = choose_seat(row, body, tenure, is_past=self.has_ended(row))
         if seat not in body.seats and row["member"]:
@@ -338,8 +349,8 @@ class _Planner:
             return
         self.plan.notes.append(
             _(
-                "%(successor)s replaces %(name)s (%(seat)s) from %(day)s. If %(name)s was ever invited, we will "
-                "email them now.",
+                "%(successor)s replaces %(name)s (%(seat)s) from %(day)s. "
+                "We will email %(name)s now, unless they have never been invited to Govern.",
                 successor=tenure.name,
                 name=staying.name,
                 seat=seat.label,
@@ -350,7 +361,13 @@ class _Planner:
             return
         belongings = list_belongings(self.actor, get_user(staying.user_id))
         if tasks := [str(belonging.label) for belonging in belongings if belonging.body_id == body.id]:
-            self.plan.notes.append(_("%(name)s still has: %(what)s.", name=staying.name, what="; ".join(tasks)))
+            self.plan.notes.append(
+                _(
+                    "%(name)s is still responsible for the following: %(what)s.",
+                    name=staying.name,
+                    what="; ".join(tasks),
+                )
+            )
 
     def note_those_staying(self) -> None:
         """Name whoever has outstayed their term in a body that the list fills, and gets no successor from it."""
@@ -386,9 +403,9 @@ class _Planner:
                 remarks.append(_("new seat"))
             # The page of the body says that holders stay, so the exception has to be said.
             if office.body.stays and office.last and not office.stays and not self.has_ended(row):
-                remarks.append(_("leaves on the end date, unless “Stays until replaced” is set to yes"))
+                remarks.append(_("will leave office on the end date, unless “Stays until replaced” is set to yes"))
             if offers_books:
-                remarks.append(_("choose below whether the seat carries the role of treasurer"))
+                remarks.append(_("choose below whether the seat includes the role of treasurer"))
             elif not self.has_ended(row):
                 remarks += self._describe_books(row, office.seat)
         else:
@@ -403,11 +420,11 @@ class _Planner:
             return []
         officer = _find_officer(row)
         if officer == Role.TREASURER or read_answer(row, KEEPS_BOOKS):
-            return [_("gets only the seat: you can add the role of treasurer on the seat's page")]
+            return [_("will get the seat but not the role of treasurer, which you can add on the seat's page")]
         if officer:
             how = _(
-                "gets only the seat: to let this person read the accounts, add a second row with the same office "
-                "and leave the governing body empty"
+                "will get the seat but no access to the accounts; to give access, add a second row with the same "
+                "office and leave the governing body empty"
             )
             return [how]
         return []

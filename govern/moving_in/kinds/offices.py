@@ -83,12 +83,17 @@ COLUMNS = (
     ),
     Column("votes", _("Seat has a vote"), rare=True),
     Column("member", _("Seat belongs to"), rare=True),
-    Column("body_kind", _("Kind of body"), hint=_("Board, committee, panel or appeal."), rare=True),
+    Column(
+        "body_kind",
+        _("Kind of body"),
+        hint=_("The kind of body can be “board”, “committee”, “panel” or “appeal”."),
+        rare=True,
+    ),
     Column("term_months", _("Length of a term in months"), rare=True),
     Column(
         "other_office",
         _("Other office"),
-        hint=_("An office such as treasurer, which is not filled by an election to ordinary seats."),
+        hint=_("An office, such as treasurer, that is filled separately from the election for ordinary seats."),
         rare=True,
     ),
     Column(KEEPS_BOOKS, _("Carries the role of treasurer"), rare=True),
@@ -100,7 +105,8 @@ class OfficesForm(ImportForm):
         _l("Appointment document"),
         [Length(max=300)],
         description=_l(
-            "Required for current office holders whose row does not name one. For example: minutes of 20 May 2025."
+            "Required if a current office holder has no appointment document in their row. "
+            "For example: minutes of 20 May 2025."
         ),
     )
 
@@ -277,7 +283,7 @@ def list_office_rows(actor: Actor) -> Iterator[Cells]:
 OFFICES = TableKind(
     key="offices",
     title=_("Offices and seats"),
-    lead=_("Current and former office holders. New governing bodies and their seats will be added."),
+    lead=_("Import current and former office holders. Any new governing bodies and their seats will be added too."),
     columns=COLUMNS,
     may_import=may_invite_holders,
     plan=plan_offices,

@@ -47,7 +47,7 @@ COLUMNS = (
     ),
     Column("dated_on", _("Invoice date"), Holds.DAY),
     Column("due_on", _("Due"), Holds.DAY, hint=_("Required for every debt.")),
-    Column("amount", _("Open amount"), Holds.AMOUNT, required=True, hint=_("Use a minus sign for a credit.")),
+    Column("amount", _("Amount outstanding"), Holds.AMOUNT, required=True, hint=_("Use a minus sign for a credit.")),
 )
 
 
@@ -56,7 +56,7 @@ class OpenItemsForm(ImportForm):
         _l("Accounts start on"),
         [Required()],
         default=today_here,
-        description=_l("The date on which these amounts were outstanding. Record later payments in Govern."),
+        description=_l("The date of these balances. Record any later payments in Govern."),
     )
 
 
@@ -95,11 +95,13 @@ def plan_open_items(_actor: Actor, rows: Sequence[Row]) -> Plan[OpenItem]:
                 plan.skip(row)
                 continue
             if identity in seen:
-                raise CellError("reference", _("the same item is in an earlier row; give each its own reference"))
+                raise CellError(
+                    "reference", _("the same item appears in an earlier row, so give each item its own reference")
+                )
             if _is_invoice(item) and (item.member_id, identity.reference) in known_invoices:
                 why = _(
-                    "This invoice is already in Govern with a different amount or due date. Issue a credit note, "
-                    "or undo its import."
+                    "This invoice is already in Govern with a different amount or due date. "
+                    "Issue a credit note, or undo the earlier import."
                 )
                 raise CellError("reference", why)
             seen.add(identity)
@@ -112,7 +114,7 @@ def plan_open_items(_actor: Actor, rows: Sequence[Row]) -> Plan[OpenItem]:
         if item.amount_minor < 0:
             remark = _("has paid in advance")
         elif row.number in renumbered_rows:
-            remark = _("gets a new number")
+            remark = _("will get a new number")
         plan.add(row, item, remark, member=names[item.member_id])
     plan.notes += _describe(plan.items)
     return plan
@@ -177,7 +179,7 @@ def store_open_items(actor: Actor, _run: TableImport, items: Sequence[OpenItem],
     for item in items:
         if item.dated_on and item.dated_on > on:
             why = _(
-                "The invoice in row %(row)s is dated %(day)s. The accounts cannot start before that.",
+                "The invoice in row %(row)s is dated %(day)s, so the accounts cannot start before that date.",
                 row=item.row,
                 day=item.dated_on,
             )
@@ -236,7 +238,7 @@ OPEN_ITEMS = TableKind(
     store=store_open_items,
     undo=undo,
     unread_advice=_(
-        "Each amount must be the unpaid balance, with a minus sign for a credit. If it is not, correct the file."
+        "Check that each amount is the unpaid balance, with a minus sign for a credit. Correct the file if necessary."
     ),
     undo_text=_(
         "The debts and credits will be cancelled, and members will be able to see this. To reduce just one "

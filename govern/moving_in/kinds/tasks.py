@@ -29,7 +29,9 @@ COLUMNS = (
     Column("title", _("Task"), required=True, longest=LONGEST_TITLE),
     Column("owner", _("Owner"), required=True, hint=_("A member, a governing body, a department or “Secretariat”.")),
     Column("due_on", _("Due"), Holds.DAY, required=True),
-    Column("state", _("State"), hint=_("Open, accepted or done. Tasks that are done are left out.")),
+    Column(
+        "state", _("Status"), hint=_("Enter “open”, “accepted” or “done”. Tasks that are done will not be imported.")
+    ),
     Column("detail", _("Details"), Holds.LINES, longest=LONGEST),
 )
 Owners = Mapping[str, Mapping[Owner, str]]
@@ -61,7 +63,8 @@ def plan_tasks(_actor: Actor, rows: Sequence[Row]) -> Plan[RunningTask]:
                 continue
             if (row["title"], owner) in running:
                 why = _(
-                    "This task is already in Govern with a different due date. Cancel that one, or rename this one."
+                    "This task is already in Govern with a different due date. "
+                    "Cancel the existing task, or rename the one in this row."
                 )
                 raise CellError("due_on", why)
             if identity in seen:
@@ -86,7 +89,7 @@ def _read_state(text: str) -> TaskState:
         return TaskState.OPEN
     meaning = find_meaning(text, "task_states")
     if meaning is None:
-        raise CellError("state", _("Enter open, accepted or done."))
+        raise CellError("state", _("Enter “open”, “accepted” or “done”."))
     return TaskState(meaning)
 
 
@@ -108,7 +111,8 @@ def _find_owner(text: str, owners: Owners) -> tuple[Owner, str]:
     found = list(owners.get(key_of(text), {}).items())
     if len(found) != 1:
         why = _(
-            "'%(name)s' matches no member, governing body or department, or more than one. Use its code or full name.",
+            "Govern cannot tell which member, governing body or department '%(name)s' refers to: there is either no "
+            "match or more than one. Use the code or full name.",
             name=text,
         )
         raise CellError("owner", why)

@@ -37,9 +37,9 @@ class Step:
     @property
     def state(self) -> str:
         if self.waiting:
-            return str(_("Waiting for a second person: %(count)s", count=self.waiting))
+            return str(_("Waiting for a second person to confirm: %(count)s", count=self.waiting))
         if self.count:
-            return str(_("In Govern: %(count)s", count=self.count))
+            return str(_("%(count)s already in Govern", count=self.count))
         return ""
 
 
@@ -48,7 +48,7 @@ def list_steps() -> list[Step]:
     today = today_here()
     imported = count_imported()
     recorded, waiting = count_earlier()
-    hint = _("This includes former members and voting representatives.")
+    hint = _("This includes voting representatives and former members.")
     steps = [Step(_("Members"), hint, url_for("members.imports"), len(list_roll(today)))]
     # Before the opening balances, because a debt without a number of its own gets the next one.
     hint = _("Continue numbering from your last invoice and your last decision.")

@@ -11,7 +11,7 @@ from govern.moving_in.rules.rows import Fault, Row
 from govern.tables.headings import key_of
 
 KNOWN = _("Already in Govern")
-REPEATED = _("This duplicates an earlier row. Delete one of them.")
+REPEATED = _("This row duplicates an earlier one. Delete one of the two rows.")
 
 
 class CellError(GovernError):
@@ -94,6 +94,10 @@ def member_id_in(row: Row, members: Mapping[str, int]) -> int:
     """Return the member that the column "member" names. ``members`` comes from ``index_by_code_and_name``."""
     member_id = members.get(key_of(row["member"]))
     if member_id is None:
-        why = _("'%(name)s' matches no member, or more than one. Use its code from the register.", name=row["member"])
+        why = _(
+            "Govern cannot tell which member '%(name)s' refers to: there is either no match or more than one. "
+            "Use the member's code from the register.",
+            name=row["member"],
+        )
         raise CellError("member", why)
     return member_id

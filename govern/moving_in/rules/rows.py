@@ -108,10 +108,10 @@ def _check_absent(columns: Sequence[Column]) -> None:
     missing = [column.label for column in columns if column.required]
     if not missing:
         return
-    faults = [_("No column contains %(missing)s.", missing=missing)]
+    faults = [_("The file has no column for %(missing)s.", missing=missing)]
     for column in columns:
         if column.expected:
-            faults.append(_("No column contains %(missing)s. %(hint)s", missing=column.label, hint=column.hint))
+            faults.append(_("The file has no column for %(missing)s. %(hint)s", missing=column.label, hint=column.hint))
     faults.append(_("Choose the column, or add it to the file and upload the file again."))
     raise InputError(faults)
 
@@ -149,14 +149,14 @@ def _read_cell(cell: Cell, column: Column, notation: Notation) -> str | date | M
     if text.startswith(GUARDED_FORMULAS):
         text = text[1:]
     if len(text) > column.longest:
-        raise InputError(_("Shorten this to %(most)s characters.", most=column.longest))
+        raise InputError(_("Shorten this to %(most)s characters or fewer.", most=column.longest))
     return text
 
 
 def _read_day(cell: Cell, order: str) -> date:
     day = cell if isinstance(cell, date) else read_day(cell, order)
     if day.year not in YEARS:
-        raise InputError(_("'%(text)s' is not a date. Write it as 2026-05-31.", text=str(cell)))
+        raise InputError(_("'%(text)s' is not a valid date. Use the format 2026-05-31.", text=str(cell)))
     return day
 
 
@@ -164,7 +164,7 @@ def _read_amount(text: str, notation: Notation) -> Money:
     figure = figure_of(text)
     # Whether CR and DR are plus or minus depends on whose books they stand in.
     if figure is None or figure.mark.isalpha():
-        raise InputError(_("'%(text)s' is not an amount. Write it as 1250.00 or -150.00.", text=text[:40]))
+        raise InputError(_("'%(text)s' is not a valid amount. Use the format 1250.00 or -150.00.", text=text[:40]))
     if not same_currency(figure.currency, notation.currency):
         raise InputError(_("Enter this amount in %(currency)s.", currency=notation.currency))
     minor = minor_of(figure, notation.decimal, notation.currency, "")

@@ -121,7 +121,7 @@ def choose_body(row: Row, bodies: list[PlannedBody]) -> PlannedBody:
         why = _(
             "There is no governing body called %(name)s. Correct the name, or fill in “Kind of body”.", name=row["body"]
         )
-        raise CellError("body", f"{why} {_('Board, committee, panel or appeal.')}")
+        raise CellError("body", f"{why} {_('The kind of body can be “board”, “committee”, “panel” or “appeal”.')}")
     return PlannedBody(row["body"], kinds.pop())
 
 
@@ -152,19 +152,19 @@ def choose_seat(row: Row, body: PlannedBody, tenure: Tenure, *, is_past: bool) -
     if fitting and (is_past or position or fitting[0].facts.is_chair or not body.is_blank):
         holders = _names_of_holders(fitting, tenure)
         why = _(
-            "For part of this period the seat is held by %(names)s. If that term ends earlier, first correct its "
-            "dates on the body's page.",
+            "The seat is held by %(names)s for part of this period. "
+            "If their term should end earlier, first correct its dates on the governing body's page.",
             names=holders,
         )
         if is_past:
-            why = _("For part of this period the seat is held by %(names)s.", names=holders)
+            why = _("The seat is held by %(names)s for part of this period.", names=holders)
             raise CellError("first_day", f"{why} {MAY_STAY}")
         raise CellError("first_day", why)
     if not body.is_blank and not position:
         labels = list(dict.fromkeys(seat.label for seat in body.seats))
         why = _(
             "%(body)s has these seats: %(seats)s. Use one of these names in the file. "
-            "Fill in “Seat number” only to add a further seat.",
+            "Fill in “Seat number” only if you want to add another seat.",
             body=body.name,
             seats=labels,
         )

@@ -29,7 +29,10 @@ def end_tasks(actor: Actor, decision: Decision, reason: str) -> list[str]:
             # The meeting gave this task under the same item. It may not depend on the decision, so its owner is asked.
             if question_task(actor, task, reason=why):
                 effects.append(
-                    _("The owner of the task %(task)s has been asked whether it still applies.", task=task.title)
+                    _(
+                        "The owner of the task “%(task)s” has been asked whether it is still needed.",
+                        task=task.title,
+                    )
                 )
         elif drop_task(actor, task, reason=why):
             effects.append(_("The task %(task)s has been cancelled.", task=task.title))

@@ -26,13 +26,13 @@ def answer_shortfall(actor: Actor, alert: ShortfallAlert) -> None:
     explanation = f"{in_cluster_language(sentence)} {in_cluster_language(alert.cause)}".strip()
     meeting = find_prepared_meeting(board.id)
     if meeting is not None:
-        title = in_cluster_language(_("Composition: %(label)s", label=alert.label))
+        title = in_cluster_language(_("Composition of the cluster: %(label)s", label=alert.label))
         add_item(actor, meeting, title=title, kind=ItemKind.DISCUSSION, purpose=explanation)
         return
     # No agenda is still open: the notice of a called meeting has gone out. So the secretariat must remember it.
     assign_task(
         actor,
-        title=_("Put on the board's agenda: %(label)s below minimum", label=alert.label),
+        title=_("Add to the board's agenda: too few members in “%(label)s”", label=alert.label),
         due_on=today_here() + WEEKS_TO_ACT,
         detail=explanation,
         source_kind="composition",
@@ -49,7 +49,7 @@ def _mail_board(board_id: int, alert: ShortfallAlert, sentence: str) -> None:
             queue_mail(
                 key=f"composition:{alert.id}:{today.isoformat()}:{user.id}",
                 to=user.email,
-                subject=str(_("Below minimum: %(label)s", label=alert.label)),
+                subject=str(_("Minimum membership not met: %(label)s", label=alert.label)),
                 text=f"{sentence}\n\n{alert.cause}\n",
                 user_id=user.id,
             )

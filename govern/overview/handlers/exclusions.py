@@ -75,7 +75,7 @@ def propose_exclusions(actor: Actor, late: Sequence[Exclusion]) -> None:
         )
     waiting = sum_waiting()
     if names := [payer.name for payer in subjects[:NAMED] if payer.member_id in waiting]:
-        sentences.append(_("Wait for a decision on the pending reduction for %(names)s first.", names=names))
+        sentences.append(_("Wait for a decision on the proposed reduction for %(names)s.", names=names))
     sentences.append(advice)
     if members and former:
         sentences.append(

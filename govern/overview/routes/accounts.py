@@ -104,7 +104,7 @@ def make_annex(year: int) -> Response:
 
 
 def _start(year: int) -> ExportJob:
-    title = messages.gettext("Annex to the annual accounts %(year)s", year=str(year))
+    title = messages.gettext("Annex to the annual accounts for %(year)s", year=str(year))
     back = url_for("ledger.index")
     return start_export(actor(), MAKING, title, arguments={"year": year}, total=1, back=back)
 

@@ -53,7 +53,7 @@ def _reads_motion(actor: Actor, details: Sequence[VoteDetail]) -> bool:
 def _why_motion_fixed(details: Sequence[VoteDetail]) -> str:
     # The document of a recorded decision may turn up later.
     if any(detail.vote.minuted or (detail.opened and not detail.vote.recorded) for detail in details):
-        return _("The vote has opened, and the documents form part of what is being voted on.")
+        return _("You cannot change the documents, because voting has opened and they are part of the motion.")
     return ""
 
 
@@ -61,8 +61,8 @@ def _warn_of_notice(details: Sequence[VoteDetail]) -> str:
     latest = details[-1]
     if latest.differs_from_notice:
         return _(
-            "You have changed the vote, so the notice no longer applies. Give notice again, or "
-            "restore the wording that was sent out."
+            "You have edited the vote, so its notice is no longer valid. "
+            "Give notice again, or restore the wording that was sent out."
         )
     if latest.announced and latest.state is VoteState.PREPARED:
         return _("The documents are part of the motion. If you add, replace or remove one, you must give notice again.")
@@ -141,7 +141,7 @@ HOLDERS = {
         lock=_find_line_of_letter,
         may_read=_reads_review,
         may_add=may_manage_reviews,
-        why_fixed=lambda _line: _("A letter cannot be changed. Add another one to the review."),
+        why_fixed=lambda _line: _("You cannot change a letter. Add a new letter to the review instead."),
         name=lambda line: f"{line.number} {line.department}",
         href=lambda line: url_for("reviews.show", review_id=line.id),
         readers=lambda _line: "review",

@@ -26,7 +26,7 @@ OUTCOMES = {outcome: Tag(tone, word) for outcome, (tone, word, _icon) in votes.O
 EFFECTS = {
     DecisionState.IN_FORCE: Tag("ok", _l("In force")),
     DecisionState.UNDER_REVIEW: Tag("info", _l("Under review")),
-    DecisionState.OBJECTED: Tag("bad", _l("Objected")),
+    DecisionState.OBJECTED: Tag("bad", _l("Objection raised")),
     DecisionState.STAYED: Tag("warn", _l("Suspended")),
     DecisionState.SUPERSEDED: Tag("mute", _l("Replaced")),
     DecisionState.RESCINDED: Tag("mute", _l("Revoked")),

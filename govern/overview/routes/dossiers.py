@@ -65,7 +65,7 @@ REVIEW_WORDS = {
     ReviewState.PAUSED: ("warn", _l("Paused")),
     ReviewState.NO_OBJECTION: ("ok", _l("No objection")),
     ReviewState.DEEMED: ("ok", _l("No response, treated as no objection")),
-    ReviewState.OBJECTED: ("bad", _l("Objected")),
+    ReviewState.OBJECTED: ("bad", _l("Objection raised")),
     ReviewState.WITHDRAWN: ("mute", _l("Withdrawn")),
 }
 CLERK = Actor(
@@ -341,7 +341,7 @@ def _roll_row(entry: RollEntry, detail: VoteDetail, question: dict[str, Any], re
     if not elector.entitled:
         # The reason may be unpaid dues, which a competitor must not learn.
         reason = why_no_vote(elector, detail.vote) if may_read_why_no_vote(reader) else ""
-        return RollRow(elector, "mute", _("No vote"), reason)
+        return RollRow(elector, "mute", _("No voting rights"), reason)
     if detail.vote.secret:
         return RollRow(elector, "ok", _("Voted")) if entry.commitment else did_not_vote
     if detail.vote.unnamed and entry.choice is None:

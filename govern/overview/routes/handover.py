@@ -72,10 +72,13 @@ def _links_to_promises(appointment: Appointment) -> list[tuple[str, str]]:
     has_standards = "standards.commitments" in current_app.view_functions  # an installation can leave them out
     if appointment.member_id and has_standards:
         links.append(
-            (_("Responses to our standards"), url_for("standards.commitments", member_id=appointment.member_id))
+            (
+                _("The member's answers to the standards"),
+                url_for("standards.commitments", member_id=appointment.member_id),
+            )
         )
     if appointment.department_id or appointment.kind is Capacity.STAFF:
-        links.append((_("Department funds"), url_for("ledger.promises")))
+        links.append((_("Government grants"), url_for("ledger.promises")))
     return links
 
 

@@ -42,7 +42,10 @@ class HoldingRow(NamedTuple):
 GROUPS = {
     "vote": HoldingsHeading(
         _l("Votes that have not closed"),
-        _l("Votes cast before that date will still count. After that, nobody can vote on behalf of this member."),
+        _l(
+            "Votes cast before that date will still count. From then on, nobody will be able to vote on behalf of "
+            "this member."
+        ),
     ),
     "proxy": HoldingsHeading(
         _l("Proxies"),
@@ -61,11 +64,17 @@ GROUPS = {
     ),
     "coming_term": HoldingsHeading(
         _l("Terms of office that have not begun"),
-        _l("A term that begins on or after that date will still go ahead. To prevent this, end it under People."),
+        _l(
+            "A term of office that begins on or after that date will still go ahead. "
+            "To prevent this, end the term under People."
+        ),
     ),
     "task": HoldingsHeading(
         _l("Tasks"),
-        _l("The secretariat will take over open tasks on that date. Open a task to assign it to somebody else now."),
+        _l(
+            "The secretariat will take over any open tasks on that date. "
+            "To assign a task to somebody else now, select it."
+        ),
     ),
     "meeting": HoldingsHeading(
         _l("Invitations"),
@@ -73,13 +82,13 @@ GROUPS = {
     ),
     "agreement": HoldingsHeading(
         _l("Agreements"),
-        _l("These agreements will no longer count from that date. The other members will be notified."),
+        _l("These agreements will no longer be recognised from that date. The other members will be notified."),
     ),
     "case": HoldingsHeading(
         _l("Complaints"),
         _l(
-            "The cases will continue. After a merger, the successor becomes a party in the member's "
-            "place and gets its own deadline to respond."
+            "The cases will continue. After a merger, the successor will take the member's place in each case and "
+            "will have its own deadline to respond."
         ),
     ),
     "person": HoldingsHeading(
@@ -102,7 +111,7 @@ def leaving(member: Card) -> Response:
         actions.record_leaving(actor(), member.member, **form.values(get_member))
 
     if form.validate_on_submit() and accepted(form, record):
-        flash_message(_("Saved. The changes take effect on that date."))
+        flash_message(_("Saved. The changes will take effect on the date you entered."))
         return redirect(url_for("members.history", member_id=member_id), code=303)
     # A refusal rolls the transaction back, so the card is read again.
     return _leaving_page(get_card(member_id), form)

@@ -29,8 +29,8 @@ def mistaken_member(member: Member) -> Response:
         form=form,
         member=member,
         invoices=list_to_cancel(member.id),
-        refusal=_("This member must stay on record"),
+        refusal=_("This member's record must be kept"),
         used_in=list_signs_of_life(member),
-        ways_on=[(_("Merge it into another member"), url_for(".leaving", member_id=member.id, how="merged"))],
+        ways_on=[(_("Merge with another member"), url_for(".leaving", member_id=member.id, how="merged"))],
         back=back,
     )

@@ -86,7 +86,7 @@ def decisions_file() -> Response:
     found = db.session.execute(statement).all()
     states = states_on([row.Decision for row in found], today)
     zone = get_cluster().zone
-    head = [_("Number"), _("Decision"), _("Decided by"), _("Decided"), _("Result"), _("State"), _("Note")]
+    head = [_("Number"), _("Decision"), _("Decided by"), _("Decided"), _("Result"), _("Status"), _("Note")]
     rows: list[list[Cell]] = []
     for row in decision_rows(found, states):
         rows.append([row.number, row.title, row.body, local_day(row.decided_at, zone), row.word, row.effect, row.note])

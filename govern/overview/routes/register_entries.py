@@ -21,7 +21,7 @@ ACTS = {
     ActKind.SUPERSEDED: _l("Replaced"),
     ActKind.RESCINDED: _l("Revoked"),
     ActKind.STAYED: _l("Suspended"),
-    ActKind.ENDED: _l("Entry ended"),
+    ActKind.ENDED: _l("Earlier change no longer applies"),
 }
 
 
@@ -55,6 +55,6 @@ def end_entry(act: RegisterAct) -> Response:
     def end() -> None:
         end_act(actor(), act, reason=form.reason.data or "", effective_on=form.effective_on.data or today_here())
 
-    if submitted(form, end, _("The entry no longer applies. It stays in the register with its reason.")):
+    if submitted(form, end, _("The entry no longer applies. It will stay in the register, along with the reason.")):
         return redirect(url_for(".decision", decision_id=decision.number), code=303)
     return page("overview/end_act.html", form=form, act=act, decision=decision, word=ACTS[act.kind])

@@ -45,10 +45,10 @@ def reminders() -> Response:
 def feed_update() -> Response:
     if request.form.get("feed") == "off":
         end_feed(actor().user_id)
-        flash_message(_("The calendar address no longer works."))
+        flash_message(_("Your calendar link has been turned off."))
     else:
         renew_feed(actor().user_id)
-        flash_message(_("Your calendar address is ready. Any previous address no longer works."))
+        flash_message(_("Your calendar link is ready. Any previous link will no longer work."))
     return redirect(url_for(".reminders"), code=303)
 
 

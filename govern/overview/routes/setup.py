@@ -49,7 +49,7 @@ WAYS = {
     ),
     SetupStep.HOLIDAYS: Way(
         lambda: _("Add holidays"),
-        lambda: _("holidays are not counted in deadlines that are set in working days"),
+        lambda: _("holidays do not count as working days for deadlines"),
         "cluster.holidays",
         "calendar",
     ),
@@ -80,8 +80,8 @@ WAYS = {
         "coins",
     ),
     SetupStep.BILLING: Way(
-        lambda: _("Enter bank account and address"),
-        lambda: _("every invoice shows where to pay"),
+        lambda: _("Enter the bank account and address"),
+        lambda: _("shown on every invoice, so that members know where to pay"),
         "invoices.billing",
         "banknote",
     ),
@@ -140,7 +140,7 @@ def setup_cards() -> dict[str, Any]:
     }
     if steps and _must_set_up_mail():
         # It comes first, because most other steps send emails.
-        why = _("invitations, invoices and votes go out by email")
+        why = _("invitations, invoices and notices of votes are sent by email")
         rows.insert(0, SetupRow(_("Set up email"), why, url_for("installation.mail"), icon="mail", skip=""))
     if steps and setup.past is None:
         offered = [extra for extra in ASKED_AT_THE_START if extra in extra_data.all() and not uses(extra)]
@@ -208,7 +208,7 @@ def _row_of(state: StepState) -> SetupRow:
     endpoint = way.endpoint
     if state.step is SetupStep.RULES and state.left:
         # A voting rule belongs to a body, and there is none yet.
-        title = _("Add the assembly")
+        title = _("Add the general assembly")
         endpoint = "bodies.index"
     skip = ""
     if state.step in SKIPPABLE:
@@ -224,7 +224,9 @@ def _row_of(state: StepState) -> SetupRow:
 
 def _left(state: StepState) -> str:
     if state.left and state.step is SetupStep.CATEGORIES:
-        return str(ngettext("%(num)s category has no college", "%(num)s categories have no college", state.left))
+        return str(
+            ngettext("%(num)s category is not in a college", "%(num)s categories are not in a college", state.left)
+        )
     if state.left and state.step is SetupStep.PEOPLE:
         return str(
             ngettext(

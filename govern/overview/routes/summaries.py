@@ -64,8 +64,8 @@ def _queue_summary(user: User, lines: Sequence[TodoLine]) -> None:
         to=user.email,
         subject=subject,
         text=[f"{subject}.", listing],
-        button=(_("Go to Home"), address("/")),
-        small=_("Stop emails like this: %(link)s", link=address("/reminders")),
+        button=(_("Go to the home page"), address("/")),
+        small=_("Unsubscribe from emails like this: %(link)s", link=address("/reminders")),
         user_id=user.id,
     )
 

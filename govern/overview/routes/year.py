@@ -110,10 +110,10 @@ def _describe(part: YearPart, chosen_year: int) -> tuple[str, str]:
             title = _("Budget %(year)s", year=chosen_year)
             progress = _("Not decided yet")
             if part.count:
-                progress = ngettext("%(num)s line decided", "%(num)s lines decided", part.count)
+                progress = ngettext("%(num)s budget line approved", "%(num)s budget lines approved", part.count)
         case Topic.FIGURES:
             title = _("Billing units for the %(year)s dues", year=chosen_year)
-            progress = _("All have been declared")
+            progress = _("All billing units declared")
             if not part.done:
                 progress = ngettext(
                     "%(done)s of %(num)s member has declared its billing units",
@@ -143,7 +143,7 @@ def _describe(part: YearPart, chosen_year: int) -> tuple[str, str]:
                 done=part.count,
             )
         case Topic.INTERESTS:
-            title = _("Declarations of interests")
+            title = _("Declarations of interest")
             progress = ngettext(
                 "%(done)s of %(num)s person has confirmed their interests",
                 "%(done)s of %(num)s people have confirmed their interests",

@@ -78,8 +78,8 @@ def check_reads_all(actor: Actor, paper_vote: PaperVote) -> None:
     if list_closed_entries(actor, paper_vote):
         raise RuleBrokenError(
             _(
-                "You do not have access to part of this record. The chair of that body or someone in the "
-                "secretariat must deal with it."
+                "You do not have access to part of this record. The chair of the governing body concerned or "
+                "somebody in the secretariat must deal with it."
             )
         )
 
@@ -88,7 +88,7 @@ def _adopt_draft(actor: Actor, entry: PaperDecision, rules: Sequence[RuleProfile
     kind = get_draft_kind(entry.draft_kind)
     if kind.describe(entry.draft_id) != (entry.title, entry.text):
         raise RuleBrokenError(
-            _("The draft has changed since this was entered. Withdraw this record and enter it again.")
+            _("The draft has changed since this record was entered. Withdraw the record and enter it again.")
         )
     kind.check(entry)
     motion = kind.adopt(actor, entry)

@@ -59,7 +59,7 @@ def confirm_decisions(
     has_other_list = bool(seen_lists) and any(waiting.checked.turnout.mark not in seen_lists for waiting in chosen)
     if not chosen or len(chosen) != len(seen) or has_other_list:
         raise RuleBrokenError(
-            _("The decisions or the attendance have changed since you opened this page. Read them again.")
+            _("The decisions or the attendance list have changed since you opened this page. Check them again.")
         )
     unanswered = [each.checked.decided.replaces_number or "" for each in chosen if not _is_answered(each.checked, same)]
     chosen = [waiting for waiting in chosen if _is_answered(waiting.checked, same)]

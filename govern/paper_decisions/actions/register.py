@@ -35,7 +35,10 @@ def add_to_register(actor: Actor, entry: PaperDecision, profile_id: int) -> Deci
         _renew_vote(decision, profile_id)
     else:
         raise RuleBrokenError(
-            _("A vote has since been given the number %(number)s. Enter this decision again.", number=entry.number)
+            _(
+                "The number %(number)s has since been assigned to a vote. Enter this decision again.",
+                number=entry.number,
+            )
         )
     db.session.flush()
     return decision

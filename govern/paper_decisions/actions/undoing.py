@@ -39,7 +39,7 @@ def ask_to_undo(actor: Actor, paper_vote: PaperVote, *, reason: str = "") -> Non
     """Ask a second person to undo a record; RuleBrokenError at once if they could not."""
     paper_vote = _lock_standing(actor, paper_vote)
     if paper_vote.undo_asked_by_id is not None:
-        raise RuleBrokenError(_("Someone has already asked to undo this."))
+        raise RuleBrokenError(_("Somebody has already asked to undo this record."))
     _check_nothing_rests_on(paper_vote)
     paper_vote.undo_asked_by_id = actor.user_id
     paper_vote.undo_asked_by = actor.signature
@@ -140,7 +140,7 @@ def _lock_standing(actor: Actor, paper_vote: PaperVote) -> PaperVote:
     lock_numbers()
     paper_vote = lock_paper_vote(paper_vote.id)
     if not paper_vote.stands or not list_entries(paper_vote):
-        raise RuleBrokenError(_("This is not in the register, so there is nothing to undo."))
+        raise RuleBrokenError(_("This record is not in the register, so there is nothing to undo."))
     check_reads_all(actor, paper_vote)
     return paper_vote
 
@@ -149,7 +149,12 @@ def _check_nothing_rests_on(paper_vote: PaperVote) -> None:
     if decided := _find_in_minutes(paper_vote):
         db.session.refresh(decided.item.meeting, with_for_update=True)
         if decided.item.minutes_state is MinutesState.APPROVED:
-            raise RuleBrokenError(_("This decision is in approved minutes. Only a new decision can revoke it."))
+            raise RuleBrokenError(
+                _(
+                    "This decision is recorded in minutes that have been approved. "
+                    "It can only be revoked by a new decision."
+                )
+            )
         # Annulling it also ends what followed from it.
         return
     if number := find_relied_on(paper_vote):
@@ -172,7 +177,7 @@ def _tell_members(paper_vote: PaperVote, also_told: Sequence[User]) -> None:
         with translated_for(user):
             subject = _("Removed from the register: %(title)s", title=paper_vote.title)
             message = _(
-                "%(first)s and %(second)s have undone the record of a vote on paper: %(source)s.",
+                "%(first)s and %(second)s have undone the record of a paper vote: %(source)s.",
                 first=paper_vote.undo_asked_by,
                 second=paper_vote.undone_by,
                 source=paper_vote.source,

@@ -33,7 +33,9 @@ def _check(entry: PaperDecision) -> None:
     decision = db.session.scalar(select(Decision).where(Decision.number == voted.adopted_by))
     if decision is None and entry.paper_vote.earlier:
         # A paper vote without a number adopted it, and those only ever replace a vote in Govern.
-        raise RuleBrokenError(_("A later vote adopted the fee scale in force. An older decision cannot replace it."))
+        raise RuleBrokenError(
+            _("The current fee scale was adopted in a later vote. An earlier decision cannot replace it.")
+        )
     check_not_older(entry.decided_on, decision)
 
 

@@ -32,7 +32,7 @@ def _check(entry: PaperDecision) -> None:
     profile = get_profile(entry.draft_id)
     check_latest(profile)
     if profile.in_force_from < entry.decided_on:
-        raise RuleBrokenError(_("The rule would be in force before it was decided. Check both dates."))
+        raise RuleBrokenError(_("The rule cannot come into force before the date of the decision. Check both dates."))
     replaced = list_voted_rules(profile.code, profile.body_id, terms_of(profile).purpose)
     decisions = select(Decision).join(RuleDraft, RuleDraft.number == Decision.number)
     for decision in db.session.scalars(decisions.where(RuleDraft.profile_id.in_(rule.id for rule in replaced))):

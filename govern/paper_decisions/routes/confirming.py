@@ -145,7 +145,7 @@ def ask_to_undo(paper_vote: PaperVote) -> Response:
     form = UndoForm()
     if not form.validate_on_submit():
         return _show(paper_vote, form)
-    done = _("A second person must now agree. They will find it on their home page.")
+    done = _("A second person must now agree. They will see the request on their home page.")
     run_and_flash(lambda: undoing.ask_to_undo(actor(), paper_vote, reason=text_value(form.reason)), done)
     return redirect(url_for(".show", paper_vote_id=paper_vote.id), code=303)
 
@@ -169,6 +169,6 @@ def keep(paper_vote: PaperVote) -> Response:
 @bp.post("/decisions/<int:entry_id>/undo-request")
 @allow(may_confirm_paper_vote, entry=get_entry)
 def ask_to_undo_row(entry: PaperDecision) -> Response:
-    done = _("A second person must now agree. They will find it on their home page.")
+    done = _("A second person must now agree. They will see the request on their home page.")
     run_and_flash(lambda: undoing.ask_to_undo_row(actor(), entry), done)
     return redirect(url_for(".show", paper_vote_id=entry.paper_vote_id), code=303)

@@ -48,7 +48,9 @@ def confirm(meeting: Meeting) -> Response:
         ask_to_confirm_minutes(actor(), meeting)
         if unanswered:
             listed = ", ".join(unanswered)
-            said = _("Still waiting for your answer: %(numbers)s. The others are confirmed.", numbers=listed)
+            said = _(
+                "Decisions still awaiting your response: %(numbers)s. The others have been confirmed.", numbers=listed
+            )
             flash_message(said, kind="warn")
             return go_on_in_office(url_for(".confirm", meeting_id=meeting.id))
         flash_message(_describe_confirmation())

@@ -20,7 +20,7 @@ def ask_about_record(paper_vote_id: int) -> Question:
         agree=lambda actor: confirming.confirm(actor, paper_vote, seen=seen),
         refuse=lambda actor: confirming.drop(actor, paper_vote),
         facts=[Fact(_("Source"), paper_vote.source)],
-        notes=[_("Compare this with the minutes. When you confirm, it will go into the register.")],
+        notes=[_("Compare this entry with the minutes. Once you confirm it, it will be added to the register.")],
         mark=seen,
         template="paper_decisions/stand_in.html",
         values=_values_of(paper_vote),
@@ -30,11 +30,11 @@ def ask_about_record(paper_vote_id: int) -> Question:
 def ask_about_undo(paper_vote_id: int) -> Question:
     paper_vote = get_paper_vote(paper_vote_id)
     note = _(
-        "Two people together can undo this record, as long as nothing else depends on it. Anything it brought "
-        "into force will then no longer apply."
+        "This record can be undone if two people agree and nothing else depends on it. "
+        "Anything it brought into force will then no longer apply."
     )
     return Question(
-        _("Agree and undo"),
+        _("Agree to undo"),
         agree=lambda actor: undoing.undo(actor, paper_vote),
         refuse=lambda actor: undoing.keep(actor, paper_vote),
         facts=[Fact(_("Source"), paper_vote.source)],

@@ -141,7 +141,7 @@ def list_measurements(today: date) -> Iterator[tuple[str, str]]:
     for result in reversed(list_results(today)):
         for key, sentence in _list_sentences(result):
             if result.notes:
-                yield key, _("%(result)s. This result has a correction note.", result=sentence)
+                yield key, _("%(result)s. A correction note has been added to this result.", result=sentence)
             else:
                 yield key, sentence
 
@@ -177,7 +177,7 @@ def _list_sentences(result: Result) -> Iterator[tuple[str, str]]:
         shown: Decimal | str = Decimal(number)
         if result.at_least:
             # A goal's target often says "at least" too, so the judge is told why this figure does.
-            shown = _("at least %(number)s (not every member said where its patients live)", number=shown)
+            shown = _("at least %(number)s (not all members reported where their patients live)", number=shown)
         sentence = _("Patients from %(market)s in %(year)s: %(number)s", market=market, year=year, number=shown)
         yield f"patients:{year}:{place}", sentence
     if sums.nights is not None:

@@ -127,9 +127,9 @@ def _ask_about_surprises(
     if surprising:
         raise InputError(
             _(
-                "Check these figures, which differ by a factor of three or more from %(year)s: %(names)s. If "
-                "they are correct, send them again. If your answer for %(year)s was wrong, correct it or tell "
-                "the secretariat.",
+                "These figures are at least three times higher or lower than in %(year)s: %(names)s. Check them "
+                "and, if they are correct, send them again. If your answer for %(year)s was wrong, correct it or "
+                "tell the secretariat.",
                 year=earlier_year,
                 names=", ".join(surprising),
             )

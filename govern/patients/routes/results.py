@@ -66,7 +66,7 @@ def index() -> Response:
 @bp.get("/sheet")
 @allow(may_read_patient_results)
 def sheet() -> Response:
-    head = (_("Year"), _("Figure"), _("Number"), _("Members that answered"), _("Members asked"), _("Note"))
+    head = (_("Year"), _("Figure"), _("Number"), _("Members that responded"), _("Members asked"), _("Note"))
     rows = [row for result in list_results(today_here()) for row in _list_rows(result)]
     return send_table("patients-from-abroad", head, rows)
 
@@ -80,7 +80,7 @@ def _list_rows(result: Result) -> Iterator[Sequence[Cell]]:
     if sums.other is not None:
         yield _market_row(result, _("Other, or not stated"), sums.other, at_least=False)
     if result.markets_withheld:
-        yield (result.year, _("Main markets"), "", "", "", _("Not shown, to protect members' figures."))
+        yield (result.year, _("Main markets"), "", "", "", _("Withheld to protect individual members' figures."))
     if result.nights.asked:
         yield _total_row(result, _("Nights"), sums.nights, result.nights)
     if result.promotion is not None:
@@ -91,9 +91,11 @@ def _list_rows(result: Result) -> Iterator[Sequence[Cell]]:
 def _market_row(result: Result, name: str, number: int, *, at_least: bool) -> Sequence[Cell]:
     notes = []
     if at_least:
-        notes.append(_("This is a minimum, because not every member said where its patients live."))
+        notes.append(_("The true figure may be higher, because not all members reported where their patients live."))
     if result.markets_comparable is False:
-        notes.append(_("The markets are not comparable with %(year)s.", year=str(result.year_before)))
+        notes.append(
+            _("The figures by market cannot be compared with those for %(year)s.", year=str(result.year_before))
+        )
     notes += [note.text for note in result.notes]
     return (result.year, name, number, "", "", " ".join(notes))
 
@@ -103,8 +105,10 @@ def _total_row(result: Result, name: str, number: int | None, count: Count) -> S
     if result.is_struck:
         notes.append(_("The result for %(year)s has been struck out.", year=str(result.year)))
     elif number is None:
-        notes.append(_("Not shown, to protect members' figures."))
+        notes.append(_("Withheld to protect individual members' figures."))
     elif count.comparable is False:
-        notes.append(_("Not comparable with %(year)s: different members answered.", year=str(result.year_before)))
+        notes.append(
+            _("Cannot be compared with %(year)s because different members responded.", year=str(result.year_before))
+        )
     notes += [note.text for note in result.notes]
     return (result.year, name, "" if number is None else number, count.answered, count.asked, " ".join(notes))

@@ -95,8 +95,8 @@ def _question_page(form: QuestionForm, act: Callable[[], None], done: str, year:
         if too_few and not form.anyway.data:
             raise InputError(
                 _(
-                    "Fewer than five independent members could answer one of these questions, so its total"
-                    " could never be shown. Add categories, or tick “Ask them anyway”."
+                    "One of these questions would go to fewer than five independent members, so its total could "
+                    "never be shown. Add more categories, or tick “Ask them anyway”."
                 )
             )
         act()

@@ -14,8 +14,8 @@ PATIENTS_MEAN = _(
     "Leave out foreigners who live here, and visitors who fell ill."
 )
 NIGHTS_MEAN = _(
-    "Nights spent with you by guests who live abroad and travelled here for planned "
-    "treatment. Leave out their companions."
+    "Nights spent at your premises by guests who live abroad and travelled here for planned treatment. "
+    "Do not count their companions."
 )
 LARGEST = 9_999_999
 # Well below ten, or an extra zero would pass whenever the true figure has fallen.
@@ -59,7 +59,7 @@ def check_figures(figures: Figures) -> None:
     if figures.patients is None and figures.markets:
         raise InputError(_("Enter the total number of patients."))
     if figures.patients is None and figures.nights is None:
-        raise InputError(_("Enter a number. Enter 0 if you had none."))
+        raise InputError(_("Enter a number, even if it is 0."))
     from_markets = sum(figures.markets.values())
     if from_markets > (figures.patients or 0):
         raise InputError(

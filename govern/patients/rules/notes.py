@@ -51,7 +51,7 @@ def check_names_nobody(text: str, members: Sequence[str]) -> None:
     by_core = {core_name(name.partition(" (")[0]): name for name in members}
     named = [by_core[core] for core in names_in(core_name(text), by_core)]
     if named:
-        raise InputError(_("The note names %(names)s. Write “a member” instead.", names=named))
+        raise InputError(_("The note mentions %(names)s by name. Write “a member” instead.", names=named))
 
     members_by_word = Counter(word for name in members for word in set(core_name(name).split()))
     for word in re.findall(r"[^\W\d]{3,}", text):

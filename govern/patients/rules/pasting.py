@@ -69,13 +69,21 @@ def read_pasted(text: str, labels: Mapping[str, Sequence[str]], year: int) -> Pa
                 unused.append(name)
             continue
         if number is None:
-            raise InputError(_("There is no whole number next to %(name)s. Enter 0 if you had none.", name=name))
+            raise InputError(
+                _(
+                    "The figure for %(name)s is missing or is not a whole number. If the figure is zero, enter 0.",
+                    name=name,
+                )
+            )
         if field in numbers:
             raise InputError(_("%(name)s appears twice. Paste each row only once.", name=name))
         numbers[field] = number
     if not numbers:
         raise InputError(
-            _("None of the pasted names matches a field on this form. Use the names above, or type the numbers.")
+            _(
+                "None of the labels you pasted matches a field on this form. "
+                "Use the labels shown above, or type in the figures."
+            )
         )
     return Pasted(numbers, unused)
 
@@ -109,7 +117,7 @@ def _list_pairs(text: str, known: Container[str], year: int) -> list[tuple[str, 
         columns = [columns[0], columns[-1]]
     # With two columns of numbers, taking either would be a guess.
     if len(columns) != NAME_AND_NUMBER:
-        raise InputError(_("Paste two columns: the names, and one number beside each."))
+        raise InputError(_("Paste two columns: one with the labels and one with the figures."))
     names, numbers = columns
     return list(zip(names, numbers, strict=True))
 
@@ -127,7 +135,8 @@ def _keep_year(columns: list[tuple[str, ...]], known: Container[str], year: int)
     if str(year) not in years:
         raise InputError(
             _(
-                "The first row says %(years)s, but this form is for %(year)s. Paste the figures for that year.",
+                "The first row refers to %(years)s, but this form is for %(year)s. "
+                "Paste the figures for %(year)s instead.",
                 years=years,
                 year=str(year),
             )

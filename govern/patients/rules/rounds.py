@@ -50,14 +50,16 @@ def check_question(question: Question, today: date) -> None:
     if len(question.markets) > MOST_MARKETS:
         raise InputError(
             _(
-                "List up to %(most)s markets. The figures for small markets could not be shown in any case.",
+                "List no more than %(most)s markets. Leave out small markets, as their figures cannot be shown.",
                 most=MOST_MARKETS,
             )
         )
     seen = set()
     for market in question.markets:
         if len(market) > LONGEST_MARKET:
-            raise InputError(_("Enter one market on each line, using up to %(most)s characters.", most=LONGEST_MARKET))
+            raise InputError(
+                _("Enter one market per line, with no more than %(most)s characters on each line.", most=LONGEST_MARKET)
+            )
         if fold(market) in seen:
             raise InputError(_("%(name)s appears twice. List each market only once.", name=market))
         seen.add(fold(market))

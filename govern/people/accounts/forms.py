@@ -28,7 +28,7 @@ NEW = "new"
 LONGEST_NAME = 120
 LONGEST_CODE = 40
 
-THEMES = {"auto": _l("Same as the device"), "light": _l("Light"), "dark": _l("Dark")}
+THEMES = {"auto": _l("Device default"), "light": _l("Light"), "dark": _l("Dark")}
 
 
 def secret(field: Field) -> str:
@@ -69,7 +69,7 @@ class OwnForm(FlaskForm):
 class ProofForm(OwnForm):
     """Which of the people with one mailbox it is, with a proof."""
 
-    person = RadioField(_l("Who are you?"), [InputRequired(_l("Choose your name."))], coerce=int)
+    person = RadioField(_l("Who are you?"), [InputRequired(_l("Select your name."))], coerce=int)
 
     def offer(self, people: Sequence[User]) -> ProofForm:
         self.person.choices = [SelectChoice(user.id, user.name) for user in people]
@@ -112,7 +112,7 @@ class AcceptForm(FlaskForm):
     name = StringField(_l("Your name"), [Required(), Length(max=LONGEST_NAME)])
     password = PasswordField(_l("Password"))
     # The action takes only the person's own appointments from it.
-    also = CheckboxList(_l("Also accept"), coerce=int, validate_choice=False)
+    also = CheckboxList(_l("Also accept these roles"), coerce=int, validate_choice=False)
 
 
 class WhoseForm(FlaskForm):
@@ -141,7 +141,7 @@ class UninvitedForm(FlaskForm):
 class LeavingForm(WhoseForm):
     # The action takes only what the actor may end.
     ends = CheckboxList(_l("Roles and seats"), coerce=int, choices=[], validate_choice=False)
-    passes = CheckboxList(_l("Tasks and addresses"), choices=[], validate_choice=False)
+    passes = CheckboxList(_l("Tasks and emails"), choices=[], validate_choice=False)
     closes = BooleanField(_l("Close the account"))
     mistake = BooleanField(_l("The invitation was a mistake"))
     last_day = DateField(_l("Last day"), [Required()])
@@ -189,7 +189,7 @@ class OtherRolesForm(BaseForm):
         """Validate the answers, and put what is missing among the errors of the form ``beside`` which they stand."""
         if self.validate():
             return True
-        beside.form_errors.append(_("Choose what happens to each of their other roles."))
+        beside.form_errors.append(_("Choose what should happen to each of this person's other roles."))
         return False
 
     def add_to(self, departure: Departure) -> Departure:
@@ -215,7 +215,7 @@ class RefusalForm(FlaskForm):
 
 class ErasureForm(FlaskForm):
     reason = StringField(
-        _l("Reason"), [InputRequired(_l("Give the reason and say who requested it.")), Length(max=300)]
+        _l("Reason"), [InputRequired(_l("Enter the reason for the erasure and who requested it.")), Length(max=300)]
     )
 
 
@@ -237,7 +237,7 @@ def knows_whose(form: Any, actor: Actor, member_id: int) -> bool:
     if not people or find_person(email, name):
         return True
     if not actor.is_staff and not all(acts_for(user.id, member_id) for user in people.values()):
-        form.email.errors = [_("This address is registered under another name. Ask the secretariat.")]
+        form.email.errors = [_("This email address is registered under a different name. Contact the secretariat.")]
         return False
     choices = [SelectChoice(key, _known_as(user)) for key, user in people.items()]
     if name:
@@ -246,7 +246,9 @@ def knows_whose(form: Any, actor: Actor, member_id: int) -> bool:
     if form.whose.data in people:
         form.name.data = people[form.whose.data].name
     elif form.whose.data != NEW or not name:
-        form.whose.errors = [_("Somebody else has this address. Choose the person you mean.")]
+        form.whose.errors = [
+            _("This email address is already registered under a different name. Select the person you mean.")
+        ]
         return False
     return True
 

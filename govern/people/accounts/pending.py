@@ -43,7 +43,7 @@ UNKNOWN_ENDING = PendingKind(
     icon="users",
     action=_("Answer"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s unaccepted invitation to check", "%(num)s unaccepted invitations to check", num
+        "Check %(num)s invitation that was not accepted", "Check %(num)s invitations that were not accepted", num
     ),
 )
 LOST_PHONE = PendingKind(

@@ -45,9 +45,11 @@ class RulesForm(EditForm):
 
 
 class CallingForm(EditForm):
-    notice_days = IntegerField(_l("Days' notice"), validators=[NumberRange(0, 366, _l("Enter 0 to 366 days."))])
+    notice_days = IntegerField(
+        _l("Days' notice"), validators=[NumberRange(0, 366, _l("Enter a number of days from 0 to 366."))]
+    )
     demand_percent = PercentField(
-        _l("Percentage of members needed to request an assembly"),
+        _l("Percentage of members needed to request a general assembly"),
         validators=[NumberRange(0, 100, _l("Enter a number from 0 to 100."))],
     )
 

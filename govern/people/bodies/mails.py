@@ -82,7 +82,7 @@ def _send(actor: Actor, readers: Sequence[User], seat: Seat, what: str, facts: S
                 to=reader.email,
                 subject=f"{what}: {seat.full_name}",
                 text=[
-                    _("%(actor)s has recorded:", actor=actor.signature),
+                    _("%(actor)s has recorded the following:", actor=actor.signature),
                     Facts([Fact(what, seat.full_name, wraps=True), *facts]),
                 ],
                 button=(_("See the seats"), link(f"/bodies/{seat.body_id}", "")),
@@ -106,7 +106,7 @@ def tell_of_term_end(body: Body, appointments: Sequence[Appointment], last_day: 
                     lead,
                     Listing([Item(seat) for seat in seats]),
                     Facts([Fact(_("Last day"), last_day)]),
-                    _("The secretariat can hold an election, invite a successor or record another term."),
+                    _("The secretariat can hold an election, invite a successor or record a new term of office."),
                 ],
                 button=(_("See the seats"), link(f"/bodies/{body.id}", "")),
                 user_id=reader.id,

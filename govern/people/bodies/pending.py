@@ -124,7 +124,7 @@ def _select_vacancies(today: date) -> Select[*tuple[Any, ...]]:
 
 def _unchecked_seats(_actor: Actor, today: date) -> Iterator[PendingItem]:
     for seat, doubts in list_seat_doubts(today).items():
-        headline = _("Check the seat: %(seat)s", seat=seat.full_name)
+        headline = _("Check the details of this seat: %(seat)s", seat=seat.full_name)
         yield PendingItem(UNCHECKED_SEAT, headline, link_to("bodies.edit_seat", seat_id=seat.id), detail=doubts[0])
 
 

@@ -254,10 +254,15 @@ def _doubt_holders(seat: Seat, appointments: Sequence[Appointment], day: date) -
     for user in dict.fromkeys(appointment.user for appointment in appointments):
         if seat.is_chair and user not in chairs:
             sentences.append(
-                _("%(name)s holds the chair's seat, but does not have the chair's rights.", name=user.name)
+                _(
+                    "%(name)s holds the chair's seat, but does not have the chair's permissions in Govern.",
+                    name=user.name,
+                )
             )
         elif user in chairs and not seat.is_chair:
-            sentences.append(_("%(name)s has the chair's rights, but this is not the chair's seat.", name=user.name))
+            sentences.append(
+                _("%(name)s has the chair's permissions in Govern, but this is not the chair's seat.", name=user.name)
+            )
     names = {each.user_id: each.user.name for each in appointments if each.valid_from <= day}
     if len(names) > 1:
         sentences.append(_("%(names)s hold this seat at the same time.", names=list(names.values())))

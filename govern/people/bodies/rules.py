@@ -57,8 +57,8 @@ class SeatFacts(NamedTuple):
         if self.abolished:
             return _("Abolished")
         if self.votes:
-            return _("%(kind)s, with a vote", kind=SEAT_KINDS[self.kind])
-        return _("%(kind)s, without a vote", kind=SEAT_KINDS[self.kind])
+            return _("%(kind)s (voting)", kind=SEAT_KINDS[self.kind])
+        return _("%(kind)s (non-voting)", kind=SEAT_KINDS[self.kind])
 
 
 ABOLISHED_SEAT = SeatFacts(SeatKind.ORDINARY, votes=False, abolished=True)
@@ -97,7 +97,7 @@ def check_seat(kind: BodyKind, *, votes: bool, is_chair: bool, has_chair: bool) 
         )
     if is_chair and not votes:
         raise RuleBrokenError(
-            _("The chair's seat must have a vote. Mark the seat as voting, or do not mark it as the chair.")
+            _("The chair's seat must have a vote. Either give this seat a vote or do not mark it as the chair's seat.")
         )
 
 
@@ -109,8 +109,9 @@ def check_share(most: int, member: str, held: Sequence[str], who: str = "") -> N
     if not most or len(held) < most:
         return
     reason = ngettext(
-        "%(member)s already has %(held)s. An organisation can have at most %(num)s seat on this body.",
-        "%(member)s already has %(held)s. An organisation can have at most %(num)s seats on this body.",
+        "%(member)s already holds %(held)s. An organisation can hold no more than %(num)s seat on this governing body.",
+        "%(member)s already holds %(held)s. An organisation can hold no more than %(num)s seats on this governing "
+        "body.",
         most,
         member=member,
         held=held,

@@ -19,7 +19,7 @@ def describe_seat_request(request: SeatRequest) -> OpenRequest:
     holder_ids = frozenset(user.id for _appointment, user in holders)
     return OpenRequest(
         SEAT_FACTS,
-        headline=_("Correct the seat: %(seat)s", seat=request.seat.full_name),
+        headline=_("Correction to a seat: %(seat)s", seat=request.seat.full_name),
         link=link_to("bodies.seat_request", seat_id=request.seat_id),
         asked_by_id=request.asked_by_id,
         asked_by=get_user(request.asked_by_id).name,

@@ -100,7 +100,7 @@ def choose_server(place: str, user: str, password: str, *, tenant: str = "", cli
         server = replace(guess_server(place), user=user, tenant=tenant, client=client)
     except SettingsError:
         raise InputError(
-            _("%(place)s is not a mail server. Type a name such as mail.example.org.", place=place)
+            _("%(place)s is not a valid mail server name. Enter a name such as mail.example.org.", place=place)
         ) from None
     current = find_server()
     if not password and current is not None:

@@ -20,7 +20,7 @@ LARGEST_PORT = 65535
 ENTER_ADDRESS = _l("Enter an email address like name@example.org.")
 SENDER = (InputRequired(ENTER_ADDRESS), Regexp(r"^\s*[^@\s<>,;]+@[^@\s<>,;.]+\.[^@\s<>,;]+\s*$", message=ENTER_ADDRESS))
 """Less strict than a recipient's address: a relay within a hospital may want a sender such as govern@mail.local."""
-COPY_ID = _l("Copy this ID from the application's page.")
+COPY_ID = _l("Copy this ID from the app registration in Microsoft Entra.")
 IDENTIFIER = (InputRequired(COPY_ID), Regexp(r"^\s*[A-Za-z0-9.-]{1,300}\s*$", message=COPY_ID))
 
 
@@ -52,7 +52,7 @@ class MicrosoftForm(EditForm):
     tenant = StringField(_l("Directory (tenant) ID"), IDENTIFIER)
     client = StringField(_l("Application (client) ID"), IDENTIFIER)
     secret = PasswordField(_l("Client secret"), [Length(max=LONG)])
-    expires_on = DateField(_l("Secret expiry date"), [Optional()])
+    expires_on = DateField(_l("Client secret expiry date"), [Optional()])
     mailbox = StringField(_l("Mailbox"), SENDER)
 
 
@@ -85,7 +85,9 @@ class LastNumberField(StringField):
         except InputError as error:
             raise ValidationError(str(error)) from None
         if year != self.year:
-            raise ValidationError(_("%(number)s is not a number from %(year)s.", number=typed, year=str(self.year)))
+            raise ValidationError(
+                _("The number %(number)s does not belong to %(year)s.", number=typed, year=str(self.year))
+            )
 
 
 class RestoreForm(FlaskForm):

@@ -57,12 +57,19 @@ def _list_faults(restore: Restore, last_numbers: LastNumbers, *, nothing_lost: b
         number = SERIES[name].write(year, last)
         known = last_number(name, year)
         if year > restore.years[-1]:
-            yield _("%(number)s is from a year that has not begun.", number=number)
+            yield _("Number %(number)s is for a year that has not started yet.", number=number)
         elif last < known:
             highest = SERIES[name].write(year, known)
-            yield _("This copy already has %(number)s. Enter that or a higher number.", number=highest)
+            yield _(
+                "This restored copy already contains number %(number)s. Enter that number or a higher one.",
+                number=highest,
+            )
         elif last > known and nothing_lost:
-            yield _("This copy does not contain %(number)s, so there was activity after the backup.", number=number)
+            yield _(
+                "This restored copy does not contain number %(number)s, so the original installation must have "
+                "been used after the backup was made.",
+                number=number,
+            )
 
 
 def _pass_lost_numbers(actor: Actor, restore: Restore, last_numbers: LastNumbers) -> None:
@@ -95,8 +102,8 @@ def _announce(actor: Actor, gap: Gap) -> None:
     for user in list_holders(TOLD_OF_GAPS, today_here()):
         with translated_for(user):
             facts = [
-                Fact(_("Start of the gap"), moment_with_zone(gap.since), wraps=True),
-                Fact(_("End of the gap"), moment_with_zone(gap.until), wraps=True),
+                Fact(_("Start of the gap in the records"), moment_with_zone(gap.since), wraps=True),
+                Fact(_("End of the gap in the records"), moment_with_zone(gap.until), wraps=True),
                 Fact(_("Confirmed by"), actor.name, wraps=True),
             ]
             queue_mail(
@@ -115,6 +122,6 @@ def _announce(actor: Actor, gap: Gap) -> None:
                     ),
                 ],
                 button=(_("Check a result email"), link("/check", "")),
-                small=_("The audit log %(old)s continues as %(new)s.", old=gap.old_name, new=gap.name),
+                small=_("Audit log %(old)s continues under the name %(new)s.", old=gap.old_name, new=gap.name),
                 user_id=user.id,
             )

@@ -73,7 +73,7 @@ def declare_owner(actor: Actor, draft: InterestDraft, member_ids: Sequence[int])
         draft = replace(draft, counterparty=Counterparty.MEMBER, member_id=owner_id)
     owned_ids = sorted({member_id for member_id in member_ids if member_id != owner_id})
     if not owned_ids:
-        raise InputError(_("A member cannot own itself. Record this for the member that it owns instead."))
+        raise InputError(_("A member cannot own itself. Choose the member that it owns instead."))
     for member_id in owned_ids:
         declare(actor, draft, member_id=member_id)
 
@@ -97,9 +97,11 @@ def end(actor: Actor, interest: Interest, *, sold_on: date | None = None) -> Non
     """Say that an interest is over; it stays in the register's past. Ownership can have ended before today."""
     db.session.refresh(interest, with_for_update=True)
     if interest.ended_at is not None:
-        raise RuleBrokenError(_("This interest has already been ended."))
+        raise RuleBrokenError(_("This interest has already been marked as ended."))
     if not rules.may_end_interest(actor, interest):
-        raise NotAllowedError(_("You can only end your own interests and those of the member you act for."))
+        raise NotAllowedError(
+            _("You can only mark an interest as ended if it is your own or belongs to the member you act for.")
+        )
     if interest.accepted_at is not None:
         _check_outside_group(actor, interest)
         if sold_on is not None:
@@ -136,7 +138,7 @@ def correct_first_day(actor: Actor, interest: Interest, since: date) -> None:
     """Correct the day on which accepted common ownership began. Votes that have opened keep their recusals."""
     db.session.refresh(interest, with_for_update=True)
     if interest.accepted_at is None:
-        raise RuleBrokenError(_("You can only correct common ownership that has been accepted."))
+        raise RuleBrokenError(_("You can only correct a declaration of common ownership once it has been accepted."))
     if since == interest.since:
         return
     _check_outside_group(actor, interest)
@@ -156,7 +158,7 @@ def withdraw_ownership(actor: Actor, interest: Interest) -> None:
     """Say that accepted common ownership was never true. Unlike an ended entry, it counts for no earlier day either."""
     db.session.refresh(interest, with_for_update=True)
     if interest.accepted_at is None:
-        raise RuleBrokenError(_("You can only withdraw common ownership that has been accepted."))
+        raise RuleBrokenError(_("You can only withdraw a declaration of common ownership once it has been accepted."))
     _check_outside_group(actor, interest)
     interest.accepted_at = None
     interest.ended_at = interest.ended_at or clock.now()

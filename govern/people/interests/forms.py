@@ -23,23 +23,23 @@ KINDS = {
     InterestKind.PARTNER: _l("Partner"),
     InterestKind.CONTRACTOR: _l("Contractor"),
     InterestKind.FUNDER: _l("Funder"),
-    InterestKind.OFFICE: _l("Holds an office"),
+    InterestKind.OFFICE: _l("Office holder"),
     InterestKind.FAMILY: _l("Family"),
     InterestKind.OWNERSHIP: _l("Common ownership"),
     InterestKind.OTHER: _l("Other"),
 }
 COUNTERPARTIES = {
-    Counterparty.SUBJECT: _l("A budget line or other subject"),
+    Counterparty.SUBJECT: _l("A budget line or another matter"),
     Counterparty.MEMBER: _l("A member"),
     Counterparty.DEPARTMENT: _l("A government department"),
-    Counterparty.OTHER: _l("Somebody or something else"),
+    Counterparty.OTHER: _l("Another person, organisation or matter"),
 }
 
 
 class SameOwnerForm(FlaskForm):
     """A question that appears only where a new owner's name is like a known one."""
 
-    same_owner = RadioField(_l("Is it the same owner?"), choices=[], validate_choice=False)
+    same_owner = RadioField(_l("Is this the same owner?"), choices=[], validate_choice=False)
 
     def settle_owner(self, name: str, similar: Sequence[str]) -> str:
         """Return the name to record. InputError, with the question on the form, until that is answered."""
@@ -50,13 +50,16 @@ class SameOwnerForm(FlaskForm):
         self.same_owner.choices = choices
         if self.same_owner.data not in (name, *similar):
             raise InputError(
-                _("The register has a name similar to %(name)s. Choose whether it is the same owner.", name=name)
+                _(
+                    "A name similar to %(name)s is already in the register. Choose whether this is the same owner.",
+                    name=name,
+                )
             )
         return str(self.same_owner.data)
 
 
 class EndForm(FlaskForm):
-    sold_on = DateField(_l("Last day under this owner"), validators=[Optional()])
+    sold_on = DateField(_l("Last day of ownership"), validators=[Optional()])
 
 
 class FirstDayForm(EditForm):
@@ -71,7 +74,7 @@ class InterestForm(SameOwnerForm):
     counterparty = SelectField(
         _l("Connected to"), choices=[SelectChoice(kind.value, text) for kind, text in COUNTERPARTIES.items()]
     )
-    code = StringField(_l("Code of the line or subject"), validators=[Length(max=LONGEST_NAME)])
+    code = StringField(_l("Budget line or subject code"), validators=[Length(max=LONGEST_NAME)])
     member = SelectField(_l("Member"), coerce=int)
     department = SelectField(_l("Department"), coerce=int)
     name = StringField(_l("Name"), validators=[Length(max=LONGEST_NAME)])
@@ -141,7 +144,7 @@ class ConfirmForm(FlaskForm):
 class DutyForm(EditForm):
     """From which day confirmations are asked for; empty: they are not."""
 
-    since = DateField(_l("Ask for annual confirmations from"), validators=[Optional()])
+    since = DateField(_l("Ask for annual confirmation from this date"), validators=[Optional()])
 
 
 @dataclass(frozen=True, slots=True)

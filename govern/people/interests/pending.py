@@ -49,7 +49,7 @@ def _select_due_confirmation() -> Select[*tuple[Any, ...]]:
 
 def _list_declared_owners(_actor: Actor, _today: date) -> Iterator[PendingItem]:
     link = link_to("interests.index", kind=InterestKind.OWNERSHIP.value, past="yes")
-    yield PendingItem(OWNERSHIP, _("A member has declared its owner"), link)
+    yield PendingItem(OWNERSHIP, _("A member has declared who owns it"), link)
 
 
 DECLARED_OWNERS = RareItems(may_manage_interests, ANY_OWNER_WAITS, _list_declared_owners)

@@ -119,7 +119,7 @@ def _suggested() -> dict[str, Any]:
 def end(interest: Interest) -> Response:
     """End an interest. Only for a sale does the register lead to the page, which asks for the day."""
     form = prefilled(EndForm, sold_on=min(today_here(), interest.until or date.max))
-    done = _("Common ownership withdrawn") if interest.is_unaccepted else _("Interest ended")
+    done = _("Declaration of common ownership withdrawn") if interest.is_unaccepted else _("Declared interest ended")
     if submitted(form, lambda: actions.end(actor(), interest, sold_on=form.sold_on.data), done):
         return redirect(url_for(".index", past="yes" if interest.accepted_at else None), code=303)
     return page("interests/end.html", form=form, interest=interest, kinds=KINDS)
@@ -134,7 +134,7 @@ def accept(interest: Interest) -> Response:
         owner = form.settle_owner(interest.name, ownership.list_similar_owners(interest.name))
         actions.accept_ownership(actor(), interest, owner)
 
-    if submitted(form, act, _("Common ownership accepted")):
+    if submitted(form, act, _("Declaration of common ownership accepted")):
         return redirect(url_for(".index"), code=303)
     return page("interests/accept.html", form=form, interest=interest)
 
@@ -152,7 +152,7 @@ def correct(interest: Interest) -> Response:
 @allow(rules.may_settle_ownership, interest=queries.get_interest)
 def withdraw(interest: Interest) -> Response:
     actions.withdraw_ownership(actor(), interest)
-    flash_message(_("Common ownership withdrawn"))
+    flash_message(_("Declaration of common ownership withdrawn"))
     return redirect(url_for(".index"), code=303)
 
 
@@ -192,7 +192,7 @@ def _offered(form: InterestForm) -> InterestForm:
     """Fill the form's lists: for whom the actor may declare, and the members and departments to choose from."""
     declarer = actor()
     members = [(member.id, f"{member.code} {member.name}") for member in list_roll(today_here())]
-    whose = [(f"user:{declarer.user_id}", str(_("%(name)s, personally", name=declarer.name)))]
+    whose = [(f"user:{declarer.user_id}", str(_("%(name)s, in a personal capacity", name=declarer.name)))]
     if rules.may_manage_interests(declarer):  # the secretariat enters what members declare on paper
         whose += [(f"member:{member_id}", name) for member_id, name in members]
     elif rules.may_declare_for_member(declarer):

@@ -16,7 +16,7 @@ DAYS_AHEAD = 30
 """How long before its end a confirmation is asked for at home."""
 MAYBE_OWNERSHIP = "maybe-ownership"
 """In the register's filter: entries of other kinds that could mean common ownership."""
-CONFIRM_FIRST = _("Confirm your interests first. If nothing has changed, this takes one click.")
+CONFIRM_FIRST = _("Confirm your interests first. If nothing has changed, it only takes one click.")
 
 
 class InterestKind(StrEnum):
@@ -82,9 +82,9 @@ def check_draft(draft: InterestDraft) -> None:
     if draft.counterparty is Counterparty.OTHER and not draft.name:
         faults.append(_("Enter the name of the other party."))
     if len(draft.name) > LONGEST_NAME or len(draft.code) > LONGEST_NAME:
-        faults.append(_("Enter a name of at most %(longest_name)s characters.", longest_name=LONGEST_NAME))
+        faults.append(_("Enter a name of %(longest_name)s characters or fewer.", longest_name=LONGEST_NAME))
     if len(draft.note) > LONGEST_NOTE:
-        faults.append(_("The note can have at most %(count)s characters.", count=LONGEST_NOTE))
+        faults.append(_("The note must be no longer than %(count)s characters.", count=LONGEST_NOTE))
     if draft.until is not None and draft.until < draft.since:
         faults.append(_("The end date is before the start date. Change one of them."))
     if faults:
@@ -94,7 +94,7 @@ def check_draft(draft: InterestDraft) -> None:
 def check_ownership(draft: InterestDraft, member_id: int | None) -> None:
     """Raise an InputError unless the entry ties a member to another member, or to an owner by name."""
     if member_id is None:
-        raise InputError(_("Common ownership is declared for a member, not for a person."))
+        raise InputError(_("You can only declare common ownership for a member, not for a person."))
     by_name = draft.counterparty is Counterparty.OTHER and draft.name.strip()
     if not (by_name or draft.counterparty is Counterparty.MEMBER):
         raise InputError(_("Enter the name of the owner."))
@@ -102,18 +102,24 @@ def check_ownership(draft: InterestDraft, member_id: int | None) -> None:
 
 def check_sale(sold_on: date, since: date, today: date) -> None:
     if sold_on > today:
-        raise InputError(_("Record the sale once it has happened. Enter today or an earlier date."))
+        raise InputError(
+            _("You can only record a sale after it has taken place. Enter today's date or an earlier one.")
+        )
     if sold_on < since:
-        raise InputError(_("This entry starts on %(day)s. Enter that date or a later one, or withdraw it.", day=since))
+        raise InputError(
+            _("This interest starts on %(day)s. Enter that date or a later one, or withdraw the entry.", day=since)
+        )
 
 
 def check_first_day(new: date, *, old: date, until: date | None, today: date) -> None:
     """Refuse a corrected first day of common ownership that is after its last, or would take it out of force."""
     if until is not None and new > until:
-        raise InputError(_("This entry ends on %(day)s. Enter that date or an earlier one.", day=until))
+        raise InputError(_("This interest ends on %(day)s. Enter that date or an earlier one.", day=until))
     # Until that day the members could judge each other's cases, while the register still showed their owner.
     if old <= today < new:
-        raise InputError(_("This entry has already started. Enter today or an earlier date, or withdraw it."))
+        raise InputError(
+            _("This interest already applies. Enter today's date or an earlier one, or withdraw the entry.")
+        )
 
 
 def is_unaccepted(declaration: Declared) -> bool:

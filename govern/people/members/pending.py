@@ -31,8 +31,8 @@ COMPOSITION = PendingKind(
     icon="triangle-alert",
     action=_("View"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s requirement for the minimum number of members is not met",
-        "%(num)s requirements for the minimum number of members are not met",
+        "%(num)s minimum membership requirement is not met",
+        "%(num)s minimum membership requirements are not met",
         num,
     ),
 )
@@ -80,7 +80,9 @@ def _composition_alerts() -> Iterator[PendingItem]:
     for alert in fetch_rows(_select_composition_alerts()):
         yield PendingItem(
             COMPOSITION,
-            headline=_("Composition below minimum since %(day)s: %(label)s", day=alert.since, label=alert.label),
+            headline=_(
+                "Minimum membership requirement not met since %(day)s: %(label)s", day=alert.since, label=alert.label
+            ),
             link=link_to("members.composition"),
             detail=alert.cause,
         )

@@ -38,9 +38,7 @@ def connect(actor: Actor, provider: Provider, issuer: str, subject: str) -> None
         raise RuleBrokenError(_("This account is connected to somebody else. Choose your own account."))
     db.session.merge(ProviderAccount(user_id=actor.user_id, provider_id=provider.id, issuer=issuer, subject=subject))
     record(actor, "provider.connected", "user", actor.user_id, after={"provider": provider.name})
-    account_changed(
-        get_user(actor.user_id), _("You can now sign in using an account with %(name)s.", name=provider.name)
-    )
+    account_changed(get_user(actor.user_id), _("You can now sign in with your %(name)s account.", name=provider.name))
 
 
 def disconnect(actor: Actor, user_id: int, provider: Provider) -> None:
@@ -51,7 +49,9 @@ def disconnect(actor: Actor, user_id: int, provider: Provider) -> None:
     db.session.delete(account)
     db.session.flush()
     record(actor, "provider.disconnected", "user", user_id, before={"provider": provider.name})
-    text = _("You can no longer sign in with %(name)s. Use your password or an email link.", name=provider.name)
+    text = _(
+        "You can no longer sign in with %(name)s. Use your password or get a sign-in link by email.", name=provider.name
+    )
     account_changed(get_user(user_id), text)
 
 

@@ -23,7 +23,8 @@ lazy from govern.people.providers.client import Client
 log = structlog.get_logger()
 SECONDS = 10
 NOT_INSTALLED = _(
-    "This needs an optional component. Run this command on the server, then restart Govern: python3 run.py oidc"
+    "This feature needs an optional component. Run the following command on the server, then restart Govern: "
+    "python3 run.py oidc"
 )
 
 
@@ -57,7 +58,11 @@ def check_provider(provider: Provider) -> None:
     """Refuse an issuer that does not describe itself as one, or names an address without HTTPS."""
     check_address(provider.issuer)
     with _client(
-        provider, _("No provider responded at this issuer address. Copy it exactly, including any / at the end.")
+        provider,
+        _(
+            "No provider responded at this issuer address. Copy the address exactly, including any slash (/) at "
+            "the end."
+        ),
     ) as client:
         metadata = client.load_server_metadata()
         for name in ("authorization_endpoint", "token_endpoint", "jwks_uri"):

@@ -65,7 +65,7 @@ def edit() -> Response:
         handlers.check_provider(entered)
         actions.save_provider(administrator, entered)
 
-    if submitted(form, act, _("Saved. To try it, connect your own account under My account.")):
+    if submitted(form, act, _("The provider has been saved. To test it, connect your own account under My account.")):
         return redirect(url_for("providers.index"), code=303)
     if fixed_issuer:
         return_address = queries.return_address(fixed_issuer)
@@ -126,7 +126,8 @@ def connect(provider: Provider) -> Response:
 @allow(is_signed_in, provider=queries.get_provider)
 def disconnect(provider: Provider) -> Response:
     run_and_flash(
-        lambda: actions.disconnect(actor(), actor().user_id, provider), _("Sign-in provider account disconnected")
+        lambda: actions.disconnect(actor(), actor().user_id, provider),
+        _("Account disconnected from a sign-in provider"),
     )
     return redirect(url_for("accounts.account"), code=303)
 
@@ -148,16 +149,21 @@ def _finish() -> Response:
     providers = {provider.id: provider for provider in queries.list_providers()}
     provider = providers.get(provider_id)
     if provider is None or queries.return_address(provider.issuer) != config.address(request.path):
-        raise RuleBrokenError(_("This sign-in has already been used, or was started in another browser. Start again."))
+        raise RuleBrokenError(
+            _("This sign-in request has already been used, or was started in another browser. Try signing in again.")
+        )
     issuer, subject = handlers.read_answer(provider)
     if session_id:  # a signed-in person is connecting an account
         _check_fresh(session_id)
         actions.connect(actor(), provider, issuer, subject)
-        flash_message(_("You can now sign in using an account with %(name)s.", name=provider.name))
+        flash_message(_("You can now sign in with your %(name)s account.", name=provider.name))
         return redirect(url_for("accounts.account"), code=303)
     user = queries.find_owner(issuer, subject)
     if user is None:
         raise RuleBrokenError(
-            _("This account is not connected. Sign in with a password or link, then connect it under My account.")
+            _(
+                "This account is not connected to Govern. Sign in with a password or a sign-in link, then connect "
+                "the account under My account."
+            )
         )
     return first_step_done(candidate_of(user), method="provider", next_url=next_url)

@@ -41,7 +41,9 @@ def add_witness(actor: Actor, address: str, key: str) -> None:
     # People paste the address with or without the path of the request.
     address = check_address(address).rstrip("/").removesuffix("/add-checkpoint")
     if awaits_confirmation():
-        raise RuleBrokenError(_("This is a restored copy. First go to Home and confirm that it replaces the original."))
+        raise RuleBrokenError(
+            _("This is a restored copy. First go to the home page and confirm that it replaces the original.")
+        )
     answer = _ask(address, key, 0)
     if isinstance(answer, Fault):
         raise InputError(rules.MEANINGS[answer])
@@ -62,7 +64,7 @@ def remove_witness(actor: Actor, witness: Witness) -> None:
         witness,
         "removed",
         subject,
-        _("%(name)s removed this witness. It no longer checks the records.", name=actor.signature),
+        _("%(name)s has removed this witness, so it no longer checks the records.", name=actor.signature),
     )
     db.session.delete(witness)
 

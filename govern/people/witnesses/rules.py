@@ -21,10 +21,10 @@ class Fault(StrEnum):
 
 MEANINGS = {
     Fault.AWAY: _("The witness is not responding at its address."),
-    Fault.UNKNOWN: _("The witness does not recognise this log's name and key, or its address is wrong."),
+    Fault.UNKNOWN: _("The witness does not recognise this log's name and key, or the witness's address is wrong."),
     Fault.OTHER_KEY: _("The response is not signed with this witness's key."),
     Fault.OTHER_PAST: _(
-        "The witness holds a different version of the log: the records have been changed, or restored from an "
+        "The witness has a different version of the log. The records have either been changed or restored from an "
         "older backup."
     ),
 }

@@ -202,7 +202,7 @@ def confirm_letter(actor: Actor, letter_id: int) -> None:
     review, letter, parts = _lock_waiting(letter_id)
     check_second_person(actor.user_id, letter.by_id)
     if _list_to_be_undone(review) & {part.review_id for part in parts}:
-        raise RuleBrokenError(_("First answer the request to undo an earlier entry in this review."))
+        raise RuleBrokenError(_("First respond to the request to undo an earlier entry in this review."))
     store_effects(review.decision_id)
     weigh_parts(review, letter, parts)
     lines = {line.id: line for line in review.lines}

@@ -30,7 +30,9 @@ def ask_to_undo(actor: Actor, letter_id: int) -> None:
     """Ask a second person to agree that an entry was a mistake. Any part of it that still waits is withdrawn."""
     review, letter = _lock(letter_id)
     if letter.undo_asked_by_id is not None or not letter.undoable_parts or find_annulment(review.decision_id):
-        raise RuleBrokenError(_("This entry cannot be undone, or somebody has already asked to undo it."))
+        raise RuleBrokenError(
+            _("Either this entry cannot be undone or somebody has already asked for it to be undone.")
+        )
     check_not_replaced(review, [line.review.subject_code for line in _list_answered_by(review, letter)])
     drop_waiting_parts(actor, letter)
     letter.undo_asked_by_id = actor.user_id

@@ -58,7 +58,7 @@ def mail_undone(actor: Actor, review: Correspondence, letter: Letter, *, tells_a
 
     def write(reader: Reader) -> Words:
         lead = _(
-            "The secretariat made a mistake when it entered a letter on %(title)s on %(day)s. "
+            "The secretariat made a mistake on %(day)s when it entered a letter about %(title)s. "
             "That entry has been undone.",
             title=first.decision_title,
             day=day_here(letter.at),
@@ -127,7 +127,12 @@ def _write_letter(review: Correspondence, letter: Letter, parts: Sequence[Letter
             _("The suspended part does not apply until the objection is lifted. Action already taken remains valid.")
         )
     if LetterEffect.LIFTED in effects:
-        text.append(_("From %(day)s, this department no longer blocks that part of the decision.", day=today_here()))
+        text.append(
+            _(
+                "As of %(day)s, this department is no longer blocking the part of the decision that it objected to.",
+                day=today_here(),
+            )
+        )
     if LetterEffect.PAUSED in effects:
         text.append(_("The review period is paused until the secretariat replies."))
     if reader.is_liaison:
@@ -138,7 +143,9 @@ def _write_letter(review: Correspondence, letter: Letter, parts: Sequence[Letter
 def remind_to_reply(review: Correspondence, line: ReviewLine) -> None:
     facts = Facts([Fact(_("Decision"), line.number), Fact(_("Answer due by"), line.reply_by)])
     subject = _(
-        "Reminder: reply to the %(department)s, decision %(number)s", department=line.department, number=line.number
+        "Reminder: reply to the %(department)s about decision %(number)s",
+        department=line.department,
+        number=line.number,
     )
     text: list[Part] = [_("The review period is paused until the secretariat replies."), facts]
     send(
@@ -152,16 +159,16 @@ def mail_deemed(review: Correspondence, lines: Sequence[ReviewLine]) -> None:
     """Tell the department and the desks that the days of these lines have run out, which counts as no objection."""
     first = review.first
     if len(lines) == len(review.lines):
-        what = _("No answer by the deadline")
+        what = _("No response by the deadline")
         lead = _(
-            "No answer on %(title)s was recorded by the deadline. This counts as no objection.",
+            "No response to %(title)s was recorded by the deadline. The department is treated as having no objection.",
             title=first.decision_title,
         )
     else:
-        what = _("No answer on some lines")
+        what = _("No response to some lines")
         lead = _(
-            "No answer on some lines of %(title)s was recorded by the deadline. "
-            "This counts as no objection to those lines only.",
+            "No response to some lines of %(title)s was recorded by the deadline. "
+            "For those lines only, the department is treated as having no objection.",
             title=first.decision_title,
         )
 
@@ -198,13 +205,16 @@ def mail_annulment(review: Correspondence, reason: str) -> None:
 def mail_silence_changed(actor: Actor, department: Department) -> None:
     """Tell the liaisons and the chair what the department's silence means from now on."""
     if department.silence_agrees:
-        rule = _("From now on, if the department does not respond in time, it is treated as having no objection.")
+        rule = _("From now on, if the department does not respond in time, it will be treated as having no objection.")
     else:
-        rule = _("From now on, anything the department reviews takes effect only once it agrees.")
-    subject = _("Change to reviews: %(department)s", department=department.name)
+        rule = _(
+            "From now on, anything that the department reviews will take effect only once the department has "
+            "agreed to it."
+        )
+    subject = _("Review procedure changed: %(department)s", department=department.name)
     text: list[Part] = [
         rule,
-        _("Reviews that have already begun do not change."),
+        _("Reviews that have already begun will not be affected."),
         Facts([Fact(_("Changed by"), actor.signature, wraps=True)]),
     ]
     send(

@@ -182,19 +182,19 @@ def _last_day(lines: Sequence[ReviewLine]) -> date:
 
 def _write_notice(review: Correspondence, lines: Sequence[ReviewLine], reader: Reader) -> Words:
     first = review.first
-    subject = _("Answer by %(day)s: decision %(number)s", day=_last_day(lines), number=first.number)
+    subject = _("Respond to decision %(number)s by %(day)s", day=_last_day(lines), number=first.number)
     lead = _("%(title)s (decision %(number)s) has been adopted.", title=first.decision_title, number=first.number)
     return _ask_for_answer(review, lines, reader, subject, lead)
 
 
 def _write_reminder(review: Correspondence, lines: Sequence[ReviewLine], reader: Reader) -> Words:
-    subject = _("Reminder: answer by %(day)s, decision %(number)s", day=_last_day(lines), number=review.first.number)
+    subject = _("Reminder: respond to decision %(number)s by %(day)s", day=_last_day(lines), number=review.first.number)
     return _ask_for_answer(review, lines, reader, subject, _say_still_waiting(review.first))
 
 
 def _write_extension(review: Correspondence, lines: Sequence[ReviewLine], reader: Reader) -> Words:
     subject = _(
-        "Deadline extended: answer by %(day)s, decision %(number)s", day=_last_day(lines), number=review.first.number
+        "Deadline extended: respond to decision %(number)s by %(day)s", day=_last_day(lines), number=review.first.number
     )
     return _ask_for_answer(review, lines, reader, subject, _say_still_waiting(review.first))
 

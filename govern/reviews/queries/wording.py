@@ -13,8 +13,8 @@ from govern.services.cluster.queries import day_here, today_here
 
 STATES = {
     ReviewState.NO_OBJECTION: _("No objection"),
-    ReviewState.DEEMED: _("No answer by the deadline"),
-    ReviewState.OBJECTED: _("Objected"),
+    ReviewState.DEEMED: _("No response by the deadline"),
+    ReviewState.OBJECTED: _("Objection raised"),
     ReviewState.UNTOLD: _("Not notified yet"),
     ReviewState.RUNNING: _("In progress"),
     ReviewState.PAUSED: _("Paused"),
@@ -40,7 +40,7 @@ EFFECTS = {
     LetterEffect.SUSPENDED: _("Suspended by the objection"),
     LetterEffect.LIFTED: _("Objection lifted"),
     LetterEffect.PAUSED: _("Deadline paused"),
-    LetterEffect.OVERTAKEN: _("Already answered by a later letter"),
+    LetterEffect.OVERTAKEN: _("Superseded by a later letter"),
     LetterEffect.WAITS: _("Will count as the department's agreement once a second person confirms the entry"),
     LetterEffect.REFUSED: _("Not confirmed, so it does not count"),
     LetterEffect.UNDONE: _("Entered by mistake, so it does not count"),
@@ -69,7 +69,7 @@ def flag_reservation(reservation: Reservation) -> str:
     """Return a word or two to put beside a line."""
     if reservation.letter.kind is LetterKind.CONDITIONS:
         return str(_("With conditions"))
-    return str(_("Late objection") if reservation.effect is LetterEffect.NOTED else _("Objected"))
+    return str(_("Late objection") if reservation.effect is LetterEffect.NOTED else _("Objection raised"))
 
 
 def describe_parts(letter: Letter, parts: Iterable[LetterPart], lines: Iterable[ReviewLine]) -> dict[str, str]:
@@ -118,7 +118,7 @@ def write_out(letter: Letter, lines: Iterable[ReviewLine]) -> list[str]:
         rows.append(f"{_('Reference')}: {letter.reference}")
     rows += [f"{label}: {names}" for label, names in describe_parts(letter, parts, by_id.values()).items()]
     if letter.ground:
-        rows.append(f"{_('Legal ground')}: {GROUNDS[letter.ground]}")
+        rows.append(f"{_('Legal grounds')}: {GROUNDS[letter.ground]}")
     if letter.text:
         rows.append(f"“{letter.text}”")
     return [*rows, say_who_wrote(letter)]
@@ -170,12 +170,12 @@ def say_silence(review: Review, last_day: date) -> str:
         return _("If the department does not answer by the end of %(day)s, that counts as no objection.", day=last_day)
     if last_day < today_here():
         return _(
-            "The department's answer was due by %(day)s. The part under review takes effect only once the "
+            "The department's response was due by %(day)s. The part under review will take effect only once the "
             "department agrees.",
             day=last_day,
         )
     return _(
-        "The department is asked to answer by %(day)s. The part under review takes effect only once the "
+        "The department has been asked to respond by %(day)s. The part under review will take effect only once the "
         "department agrees.",
         day=last_day,
     )

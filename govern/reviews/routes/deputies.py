@@ -42,7 +42,8 @@ def deputies() -> Response:
     if is_valid and (appointment := attempt(form, act)):
         flash_message(
             _(
-                "The secretariat has been asked to confirm %(name)s. You will get an email when it has done so.",
+                "The secretariat has been asked to confirm the appointment of %(name)s. "
+                "You will get an email when it has been confirmed.",
                 name=appointment.user.name,
             )
         )

@@ -81,7 +81,7 @@ def ask_about_letter(letter_id: int) -> Question:
         _("Confirm the entry"),
         agree=lambda stand_in: confirm_letter(stand_in, letter_id),
         refuse=lambda stand_in: refuse_letter(stand_in, letter_id),
-        notes=[_("Confirm only if what was entered matches the department's letter.")],
+        notes=[_("Confirm the entry only if it matches the department's letter.")],
         template="reviews/to_confirm.html",
         values=describe_letters(get_correspondence(letter.review_id), [letter]),
     )
@@ -92,6 +92,6 @@ def ask_about_letter(letter_id: int) -> Question:
         button=_("Undo the entry"),
         agree=lambda stand_in: undo_letter(stand_in, letter_id),
         refuse=lambda stand_in: keep_letter(stand_in, letter_id),
-        notes=[_("Agree only if what was entered does not match what the department wrote.")],
+        notes=[_("Agree to undo the entry only if it does not match what the department wrote.")],
         mark="undo",
     )

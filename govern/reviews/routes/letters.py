@@ -99,11 +99,15 @@ def say_saved(letter: Letter) -> Response:
         )
     elif letter.kind is LetterKind.ASKS and LetterEffect.PAUSED not in effects:
         flash_message(
-            _("The question has been saved. The review had already ended, so no deadline is paused."), kind="warn"
+            _("The question has been saved. The review had already ended, so there is no deadline to pause."),
+            kind="warn",
         )
     elif letter.waits:
         flash_message(
-            _("The letter has been saved. The department's agreement counts once a second person confirms the entry.")
+            _(
+                "The letter has been saved. The department's agreement will take effect once a second person "
+                "confirms the entry."
+            )
         )
     else:
         flash_message(_("The letter has been saved."))

@@ -31,7 +31,7 @@ from govern.web.sheets import Cell
 TEMPLATE = "reviews/year.html"
 YEAR = "/years/<int:year_id>/departments/<int:department_id>"
 ACTS = {ActKind.SUPERSEDED: _l("Replaced"), ActKind.RESCINDED: _l("Revoked"), ActKind.STAYED: _l("Suspended")}
-BUDGET_HEAD = (_l("Budget year"), _l("Share adopted"), _l("Previous share"), _l("Current share"), _l("Spent"))
+BUDGET_HEAD = (_l("Budget year"), _l("Share as adopted"), _l("Previous share"), _l("Current share"), _l("Spent"))
 
 
 def _check_year(year_id: int) -> int:
@@ -67,10 +67,10 @@ def year_file(year: int, department: Department) -> Response:
         _("Department notified"),
         _("Last day"),
         _("Department's answer"),
-        _("Date of answer"),
+        _("Date answered"),
         _("Answered by"),
-        _("Legal ground"),
-        _("What would resolve the objection"),
+        _("Legal grounds"),
+        _("How to resolve the objection"),
         _("Remark"),
         _("Questions and late answers"),
         _("Current status of the decision"),

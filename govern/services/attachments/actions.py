@@ -113,13 +113,13 @@ def replace_paper(actor: Actor, place: Place, file: Upload | None, *, title: str
     if later is not None:
         raise RuleBrokenError(
             _(
-                "%(by)s has replaced this document since you opened the page. Your file was not added. Read "
-                "the new version first. Replace it if yours is newer.",
+                "%(by)s has replaced this document since you opened the page, so your file has not been added. "
+                "Read the new version first, and replace it if your file is more recent.",
                 by=later.by,
             )
         )
     if paper.file_id is None:
-        raise RuleBrokenError(_("This document has been removed. Add yours as a new document."))
+        raise RuleBrokenError(_("This document has been removed. Add your file as a new document."))
     if file is None:
         if title.strip() in {"", paper.title}:
             raise InputError(_("Choose the new file or enter a different title."))
@@ -141,10 +141,14 @@ def take_away(actor: Actor, place: Place, *, reason: str) -> None:
     check_annex(locked)
     paper: Attachment = place.paper
     if not reason.strip():
-        raise InputError(_("Enter a reason for removing the document. Its readers will see the reason."))
+        raise InputError(
+            _("Enter a reason for removing the document. Anybody with access to the document will see the reason.")
+        )
     by_newest_id = {versions.paper.id: versions for versions in queries.papers_on(place.kind, place.key)}
     if paper.id not in by_newest_id:
-        raise RuleBrokenError(_("This document has been replaced. Remove the newest version."))
+        raise RuleBrokenError(
+            _("This document has been replaced by a newer version. Remove the latest version instead.")
+        )
     if paper.file_id is None:
         raise RuleBrokenError(_("This document has already been removed."))
 

@@ -126,7 +126,7 @@ def edit(paper: Place) -> Response:
         file = files[0] if files else None  # without a file, only the title changes
         start_writing()
         if attempt(form, lambda: actions.replace_paper(actor(), paper, file, title=text_value(form.title))):
-            flash_message(_("The new version has been added. The earlier one can still be read."))
+            flash_message(_("The new version has been added. The previous version is still available."))
             return redirect(url_for(".index", place_id=paper.id), code=303)
     return _edit(paper, form)
 

@@ -39,7 +39,7 @@ def read_filters(query: Mapping[str, str], year: int | None = None, zone: str = 
 def offered_actions(chosen: str) -> list[tuple[str, str]]:
     """Return (value, name) of the actions to filter by, in the order of the reader's language."""
     names = {action: str(name) for action, name in ACTIONS.items()}
-    choices = {"": _("All actions except sign-ins and fingerprints"), EVERYTHING: _("All actions")}
+    choices = {"": _("All actions except sign-ins and routine entries"), EVERYTHING: _("All actions")}
     for action in sorted(names, key=lambda action: fold(names[action])):
         choices[action] = names[action]
     # What somebody typed into the address by hand must stay selected.

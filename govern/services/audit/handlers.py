@@ -102,7 +102,10 @@ def enter_accepted(faults: Iterable[RowFault]) -> None:
                 found[key_text(row_key)] = facts
         if any(state_of(found[key]) != state for key, state in states.items()):
             raise RuleBrokenError(
-                _("The records have changed since that check. Check again, and accept the new findings.")
+                _(
+                    "The records have changed since the check was run. "
+                    "Run the check again, then accept the new findings."
+                )
             )
         record(SYSTEM, FACTS_FOUND, OBJECT_KIND, table_name, after=_hashed_by_text(found))
 

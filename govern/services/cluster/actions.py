@@ -305,7 +305,10 @@ def draw_number(series: str, year: int) -> int:
     if must_wait:
         # The original may have given this number after the backup was made.
         raise RuleBrokenError(
-            _("This restored copy will not issue new numbers until the administrator has confirmed it.")
+            _(
+                "This restored copy of Govern will not issue new document numbers until the administrator has "
+                "confirmed the restore."
+            )
         )
     return number
 
@@ -324,7 +327,11 @@ def continue_numbering(actor: Actor, series: str, year: int, last: int, *, find_
     highest = find_highest()
     if last < highest:
         raise RuleBrokenError(
-            _("Number %(number)s is already in use. Enter that number or a higher one.", number=highest)
+            _(
+                "Number %(number)s has already been issued, so the last number cannot be lower. "
+                "Enter that number or a higher one.",
+                number=highest,
+            )
         )
     db.session.execute(update(NumberSeries).where(*here).values(last=last))
     after = {"series": series, "year": year, "was": was, "last": last}

@@ -93,8 +93,8 @@ EXTRAS = {
     Extra.BUDGETS: (
         _l("Budget"),
         _l(
-            "Adopt a budget with separate lines, and track how much is left on each. You will also need to keep "
-            "your accounts in Govern."
+            "Adopt a budget and track how much is left on each budget line. "
+            "You will also need to keep your accounts in Govern."
         ),
     ),
     Extra.BOOKS: (_l("Bookkeeping"), _l("Expenses, balance sheet and annual accounts.")),
@@ -103,7 +103,7 @@ EXTRAS = {
         _l("Government departments review decisions that affect their funding or licences."),
     ),
     Extra.COLLEGES: (_l("Colleges"), _l("Groups of members that vote separately.")),
-    Extra.WEIGHTS: (_l("Votes by dues"), _l("Members that pay more have more votes.")),
+    Extra.WEIGHTS: (_l("Votes based on dues"), _l("Members that pay higher dues have more votes.")),
     Extra.DIRECT_DEBITS: (_l("Direct debits"), _l("Collect dues in euros from members' bank accounts.")),
     Extra.PATIENTS: (
         _l("Patients from abroad"),
@@ -134,7 +134,7 @@ class ProfileForm(EditForm):
     legal_form = StringField(_l("Legal form"), [Length(max=LONG)])
     territory = StringField(_l("Territory"), [Length(max=LONG)])
     founded_on = DateField(_l("Founded on"), [Optional()])
-    country = CountryField(without=_l("Not chosen"))
+    country = CountryField(without=_l("Not selected"))
     zone = StringField(_l("Time zone"), [DataRequired(_l("Enter a time zone, such as Europe/Lisbon.")), a_zone])
     currency = StringField(
         _l("Currency"), [DataRequired(_l("Enter the three-letter currency code, such as EUR.")), a_currency]
@@ -173,7 +173,7 @@ class SilenceForm(FlaskForm):
         [InputRequired(_l("Choose an answer."))],
         choices=[
             SelectChoice(AGREES, _l("Treat it as no objection")),
-            SelectChoice(WAIT, _l("Wait for its response")),
+            SelectChoice(WAIT, _l("Keep waiting for a response")),
         ],
     )
 

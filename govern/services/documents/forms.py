@@ -9,7 +9,7 @@ from govern.web.base_form import FlaskForm
 
 
 class SealForm(FlaskForm):
-    file = FileField(_l("Seal file"), [FileRequired(_l("Choose the seal file."))])
+    file = FileField(_l("Electronic seal file"), [FileRequired(_l("Choose the electronic seal file."))])
     password = PasswordField(_l("File password"), [Optional(), Length(max=500)])
     stamp_address = StringField(_l("Time-stamp service"), [Optional(), Length(max=500)])
 

@@ -17,16 +17,16 @@ NAMES = {
     MailKind.RESULTS: _l("Results of votes"),
 }
 MEANINGS = {
-    MailKind.VOTES: _l("Three days and one day before a vote closes, if you have not yet voted."),
-    MailKind.TASKS: _l("Before a task is due, and once a week while it is overdue."),
+    MailKind.VOTES: _l("Sent three days before a vote closes and again one day before, if you have not voted yet."),
+    MailKind.TASKS: _l("Sent before a task is due, and once a week while it is overdue."),
     MailKind.RESULTS: _l("You can use any of these emails later to check that the records have not been changed."),
 }
 
 
 class MailsForm(EditForm):
-    kinds = CheckboxList(_l("Other emails you get"), choices=[SelectChoice(*one) for one in NAMES.items()])
+    kinds = CheckboxList(_l("Other emails you want to receive"), choices=[SelectChoice(*one) for one in NAMES.items()])
     weekly = BooleanField(
-        _l("One summary on Mondays instead of separate reminders"),
+        _l("Get one summary on Mondays instead of separate reminders"),
         description=_l("Notices, and the reminder on the last day of a vote, will still be sent straight away."),
     )
 

@@ -119,7 +119,7 @@ def _write(
     """Word the email. ``is_confirmed``: its reader has accepted an invitation, so the address is known to be right."""
     title = f"{adopted.standard.title} {adopted.edition.label}"
     subject = _("%(title)s is in force", title=title)
-    parts: list[Part] = [_("It applies from %(day)s.", day=shown(adopted.since))]
+    parts: list[Part] = [_("The standard applies from %(day)s.", day=shown(adopted.since))]
     for reservation in list_reservations([adopted.number]):
         headline = f"{reservation.line.department} · {name_reservation(reservation)}"
         parts.append(Quote(reservation.letter.text, headline) if is_confirmed else headline)
@@ -154,16 +154,16 @@ def _ask_for_whole(member: Party, due_on: date) -> str:
 def _ask_for_clauses(member: Party, count: int, due_on: date) -> str:
     if due_on < today_here():
         sentence = ngettext(
-            "%(name)s has still not answered %(num)s clause that was due on %(day)s.",
-            "%(name)s has still not answered %(num)s clauses that were due on %(day)s.",
+            "%(name)s has still not responded to %(num)s clause. The deadline was %(day)s.",
+            "%(name)s has still not responded to %(num)s clauses. The deadline was %(day)s.",
             count,
             name=member.name,
             day=shown(due_on),
         )
     else:
         sentence = ngettext(
-            "%(name)s must answer %(num)s clause by %(day)s.",
-            "%(name)s must answer %(num)s clauses by %(day)s.",
+            "%(name)s must respond to %(num)s clause by %(day)s.",
+            "%(name)s must respond to %(num)s clauses by %(day)s.",
             count,
             name=member.name,
             day=shown(due_on),

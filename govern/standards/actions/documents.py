@@ -52,7 +52,8 @@ def read_checklist(file: CheckedUpload) -> Reading:
         reading.check()
     except InputError as refusal:
         why = _(
-            "Govern cannot make a checklist from %(name)s. Members can answer once for the whole standard instead.",
+            "Govern cannot create a checklist from %(name)s. Members can give a single answer for the whole "
+            "standard instead.",
             name=file.name,
         )
         raise InputError([why, *refusal.faults]) from None
@@ -71,7 +72,7 @@ def choose_answering(actor: Actor, draft: Draft, sha256: str, checklist: Reading
     """Let members answer the ``checklist`` that was read from the file with this hash, or else the whole."""
     document = document_of(draft.text)
     if document is None or document.sha256 != sha256:
-        raise RuleBrokenError(_("Someone else has changed this draft. Check your answers and submit them again."))
+        raise RuleBrokenError(_("Somebody else has changed this draft. Check your answers and submit them again."))
     if document.has_checklist != (checklist is not None):
         replace_text(actor, draft, _write(draft, document, checklist), read_stated_numbers(draft.edition).latest)
 

@@ -132,7 +132,12 @@ def check_ready(edition: Edition, *, without_clauses: bool, on_paper: bool = Fal
     if not read_blocks(edition.text):
         raise InputError(_("The text has no clauses yet."))
     if not read_clauses(edition.text) and not without_clauses:
-        raise InputError(_("The text has no clauses. Mark some, or tick the box to say that it has none."))
+        raise InputError(
+            _(
+                "The text has no clauses. Mark at least one paragraph as a clause, or tick the box to confirm that "
+                "there are none."
+            )
+        )
 
 
 def put_to_vote(actor: Actor, standard: Standard, edition: Edition, *, without_clauses: bool = False) -> Vote:
@@ -168,8 +173,8 @@ def title_of_motion(edition: Edition) -> str:
         title = _("Adoption of %(name)s, in force from %(day)s", name=name, day=edition.from_on)
     elif edition.months:
         title = ngettext(
-            "Adoption of %(name)s, in force after %(num)s month",
-            "Adoption of %(name)s, in force after %(num)s months",
+            "Adoption of %(name)s, to come into force after %(num)s month",
+            "Adoption of %(name)s, to come into force after %(num)s months",
             edition.months,
             name=name,
         )

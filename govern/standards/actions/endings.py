@@ -31,7 +31,9 @@ def end_evidence(actor: Actor, proof: Proof, last_day: date | None = None) -> No
     elif last_day < proof.first:
         raise InputError(_("The end date is before the start date. Change one of them."))
     elif proof.last and last_day >= proof.last:
-        raise InputError(_("This is already due to end on %(day)s. Choose an earlier date.", day=shown(proof.last)))
+        raise InputError(
+            _("This evidence is already due to expire on %(day)s. Choose an earlier date.", day=shown(proof.last))
+        )
     for piece in _list_rows(proof):
         _set_last_day(actor, piece, last_day)
         if last_day < today:
@@ -84,7 +86,10 @@ def _write_ending(actor: Actor, piece: Evidence, last_day: date) -> MailText:
     text = _("%(by)s has ended the agreement. It no longer counts as evidence.", by=actor.signature)
     if piece.ended_at is None:
         subject = _("Agreement ends on %(day)s: %(title)s", day=shown(last_day), title=piece.title)
-        text = _("%(by)s has ended the agreement. It will not count as evidence after that date.", by=actor.signature)
+        text = _(
+            "%(by)s has set an end date for the agreement. It will not count as evidence after that date.",
+            by=actor.signature,
+        )
     elif piece.confirmed_at is None:
         subject = _("Agreement not confirmed: %(title)s", title=piece.title)
     return subject, text, _("See the agreement")

@@ -99,7 +99,7 @@ def _check_partner(partner_id: int, questions: Collection[Question]) -> None:
         if not question.clause.accepts_partner(partner.category.code):
             raise InputError(
                 _(
-                    "%(code)s does not accept a partner in the category “%(category)s”. Choose another member.",
+                    "Clause %(code)s does not allow a partner in the category “%(category)s”. Choose another member.",
                     code=question.clause.code,
                     category=partner.category.name,
                 )
@@ -130,21 +130,27 @@ def mail_about_agreement(
 
 
 def _write_request(name: str, title: str) -> MailText:
-    text = _("%(name)s says that it has this agreement with you: %(title)s. Is that correct?", name=name, title=title)
+    text = _(
+        "%(name)s says that it has the following agreement with you: %(title)s. Is that correct?",
+        name=name,
+        title=title,
+    )
     return _("Confirm an agreement with %(name)s", name=name), text, _("Confirm or refuse")
 
 
 def _write_request_to_invited() -> MailText:
-    text = _("You can confirm it in Govern, or by writing to the secretariat.")
+    text = _("You can confirm the agreement in Govern or by writing to the secretariat.")
     return _("Another member has asked you to confirm an agreement"), text, ""
 
 
 def _write_confirmation(actor: Actor, title: str, letter: MemberLetter | None) -> MailText:
-    text = _("%(by)s has confirmed the agreement. It will count once it has been checked.", by=actor.signature)
+    text = _(
+        "%(by)s has confirmed the agreement. It will count as evidence once it has been checked.", by=actor.signature
+    )
     if letter is not None:
         text = _(
-            "%(name)s has confirmed the agreement in a letter, which %(by)s has recorded. It will count once it "
-            "has been checked.",
+            "%(name)s has confirmed the agreement in a letter, which %(by)s has recorded. "
+            "The agreement will count as evidence once it has been checked.",
             name=letter.member.name,
             by=actor.signature,
         )
@@ -154,7 +160,7 @@ def _write_confirmation(actor: Actor, title: str, letter: MemberLetter | None) -
 def lock_unended(evidence_id: int) -> Evidence:
     piece = lock_evidence(evidence_id)
     if piece.ended_at is not None:
-        raise RuleBrokenError(_("%(by)s has already ended it.", by=piece.ended_by))
+        raise RuleBrokenError(_("%(by)s has already marked this evidence as no longer valid.", by=piece.ended_by))
     return piece
 
 
@@ -183,9 +189,13 @@ def follow_agreements(*member_ids: int) -> None:
 
 def _write_lapse(name: str, title: str) -> MailText:
     text = _(
-        "%(name)s has left the cluster, is suspended or has no valid licence. Your agreement "
-        "“%(title)s” does not currently count. Find another partner.",
+        "%(name)s has left the cluster, is suspended or has no valid licence. "
+        "Your agreement “%(title)s” does not currently count as evidence. Find another partner.",
         name=name,
         title=title,
     )
-    return _("Your agreement with %(name)s does not currently count", name=name), text, _("See the agreement")
+    return (
+        _("Your agreement with %(name)s does not currently count as evidence", name=name),
+        text,
+        _("See the agreement"),
+    )

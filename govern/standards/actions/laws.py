@@ -77,7 +77,7 @@ def record_change(actor: Actor, instrument: Instrument, *, article: str, from_on
         codes = [clause.code for clause in clauses]
         assign_task(
             actor,
-            title=_("Decide on %(clauses)s: %(law)s is changing", clauses=codes, law=name),
+            title=_("Decide what to do about %(clauses)s: %(law)s is changing", clauses=codes, law=name),
             detail=change.note,
             due_on=max(from_on, today),
             body_id=standard.body_id,

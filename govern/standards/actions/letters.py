@@ -152,7 +152,7 @@ def _tell_member(  # noqa: PLR0913 - all that a letter can bring
             note = _("Agreement with %(name)s", name=agreement.member.name) if with_names else ""
             items.append(Item(_("Confirmation of an agreement"), note=note))
         text = _(
-            "%(by)s has recorded what %(name)s wrote on %(day)s. If this is wrong, tell the secretariat or "
+            "%(by)s has recorded what %(name)s wrote on %(day)s. If the record is wrong, tell the secretariat or "
             "change it in Govern.",
             by=actor.signature,
             name=letter.member.name,

@@ -83,6 +83,6 @@ def _copy(
 
 def _write_offer(name: str, title: str, questions: Sequence[Question]) -> MailText:
     subject = _("%(name)s has resubmitted its agreement with you for a new edition", name=name)
-    text = _("You do not need to confirm “%(title)s” again. If it no longer applies, end it.", title=title)
+    text = _("You do not need to confirm “%(title)s” again. If the agreement no longer applies, end it.", title=title)
     clauses = [Item(f"{each.clause.code} {each.clause.words}", note=each.adopted.standard.title) for each in questions]
     return subject, [text, Listing(clauses, _("Evidence for"))], _("See the agreement")

@@ -36,7 +36,7 @@ def take_back_vote(actor: Actor, draft: Draft) -> None:
     if draft.motion is None:
         return
     if draft.is_waiting:
-        raise InputError(_("The text has not been replaced yet. Check the points below and confirm it."))
+        raise InputError(_("The text has not been replaced yet. Check the points below and confirm the new text."))
     edition = draft.edition
     motion = lock_motion(draft.motion.id)
     edition.motion_id = None

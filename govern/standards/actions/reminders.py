@@ -180,13 +180,13 @@ def _list_gap_reminders(member_id: int, lines: Sequence[CommitmentLine], today: 
 
 
 def _write_gap(code: str) -> MailText:
-    text = _("An agreement counts once the other member has confirmed it and it has been checked.")
-    return _("You need an agreement for %(code)s", code=code), text, _("Add an agreement")
+    text = _("An agreement counts as evidence once it has been confirmed by the other member and checked.")
+    return _("You need an agreement for clause %(code)s", code=code), text, _("Add an agreement")
 
 
 def _write_unconfirmed(code: str) -> MailText:
-    text = _("Ask the other member to confirm it in Govern, or by writing to the secretariat.")
-    return _("Your agreement for %(code)s has not been confirmed", code=code), text, _("View")
+    text = _("Ask the other member to confirm the agreement, either in Govern or by writing to the secretariat.")
+    return _("Your agreement for clause %(code)s has not been confirmed", code=code), text, _("View")
 
 
 def _write_exception_ends(code: str, day: date) -> MailText:
@@ -242,12 +242,12 @@ def _write_to_board(due_on: date, silent: Sequence[str], unreached: Sequence[str
             len(silent),
             standards=standards,
         )
-        parts.append(_("These members have not yet given the answers that were due by %(day)s:", day=shown(due_on)))
+        parts.append(_("These members have not yet submitted the answers that were due by %(day)s:", day=shown(due_on)))
         parts.append(Listing([Item(name) for name in silent]))
     else:
         subject = ngettext(
-            "%(num)s member has not been reached about %(standards)s",
-            "%(num)s members have not been reached about %(standards)s",
+            "%(num)s member has not received any email about %(standards)s",
+            "%(num)s members have not received any email about %(standards)s",
             len(unreached),
             standards=standards,
         )

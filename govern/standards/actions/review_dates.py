@@ -43,7 +43,9 @@ def assign_due_reviews(_arguments: Mapping[str, Any]) -> None:
         assign_task(
             SYSTEM,
             title=_("Review the standard %(code)s", code=standard.code),
-            detail=_("Decide whether it needs a new edition. The secretariat will then set the next review date."),
+            detail=_(
+                "Decide whether the standard needs a new edition. The secretariat will then set the next review date."
+            ),
             due_on=max(standard.review_on, today),
             body_id=standard.body_id,
             source_kind=SOURCE,

@@ -90,7 +90,9 @@ def bring_text(actor: Actor, draft: Draft, reading: Reading) -> None:
     """Put a whole typed text in the place of the draft's. That of a motion waits to be confirmed."""
     document = document_of(draft.text)
     if document and (draft.motion or _has_own_amendments(draft, document)):
-        raise InputError(_("Members have been given a document for this edition. Upload a file to replace it."))
+        raise InputError(
+            _("A document for this edition has already been shared with members. To replace it, upload a file.")
+        )
     replace_text(actor, draft, follow_reading(draft, reading), reading.stated_edition)
 
 

@@ -66,7 +66,7 @@ def _store_verdict(actor: Actor, checked: Checked, verdict: Verdict, note: str) 
     if checked.verdict is verdict:
         raise RuleBrokenError(_("%(by)s has already made this decision.", by=checked.checked_by))
     if verdict is Verdict.RETURNED and not note.strip():
-        raise InputError(_("Say why, so that the member knows what to do."))
+        raise InputError(_("Give a reason so that the member knows what to do."))
     checked.verdict = verdict
     checked.check_note = note.strip()
     checked.checked_at = clock.now()

@@ -56,7 +56,7 @@ class EnteredComplianceForm(LetterForm):
     """The clauses that a letter complies with, and those for which it offers the earlier evidence ``again``."""
 
     clauses = CheckboxList(_l("We comply"), validate_choice=False)
-    again = CheckboxList(_l("We comply, with the same evidence"), validate_choice=False)
+    again = CheckboxList(_l("We comply, using the same evidence"), validate_choice=False)
 
 
 class VerdictForm(FlaskForm):
@@ -67,7 +67,7 @@ class VerdictForm(FlaskForm):
 
 
 class EndingForm(FlaskForm):
-    last_day = DateField(_l("Last day"), [Optional()], description=_l("Leave it empty to end the agreement now."))
+    last_day = DateField(_l("Last day"), [Optional()], description=_l("Leave this blank to end the agreement now."))
 
 
 class CheckerForm(EditForm):
@@ -77,7 +77,8 @@ class CheckerForm(EditForm):
         _l("Checker"),
         coerce=int,
         description=_l(
-            "Choose somebody who holds a seat. They cannot check members in their own category or with the same owner."
+            "Choose somebody who has a seat on a governing body. They cannot check any member that has the same "
+            "category or owner as their own organisation."
         ),
     )
 
@@ -116,6 +117,6 @@ class EnteredEvidenceForm(EvidenceForm, LetterForm):
     complies = BooleanField(
         _l("The letter also says that the member complies with these clauses"),
         description=_l(
-            "Evidence only counts for a clause that has been answered. Answers already given do not change."
+            "Evidence only counts for a clause that the member has responded to. Existing answers will not be changed."
         ),
     )

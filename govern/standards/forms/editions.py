@@ -71,8 +71,8 @@ def _is_in_notation(content: bytes) -> bool:
 
 
 class NewStandardForm(StandardForm, TextFields):
-    title = StringField(_l("Name"), [Length(max=200)], description=_l("You can also enter it on the next page."))
-    code = StringField(_l("Code"), description=_l("For example CARE. It cannot be changed later."))
+    title = StringField(_l("Name"), [Length(max=200)], description=_l("You can also enter the name on the next page."))
+    code = StringField(_l("Code"), description=_l("For example, CARE. You cannot change the code later."))
 
 
 class EditionForm(EditForm, TextFields):
@@ -80,6 +80,6 @@ class EditionForm(EditForm, TextFields):
     from_on = DateField(
         _l("In force from"),
         [Optional()],
-        description=_l("If left empty, the edition comes into force as soon as it is adopted."),
+        description=_l("If you leave this blank, the edition will come into force as soon as it is adopted."),
     )
-    months = IntegerField(_l("Or number of months after adoption"), [Optional(), NumberRange(1, MOST_MONTHS)])
+    months = IntegerField(_l("Or enter the number of months after adoption"), [Optional(), NumberRange(1, MOST_MONTHS)])

@@ -25,6 +25,6 @@ class EditLawForm(EditForm):
 
 class ChangeForm(FlaskForm):
     instrument = SelectField(_l("Law"), [Required()])
-    article = StringField(_l("Article"), [InputRequired(_l("Name the article, such as art. 22."))])
+    article = StringField(_l("Article"), [InputRequired(_l("Enter the article, for example art. 22."))])
     from_on = DateField(_l("Date of change"), [Required()])
     note = TextAreaField(_l("Changes"))

@@ -43,14 +43,14 @@ LEVEL_NAMES = {
     Level.SHOULD_NOT: _l("Not recommended"),
     Level.MAY: _l("Permission"),
 }
-NO_LEVEL = _l("No label: binding as worded")
+NO_LEVEL = _l("No label (binding as written)")
 _LEVELS_OR_WORDS = {"": NO_LEVEL} | LEVEL_NAMES
 PARAGRAPH_KINDS = {Kind.HEADING: _l("Heading"), Kind.CLAUSE: _l("Clause"), Kind.EXPLANATION: _l("Explanation")}
 RELATION_NAMES = {
-    Relation.RESTATES: _l("It restates the law."),
-    Relation.VERIFIABLE: _l("It makes the duty verifiable."),
-    Relation.EXCEEDS: _l("It requires more than the law does."),
-    Relation.GAP: _l("No law requires it."),
+    Relation.RESTATES: _l("The clause restates the law."),
+    Relation.VERIFIABLE: _l("The clause makes compliance with a legal duty verifiable."),
+    Relation.EXCEEDS: _l("The clause requires more than the law does."),
+    Relation.GAP: _l("The clause is not required by any law."),
 }
 CHECK_LEVEL = _l("Check that the level selected below fits your wording, then submit the form again.")
 CHECK_CATEGORIES = _l(
@@ -83,12 +83,14 @@ class SourceFields(Form):
     instrument = SelectField(_l("Law"), default="")
     article = StringField(_l("Article"), [Length(max=100)])
     reason = StringField(
-        _l("Reason"), [Length(max=500)], description=_l("Needed if the clause goes beyond the law or fills a gap.")
+        _l("Reason"),
+        [Length(max=500)],
+        description=_l("Required if the clause goes beyond the law or covers something that the law does not."),
     )
 
     def validate_relation(self, relation: SelectField) -> None:
         if not relation.data and (self.instrument.data or self.reason.data):
-            raise ValidationError(_("Choose how it relates to the law."))
+            raise ValidationError(_("Choose how the clause relates to the law."))
 
     def validate_instrument(self, law: SelectField) -> None:
         if self.relation.data not in {"", Relation.GAP} and not law.data:
@@ -96,7 +98,7 @@ class SourceFields(Form):
 
     def validate_reason(self, reason: StringField) -> None:
         if self.relation.data in REASONED and not text_value(reason):
-            raise ValidationError(_("Say why it goes beyond the law, or which gap it fills."))
+            raise ValidationError(_("Explain why the clause goes beyond the law, or which gap in the law it fills."))
 
     def offer(self, laws: Mapping[str, str]) -> None:
         self.instrument.choices = as_choices({"": "", **laws})
@@ -136,7 +138,9 @@ class ParagraphForm(EditForm, PassageForm):
     asked_about = HiddenField()
     categories_asked = HiddenField()
     insisted = BooleanField(_l("This level is correct"))
-    binds = CheckboxList(_l("Applies to"), description=_l("If you select none, it applies to every member."))
+    binds = CheckboxList(
+        _l("Applies to"), description=_l("If you do not select a category, the clause applies to every member.")
+    )
     why = TextAreaField(_l("Reason"), [Length(max=LONGEST)])
     judged = TextAreaField(_l("Assessment criteria"), [Length(max=LONGEST)])
     proof = StringField(_l("Evidence"), [Length(max=LONGEST)])
@@ -144,7 +148,7 @@ class ParagraphForm(EditForm, PassageForm):
         _l("Requires an agreement with"),
         description=_l("An agreement with one partner from any of the selected categories is enough."),
     )
-    partner = BooleanField(_l("If no category is selected, require an agreement with any member"))
+    partner = BooleanField(_l("If no category is selected, require an agreement with a member of any category"))
     sources = FieldList(FormField(SourceFields), max_entries=10)
     added = TextAreaField(_l("Wording of the new clause"), [Length(max=LONGEST_PARAGRAPH)])
     added_level = SelectField(_l("Level of the new clause"), choices=as_choices(_LEVELS_OR_WORDS), default="")

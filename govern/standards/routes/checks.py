@@ -110,5 +110,8 @@ def checker(standard: Standard) -> Response:
         return redirect(back, code=303)
     title = _("Checker for %(name)s", name=standard.title)
     crumbs = [(_("Compliance"), back)]
-    lead = _("This person accepts or returns evidence and decides on exceptions, as the secretariat does.")
+    lead = _(
+        "This person can accept evidence or send it back, and decide requests for exceptions, just as the "
+        "secretariat can."
+    )
     return page("layouts/form.html", form=form, title=title, lead=lead, crumbs=crumbs, submit=_("Save"), back=back)

@@ -58,7 +58,7 @@ STATES = {
     State.REQUESTED: StateTag("info", _l("Request awaiting decision")),
     State.EXCEPTION: StateTag("warn", _l("Exception")),
     State.EXEMPT: StateTag("mute", _l("Does not apply")),
-    State.DISSENT: StateTag("mute", _l("Does not agree")),
+    State.DISSENT: StateTag("mute", _l("Disagrees")),
 }
 
 

@@ -43,7 +43,7 @@ def correct_lines(draft: Draft) -> Response:
 def _correct(draft: Draft, form: CorrectionForm) -> str:
     """Return the address of the place in the draft that was corrected."""
     if not form.is_for(draft.text):
-        raise RuleBrokenError(_("Someone else has changed this draft. Check your answers and submit them again."))
+        raise RuleBrokenError(_("Somebody else has changed this draft. Check your answers and submit them again."))
     press, _blank, target = str(form.correction.data).partition(" ")
     blocks = take_name_and_source(draft, form, _as_answered(draft, form), confirm=False)
     if press == "undo":
@@ -61,7 +61,7 @@ def _correct(draft: Draft, form: CorrectionForm) -> str:
         done = corrector.apply(Action(press), lines)
         at = lines[0].at
     if not corrector.blocks:
-        raise InputError(_("You cannot leave out the whole text. Upload another one, or delete the draft."))
+        raise InputError(_("You cannot leave out the whole text. Upload a different text or delete the draft."))
     if press in {Action.JOIN, "restore"}:
         _rename_with_title(draft, blocks[0], corrector.blocks[0])
     taken = taken_codes(draft)
@@ -123,6 +123,6 @@ def _put_back(corrector: Corrector, asides: list[Aside], form: CorrectionForm) -
     number = form.aside.data
     at = form.aside_at.data
     if number is None or at is None or number >= len(asides) or not asides[number].words:
-        raise InputError(_("Choose the line and where it belongs."))
+        raise InputError(_("Select a line and choose where to insert it."))
     corrector.insert(at, asides.pop(number).words)
     return int(at)

@@ -190,7 +190,9 @@ def _naming(draft: Draft) -> dict[str, Any]:
             "part of the title."
         )
     if has_namesake(draft.standard, draft.standard.title):
-        hint = _("Another standard has this name. If this text replaces it, draft a new edition of that one instead.")
+        hint = _(
+            "Another standard has this name. If your text replaces that standard, draft a new edition of it instead."
+        )
     return {"asks_name": True, "name_hint": hint}
 
 

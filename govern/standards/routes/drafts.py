@@ -178,7 +178,7 @@ def _find_paragraph(blocks: tuple[Block, ...], at: int, mark: str) -> int:
     """Return the place of a paragraph that somebody saw, though others may have added some before it."""
     places = [place for place, block in enumerate(blocks) if block.mark == mark]
     if not places:
-        raise RuleBrokenError(_("Someone else has changed this paragraph. Open the draft again."))
+        raise RuleBrokenError(_("Somebody else has changed this paragraph. Open the draft again."))
     return min(places, key=lambda place: abs(place - at))
 
 
@@ -237,7 +237,7 @@ def take_name_and_source(
 def read_answers(draft: Draft, form: PreviewForm) -> list[Block]:
     """Return the paragraphs of a draft as its page sent them. Only what was shown can be confirmed."""
     if not form.is_for(draft.text):
-        raise RuleBrokenError(_("Someone else has changed this draft. Check your answers and submit them again."))
+        raise RuleBrokenError(_("Somebody else has changed this draft. Check your answers and submit them again."))
     offered = choices_of(draft)
     choices = form.apply_to(offered, wording().categories)
     if any(choices[place] != offered[place] for place in list_questions(choices)):
@@ -329,7 +329,9 @@ def add_source(draft: Draft) -> Response:
 
     if form.validate_on_submit() and accepted(form, act):
         if draft.is_waiting:
-            flash_message(_("The text has not been replaced yet. Check the points below and confirm it."), kind="warn")
+            flash_message(
+                _("The text has not been replaced yet. Check the points below and confirm the new text."), kind="warn"
+            )
         return redirect_to_draft(draft)
     return draft_page(draft, source=form)
 

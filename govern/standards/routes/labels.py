@@ -26,19 +26,19 @@ LEVELS = {
 }
 RELATIONS = RELATION_NAMES
 ASIDES = {
-    Why.MARGIN: _l("Header or footer, left out"),
-    Why.CONTENTS: _l("Table of contents, left out"),
-    Why.PROPERTIES: _l("File properties, left out"),
-    Why.COMMENT: _l("Comment, left out"),
-    Why.PICTURE: _l("Picture or page without text, left out"),
-    Why.DELETED: _l("Deleted, struck through or hidden in the file, left out"),
+    Why.MARGIN: _l("Left out: header or footer"),
+    Why.CONTENTS: _l("Left out: table of contents"),
+    Why.PROPERTIES: _l("Left out: file properties"),
+    Why.COMMENT: _l("Left out: comment"),
+    Why.PICTURE: _l("Left out: picture or page without text"),
+    Why.DELETED: _l("Left out: text that is deleted, struck through or hidden in the file"),
     Why.HYPHEN: _l("Word split at the end of a line. Check the spelling"),
-    Why.INSERTED: _l("Inserted as a tracked change, and now in the text"),
+    Why.INSERTED: _l("Inserted as a tracked change and now part of the text"),
 }
 CORRECT = {
-    Action.HEADING: _l("Make a heading"),
+    Action.HEADING: _l("Make this a heading"),
     Action.TEXT: _l("Not a heading"),
-    Action.JOIN: _l("Join to the line above"),
+    Action.JOIN: _l("Merge with the line above"),
     Action.SPLIT: _l("Start a new paragraph"),
     Action.LEAVE_OUT: _l("Leave out"),
 }
@@ -51,8 +51,8 @@ CORRECTED = {
 }
 UNCORRECT = {Action.JOIN: _l("Separate again"), Action.LEAVE_OUT: _l("Put back")}
 SUBSTANTIAL = {
-    Substantial.LEVEL: _l("Its level has changed."),
-    Substantial.FIGURE: _l("A figure or period has changed."),
+    Substantial.LEVEL: _l("The clause's level has changed."),
+    Substantial.FIGURE: _l("A figure or time period has changed."),
     Substantial.PROOF: _l("The evidence required has changed."),
     Substantial.PARTNER: _l("The type of partner required has changed."),
 }

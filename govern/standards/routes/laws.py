@@ -61,7 +61,10 @@ def new_law() -> Response:
 def change_law() -> Response:
     if not _reviews_a_standard():
         raise NotAllowedError(
-            _("Your department does not review any standards. Tell the secretariat about the change.")
+            _(
+                "Your department does not review any standards, so you cannot record a change to a law. "
+                "Tell the secretariat about the change instead."
+            )
         )
     form = ChangeForm()
     known = list_instruments()

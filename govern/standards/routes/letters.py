@@ -57,10 +57,13 @@ def offer_letters(form: LetterForm, member_id: int) -> None:
 
 def flash_entered(member_id: int) -> None:
     if readers_for_member(member_id):
-        flash_message(_("Member's letter entered"))
+        flash_message(_("Member's letter recorded"))
     else:
         flash_message(
-            _("The letter has been recorded. The member has no contact who can be emailed, so tell them yourself."),
+            _(
+                "The letter has been recorded. None of the member's contacts can be emailed, so you will need to "
+                "tell the member yourself."
+            ),
             kind="warn",
         )
 

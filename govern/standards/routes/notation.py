@@ -101,7 +101,11 @@ class Wording:
         source = ""
         if clause.bases != common:
             source = self.source(clause.bases) or _("No source.")
-        insisted = _("Confirmed, although the wording seems to say the opposite.") if clause.is_insisted_on else ""
+        insisted = (
+            _("This level has been confirmed, although the clause's wording seems to contradict it.")
+            if clause.is_insisted_on
+            else ""
+        )
         details = [
             (_("Level"), insisted),
             (_("Applies to"), ", ".join(self.category_names(clause.binds)) or _("every member")),

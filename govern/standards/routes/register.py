@@ -75,7 +75,7 @@ def _chosen_day() -> date:
     try:
         return date.fromisoformat(typed) if typed else today_here()
     except ValueError:
-        flash_message(_("%(day)s is not a valid date, so this page shows the position today.", day=typed), kind="warn")
+        flash_message(_("%(day)s is not a valid date, so today's date has been used instead.", day=typed), kind="warn")
         return today_here()
 
 

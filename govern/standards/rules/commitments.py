@@ -32,7 +32,7 @@ class Choice(StrEnum):
 CHOICE_NAMES = {
     Choice.KEPT: _("We comply"),
     Choice.EXCEPTION: _("We need an exception"),
-    Choice.EXEMPT: _("It does not apply to us"),
+    Choice.EXEMPT: _("This does not apply to us"),
     Choice.DISSENT: _("We do not agree"),
 }
 REQUESTS = (Choice.EXCEPTION, Choice.EXEMPT)

@@ -97,12 +97,14 @@ def describe_answering(earlier_text: str, seen_text: str, text: str) -> list[str
     sentences: list[str] = []
     if any(is_whole(before) != is_whole(text) for before in (earlier_text, seen_text) if before):
         if is_whole(text):
-            sentences.append(_("Members will now answer once, for the whole standard."))
+            sentences.append(_("Members will now give one answer for the whole standard."))
         else:
-            sentences.append(_("Members will now answer clause by clause."))
+            sentences.append(_("Members will now respond to each clause separately."))
     if earlier_text and (is_whole(earlier_text) or is_whole(text)):
         if not any(origin.keeps_answers for origin in read_notes(text).origins.values()):
-            sentences.append(_("Members must answer again. Their earlier evidence and agreements stop counting."))
+            sentences.append(
+                _("Members must respond again. Their earlier evidence and agreements will no longer count.")
+            )
     return sentences
 
 
@@ -111,7 +113,7 @@ def word_changes(changes: Iterable[Change]) -> Iterator[tuple[str, str]]:
     for change in changes:
         if not change.is_reworded:
             continue
-        where = _("clause %(code)s", code=change.code) if change.code else _("a paragraph without a number")
+        where = _("clause %(code)s", code=change.code) if change.code else _("an unnumbered paragraph")
         if change.old is None:
             yield where, _("“%(new)s” is added.", new=change.block.words)
         elif change.new is None:
@@ -119,7 +121,13 @@ def word_changes(changes: Iterable[Change]) -> Iterator[tuple[str, str]]:
         elif change.old.words != change.new.words:
             yield where, _("“%(old)s” is replaced by “%(new)s”", old=change.old.words, new=change.new.words)
         if change.old and change.new and _details_of(change.old) != _details_of(change.new):
-            yield where, _("“%(new)s” applies as set out in the clauses that members answer.", new=change.new.words)
+            yield (
+                where,
+                _(
+                    "The details of “%(new)s” are as set out in the clauses that members respond to.",
+                    new=change.new.words,
+                ),
+            )
 
 
 def _details_of(block: Block) -> object:

@@ -34,7 +34,10 @@ def faults_in(
 
 
 def lacks_source(clause: Clause) -> str:
-    return _("%(code)s has no source. Name the law, or say why it fills a gap.", code=clause.code)
+    return _(
+        "Clause %(code)s has no source. Enter the law it is based on, or explain what gap in the law it fills.",
+        code=clause.code,
+    )
 
 
 def _clause_faults(
@@ -51,10 +54,15 @@ def _clause_faults(
         if basis.relation is not Relation.GAP and basis.instrument not in instruments:
             yield _("%(code)s: add “%(law)s” to the list of laws first.", code=code, law=basis.instrument)
         if basis.relation in REASONED and not basis.reason:
-            yield _("Say why %(code)s goes beyond the law, or which gap it fills.", code=code)
+            yield _("Explain why clause %(code)s goes beyond the law, or what gap in the law it fills.", code=code)
     for category in dict.fromkeys(clause.binds + clause.partner_categories):
         if category not in categories:
-            yield _("%(code)s: “%(name)s” is not one of %(all)s.", code=code, name=category, all=sorted(categories))
+            yield _(
+                "%(code)s: “%(name)s” is not a known category. The categories are %(all)s.",
+                code=code,
+                name=category,
+                all=sorted(categories),
+            )
 
 
 SHORT = 80
@@ -98,7 +106,9 @@ def insist(blocks: Sequence[Block], marks: Collection[str]) -> list[Block]:
 
 
 def says_opposite(clause: Clause) -> str:
-    return _("The level of %(code)s seems to contradict its wording. Change it or confirm it.", code=clause.code)
+    return _(
+        "The level of clause %(code)s seems to contradict its wording. Change or confirm the level.", code=clause.code
+    )
 
 
 def _agrees(clause: Clause) -> bool:
@@ -146,7 +156,11 @@ def still_open(blocks: Sequence[Block]) -> str:
     count = sum(block.kind is Kind.OPEN for block in blocks)
     if not count:
         return ""
-    return ngettext("Choose who %(num)s paragraph applies to.", "Choose who %(num)s paragraphs apply to.", count)
+    return ngettext(
+        "%(num)s paragraph needs you to confirm who it applies to.",
+        "%(num)s paragraphs need you to confirm who they apply to.",
+        count,
+    )
 
 
 def faults_in_blocks(blocks: Sequence[Block]) -> Iterator[str]:
@@ -155,7 +169,8 @@ def faults_in_blocks(blocks: Sequence[Block]) -> Iterator[str]:
         yield unsettled
     for block in idle_leads(blocks):
         yield _(
-            "Nothing follows “%(words)s”. Add the points it introduces, or change or delete it.",
+            "“%(words)s” introduces a list, but no points follow. "
+            "Add the points, or change or delete the introduction.",
             words=_shortened(block),
         )
     for block in stray_duties(blocks):
@@ -163,7 +178,8 @@ def faults_in_blocks(blocks: Sequence[Block]) -> Iterator[str]:
         if not block.is_note:
             words = _shortened(block)
             yield _(
-                "“%(words)s” sounds like a duty, but it is not in a clause. Nobody would be asked to respond to it.",
+                "“%(words)s” looks like an obligation, but is not part of a clause. "
+                "No member would be asked to respond to it.",
                 words=words,
             )
     for clause in turned_round(blocks):

@@ -109,7 +109,7 @@ def correct(
             if not answer_again and not origins[code].keeps_answers:
                 raise InputError(
                     _(
-                        "The level, a figure, the evidence required or the partner required has changed in "
+                        "The level, a figure, the required evidence or the required type of partner has changed in "
                         "clause %(code)s. Select “Answer again”.",
                         code=code,
                     )
@@ -130,7 +130,9 @@ def _list_claims(
                 _("%(code)s: the earlier edition has no clause %(was)s. Check the number.", code=code, was=was)
             )
         if claimed.setdefault(was, code) != code:
-            raise InputError(_("Only one clause can take the place of %(was)s. Leave the other one empty.", was=was))
+            raise InputError(
+                _("Only one clause can replace clause %(was)s. Leave the field empty for the other clause.", was=was)
+            )
     return claimed
 
 

@@ -190,7 +190,11 @@ def _check_outline(outline: Sequence[Paragraph]) -> dict[str, Any] | None:
 
 def _too_long_with_leads() -> dict[str, Any]:
     return _refusal(
-        1, _("The text is too long when each lead-in is repeated for every point under it. Split the text.")
+        1,
+        _(
+            "The text is too long because Govern repeats the opening words of a list for each point in it. "
+            "Split the text into parts."
+        ),
     )
 
 
@@ -286,11 +290,15 @@ def _notation_refusals(outline: Sequence[Paragraph]) -> Iterator[dict[str, Any]]
         if clause is None:
             # "C-07 Rooms are cleaned", among clauses of the series "C-", was meant to be one too.
             if like_code and like_code["series"] in series_in_use and not paragraph.rank:
-                yield _refusal(paragraph.line, _("%(code)s needs MUST, SHOULD or MAY after its code.", code=code))
+                yield _refusal(
+                    paragraph.line, _("The code %(code)s must be followed by MUST, SHOULD or MAY.", code=code)
+                )
             continue
         first_line = first_lines.setdefault(code, paragraph.line)
         if first_line != paragraph.line:
-            yield _refusal(paragraph.line, _("%(code)s is already on line %(line)s.", code=code, line=first_line))
+            yield _refusal(
+                paragraph.line, _("The code %(code)s is already used on line %(line)s.", code=code, line=first_line)
+            )
         if like_code and not clause.written:
             # Sources that were understood are no longer among the words, so a bracket that is left is a misspelt one.
             for source in _SOURCE.finditer(clause.words):

@@ -66,14 +66,16 @@ def _get_waiting(key: str) -> Proposal:
     db.session.get(LastCheck, 1, with_for_update=True)  # two answers at once wait for each other
     proposal, _accepted = list_proposals()
     if proposal is None or proposal.key != key:
-        raise RuleBrokenError(_("That proposal has been answered or replaced."))
+        raise RuleBrokenError(_("This proposal has already been dealt with or replaced."))
     return proposal
 
 
 def _get_to_answer(actor: Actor, key: str) -> Proposal:
     proposal = _get_waiting(key)
     if not describe_acceptance(proposal).may_agree(actor):
-        raise RuleBrokenError(_("An auditor or a chair from outside the secretariat must respond to this."))
+        raise RuleBrokenError(
+            _("Only an auditor or a chair from outside the secretariat can respond to this proposal.")
+        )
     return proposal
 
 
@@ -82,7 +84,9 @@ def _get_found(fault_ids: Collection[str]) -> list[RowFault]:
     result = find_last_check()
     acceptable = result.acceptable if result else {}
     if not fault_ids or not acceptable.keys() >= set(fault_ids):
-        raise RuleBrokenError(_("The records have changed since that check. Check again, and accept the new findings."))
+        raise RuleBrokenError(
+            _("The records have changed since the check was run. Run the check again, then accept the new findings.")
+        )
     return [fault for fault_id, fault in acceptable.items() if fault_id in fault_ids]
 
 

@@ -22,7 +22,10 @@ def set_recovery_key(actor: Actor, *, shown: str, typed: str) -> None:
     public = public_half(typed)
     if public != public_half(shown):
         raise InputError(
-            _("This does not match the key on this page. Save the key shown, then paste it from where you saved it.")
+            _(
+                "The key you entered does not match the one on this page. "
+                "Save the key shown, then paste it from where you saved it."
+            )
         )
     earlier = find_recovery_key()
     if earlier is not None and earlier.public == public:  # the form was sent twice

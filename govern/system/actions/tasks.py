@@ -25,7 +25,9 @@ def ask_for(kind: TaskKind) -> None:
         get_key_for_download()
     if kind is TaskKind.BACKUP and awaits_confirmation():
         # It may be a trial, whose backups must not push out those of the original.
-        raise RuleBrokenError(_("This is a restored copy. First go to Home and confirm that it replaces the original."))
+        raise RuleBrokenError(
+            _("This is a restored copy. First go to the home page and confirm that it replaces the original.")
+        )
     fresh = {"asked_at": clock.now(), "step": Step.WAITING, "percent": 0, "ended_at": None, "fault": ""}
     statement = database.upsert_into(SystemTask).values(kind=kind, **fresh)
     has_ended = SystemTask.ended_at.is_not(None)

@@ -57,6 +57,6 @@ def get_overseers() -> list[User]:
     overseers = list_overseers()
     if not overseers:
         raise RuleBrokenError(
-            _("This needs an auditor or a chair from outside the secretariat. Appoint one under People.")
+            _("This step needs an auditor or chair who is not in the secretariat. Appoint one on the People page.")
         )
     return overseers

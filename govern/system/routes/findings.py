@@ -26,7 +26,7 @@ def propose() -> Response:
     def act() -> None:
         actions.propose(actor(), form.findings.data or [], text_value(form.reason))
 
-    if submitted(form, act, _("Proposed. An auditor or a chair must agree.")):
+    if submitted(form, act, _("The proposal has been submitted. An auditor or a chair must agree to it.")):
         return redirect(url_for(".index"), code=303)
     return page("system/propose.html", form=form, has_any=bool(acceptable))
 
@@ -36,7 +36,11 @@ def propose() -> Response:
 def accept() -> Response:
     form = PlainForm()
     key = request.form.get("proposal", "")
-    if submitted(form, lambda: actions.accept(actor(), key), _("Accepted. The records are being checked again.")):
+    if submitted(
+        form,
+        lambda: actions.accept(actor(), key),
+        _("The errors have been accepted. The records are being checked again."),
+    ):
         return redirect(url_for(".index"), code=303)
     return show_system(form)
 
@@ -46,7 +50,9 @@ def accept() -> Response:
 def refuse() -> Response:
     form = PlainForm()
     key = request.form.get("proposal", "")
-    if submitted(form, lambda: actions.refuse(actor(), key), _("Refused. The errors remain unresolved.")):
+    if submitted(
+        form, lambda: actions.refuse(actor(), key), _("The proposal has been refused. The errors remain unresolved.")
+    ):
         return redirect(url_for(".index"), code=303)
     return show_system(form)
 

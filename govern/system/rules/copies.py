@@ -39,4 +39,6 @@ def copy_sign(copies: Copies, now: datetime) -> Sign:
         )
     else:
         return Sign(OK, "copy", _("A backup was downloaded on %(time)s.", time=copies.downloaded_at))
-    return Sign(WARN, "copy", _("%(found)s The secretariat can download one under Settings > System.", found=found))
+    return Sign(
+        WARN, "copy", _("%(found)s The secretariat can download a backup under Settings > System.", found=found)
+    )

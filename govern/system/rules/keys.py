@@ -10,8 +10,8 @@ from govern.kernel.messages import gettext as _
 PROBATION = timedelta(days=14)
 """The secretariat appoints people, and could appoint a straw man. Others get this long to notice."""
 SEALED = _(
-    "A secret vote has sealed ballots, which must not leave the server. The download will be "
-    "available once they have been opened."
+    "The server holds sealed ballots from a secret vote, and they must not leave it. "
+    "You can download a backup once the ballots have been opened."
 )
 
 

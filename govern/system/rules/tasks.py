@@ -28,7 +28,7 @@ STEP_NAMES = {
     Step.WAITING: _("Waiting to start"),
     Step.COPYING: _("Copying the database"),
     Step.CHECKING: _("Checking the records"),
-    Step.WRITING: _("Writing the file"),
+    Step.WRITING: _("Creating the file"),
     Step.ENCRYPTING: _("Encrypting the file"),
 }
 _PERCENT_AT_START = {Step.WAITING: 0, Step.COPYING: 5, Step.CHECKING: 15, Step.WRITING: 80, Step.ENCRYPTING: 95}

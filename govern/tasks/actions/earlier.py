@@ -39,7 +39,7 @@ def remove_earlier_tasks(actor: Actor, task_ids: Collection[int]) -> None:
     in_use = select(Task.title).where(Task.id.in_(task_ids), or_(has_history, has_papers)).order_by(Task.id)
     if titles := db.session.scalars(in_use.limit(5)).all():
         raise RuleBrokenError(
-            _("You cannot undo this import, because the following have been used since: %(what)s.", what=titles)
+            _("You cannot undo this import, because the following records have since been used: %(what)s.", what=titles)
         )
     for event in db.session.scalars(select(TaskEvent).where(TaskEvent.task_id.in_(task_ids))).all():
         db.session.delete(event)

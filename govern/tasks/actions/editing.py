@@ -65,7 +65,7 @@ def editable_fields_of(task: Task) -> TaskEdit:
 def edit_task(actor: Actor, task: Task, edited: TaskEdit, *, onward: bool = False, aim: Aim | None = None) -> None:
     """Change a task with its parts and tell its owners. ``onward``: also the later occurrences of its series."""
     if not may_manage_task(actor, task):
-        raise NotAllowedError(_("Only the secretariat, or the chair of its body, can do this."))
+        raise NotAllowedError(_("Only the secretariat or the chair of the body responsible for this task can do this."))
     check_not_barred(actor, task)
     lock_task(task)
     check_title(edited.title)

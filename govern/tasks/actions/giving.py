@@ -76,7 +76,7 @@ def check_share(task: Task, share: Share) -> None:
     """Refuse to name somebody who does not answer for the owner, or who may not read the task of its body."""
     if share.person_id not in {person.id for person in list_people_of(share.owner, today_here())}:
         raise RuleBrokenError(
-            _("This person does not represent the task's owner. Choose somebody who does, or choose nobody.")
+            _("This person does not represent the task's owner. Choose somebody who does, or leave the field empty.")
         )
     if is_barred(share, task):
         raise RuleBrokenError(_("This person has a conflict of interest in this matter. Choose somebody else."))
@@ -84,7 +84,7 @@ def check_share(task: Task, share: Share) -> None:
 
 def begin_series(task: Task, months: int) -> None:
     if task.outsider:
-        raise RuleBrokenError(_("A task for somebody who is not in Govern cannot repeat."))
+        raise RuleBrokenError(_("A task cannot repeat if it is for somebody who is not a Govern user."))
     series = TaskSeries(
         title=task.title,
         detail=task.detail,

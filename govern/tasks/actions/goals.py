@@ -78,7 +78,7 @@ def _quote_measurement(key: str) -> str:
     with translated_for():
         sentence = str(list_measurements().get(key, ""))
     if not sentence:
-        raise RuleBrokenError(_("That result is no longer shown. Choose another, or describe what you measured."))
+        raise RuleBrokenError(_("That result is no longer available. Choose another, or describe what you measured."))
     return sentence
 
 

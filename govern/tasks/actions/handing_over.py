@@ -31,13 +31,15 @@ def list_named_tasks(actor: Actor, user: User) -> Iterator[Belonging]:
     if not actor.is_staff:
         statement = statement.where(Task.member_id == (actor.member_id or 0))
     for task in db.session.scalars(statement.where(is_readable_by(actor)).order_by(Task.id)).all():
-        detail = _("If no successor can take it over, the task stays with its owner.")
+        detail = _("If there is no successor to take the task over, it will stay with its owner.")
         if is_part_for_seat(task):
             detail = _("This is their part of a shared task. It will be cancelled.")
         elif is_personal(task) and task.parent_id is not None:
-            detail = _("Their part of a shared task. It stays open until somebody cancels it or marks it as done.")
+            detail = _(
+                "This is their part of a shared task. It will stay open until somebody cancels it or marks it as done."
+            )
         elif is_personal(task):
-            detail = _("If no successor can take it over, the task stays open until you reassign it.")
+            detail = _("If there is no successor to take the task over, it will stay open until you reassign it.")
         yield Belonging(
             key=f"task:{task.id}",
             label=_("Task: %(title)s", title=task.title),
@@ -51,7 +53,7 @@ def list_named_tasks(actor: Actor, user: User) -> Iterator[Belonging]:
 
 def _pass_on(actor: Actor, task: Task, leaver: User, successor_id: int | None) -> bool:
     lock_task(task)
-    note = _("%(name)s leaves", name=leaver.name)
+    note = _("Departure of %(name)s", name=leaver.name)
     if is_part_for_seat(task):
         drop_task(actor, task, reason=note)
         return False

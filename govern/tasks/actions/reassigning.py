@@ -58,14 +58,14 @@ def reassign_task(  # noqa: PLR0913 - what changes with the owner
 
 def _check_reassigning(actor: Actor, task: Task, share: Share) -> None:
     if not may_manage_task(actor, task):
-        raise NotAllowedError(_("Only the secretariat, or the chair of its body, can do this."))
+        raise NotAllowedError(_("Only the secretariat or the chair of the body responsible for this task can do this."))
     check_giving(actor, share.owner, ONCE)
     if not may_change_hands(task, share):
         raise RuleBrokenError(_("A shared task cannot be reassigned. Cancel it and assign a new one."))
     leaves_member = task.member_id is not None and share.owner != owner_of(task)
     if leaves_member and list_versions("task", task.id):
         raise RuleBrokenError(
-            _("This task has documents that another owner must not read. Cancel it and assign a new one.")
+            _("A new owner would not be allowed to read this task's documents. Cancel the task and assign a new one.")
         )
     if share.person_id is not None:
         check_share(task, share)

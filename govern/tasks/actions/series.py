@@ -58,7 +58,7 @@ def _follow_owner(series: TaskSeries, today: date) -> None:
             series.member_id = member_id
         else:
             last = get_occurrence(series, series.last_number)
-            if event := end_series(SYSTEM, last, _("Its owner has left the cluster.")):
+            if event := end_series(SYSTEM, last, _("The task's owner has left the cluster.")):
                 letters.tell_givers(SYSTEM, last, event, letters.STOPPED)
             return
     # Only at a member do colleagues stand in. Elsewhere the name stays, so that the giver is asked who takes over.
@@ -102,7 +102,7 @@ def _give_next(series: TaskSeries, today: date) -> Task:
 def stop_series(actor: Actor, task: Task) -> None:
     """Stop a task repeating. The occurrences whose day has come stay as they are."""
     if not may_manage_task(actor, task):
-        raise NotAllowedError(_("Only the secretariat, or the chair of its body, can do this."))
+        raise NotAllowedError(_("Only the secretariat or the chair of the body responsible for this task can do this."))
     check_not_barred(actor, task)
     series = find_running_series(task)
     if series is None:

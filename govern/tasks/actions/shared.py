@@ -29,7 +29,7 @@ from govern.tasks.rules import (
 def remind_the_rest(actor: Actor, task: Task) -> list[Task]:
     """Email the owners of a shared task who have not finished, at most once a day, and return their parts."""
     if not may_manage_task(actor, task):
-        raise NotAllowedError(_("Only the secretariat, or the chair of its body, can do this."))
+        raise NotAllowedError(_("Only the secretariat or the chair of the body responsible for this task can do this."))
     check_not_barred(actor, task)
     lock_task(task)
     today = today_here()
@@ -37,7 +37,7 @@ def remind_the_rest(actor: Actor, task: Task) -> list[Task]:
     if not parts:
         raise RuleBrokenError(_("There is nobody left to remind."))
     if task.reminded_on == today:
-        raise RuleBrokenError(_("They have already been reminded today. You can remind them again tomorrow."))
+        raise RuleBrokenError(_("A reminder has already been sent today. You can send another one tomorrow."))
     task.reminded_on = today
     for part in parts:
         announce_task(part)
@@ -53,13 +53,13 @@ def remind_the_rest(actor: Actor, task: Task) -> list[Task]:
 def give_to_unasked(actor: Actor, task: Task) -> list[Task]:
     """Give a shared task to those of its circle who have no part, and return their parts. One that was done reopens."""
     if not may_manage_task(actor, task):
-        raise NotAllowedError(_("Only the secretariat, or the chair of its body, can do this."))
+        raise NotAllowedError(_("Only the secretariat or the chair of the body responsible for this task can do this."))
     check_not_barred(actor, task)
     lock_task(task)
     today = today_here()
     shares = list_unasked(task, today)
     if not shares:
-        raise RuleBrokenError(_("The task has changed, so this is no longer possible. Reload the page."))
+        raise RuleBrokenError(_("The task has changed, so this action is no longer possible. Reload the page."))
     add_history(actor, task, "widened")
     return give_parts(actor, task, shares, newcomer_due_on(task.due_on, today))
 
@@ -74,12 +74,12 @@ def release_leavers(today: date) -> None:
         if is_personal(part):
             circle = f"seats:{part.body_id}"
             share = Share(owner_of(part), part.person_id)
-            reason = _("This person no longer sits on the body.")
+            reason = _("This person is no longer on the governing body.")
         else:
             # A member that only changes its category keeps its part.
             circle = ALL_MEMBERS
             share = Share(owner_of(part))
-            reason = _("Its owner has left the cluster.")
+            reason = _("The task's owner has left the cluster.")
         if circle not in shares_of:
             shares_of[circle] = set(list_shares(circle, today))
         if share not in shares_of[circle]:

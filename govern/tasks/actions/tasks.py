@@ -289,7 +289,7 @@ def note_moved_goal(actor: Actor, task: Task, was_due_on: date | None) -> None:
 
 def describe_previous(task: Task) -> str:
     if task.due_on is None:
-        return _("Previously: %(title)s, by the next meeting.", title=task.title)
+        return _("Previously: %(title)s, due by the next meeting.", title=task.title)
     return _("Previously: %(title)s, due %(day)s.", title=task.title, day=task.due_on)
 
 

@@ -55,7 +55,7 @@ STOPPED = _l("Task no longer repeats: %(title)s")
 ASKED_LONGER = _l("More time requested: %(title)s")
 LONGER = _l("You have more time: %(title)s")
 NOT_LONGER = _l("Extension refused: %(title)s")
-COMMENT = _l("Comment on the task: %(title)s")
+COMMENT = _l("New comment on a task: %(title)s")
 QUESTIONED = _l("Is this task still needed? %(title)s")
 TO_JUDGE = _l("You will assess this goal: %(title)s")
 GOAL_CHANGED = _l("Goal changed: %(title)s")
@@ -63,7 +63,7 @@ MET = _l("Goal reached: %(title)s")
 MISSED = _l("Goal missed: %(title)s")
 CLOSED = _l("Goal closed: %(title)s")
 TAKEN_AWAY = _l("Task reassigned: %(title)s")
-TAKEN_OVER = _l("The secretariat has taken over: %(title)s")
+TAKEN_OVER = _l("Task taken over by the secretariat: %(title)s")
 PASSED_ON = _l("Repeating task passed to the successor: %(title)s")
 OF_ACTIONS: Mapping[TaskAction, LazyString] = {
     TaskAction.DECLINE: _l("Task declined: %(title)s"),
@@ -154,7 +154,8 @@ def _opening_for_stand_in(task: Task) -> str:
         return f"{task.title}. {why_unreached(task)}"
     return str(
         _(
-            "%(owner)s has a new task: %(title)s. You are getting this email because nobody represents this owner yet.",
+            "%(owner)s has a new task: %(title)s. You are getting this email because the task's owner does not have "
+            "a representative yet.",
             owner=_owner_name(task),
             title=task.title,
         )
@@ -164,8 +165,8 @@ def _opening_for_stand_in(task: Task) -> str:
 def why_unreached(task: Task) -> str:
     if task.person_id is not None and lacks_its_person(task):
         name = get_user(task.person_id).name
-        return str(_("This is for %(name)s, who has left or has not been invited yet.", name=name))
-    return str(_("Nobody represents the task's owner yet."))
+        return str(_("This task is for %(name)s, who has left or has not been invited yet.", name=name))
+    return str(_("The task's owner does not have a representative yet."))
 
 
 def informed_readers(task: Task) -> Readers:
@@ -238,7 +239,7 @@ def ask_judge(task: Task, goal: Goal) -> None:
                 to=reader.user.email,
                 subject=subject,
                 text=[subject, Facts([*_goal_facts(aim, reader), _due_fact(task)])],
-                button=(_("Say whether it has been reached"), _link_to_task(task, reader)),
+                button=(_("Say whether the goal has been reached"), _link_to_task(task, reader)),
                 user_id=reader.user.id,
             )
 
@@ -282,7 +283,7 @@ def mail_reminder(tasks: Sequence[tuple[Task, Reader]], today: date) -> None:
             items.append(Item(_title_for(task, reader), note=due, link=_link_to_task(task, reader)))
         opening = f"{subject}."
         if any(reader.stands_in for reader in readers):
-            opening += " " + _("Other owners get their own reminders, so their tasks are not counted here.")
+            opening += " " + _("This reminder does not cover tasks assigned to others. They get their own reminders.")
         invitation_notes = dict.fromkeys(_link_accepts(reader) for reader in invited)
         button = None
         if acting:
@@ -408,7 +409,7 @@ def _part_facts(task: Task) -> list[Fact]:
 def _due_note(task: Task) -> str:
     if task.due_on is None:
         return str(_("By the next meeting"))
-    return str(_("Due at the end of %(day)s.", day=shown(task.due_on)))
+    return str(_("Due by the end of %(day)s.", day=shown(task.due_on)))
 
 
 def _due_fact(task: Task) -> Fact:

@@ -72,7 +72,7 @@ def list_budget_lines(named: Collection[str], years: Collection[int] = ()) -> di
 def describe_aim(aim: Aim) -> list[tuple[str, str]]:
     """Return (name, value) of what a goal leads with, on its page and in emails. A value may be empty."""
     return [
-        (_("Measured by"), aim.measure),
+        (_("How it is measured"), aim.measure),
         (_("Target"), aim.target),
         (_("Assessor"), name_of(aim.judge) or _("Secretariat")),
         (_("Budget line"), list_budget_lines([aim.budget_line]).get(aim.budget_line, "")),

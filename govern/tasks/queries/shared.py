@@ -59,7 +59,7 @@ def list_circles(day: date) -> list[tuple[str, str]]:
     circles: list[tuple[str, str]] = [(ALL_MEMBERS, _("All members"))]
     for row in sorted(db.session.execute(categories.union_all(bodies)), key=lambda row: (row.kind, fold(row.name))):
         if row.kind == "category":
-            name = _("Every member in %(name)s", name=row.name)
+            name = _("Every member in the category %(name)s", name=row.name)
         else:
             name = _("Everybody in %(name)s", name=row.name)
         circles.append((f"{row.kind}:{row.id}", name))

@@ -11,7 +11,7 @@ from govern.tasks.rules import state_words
 
 def who_does_it(row: Row[*tuple[Any, ...]]) -> str:
     if row.taken_over:
-        return _("Secretariat, for %(owner)s", owner=row.owner)
+        return _("Secretariat, on behalf of %(owner)s", owner=row.owner)
     if row.person_left:
         return _("%(name)s (has left)", name=row.person)
     if row.person and row.Task.member_id:

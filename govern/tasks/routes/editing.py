@@ -192,8 +192,8 @@ def _remind(task: Task) -> str:
 def nobody_acts(owners: int) -> str:
     return str(
         ngettext(
-            "%(num)s owner has no representative. Invite somebody.",
-            "%(num)s owners have no representative. Invite somebody.",
+            "%(num)s task owner has no representative. Invite somebody to represent them.",
+            "%(num)s task owners have no representative. Invite somebody to represent each of them.",
             owners,
         )
     )

@@ -105,14 +105,14 @@ def _group(rows: Sequence[Any], wanted: TaskFilter, today: date) -> dict[TaskHea
 def export() -> Response:
     today = today_here()
     wanted = replace(task_filter(request.args, reader()), after=None, each_owner=True)
-    head = [_("Task"), _("From"), _("Owner"), _("Due"), _("State"), _("Person")]
+    head = [_("Task"), _("From"), _("Owner"), _("Due"), _("Status"), _("Person")]
     rows: list[list[Cell]] = []
     for row in list_tasks(reader(), wanted, today=today):
         task = row.Task
         owner = row.owner or _("Secretariat")
         person = row.person or ""
         if row.taken_over:
-            owner = _("Secretariat, for %(owner)s", owner=row.owner)
+            owner = _("Secretariat, on behalf of %(owner)s", owner=row.owner)
             person = ""
         elif row.person_left:
             person = _("%(name)s (has left)", name=person)
@@ -140,7 +140,10 @@ def _say_given(task: Task) -> None:
         flash_message(why_unreached(task), kind="warn")
         return
     if reaches_nobody(task):
-        flash_message(_("The task has been assigned, but nobody represents its owner. Invite somebody."), kind="warn")
+        flash_message(
+            _("The task has been assigned, but its owner has no representative. Invite somebody to represent them."),
+            kind="warn",
+        )
         return
     flash_message(_("Task assigned"))
     if task.circle and (unreached := count_unreached(list_parts([task.id]))):

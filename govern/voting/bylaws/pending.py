@@ -18,7 +18,7 @@ DOUBTED_RULES = PendingKind(name="rules", menu_entry="votes", icon="scale", acti
 
 def _list_bodies(_actor: Actor, today: date) -> Iterator[PendingItem]:
     for body in dict.fromkeys(doubt.rule.body for doubt in list_doubts(today)):
-        headline = _("Do the voting rules match your statutes? %(body)s", body=body.name)
+        headline = _("%(body)s: do the voting rules match your statutes?", body=body.name)
         yield PendingItem(DOUBTED_RULES, headline, link_to("bylaws.check", body_id=body.id))
 
 

@@ -77,7 +77,7 @@ class DistanceForm(EditForm):
 class WindowForm(EditForm):
     last_day = DayToCome(_l("Last day for comments"), validators=[Optional()])
     grace_days = IntegerField(
-        _l("Extra days for departments"),
+        _l("Extra days for departments to comment"),
         validators=[InputRequired(_l("Enter a number, or 0 for none.")), NumberRange(0, MOST_GRACE)],
         default=0,
     )

@@ -25,7 +25,7 @@ COMMENT_ANSWERED = PendingKind(
     icon="message-square",
     action=_("Read the answer"),
     headline_for_many=lambda num: ngettext(
-        "Answers to your comments on %(num)s text", "Answers to your comments on %(num)s texts", num
+        "Answers to your comments on %(num)s draft", "Answers to your comments on %(num)s drafts", num
     ),
     personal=True,
 )
@@ -35,7 +35,7 @@ COMMENTS = PendingKind(
     icon="message-square",
     action=_("Answer"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s text has comments to answer", "%(num)s texts have comments to answer", num
+        "%(num)s draft has unanswered comments", "%(num)s drafts have unanswered comments", num
     ),
 )
 AMENDMENTS = PendingKind(
@@ -44,7 +44,7 @@ AMENDMENTS = PendingKind(
     icon="git-compare",
     action=_("See amendments"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s text has amendments awaiting a decision", "%(num)s texts have amendments awaiting a decision", num
+        "%(num)s draft has amendments awaiting a decision", "%(num)s drafts have amendments awaiting a decision", num
     ),
 )
 CONSULTATION = PendingKind(
@@ -52,7 +52,7 @@ CONSULTATION = PendingKind(
     menu_entry="votes",
     icon="message-square",
     action=_("Read the full text"),
-    headline_for_many=lambda num: ngettext("%(num)s text to comment on", "%(num)s texts to comment on", num),
+    headline_for_many=lambda num: ngettext("%(num)s draft to comment on", "%(num)s drafts to comment on", num),
 )
 
 
@@ -68,7 +68,7 @@ def _answers_to_own_comments(actor: Actor) -> Iterator[PendingItem]:
     for vote in fetch_rows(_select_answered(), user_id=actor.user_id):
         yield PendingItem(
             COMMENT_ANSWERED,
-            headline=_("Answer to your comment: %(title)s", title=vote.title),
+            headline=_("Response to your comment: %(title)s", title=vote.title),
             link=link_to("discussion.index", vote_id=vote.id),
         )
 
@@ -93,7 +93,7 @@ def _open_comments_and_amendments() -> Iterator[PendingItem]:
     for vote in fetch_rows(_select_in_discussion()):
         link = link_to("discussion.index", vote_id=vote.id)
         if vote.has_open_comments:
-            headline = _("Answer the comments: %(title)s", title=vote.title)
+            headline = _("Respond to the comments: %(title)s", title=vote.title)
             yield PendingItem(COMMENTS, headline, link, due_at=vote.expires_at)
         if vote.has_open_amendments:
             headline = _("Amendments awaiting a decision: %(title)s", title=vote.title)

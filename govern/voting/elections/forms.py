@@ -35,7 +35,7 @@ SPARE_ROWS = 3
 OPTION_KINDS = {
     OptionKind.PERSONS: _l("Candidates for seats"),
     OptionKind.PROPOSALS: _l("One of several proposals"),
-    OptionKind.PROJECTS: _l("Projects within a budget"),
+    OptionKind.PROJECTS: _l("Projects to fund from a budget"),
 }
 LONGEST_DETAIL = 2000
 RESERVE = "reserve_"
@@ -75,9 +75,11 @@ class ContestForm(EditForm):
         validators=[Required()],
     )
     seats = IntegerField(_l("Seats"), validators=[Required()], default=1)
-    most = IntegerField(_l("Maximum marks or preferences per ballot"), validators=[Optional()])
-    marks_as_seats = BooleanField(_l("With approval voting, allow only as many marks as there are seats"), default=True)
-    top = IntegerField(_l("Highest score"), validators=[Optional()], default=5)
+    most = IntegerField(_l("Maximum number of options a voter can mark or rank"), validators=[Optional()])
+    marks_as_seats = BooleanField(
+        _l("For approval voting, limit each voter to as many choices as there are seats"), default=True
+    )
+    top = IntegerField(_l("Maximum score"), validators=[Optional()], default=5)
     electorate = SelectField(_l("Voters"))
     body = SelectField(_l("Office or seats to fill"))
     budget = StringField(_l("Budget"))
@@ -85,13 +87,11 @@ class ContestForm(EditForm):
         _l("Order on the ballot"),
         choices=[
             SelectChoice(Order.FIXED.value, _l("As entered below")),
-            SelectChoice(Order.RANDOM.value, _l("By lot, the same for everybody")),
+            SelectChoice(Order.RANDOM.value, _l("Drawn by lot (same order for all voters)")),
         ],
         default=Order.FIXED.value,
     )
-    public_input = StringField(
-        _l("Public input: words or numbers used to draw lots"), validators=[Length(max=LONGEST_TITLE)]
-    )
+    public_input = StringField(_l("Public words or numbers used to draw lots"), validators=[Length(max=LONGEST_TITLE)])
     options: FieldList[Any]
 
     @property
@@ -147,7 +147,7 @@ def _read_option(
     """Return the option in a row of the form, and add to ``faults`` what is wrong with it."""
     user_id = next((key for key in people if str(key) == row.person.data), None)
     if row.person.data and user_id is None:
-        faults.append(_("Option %(row)s: there is no such account.", row=number))
+        faults.append(_("Option %(row)s: the person you chose does not have an account.", row=number))
     detail = row.detail.data or ""
     sponsor = row.sponsor.data or ""
     if max(len(detail), len(sponsor)) > LONGEST_DETAIL:
@@ -203,7 +203,7 @@ def contest_form(  # noqa: PLR0913 - what the lists of the form offer
         # No other method can choose projects within a budget.
         form.method.data = Method.EQUAL_SHARES.value
     form.profile.choices = choices_to_pick(_l("Choose a rule"), profiles)
-    form.electorate.choices = _choices(_l("Everybody who can vote under the rule"), colleges)
+    form.electorate.choices = _choices(_l("Everybody eligible under the voting rule"), colleges)
     form.body.choices = _choices(_l("Not for a seat on a governing body"), bodies)
     accounts = [(str(user_id), name) for user_id, name in people.items()]
     for row in form.options.entries:

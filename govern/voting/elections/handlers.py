@@ -124,8 +124,8 @@ def check_room(vote: Vote, planned: Opening) -> None:
     if not is_added_up(planned.asked.frozen):
         raise RuleBrokenError(
             _(
-                "You cannot enter totals for a vote that uses ranks, points or votes weighted by dues. Ask "
-                "people to vote on their phones instead."
+                "You cannot enter totals when voters rank or score the options, or when votes are weighted by dues. "
+                "Ask people to vote on their phones instead."
             )
         )
 
@@ -161,7 +161,10 @@ def check_seats(vote: Vote, planned: Opening) -> None:
         same_candidate = any(is_same_person(*pair) for pair in product(detail.standing, other.standing))
         if same_office or same_candidate:
             raise RuleBrokenError(
-                _("“%(title)s” concerns the same office or candidate. Declare its result first.", title=title)
+                _(
+                    "The election “%(title)s” involves the same office or candidate. Declare its result first.",
+                    title=title,
+                )
             )
     if not others:
         return
@@ -169,8 +172,8 @@ def check_seats(vote: Vote, planned: Opening) -> None:
     if name := find_overdrawn([(each.contest.seats, each.list_limits()) for each in contests]):
         raise RuleBrokenError(
             _(
-                "%(name)s could win more seats than one organisation may hold. First declare the results "
-                "of: %(titles)s.",
+                "%(name)s could win more seats than one organisation is allowed to hold. "
+                "Declare the results of these elections first: %(titles)s.",
                 name=name,
                 titles=[title for title, _other in others],
             )
@@ -189,8 +192,8 @@ def _check_office(detail: ContestDetail, office: Seat) -> None:
         appointment = bench.tenures_in(office)[-1].appointment
         raise RuleBrokenError(
             _(
-                "%(name)s is due to take the seat %(seat)s on %(day)s. If that is wrong, end that "
-                "appointment under People first.",
+                "%(name)s is due to take up the seat “%(seat)s” on %(day)s. "
+                "If that is wrong, end that appointment under People first.",
                 name=appointment.user.name,
                 seat=office.label,
                 day=appointment.valid_from,
@@ -214,5 +217,5 @@ def check_key_holders(vote: Vote, planned: Opening) -> None:
     ]
     if holders and all(are_candidates):
         raise RuleBrokenError(
-            _("Only candidates hold the key to this election. Choose a key holder who is not a candidate.")
+            _("All the key holders for this election are candidates. Choose a key holder who is not a candidate.")
         )

@@ -41,7 +41,7 @@ SEATS_TO_ASSIGN = PendingKind(
     icon="user-plus",
     action=_("Assign the seats"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s election has seats to assign", "%(num)s elections have seats to assign", num
+        "Seats need to be assigned for %(num)s election", "Seats need to be assigned for %(num)s elections", num
     ),
 )
 
@@ -80,7 +80,7 @@ def _select_nominations() -> Select[*tuple[Any, ...]]:
 
 def _seats_to_assign(today: date) -> Iterator[PendingItem]:
     for election in fetch_rows(_select_unseated(today)):
-        headline = _("Those elected have not been assigned seats yet: %(title)s", title=election.title)
+        headline = _("The winners have not been assigned seats yet: %(title)s", title=election.title)
         if election.is_declined:
             headline = _("A winner has declined the seat: %(title)s", title=election.title)
         yield PendingItem(

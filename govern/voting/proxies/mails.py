@@ -46,7 +46,8 @@ def mail_answer_to_member(proxy: Proxy) -> None:
 def write_request(proxy: Proxy, member: str) -> mails.Letter:
     """Write the email that asks the holder to accept or decline."""
     text = _(
-        "%(member)s has asked you to vote as its proxy. You need to accept first. You will keep your own vote.",
+        "%(member)s has asked you to vote as its proxy. You need to accept the request first. "
+        "You can still cast your own vote.",
         member=member,
     )
     if proxy.meeting_id:

@@ -113,7 +113,7 @@ def check_document(document: str) -> str:
     if not reference:
         raise InputError(_("Enter the date of the document and where it is filed."))
     if len(reference) > LONGEST_DOCUMENT:
-        raise InputError(_("Shorten this to %(most)s characters.", most=LONGEST_DOCUMENT))
+        raise InputError(_("Shorten this to %(most)s characters or fewer.", most=LONGEST_DOCUMENT))
     return reference
 
 
@@ -130,8 +130,8 @@ def check_cap(cap: int, holder: str, carried: Sequence[str]) -> None:
     if len(carried) >= cap:
         raise RuleBrokenError(
             _(
-                "%(holder)s already holds a proxy for: %(names)s. The rule does not allow any more. "
-                "Choose somebody else.",
+                "%(holder)s already holds a proxy for %(names)s. The voting rule does not allow them to hold any "
+                "more. Choose somebody else.",
                 holder=holder,
                 names=carried,
             )
@@ -162,8 +162,8 @@ def check_principal(*, entitled: bool, recused: bool, reason: str, label: str) -
         )
     if not entitled:
         if reason:
-            raise RuleBrokenError(_("%(label)s cannot vote here. %(reason)s", label=label, reason=reason))
-        raise RuleBrokenError(_("%(label)s cannot vote here.", label=label))
+            raise RuleBrokenError(_("%(label)s cannot take part in this vote. %(reason)s", label=label, reason=reason))
+        raise RuleBrokenError(_("%(label)s cannot take part in this vote.", label=label))
 
 
 def check_not_recused(holder: str, *, recused: bool) -> None:

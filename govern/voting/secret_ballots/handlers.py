@@ -25,7 +25,7 @@ def check_secret(vote: Vote, planned: Opening) -> None:
     holders = list_holders(vote.id)
     if gone := [holder.user.name for holder in holders if not still_acts(holder.user_id, planned.day)]:
         raise RuleBrokenError(
-            _("Choose other key holders. These people no longer represent anybody: %(names)s.", names=gone)
+            _("Choose different key holders. These people are no longer representatives: %(names)s.", names=gone)
         )
     rules.check_ready(find_box(vote.id), [holder.user.name for holder in holders if holder.ready_at is None])
 

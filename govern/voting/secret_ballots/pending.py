@@ -32,7 +32,7 @@ SEALED_BALLOTS = PendingKind(
     icon="lock-open",
     action=_("Open the ballots"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s vote has ballots to open", "%(num)s votes have ballots to open", num
+        "Ballots need to be opened for %(num)s vote", "Ballots need to be opened for %(num)s votes", num
     ),
     personal=True,
 )

@@ -62,7 +62,7 @@ def check_ready(box: object | None, waiting: Sequence[str]) -> None:
         raise RuleBrokenError(_("This vote is secret. Choose the key holders first."))
     if waiting:
         raise RuleBrokenError(
-            _("Before this secret vote can open, a passphrase is needed from: %(names)s.", names=waiting)
+            _("Before this secret vote can open, these people must set a passphrase: %(names)s.", names=waiting)
         )
 
 

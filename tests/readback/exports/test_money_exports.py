@@ -102,7 +102,7 @@ def test_the_reports_of_the_books(staff):
     assert columns(sheets.pop("cash"), "account", "amount", "currency") == [("1000", "1600.00", "EUR")]
     assert columns(sheets.pop("account"), "booked on", "text", "debit", "credit") == [
         ("2026-11-20", "Write-off: 2026-0002", "1560.00", "0.00"),
-        ("2026-11-20", "Recovery: 2026-0002", "0.00", "600.00"),
+        ("2026-11-20", "Recovered after write-off: 2026-0002", "0.00", "600.00"),
     ]
     journal = columns(sheets.pop("journal"), "booked on", "source", "account", "member", "debit", "credit")
     assert [line for line in journal if line[0] == "2026-03-02"] == [
@@ -177,7 +177,7 @@ def test_the_annex_of_the_annual_accounts(staff):
     for said in (
         "2026 Fri 20 Nov 2026 EUR",
         "Clinic Aurora 810.00 Clinic Cascadia 3,060.00 Total 3,870.00",
-        "Recovery: 2026-0002",
+        "Recovered after write-off: 2026-0002",
     ):
         assert said in text
 
@@ -185,9 +185,12 @@ def test_the_annex_of_the_annual_accounts(staff):
 @pytest.mark.reads_back("pdf:overview/contribution.html")
 def test_what_each_member_contributed(staff):
     expected = {
-        1: "250.00 Charged, less credit notes 1,560.00 Paid 1,000.00 Owed EUR 810.00",
-        2: "0.00 Charged, less credit notes 1,560.00 Written off, less recoveries 960.00 Paid 600.00 Owed EUR 0.00",
-        3: "0.00 Merger 1,560.00 Charged, less credit notes 1,500.00 Paid 0.00 Owed EUR 3,060.00",
+        1: "250.00 Total charged, minus credit notes 1,560.00 Paid 1,000.00 Owed EUR 810.00",
+        2: (
+            "0.00 Total charged, minus credit notes 1,560.00 Written off, less recoveries 960.00 Paid 600.00 Owed "
+            "EUR 0.00"
+        ),
+        3: "0.00 Merger 1,560.00 Total charged, minus credit notes 1,500.00 Paid 0.00 Owed EUR 3,060.00",
     }
     for key, sums in expected.items():
         text = pdf_text(staff.get(f"/members/{key}/contribution/pdf").data)

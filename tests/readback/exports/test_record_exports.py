@@ -111,8 +111,8 @@ def test_votes_decisions_tasks_and_complaints(staff):
     )
     findings = {goal.task_id: "Reached" if goal.met else "Missed" for goal in every(Goal, Goal.met.is_not(None))}
     assert findings
-    finished = [row for row in rows if row["State"] in {"Done", "Reached", "Missed"}]
-    assert sorted(columns(finished, "Task", "State")) == sorted(
+    finished = [row for row in rows if row["Status"] in {"Done", "Reached", "Missed"}]
+    assert sorted(columns(finished, "Task", "Status")) == sorted(
         (task.title, findings.get(task.id, "Done")) for task in every(Task, Task.state == "done")
     )
     rows = read_sheet(staff, "/cases/figures?file=csv", "/cases/figures?file=xlsx")

@@ -99,7 +99,7 @@ def test_a_write_off_and_a_deferral_and_taking_each_back(hotels):
     mail.says("You owe EUR 600.00 in total.")
 
     address = f"/dues/movements/{last_movement()}/reverse"
-    assert "The member's voting rights will then be suspended" in text_in(staff.get(address), "effect")
+    assert "The member will then have been in arrears for too long" in text_in(staff.get(address), "effect")
     confirm(staff, address)
     mail = the_notice(aurora)
     assert (mail.subject, mail.outcomes) == ("The deferral of EUR 600.00 has been withdrawn", [SUSPENDED])
@@ -120,12 +120,12 @@ def test_a_credit_note_is_sent_at_once_and_is_the_notice(hotels):
     mail = the_notice(aurora)
     assert (mail.subject, mail.outcomes) == ("Credit note 2026-0003: EUR 350.00", [BACK])
     assert list(mail.files) == ["credit-note-2026-0003.pdf"]
-    mail.says("reduces invoice 2026-0001 by EUR 350.00: As agreed", "EUR 50.00 was paid in advance")
+    mail.says("reduces invoice 2026-0001 by EUR 350.00: As agreed", "EUR 50.00 has been paid in advance")
     assert aurora.email in text_in(staff.get("/dues/invoices/3"), "facts")
     confirm(staff, "/dues/invoices/3/send")
     assert the_notice(aurora).outcomes == []
 
-    assert "The member's voting rights will then be suspended" in text_in(
+    assert "The member will then have been in arrears for too long" in text_in(
         staff.get("/dues/invoices/3/cancel"), "effect"
     )
     confirm(staff, "/dues/invoices/3/cancel")
@@ -150,7 +150,7 @@ def test_a_failed_debit_is_told_once(hotels, go_to, how):
     if how == "in the ledger":
         address = f"/dues/payments/{debit.payment_id}/return"
     staff = secretariat()
-    assert "notified by email. The member's voting rights will then be suspended" in text_in(
+    assert "notified by email. The member will then have been in arrears for too long" in text_in(
         staff.get(address), "effect"
     )
     confirm(staff, address, on=day.isoformat(), reason="AM04", returned="y", charges="3.50", pass_on="y")
@@ -207,7 +207,7 @@ def test_a_merger_that_costs_the_successor_its_vote(hotels):
     confirm(staff, f"/members/{borealis.id}/leaving", how="merged", into=aurora.id, document="Deed")
     mailbox = Mailbox()
     (left,) = mailbox.take(to=borealis.email)
-    left.says("It is merging into Hotel Aurora, which takes over its debt or credit.")
+    left.says("The member is merging into Hotel Aurora, which will take over any debt or credit balance.")
     (mail,) = mailbox.take()
     assert (mail.to, mail.subject) == (aurora.email, "You are taking over a debt of EUR 1,000.00 from Hotel Borealis")
     assert mail.outcomes == [SUSPENDED]
@@ -225,7 +225,7 @@ def test_a_merger_to_come_is_told_as_such(hotels):
     merge_member(SYSTEM, borealis.member, aurora.member, on=date(2026, 7, 1), reason="One owner", document="Deed")
     mail = Mailbox().one("account-notice")
     assert mail.outcomes == ["Voting rights for Hotel Aurora will be suspended on Wed 1 Jul 2026"]
-    mail.says("This is how your account will stand on Wed 1 Jul 2026")
+    mail.says("Unless you pay before Wed 1 Jul 2026, this will be the status of your account")
 
 
 def test_a_member_that_has_merged_reads_nothing_of_its_successor(hotels):
@@ -246,8 +246,8 @@ def test_a_member_that_has_merged_reads_nothing_of_its_successor(hotels):
     own = borealis.browser()
     dues = own.get("/dues/mine")
     invoice = own.get("/dues/invoices/2")
-    assert "Hotel Aurora has taken over what Hotel Borealis owed." in text_in(dues, "merged")
-    assert "Taken over" in text_in(dues, "invoices")
+    assert "Hotel Aurora has taken over the debts of Hotel Borealis." in text_in(dues, "merged")
+    assert "Transferred to successor" in text_in(dues, "invoices")
     assert (has(invoice, "moved"), has(invoice, "pay")) == (True, False)
     for page in (dues, invoice, own.get(f"/dues/statements/{borealis.id}")):
         for theirs_alone in ("234.00", "766.00", "days late", "days overdue"):

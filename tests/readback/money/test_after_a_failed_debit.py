@@ -72,7 +72,7 @@ def test_transfers_are_asked_for_from_a_failed_debit_until_the_next_one():
     bill()
     batch = collect()
     refuse_debit(SYSTEM, list_debits(batch)[0], on=ISSUED, reason="AC04 account closed")
-    sent(1).says("The invoice says that we will collect the amount. That no longer applies")
+    sent(1).says("The invoice says that we will collect the amount by direct debit. This no longer applies")
     aurora.pays(1000_00)
     assert (promises_a_debit(aurora), promises_a_debit(borealis)) == (False, True)
     withdraw_batch(SYSTEM, get_batch(1), on=ISSUED)
@@ -95,7 +95,7 @@ def test_a_reminder_encloses_its_fee_which_a_late_member_transfers(go_to):
     go_to(date(2026, 3, 20))
     send_in_worker({"run": ask_sending(SYSTEM).id})
     (mail,) = Mailbox().take()
-    mail.says("is EUR 5.00. It is on a separate invoice, 2026-0003. Pay it by Sun 19 Apr 2026.")
+    mail.says("is EUR 5.00 and is charged separately on invoice 2026-0003. Pay it by Sun 19 Apr 2026.")
     assert f"Pay into account {ACCOUNT}" in plain(mail.files["invoice-2026-0003.pdf"].decode())
     assert 3 not in [invoice.id for invoice in list_unsent(2026, today_here())]
     assert not promises_a_debit(aurora)
@@ -156,4 +156,6 @@ def test_a_batch_that_is_made_anew_says_that_it_replaces_the_notice():
     remake_batch(SYSTEM, get_batch(1))
     mail = Mailbox().one("debit", to=borealis.email)
     assert mail.subject == "New notice: EUR 1,000.00 will be collected on Mon 2 Mar 2026"
-    mail.says("This replaces our earlier notice for Mon 2 Mar 2026. It is not a second collection.")
+    mail.says(
+        "This replaces our earlier notice of the collection on Mon 2 Mar 2026. The money will not be collected twice."
+    )

@@ -82,7 +82,7 @@ def test_the_invoice_asks_for_what_is_open_whatever_has_happened(go_to):
 
     go_to(date(2026, 3, 10))
     aurora.pays(20_00)
-    assert asks(invoice, aurora, "800.00").facts["Due since"] == "Sat 28 Feb 2026"
+    assert asks(invoice, aurora, "800.00").facts["Was due on"] == "Sat 28 Feb 2026"
     cancel_invoice(SYSTEM, again(invoice), reason="Fewer rooms", on=today_here(), amount_minor=100_00)
     asks(invoice, aurora, "700.00")
     aurora.is_granted(ReliefKind.WRITE_OFF, amount_minor=100_00)
@@ -195,7 +195,7 @@ def test_nobody_is_asked_for_what_is_collected_until_the_debit_fails(go_to):
         "Reference": "RF3120260001",
     }
     asks(invoice, aurora, None).says(
-        "We will collect EUR 750.00 by direct debit on Tue 3 Mar 2026. Do not pay it yourself."
+        "We will collect EUR 750.00 by direct debit on Tue 3 Mar 2026. Do not make a separate payment."
     )
     assert not has(aurora.browser().get("/dues/mine"), "pay")
 
@@ -232,7 +232,7 @@ def test_a_reminder_asks_for_what_is_late_when_it_leaves(go_to):
     assert (mail.to, mail.subject) == (aurora.email, "Reminder: EUR 900.00 of your dues is overdue")
     assert mail.items == ["- Dues 2026, invoice 2026-0001, due on Sat 28 Feb 2026: EUR 900.00", "- Pay online"]
     assert (mail.facts["Amount"], mail.facts["Account"], mail.facts["Reference"]) == ("EUR 900.00", ACCOUNT, REFERENCE)
-    mail.says("To Hotel Aurora", "The fee for this reminder is EUR 5.00.")
+    mail.says("To Hotel Aurora", "The fee for this reminder is EUR 5.00")
     (enclosed,) = mail.files
     assert "2026-0003" in enclosed
 

@@ -78,7 +78,7 @@ def test_an_invoice_states_the_credit_of_its_day_and_asks_for_the_rest():
 
     content = staff.get("/dues/invoices/3/pdf").data
     says(content, "Credit note 2026-0003", "Hotel Aurora", "Credited EUR 120.00")
-    says(content, "Invoice 2026-0001 dated Sat 10 Jan 2026 is cancelled in part: Fewer rooms")
+    says(content, "Invoice 2026-0001 dated Sat 10 Jan 2026 is partly cancelled: Fewer rooms")
 
 
 def test_the_total_of_a_monthly_bill_names_the_first_instalment_and_nothing_asks_for_the_year():
@@ -87,7 +87,7 @@ def test_the_total_of_a_monthly_bill_names_the_first_instalment_and_nothing_asks
     bill()
     staff = secretariat()
     content = staff.get("/dues/invoices/1/pdf").data
-    says(content, "To pay in 11 instalments First instalment: EUR 30.00, due on Sun 15 Feb 2026")
+    says(content, "Payable in 11 instalments First instalment: EUR 30.00, due on Sun 15 Feb 2026")
     assert scanned(content) == []
     assert "https://pay.example.org/?sum=30.00&amp;" in staff.get("/dues/invoices/1/print").text
 
@@ -130,8 +130,8 @@ def test_an_issued_invoice_is_the_same_wherever_and_whenever_it_is_fetched(go_to
     name_order(SYSTEM, again(invoice), "PO 4712")
     content = aurora.browser().get("/dues/invoices/1/pdf").data
     added = (
-        "Added on Mon 12 Jan 2026: Purchase order PO 4711. "
-        "Added on Wed 14 Jan 2026: Purchase order PO 4712, instead of PO 4711. "
+        "Added on Mon 12 Jan 2026: Purchase order PO 4711. Added on Wed 14 Jan 2026: Purchase order PO 4712 "
+        "replaces PO 4711. "
     )
     says(content, added)
     assert pdf_text(content).replace(added, "") == pdf_text(first["pdf"])

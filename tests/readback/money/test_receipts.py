@@ -66,7 +66,7 @@ def test_a_typed_payment_and_the_bills_page_send_it_too(hotels, monkeypatch):
     assert sent == {aurora.email: ["receipt-2.pdf"], borealis.email: ["receipt-1.pdf"]}
 
 
-@pytest.mark.parametrize(("payer", "towards"), [("2026-0001", "Invoice 2026-0001"), ("M001", "account of member M001")])
+@pytest.mark.parametrize(("payer", "towards"), [("2026-0001", "Invoice 2026-0001"), ("M001", "Member account M001")])
 def test_a_receipt_without_a_reference_says_what_was_paid(hotels, payer, towards):
     office = secretariat()
     save(office, office.get("/dues/payments/new"), member=payer, amount="40")

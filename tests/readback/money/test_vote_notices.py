@@ -188,7 +188,7 @@ def test_a_refund_is_told():
     staff.post(address, data={"on": ISSUED.isoformat(), "amount": "200", "reason": "Paid twice"})
     mail = Mailbox().one("account-notice", to=aurora.email)
     assert mail.subject == "We have refunded EUR 200.00 to you"
-    mail.says("Sat 10 Jan 2026", "Paid twice", "EUR 100.00 was paid in advance")
+    mail.says("Sat 10 Jan 2026", "Paid twice", "EUR 100.00 has been paid in advance")
 
 
 def test_months_later_a_merger_is_taken_back_from_its_own_day_only(go_to):

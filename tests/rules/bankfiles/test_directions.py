@@ -230,7 +230,7 @@ def test_the_months_are_those_of_the_calendar_of_each_language(language):
 
 
 def test_a_name_of_two_different_months_is_not_read():
-    with pytest.raises(InputError, match="not a date"):
+    with pytest.raises(InputError, match="not a valid date"):
         read_day("14 listopada 2026")
 
 

@@ -66,7 +66,7 @@ def test_who_reads_a_private_message(side, circle):
     [
         ([True, True, False], ALLOWED),
         ([True, False, False], "Only one of the three"),
-        ([True] * 4, "A panel consists of three people"),
+        ([True] * 4, "You have chosen too many people"),
     ],
 )
 def test_two_of_three_on_a_bench_are_independent(independent, refusal):
@@ -109,11 +109,11 @@ def test_a_repeated_breach_climbs_the_ladder_and_a_confession_descends_it(earlie
         (3, {"claimed": True}, True, ALLOWED),
         (1, {}, False, "Say why you are not choosing"),
         (5, {"departure": "Grave."}, False, "The statutes do not allow"),
-        (2, {"departure": "Mild."}, False, "An undertaking must say"),
+        (2, {"departure": "Mild."}, False, "An undertaking must state"),
         (3, {"remedy": "Mend.", "remedy_by": TOMORROW}, False, ALLOWED),
-        (3, {"remedy": "Mend.", "remedy_by": TODAY}, False, "An undertaking must say"),
-        (3, {"remedy": "Mend."}, False, "An undertaking must say"),
-        (3, {"remedy_by": TOMORROW}, False, "An undertaking must say"),
+        (3, {"remedy": "Mend.", "remedy_by": TODAY}, False, "An undertaking must state"),
+        (3, {"remedy": "Mend."}, False, "An undertaking must state"),
+        (3, {"remedy_by": TOMORROW}, False, "An undertaking must state"),
         (0, {"remedy": "Mend."}, False, "If there is no breach"),
         (0, {"stop": "Stop."}, False, "If there is no breach"),
         (3, {"stop": "Stop."}, False, ALLOWED),
@@ -121,7 +121,7 @@ def test_a_repeated_breach_climbs_the_ladder_and_a_confession_descends_it(earlie
         (4, {"departure": "Grave.", "months": 1}, False, ALLOWED),
         (4, {"departure": "Grave.", "months": 12}, False, ALLOWED),
         (4, {"departure": "Grave.", "months": 13}, False, "Voting rights can be suspended"),
-        (3, {"months": 1}, False, "The number of months applies only"),
+        (3, {"months": 1}, False, "Leave the number of months blank"),
     ],
 )
 def test_a_ruling_fits_its_measure(rung, said, shielded, refusal):
@@ -132,9 +132,9 @@ def test_a_ruling_fits_its_measure(rung, said, shielded, refusal):
     ("text", "refusal"),
     [
         ("The member was late in Lakeside.", ALLOWED),
-        ("JOAO  da silva was late.", "The report names João da Silva."),
-        ("Mr Silva was late.", "The report names Silva."),
-        ("It was at the lake.", "The report names Lake."),
+        ("JOAO  da silva was late.", "The report mentions João da Silva by name."),
+        ("Mr Silva was late.", "The report mentions Silva by name."),
+        ("It was at the lake.", "The report mentions Lake by name."),
         ("A silva is a wood. He left early.", ALLOWED),
     ],
 )

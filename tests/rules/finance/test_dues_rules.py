@@ -137,7 +137,7 @@ def test_without_the_half_year_rule_everybody_pays_the_whole_year():
     ("who", "scale", "words"),
     [
         (member(None), HOSPITAL, "M02 St. Brannoc: no number of licensed beds for 2027"),
-        (member(0), HOSPITAL, "0 licensed beds for 2027 is outside the permitted range"),
+        (member(0), HOSPITAL, "0 licensed beds) is outside the permitted range"),
         (member(-1), HOSPITAL, "-1 licensed beds"),
         (member(2_000_000), HOSPITAL, "2,000,000 licensed beds"),
         (member(), None, "no rule for the category Hospitals"),
@@ -272,8 +272,11 @@ def test_instalments_are_checked():
         ([], "more than 0"),
         ([(day, 0)], "more than 0"),
         ([(day, 5)], "add up to"),
-        ([(day + timedelta(days=2), 5), (day, 6)], "the earliest first"),
-        ([(day - timedelta(days=1), 11)], "No instalment can fall due before Thu 15 Jan 2026"),
+        ([(day + timedelta(days=2), 5), (day, 6)], "starting with the earliest"),
+        (
+            [(day - timedelta(days=1), 11)],
+            "An instalment cannot be due before the date of the agreement, Thu 15 Jan 2026",
+        ),
     ):
         with pytest.raises(RuleBrokenError, match=words):
             check_instalments(parts, 11, "EUR", day)

@@ -72,7 +72,9 @@ def test_items_are_proposed_to_ones_own_body():
     assert allowed(access.may_propose_to_body, 1, BodyKind.ASSEMBLY) == OF_ASSEMBLY
 
 
-@pytest.mark.parametrize(("name", "refusal"), [("seat", ALLOWED), ("delegate", "Only people who belong to the body")])
+@pytest.mark.parametrize(
+    ("name", "refusal"), [("seat", ALLOWED), ("delegate", "Only people who belong to the governing body")]
+)
 def test_only_the_body_asks_for_corrections(name, refusal):
     expect(refusal, access.check_may_ask_correction, ACTORS[name], meeting(minutes_state=CIRCULATED))
 

@@ -86,7 +86,7 @@ def call(days=7, reason="", items=1, participants=3, state=MeetingState.PREPARED
 
 def test_notice_is_counted_in_full_days():
     call(days=7)
-    with pytest.raises(RuleBrokenError, match=r"The statutes require 7 days' notice\. This date gives 6"):
+    with pytest.raises(RuleBrokenError, match=r"The statutes require 7 days' notice, but this date allows only 6"):
         call(days=6)
     call(days=0, reason="All holders agreed by telephone.")
     with pytest.raises(RuleBrokenError, match="has passed"):
@@ -105,7 +105,7 @@ def test_a_call_needs_an_agenda_and_somebody_to_invite():
         call(items=0)
     with pytest.raises(RuleBrokenError, match="Nobody can be invited"):
         call(participants=0)
-    with pytest.raises(RuleBrokenError, match="until the meeting is called"):
+    with pytest.raises(RuleBrokenError, match="once the meeting has been called"):
         call(state=MeetingState.CALLED)
 
 
@@ -145,7 +145,7 @@ def test_minutes_are_approved_when_nothing_is_open():
     approve()
     with pytest.raises(RuleBrokenError, match="only after Mon 30 Nov 2026"):
         approve(today=date(2026, 11, 30))
-    with pytest.raises(RuleBrokenError, match="Still unanswered: 2"):
+    with pytest.raises(RuleBrokenError, match="2 still unanswered"):
         approve(unanswered=2)
     with pytest.raises(RuleBrokenError, match="open vote: 1 and 3"):
         approve(undeclared=(1, 3))

@@ -67,7 +67,7 @@ def test_a_correction_is_answered_with_a_text_or_a_reason(minutes, changes, refu
 
 @pytest.mark.parametrize(
     ("mark", "refusal"),
-    [(None, ALLOWED), ("ba7816bf8f01cfea", ALLOWED), (text_mark("abd"), "This item was changed"), ("", "This item")],
+    [(None, ALLOWED), ("ba7816bf8f01cfea", ALLOWED), (text_mark("abd"), "This item has changed"), ("", "This item")],
 )
 def test_a_correction_replaces_only_the_text_it_was_written_on(mark, refusal):
     expect(refusal, corrections.check_unchanged, mark, "abc")
@@ -92,7 +92,7 @@ def test_an_accepted_correction_changes_something(new_text, answer, refusal):
         (ListChange(4), "Choose the person"),
         (ListChange(4, off=True), ALLOWED),
         (ListChange(None, name="Ana"), ALLOWED),
-        (ListChange(None, organisation="Lake"), "Give the name"),
+        (ListChange(None, organisation="Lake"), "Enter the name"),
     ],
 )
 def test_a_correction_of_the_list_says_what_changes(change, refusal):
@@ -108,7 +108,7 @@ def test_a_correction_of_the_list_says_what_changes(change, refusal):
         (APPROVED, {}, "The minutes have been approved"),
         (DRAFT, {}, "Circulate the minutes"),
         (CIRCULATED, {"until": None}, "Circulate the minutes"),
-        (CIRCULATED, {"unanswered": 2}, "Answer the correction requests first. Still unanswered: 2."),
+        (CIRCULATED, {"unanswered": 2}, "Answer the correction requests first (2 still unanswered)."),
         (CIRCULATED, {"undeclared": [4]}, "Declare the results first…: 4."),
     ],
 )

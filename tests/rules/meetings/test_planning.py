@@ -29,11 +29,11 @@ def test_a_meeting_lasts_a_day_at_most(length, refusal):
     ("state", "changes", "refusal"),
     [
         (PREPARED, {}, ALLOWED),
-        (CALLED, {}, "The agenda can be changed only until"),
+        (CALLED, {}, "The agenda cannot be changed once"),
         (
             PREPARED,
             {"given": 13, "short_notice": " "},
-            "The statutes require 14 days' notice. This date gives 13. … say why the notice",
+            "The statutes require 14 days' notice, but this date allows only 13. … explain why the notice",
         ),
         (PREPARED, {"given": 0, "short_notice": "Flood"}, ALLOWED),
         (PREPARED, {"given": -1, "short_notice": "Flood"}, "This meeting's start time has passed"),
@@ -50,7 +50,7 @@ def test_a_call_needs_its_notice_or_a_reason(state, changes, refusal):
     ("state", "given", "same_day", "reason", "refusal"),
     [
         (CALLED, 14, False, "", ALLOWED),
-        (CALLED, 13, False, "", "The statutes require 14 days' notice. This date gives 13."),
+        (CALLED, 13, False, "", "The statutes require 14 days' notice, but this date allows only 13."),
         (CALLED, 13, False, "Flood", ALLOWED),
         (CALLED, 0, True, "", ALLOWED),
         (CALLED, -1, False, "Flood", "This date has passed"),

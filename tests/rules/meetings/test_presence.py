@@ -97,7 +97,7 @@ def test_the_end_is_noted_once_and_can_be_taken_back(now, ended_at, over, refusa
     ("at", "wait", "refusal"),
     [
         (START + HOUR, 60, ALLOWED),
-        (START + HOUR - SECOND, 60, "The second call can be opened from …10:00"),
+        (START + HOUR - SECOND, 60, "The meeting can be opened on second call from …10:00"),
         (START + HOUR, 0, "The notice of this meeting did not announce a second call"),
     ],
 )
@@ -123,10 +123,10 @@ def test_the_register_is_open_from_an_hour_before_until_the_minutes_go_out(now, 
 @pytest.mark.parametrize(
     ("now", "minutes", "refusal"),
     [
-        (START - HOUR - SECOND, DRAFT, "Attendance can be recorded from an hour before"),
+        (START - HOUR - SECOND, DRAFT, "You can record attendance from one hour before"),
         (START - HOUR, DRAFT, ALLOWED),
         (END, CIRCULATED, ALLOWED),
-        (END, APPROVED, "The minutes have been approved. Assign the task"),
+        (END, APPROVED, "The minutes have already been approved. Assign the task"),
     ],
 )
 def test_the_secretarys_page_is_open_until_the_minutes_are_approved(now, minutes, refusal):

@@ -45,7 +45,7 @@ def test_a_miscount_is_repeated_before_anything_builds_on_it(counted, other, all
         (START, item(), ALLOWED),
         (START - SECOND, item(), "You can vote here only while the meeting is in progress. Draft … it to this item."),
         (START, item("Any other business"), "Nothing can be decided under “Any other business”"),
-        (START, item(SHARES), "This item needs competition clearance first"),
+        (START, item(SHARES), "This item needs competition law clearance"),
         (START, item(SHARES, released_at=START), ALLOWED),
     ],
 )
@@ -86,7 +86,7 @@ def test_a_title_can_point_to_a_rule_of_its_own(title, purpose):
     ("under", "text", "refusal"),
     [
         (item(), "We rent a room.", ALLOWED),
-        (item(SHARES), "", "Item 3 mentions “market shares”, which … or the auditor must clear it"),
+        (item(SHARES), "", "Item 3 mentions “market shares”, a matter … or the auditor must first give clearance"),
         (item(purpose=SHARES), "", "Item 3 mentions “market shares”"),
         (item(), SHARES + " and price fixing", "Item 3 mentions “market shares”, “"),
         (item(released_at=START), SHARES, "Item 3 mentions “market shares”"),
@@ -109,7 +109,10 @@ def test_what_waits_for_a_release_is_named_once():
     ("title", "refusal"),
     [
         ("Budget 2027", ALLOWED),
-        (" Any other business ", "“Any other business” does not say what …“Opening hours…”. Add an item for each"),
+        (
+            " Any other business ",
+            "“Any other business” does not say what …“Opening hours…”. Add a separate item",
+        ),
     ],
 )
 def test_a_proposal_names_its_subject(title, refusal):

@@ -237,7 +237,7 @@ def test_what_begins_with_an_underscore_or_is_a_comment_is_the_writers_own():
 @pytest.mark.parametrize("text", ["1.200", "12.000"])
 def test_a_count_that_can_be_two_stops_the_run(text):
     (fault,) = run(simple({"per_unit": "beds", "amount": 1}), "code,beds", f"A,{text}").faults
-    assert f"'{text}' could be read as two different numbers of beds" in fault
+    assert f"is ambiguous: '{text}' could be read in two ways" in fault
     assert amounts(simple({"percent": 10, "of": "fte"}), "code,fte", "A,12.500") == {"A": "1.25"}
 
 

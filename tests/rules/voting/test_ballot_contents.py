@@ -46,15 +46,15 @@ def test_fields_become_one_content(paper, fields, content):
 @pytest.mark.parametrize(
     ("paper", "fields", "said"),
     [
-        (RANKED, ranks("1", "1", ""), "Marsh and Feld share rank 1"),
+        (RANKED, ranks("1", "1", ""), "Marsh and Feld have the same rank (1)"),
         (RANKED, ranks("1", "3", ""), "No option has rank 2, but one has rank 3"),
         (RANKED, ranks("x", "", ""), "Marsh: 'x' is not a valid rank"),
         (RANKED, ranks("0", "", ""), "Marsh: '0' is not a valid rank"),
         (RANKED, ranks("-1", "", ""), "'-1' is not a valid rank"),
         (RANKED, {"rank-4": ["1"]}, "There is no option '4'"),
         (RANKED, {"rank-01": ["1"]}, "There is no option '01'"),
-        (BallotPaper(ContentKind.RANKING, NAMES, most=1), ranks("1", "2", ""), "Rank at most 1"),
-        (MARKED, {"mark": ["1", "2", "3"]}, "You marked 3 options. Mark at most 2"),
+        (BallotPaper(ContentKind.RANKING, NAMES, most=1), ranks("1", "2", ""), "Rank no more than 1"),
+        (MARKED, {"mark": ["1", "2", "3"]}, "You marked 3 options. Mark no more than 2"),
         (MARKED, {"mark": ["1", "1"]}, "Marsh is marked twice"),
         (MARKED, {"mark": ["9"]}, "There is no option '9'"),
         (SCORED, {"score-1": ["6"]}, "from 0 to 5"),

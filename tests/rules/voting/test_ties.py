@@ -9,7 +9,7 @@ from govern.voting.votes.rules.ties import describe_ties
 LOT = "There was a tie. It was decided by lot."
 ON_THE_WAY = "A tie during the count was decided by lot."
 EARLIER = "A tie during the count was decided by the totals of an earlier stage."
-AGAIN = "There was a tie. It goes to a further ballot."
+AGAIN = "There was a tie. It will be decided by a further round of voting."
 
 
 def said(method, papers, *, seats=1, outcome="elected", **conditions):

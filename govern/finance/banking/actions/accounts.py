@@ -56,7 +56,7 @@ def add_account(actor: Actor, *, name: str, number: str, currency: str, ledger_a
 def _choose_ledger_account(actor: Actor, name: str, wanted: str) -> str:
     if wanted:
         if wanted not in [free.code for free in list_free_ledger_accounts()]:
-            raise InputError(_("There is no open account %(code)s.", code=wanted))
+            raise InputError(_("There is no open account with the code %(code)s.", code=wanted))
         return wanted
     if not _count_booking_on(BANK):
         return BANK

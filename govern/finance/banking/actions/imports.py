@@ -231,7 +231,9 @@ def _build_lines(movement: BankMovement, entry: Entry) -> list[dict[str, Any]]:
 def discard_import(actor: Actor, run: BankImport) -> None:
     """Cancel an import that is not confirmed yet, and drop its file."""
     if run.imported_at is not None:
-        raise RuleBrokenError(_("This file has already been imported. Undo the import instead."))
+        raise RuleBrokenError(
+            _("This file has already been imported, so it is too late to cancel. Undo the import instead.")
+        )
     run.content = None
     db.session.flush()
     record(actor, "bank_file.discarded", "bank_import", run.id)
@@ -253,7 +255,7 @@ def undo_import(actor: Actor, run: BankImport) -> None:
     later = find_relying_import(run)
     if later is not None:
         raise RuleBrokenError(
-            _("Import %(later)s has some of the same transactions. Undo that import first.", later=later)
+            _("A later import (%(later)s) contains some of the same transactions. Undo that import first.", later=later)
         )
     bookings = select(LineBooking.id).where(LineBooking.line_id.in_(lines))
     db.session.execute(delete(Clearing).where(Clearing.booking_id.in_(bookings)))

@@ -33,8 +33,8 @@ def check_kept_fee(actor: Actor, parts: Sequence[Part], booked: Sequence[Part] =
     if verdict is Verdict.WAITS:
         raise RuleBrokenError(
             _(
-                "This bank fee needs a second person's approval. Record the payment without it, then select "
-                "Reduce on the invoice."
+                "This bank fee needs a second person's approval. Record the payment without the fee, then select "
+                "“Reduce” on the invoice."
             )
         )
 

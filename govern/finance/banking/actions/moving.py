@@ -70,7 +70,10 @@ def _make_keys(movements: Sequence[BankMovement], target: BankAccount) -> list[K
     prints = [fingerprint_of(target.number, entry, "csv") for entry in entries]
     if any(state is not Found.NEW for state in sort_out(prints, load_known(entries)[target.id])):
         raise RuleBrokenError(
-            _("%(name)s already has some of these transactions. Undo that import first.", name=target.name)
+            _(
+                "Some of these transactions have already been imported into %(name)s. Undo that import first.",
+                name=target.name,
+            )
         )
     return [fingerprint.keys for fingerprint in prints]
 

@@ -83,7 +83,7 @@ def _follow_reversal(actor: Actor, booking: LineBooking, after_id: int) -> None:
         # Reopening the line would also take back money of members, which nobody has asked for.
         raise RuleBrokenError(
             _(
-                "This is one part of the bank transaction of %(amount)s on %(day)s. Correct that transaction first.",
+                "This entry is part of the bank transaction of %(amount)s on %(day)s. Correct that transaction first.",
                 amount=Money(abs(row.line.amount_minor), row.movement.currency),
                 day=row.movement.booked_on,
             )

@@ -59,7 +59,7 @@ class PartForm(Form):
     """An amount for a member or for an account. With a minus, it goes the other way than the whole."""
 
     member = StringField(_l("Member"), [Length(max=LONG)])
-    account = SelectField(_l("Or an account"), validate_choice=False)
+    account = SelectField(_l("Or choose an account"), validate_choice=False)
     amount = StringField(_l("Amount"), [Length(max=40)])
     fund = SelectField(_l("Fund"), validate_choice=False)
     use = SelectField(_l("Budget line"), validate_choice=False)
@@ -77,11 +77,13 @@ class PartForm(Form):
             return None
         minor = direction * _read_signed(amount)
         if member and key and not account:
-            raise InputError(_("Enter a member or choose a budget line, not both."))
+            raise InputError(_("Enter a member or choose a budget line, but not both."))
         if member and account in {"", DUES_INCOME}:
             return MemberPart(get_payer(member).id, minor, named=member)
         if member:
-            raise InputError(_("Enter a member or choose an account, not both. To use the account, delete the name."))
+            raise InputError(
+                _("Enter a member or choose an account, but not both. To use the account, delete the member's name.")
+            )
         if account.startswith(PAYER):
             return grant_part(actor(), account, minor, text_value(self.text))
         account = account or account_for(key)
@@ -108,7 +110,7 @@ def _read_signed(text: str) -> int:
 class BookingForm(FlaskForm):
     """Boxes for what Govern knows already, and rows for the rest."""
 
-    known = CheckboxList(_l("Does it match one of these?"))
+    known = CheckboxList(_l("Does this transaction match any of these items?"))
     others = CheckboxList(_l("Other entries in the accounts"))
     rows = FieldList(FormField(PartForm), max_entries=MOST_PARTS)
     kept = StringField(_l("Bank charges deducted"), [Length(max=40)])
@@ -173,7 +175,7 @@ class BookingForm(FlaskForm):
             row.use.choices = with_chosen_use(use_choices, row.use.data)
             row.fund.choices = [SelectChoice(fund.code, fund.name) for fund in funds]
             if row.fund.data and row.fund.data not in {fund.code for fund in funds}:
-                row.fund.choices.append(SelectChoice(row.fund.data, _("As recorded")))
+                row.fund.choices.append(SelectChoice(row.fund.data, _("As previously recorded")))
 
     def read_line(self, line: BankLine) -> list[Part]:
         """Return the parts for a line. A row without an amount takes what the others leave."""
@@ -193,7 +195,10 @@ class BookingForm(FlaskForm):
         open_rows = [row for row in rows if not row.minor]
         if len(open_rows) > 1:
             raise InputError(
-                _("Enter the amount of each part. If you leave one amount empty, that part will get whatever is left.")
+                _(
+                    "Enter an amount for each part. You can leave one amount blank, and the remainder will be "
+                    "allocated to that part."
+                )
             )
         for row in open_rows:
             parts = [*_with_rest(row, parts, total_minor, ticked), *parts]
@@ -223,8 +228,8 @@ class BookingForm(FlaskForm):
                     amount = formats.current().money(abs(open_minor), get_cluster().currency)
                     self.ask_once(
                         _(
-                            "The remaining %(amount)s will no longer be owed, and will be deducted from what you "
-                            "chose below. To confirm, press the button again.",
+                            "The remaining %(amount)s will no longer be owed and will be deducted from the budget "
+                            "line or account you chose below. To confirm, press the button again.",
                             amount=amount,
                         )
                     )
@@ -279,7 +284,10 @@ class BookingForm(FlaskForm):
         self.seen.data = str(newest_booking_id)
         if seen != self.seen.data:
             raise InputError(
-                _("This entry has changed since you opened the page. Cancel to see it, or save again to replace it.")
+                _(
+                    "This entry has changed since you opened the page. "
+                    "Cancel to see the changes, or save again to overwrite them."
+                )
             )
 
     def fees_to_cancel(self) -> list[int] | None:
@@ -316,13 +324,13 @@ class TypedForm(BookingForm):
 def _ask_about_rest(missing: str, *, settles: bool) -> str:
     if settles:
         return messages.gettext(
-            "This is %(amount)s less than the items you ticked. If that is a discount, choose its budget line or "
-            "account too. If the rest is still owed, press the button again.",
+            "This payment is %(amount)s less than the total of the items you ticked. If the difference is a "
+            "discount, also choose a budget line or account for it. If the rest is still owed, press the button again.",
             amount=missing,
         )
     return messages.gettext(
-        "This is %(amount)s less than the items you ticked. If that is a fee, enter it as bank charges. If the "
-        "rest is still to come, press the button again.",
+        "This payment is %(amount)s less than the total of the items you ticked. "
+        "If the difference is a fee, enter it as bank charges. If the rest is still to come, press the button again.",
         amount=missing,
     )
 
@@ -341,9 +349,11 @@ def _with_rest(
         return []
     if ticked:
         raise InputError(
-            _("The items you ticked already cover this transaction. Clear the member or account, or untick them.")
+            _("The items you ticked already cover this transaction. Clear the member or account, or untick the items.")
         )
-    raise InputError(_("Nothing is left for the part without an amount. Clear that part, or change the others."))
+    raise InputError(
+        _("Nothing is left over for the part with no amount. Clear that part, or change the other amounts.")
+    )
 
 
 def _name_members() -> dict[int, str]:

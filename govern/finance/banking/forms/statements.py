@@ -72,7 +72,7 @@ class PastForm(FlaskForm):
 
 
 class ImportForm(FlaskForm):
-    with_alike = BooleanField(_l("These are different payments: add them too"))
+    with_alike = BooleanField(_l("These are different payments, so add them too"))
 
 
 def directions_form(questions: Sequence[Question], **options: Any) -> FlaskForm:
@@ -100,7 +100,7 @@ class NameForm(EditForm):
 
 
 class AccountForm(FlaskForm):
-    name = StringField(_l("Name"), [InputRequired(_l("Enter a name, such as Main account.")), Length(max=LONG)])
+    name = StringField(_l("Name"), [InputRequired(_l("Enter a name, such as “Main account”.")), Length(max=LONG)])
     number = StringField(_l("IBAN or account number"), [Required(), Length(max=60)])
     ledger_account = SelectField(_l("Ledger account"), default="")
 

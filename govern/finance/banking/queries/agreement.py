@@ -31,7 +31,7 @@ def closing_points(last_on: date) -> list[ClosingPoint]:
         )
         points.append(point)
     if last_days := [row.last_day for row in list_account_rows() if row.last_day]:
-        text = _("You have bank statements up to %(day)s.", day=min(last_days))
+        text = _("Bank statements have been imported up to %(day)s.", day=min(last_days))
         points.append(ClosingPoint(text, holds=min(last_days) >= last_on))
     points.append(_describe_open_lines(last_on))
     return points
@@ -44,7 +44,7 @@ def describe_doubt(comparison: Comparison) -> str:
         return _("%(name)s: not reconciled. %(why)s", name=name, why=comparison.obstacle)
     if comparison.unexplained_minor:
         return _(
-            "%(name)s: the accounts and the bank differ by %(amount)s on %(day)s.",
+            "%(name)s: there is a difference of %(amount)s between the accounts and the bank as of %(day)s.",
             name=name,
             amount=Money(abs(comparison.unexplained_minor), comparison.currency),
             day=comparison.on,
@@ -62,9 +62,9 @@ def describe_doubt(comparison: Comparison) -> str:
 
 def _describe_agreement(comparison: Comparison) -> str:
     if comparison.books_minor == comparison.bank_minor:
-        return _("%(name)s: the accounts agree with the bank on %(day)s.", name=comparison.name, day=comparison.on)
+        return _("%(name)s: the accounts agree with the bank as of %(day)s.", name=comparison.name, day=comparison.on)
     return _(
-        "%(name)s: the accounts agree with the bank on %(day)s, apart from an explained difference of %(amount)s.",
+        "%(name)s: the accounts agree with the bank as of %(day)s, apart from an explained difference of %(amount)s.",
         name=comparison.name,
         day=comparison.on,
         amount=Money(abs(comparison.books_minor - comparison.bank_minor), comparison.currency),

@@ -32,7 +32,7 @@ def list_choices(rows: Sequence[LineRow]) -> Choices:
     accounts = {account.code: account.name for account in places.accounts}
     if not uses(Extra.BOOKS):
         charges = {code: name for code, name in accounts.items() if code == BANK_CHARGES}
-        return Choices({}, {}, {NOT_DUES: _("Not dues: set it aside"), **charges})
+        return Choices({}, {}, {NOT_DUES: _("Not dues (set aside)"), **charges})
     days = [row.movement.booked_on for row in rows]
     years = {day.year for day in days} | {(day - LATE_BILLS).year for day in days}
     payers = offer_payers(places)

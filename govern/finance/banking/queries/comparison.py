@@ -104,7 +104,10 @@ def _find_obstacle(row: AccountRow, code: str, day: date, first_days: Mapping[in
     if day < first_days[account.id]:
         return _("The statements for %(name)s begin after %(day)s.", name=account.name, day=day)
     if _holder(account, day) != code:
-        return _("There are no statements for %(name)s since it got its own ledger account.", name=account.name)
+        return _(
+            "There have been no statements for %(name)s since it was moved to its own ledger account.",
+            name=account.name,
+        )
     if row.balance_minor is None:
         return _("The statements for %(name)s do not show a balance.", name=account.name)
     if account.currency != get_cluster().currency:

@@ -47,7 +47,9 @@ def propose_settlements(
         if row.line.id in proposals or (other is not None and (other.likely or other.may_be_entered)):
             continue
         if fitting := fit_line(row, left).debts:
-            reason = _("it may settle an unpaid expense: %(text)s, %(day)s", text=fitting[0].name, day=fitting[0].on)
+            reason = _(
+                "this payment may settle an unpaid expense: %(text)s, %(day)s", text=fitting[0].name, day=fitting[0].on
+            )
             proposals[row.line.id] = ProposedBooking(
                 row.line.id, parts=(), invoices=(), score=0, reasons=(reason,), may_be_entered=True
             )
@@ -60,7 +62,7 @@ def _propose_shares(row: LineRow, shares: Sequence[Share]) -> ProposedBooking:
         reasons.append(_("%(amount)s remains outstanding", amount=Money(abs(open_minor), row.movement.currency)))
     has_rest = sum(share.minor for share in shares) != -row.line.amount_minor
     if has_rest:
-        reasons.append(_("but open it to choose what the rest is for"))
+        reasons.append(_("but you will need to open the transaction and choose what the remaining amount is for"))
     return ProposedBooking(
         line_id=row.line.id,
         parts=(),

@@ -86,7 +86,7 @@ def propose_accounts(
     for line_id, names_payer in returns.items():
         if names_payer:
             # Only the page of the line offers the return.
-            reasons = (_("it may be a returned payment or a refund"),)
+            reasons = (_("this may be a returned payment or a refund"),)
             proposals[line_id] = ProposedBooking(
                 line_id, parts=(), invoices=(), score=0, reasons=reasons, may_be_entered=True
             )
@@ -124,10 +124,13 @@ def _recall_accounts(
     for row, recalled, purpose in found:
         line_id = row.line.id
         reasons_to_doubt = (
-            (not recalled.is_steady and not recalled.is_refund, _("but it may be for something else this time")),
-            (line_id in maybe_dues, _("but it may be a member's dues")),
-            (line_id in returns, _("but it may be a returned payment")),
-            (line_id in uses and not uses[line_id], _("but you will need to open it and choose a budget line")),
+            (not recalled.is_steady and not recalled.is_refund, _("but this payment may be for something different")),
+            (line_id in maybe_dues, _("but this payment may be a member's dues")),
+            (line_id in returns, _("but this may be a returned payment")),
+            (
+                line_id in uses and not uses[line_id],
+                _("but you will need to open the transaction and choose a budget line"),
+            ),
         )
         doubts = [doubt for applies, doubt in reasons_to_doubt if applies]
         proposals[line_id] = _propose(row, recalled, purpose, uses.get(line_id), doubts)
@@ -153,7 +156,7 @@ def _propose(
         invoices=(),
         score=LIKELY if recalled.is_steady and not doubts else LIKELY - 1,
         reasons=(
-            _("a refund of this supplier's last expense") if recalled.is_refund else _("same as last time"),
+            _("a refund of the last payment to this supplier") if recalled.is_refund else _("same as last time"),
             *doubts,
         ),
         account=part,

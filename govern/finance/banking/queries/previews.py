@@ -198,10 +198,10 @@ def _account_of(statement: Statement, accounts: Sequence[BankAccount], chosen: B
         account = accounts[0]
     if account is None:
         if not statement.account:
-            raise InputError(_("The file does not specify an account. Choose one of yours."))
+            raise InputError(_("The file does not say which bank account it is for. Choose one of your accounts."))
         raise InputError(
             _(
-                "The file is from account %(account)s. Add that account first, or choose one of yours.",
+                "The file is for account %(account)s. Add that account first, or choose one of your existing accounts.",
                 account=statement.account,
             )
         )
@@ -278,8 +278,8 @@ def _warn_of_other_accounts(
         states = sort_out([fingerprint_of(other.number, entry, "") for entry in new], known[other.id])
         if 2 * states.count(Found.KNOWN) > len(new):
             warning = _(
-                "These transactions have already been imported into %(name)s. If that was the wrong account, "
-                "cancel this import, open the earlier one and move it.",
+                "These transactions have already been imported into %(name)s. If that was the wrong account, cancel "
+                "this import, then open the earlier import and move it to the right account.",
                 name=other.name,
             )
             warnings.append(warning)
@@ -290,9 +290,9 @@ def _warning_of_turned(account: BankAccount, entry: Entry) -> str:
     """Name an entry that an earlier table brought in with the opposite sign."""
     payment = entry.details[0]
     return _(
-        "%(meant)s dated %(day)s (%(text)s) was previously imported as %(stored)s, and will not "
-        "be added again. If this file is correct, reverse that entry and undo that import, then import "
-        "this file again.",
+        "The transaction of %(meant)s on %(day)s (%(text)s) was previously imported as %(stored)s and will not be "
+        "added again. If this file is correct, reverse the earlier entry, undo the earlier import, then import this "
+        "file again.",
         meant=Money(entry.amount_minor, account.currency),
         day=entry.date,
         text=(payment.counterparty or payment.reference or entry.place)[:60],
@@ -340,8 +340,8 @@ def _warn_of_gap(account: BankAccount, statement: Statement, ends: set[Statement
     if statement.opening_minor in balances_by_day[last]:
         return statement
     warning = _(
-        "The balance was %(was)s on %(last)s, but is %(now)s before %(first)s. A file for the "
-        "days in between may be missing.",
+        "The balance was %(was)s on %(last)s, but the opening balance on %(first)s is %(now)s. "
+        "A file for the days in between may be missing.",
         was=Money(max(balances_by_day[last]), account.currency),
         now=Money(statement.opening_minor, account.currency),
         last=last,

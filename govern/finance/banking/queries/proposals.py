@@ -158,12 +158,14 @@ def _with_recoveries(proposal: ProposedBooking, row: LineRow, debtors: Mapping[i
             continue
         if recovered := sum(recovered_by(debtor, minor, text).values()):
             reason = _(
-                "%(amount)s goes towards a debt that was written off", amount=Money(recovered, row.movement.currency)
+                "%(amount)s will go towards a debt that was written off", amount=Money(recovered, row.movement.currency)
             )
             proposal = replace(proposal, reasons=(*proposal.reasons, reason))
         elif not debtor.named_in(text):
             # Only a person can tell whether it is for the open invoices or for the old debt.
-            reason = _("it goes towards unpaid invoices, although the member has a debt that was written off")
+            reason = _(
+                "the payment will go towards unpaid invoices, although the member also has a debt that was written off"
+            )
             proposal = replace(proposal, reasons=(*proposal.reasons, reason), score=min(proposal.score, CERTAIN - 1))
     return proposal
 

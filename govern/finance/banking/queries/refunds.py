@@ -37,7 +37,7 @@ def propose_refunds(rows: Sequence[LineRow], maybe_returned: Container[int]) -> 
         credit[member_id] += line.amount_minor
         # A member can also be a supplier, so only the whole credit speaks for itself.
         is_likely = credit[member_id] == 0 and line.id not in maybe_returned
-        reason = _("a refund of the member's credit") if is_likely else _("it may be a returned payment or a refund")
+        reason = _("a refund of the member's credit") if is_likely else _("this may be a returned payment or a refund")
         score = LIKELY if is_likely else LIKELY - 1
         parts = ((member_id, line.amount_minor),)
         proposals[line.id] = ProposedBooking(line.id, parts=parts, invoices=(), score=score, reasons=(reason,))

@@ -69,7 +69,7 @@ def _propose(row: LineRow, other: BankAccount, halves: Sequence[Half]) -> Propos
         reason = _("a transfer between your accounts: match the money going out of %(name)s first", name=other.name)
         return ProposedBooking(line.id, parts=(), invoices=(), score=0, reasons=(reason,), may_be_entered=True)
     is_likely = is_named and all(half.is_open for half in near)
-    reason = _("a transfer between your accounts") if is_likely else _("it may be a transfer between your accounts")
+    reason = _("a transfer between your accounts") if is_likely else _("this may be a transfer between your accounts")
     return ProposedBooking(
         line.id,
         parts=(),

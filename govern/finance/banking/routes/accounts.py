@@ -135,7 +135,11 @@ def _warn_of_missing_account() -> None:
     billed = sender_on(today_here()).iban
     if billed and find_among(db.session.scalars(select(BankAccount)).all(), billed) is None:
         flash_message(
-            _("Invoices show %(iban)s. Add that account too before you import its files.", iban=billed), kind="warn"
+            _(
+                "Your invoices show the bank account %(iban)s. Add that account too before you import its files.",
+                iban=billed,
+            ),
+            kind="warn",
         )
 
 

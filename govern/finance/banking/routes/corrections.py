@@ -90,7 +90,7 @@ def _saved(form: BookingForm, read: Callable[[], list[Part]], save: Callable[...
         flash_recoveries(posted, parts, text)
         _point_out_new_members(after_id)
         if count_open() > waiting:
-            reopened = _("A bank transaction is waiting to be matched again.")
+            reopened = _("A bank transaction needs to be matched again.")
             flash_message(reopened, kind="info", href=url_for("banking.queue"), href_text=_("Payments to match"))
 
     return submitted(form, act, _("Entry corrected"))
@@ -102,12 +102,12 @@ def _point_out_new_members(after_id: int) -> None:
         member = get_member(member_id)
         if member.status is MemberStatus.ADMITTED:
             flash_message(
-                _("%(name)s will become an active member only when it pays its first dues.", name=member.name),
+                _("%(name)s will not become an active member until it has paid its first dues.", name=member.name),
                 kind="info",
             )
         elif member.status is MemberStatus.ACTIVE:
             warning = _(
-                "%(name)s became an active member through this payment, and is still active. Check its status.",
+                "%(name)s became an active member as a result of this payment and is still active. Check its status.",
                 name=member.name,
             )
             flash_message(warning, kind="warn")
@@ -147,7 +147,7 @@ def line(line: LineRow) -> Response:
         payments = {booking.payment_id for booked in booked_parts for booking in booked.bookings} - {None}
         if not right and len(payments) > 1:
             form.ask_once(
-                _("This transaction is for several members. To reverse it for all of them, press the button again.")
+                _("This transaction covers several members. To reverse it for all of them, press the button again.")
             )
         check_kept_fee(actor(), right, booked=parts)
         return correct_line(actor(), line.line, right, cancel_fees=cancel_fees)
@@ -214,7 +214,7 @@ def return_payment(payment: Payment) -> Response:
         key = form.key("reversal", actor().user_id, payment.id)
         record_return(actor(), payment, on=date_value(form.on), reason=text_value(form.reason), key=key)
 
-    if submitted(form, act, _("The payment has been reversed; the amount it covered is owed again.")):
+    if submitted(form, act, _("The payment has been reversed, so the amount it covered is outstanding again.")):
         return redirect(url_for("members.show", member_id=payment.member_id, _anchor="dues"), code=303)
     # The page forecasts the effect on the vote. What went to a written-off debt paid no invoice, so is not owed again.
     recovered = sum(recovery.amount_minor for recovery in list_recoveries_of(payment))

@@ -128,7 +128,7 @@ def record_past(run: PastImport) -> Response:
     if recovered := sum_recovered(run):
         amount = formats.current().money(recovered, get_cluster().currency)
         flash_message(
-            _("%(amount)s of the total goes towards debts that were written off.", amount=amount), kind="info"
+            _("Of the total, %(amount)s has gone towards debts that had been written off.", amount=amount), kind="info"
         )
     return _redirect_to_past_import(run)
 

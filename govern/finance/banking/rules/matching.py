@@ -238,7 +238,10 @@ def with_older_debts(
             left_minor -= debt.open_minor
     if not older:
         return proposal
-    reason = _("but it does not quote exactly one unpaid invoice, so it will go to %(invoices)s first", invoices=older)
+    reason = _(
+        "but the payment does not identify one specific unpaid invoice, so it will go towards %(invoices)s first",
+        invoices=older,
+    )
     return replace(proposal, reasons=(*proposal.reasons, reason))
 
 
@@ -257,14 +260,17 @@ def with_opening_days(proposal: ProposedBooking, day: date, opening_days: Mappin
     opened_on = max((opening_day_of(member_id, opening_days) for member_id, _minor in proposal.parts), default=day)
     if opened_on <= day:
         return proposal
-    reason = _("but it was paid before the opening balance of %(day)s, so it may be counted twice", day=opened_on)
+    reason = _(
+        "but the payment was made before the date of the opening balance (%(day)s), so it may be counted twice",
+        day=opened_on,
+    )
     return _doubt(proposal, reason, most=LIKELY - 1)
 
 
 def with_unconfirmed(proposal: ProposedBooking | None, line_id: int, entry: Unconfirmed) -> ProposedBooking:
     """Leave a line to a person, because an unconfirmed entry may be the same money."""
     proposal = proposal or ProposedBooking(line_id, parts=(), invoices=(), score=0, reasons=())
-    reason = _("it may already be recorded: %(text)s, %(day)s", text=entry.text, day=entry.on)
+    reason = _("this payment may already have been recorded: %(text)s, %(day)s", text=entry.text, day=entry.on)
     return _doubt(replace(proposal, may_be_entered=True), reason, most=LIKELY - 1)
 
 
@@ -282,12 +288,20 @@ def with_purpose_in_doubt(proposal: ProposedBooking, owed_minor: int) -> Propose
     if proposal.known or proposal.debits:
         return proposal
     if not owed_minor:
-        return _doubt(proposal, _("but the member owes nothing, so this would be held as credit"), most=LIKELY - 1)
+        return _doubt(
+            proposal, _("but the member owes nothing, so the payment would be held as credit"), most=LIKELY - 1
+        )
     if sum(minor for _member_id, minor in proposal.parts) > owed_minor:
-        return _doubt(proposal, _("but the member owes less, so the rest would be held as credit"), most=LIKELY - 1)
+        return _doubt(
+            proposal,
+            _("but the member owes less than this amount, so the rest would be held as credit"),
+            most=LIKELY - 1,
+        )
     if proposal.is_doubted or proposal.invoices:
         return proposal
-    return _doubt(proposal, _("but it matches no invoice, so check that it is for dues"), most=CERTAIN - 1)
+    return _doubt(
+        proposal, _("but the payment does not match any invoice, so check that it is for dues"), most=CERTAIN - 1
+    )
 
 
 def _build_index(invoices: Sequence[OpenInvoice], members: Sequence[Known], senders: Sequence[Sender]) -> _Index:
@@ -329,7 +343,7 @@ def _propose(index: _Index, line: Received) -> ProposedBooking | None:
     if proposal is None:
         return None
     if named.is_ambiguous:
-        proposal = _doubt(proposal, _("the number matches two invoices"), most=CERTAIN - 1)
+        proposal = _doubt(proposal, _("the number quoted matches two invoices"), most=CERTAIN - 1)
     # The word may also be part of the sender's name.
     if _GIFT.search(line.text) and not _GIFT.search(line.name) and not named.invoices:
         proposal = _doubt(proposal, _("but the description mentions a donation"), most=LIKELY - 1)
@@ -392,9 +406,18 @@ def _propose_for_several(line: Received, named: list[OpenInvoice]) -> ProposedBo
     if sum(open_by_member.values()) == line.amount_minor:
         # A member whose named invoice is already paid gets no part: a part of 0 cannot be booked.
         parts = tuple((member_id, minor) for member_id, minor in open_by_member.items() if minor)
-        reason = _("exactly the sum of %(invoices)s, for %(num)s members", invoices=numbers, num=members)
+        reason = _(
+            "the amount matches the total for the invoices of %(num)s members (%(invoices)s)",
+            invoices=numbers,
+            num=members,
+        )
         return ProposedBooking(line.line_id, parts, numbers, BY_NUMBER + EQUAL_AMOUNT, (reason,))
-    reason = _("mentions %(invoices)s, for %(num)s members, but the total is different", invoices=numbers, num=members)
+    reason = _(
+        "the payment refers to the invoices of %(num)s members (%(invoices)s), but the amount does not match their "
+        "total",
+        invoices=numbers,
+        num=members,
+    )
     return ProposedBooking(line.line_id, ((named[0].member_id, line.amount_minor),), numbers, BY_NUMBER, (reason,))
 
 

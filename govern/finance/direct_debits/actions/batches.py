@@ -128,7 +128,7 @@ def _check_sender(sender: Sender, version: str) -> None:
         raise InputError(_("There is no version %(version)s.", version=version))
     if version == VERSIONS[1] and not sender.bic:
         raise RuleBrokenError(
-            _("%(version)s needs the BIC of the cluster's bank: fill it in under Billing.", version=version)
+            _("File format %(version)s needs the BIC of the cluster's bank. Enter it under Billing.", version=version)
         )
 
 
@@ -163,7 +163,13 @@ def _build_debit(batch: DebitBatch, position: int, item: Collectable) -> Debit:
 def check_current(batch: DebitBatch) -> None:
     """Raise RuleBrokenError for a batch that is out of date."""
     if names := list_changed(batch, today_here()):
-        raise RuleBrokenError(_("This batch is out of date: %(names)s. Prepare it again.", names=names))
+        raise RuleBrokenError(
+            _(
+                "This batch is out of date, because the amount owed or the mandate has changed for these members: "
+                "%(names)s. Prepare the batch again.",
+                names=names,
+            )
+        )
 
 
 def send_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
@@ -183,7 +189,7 @@ def withdraw_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
     booked = select(Debit.id).where(Debit.batch_id == batch.id, Debit.payment_id.is_not(None)).limit(1)
     is_over = batch.state not in {BatchState.PREPARED, BatchState.SENT}
     if is_over or db.session.scalar(booked) is not None:
-        raise RuleBrokenError(_("This batch has already been recorded as paid or withdrawn."))
+        raise RuleBrokenError(_("This batch has already been withdrawn or recorded as paid."))
     members = _withdraw(actor, batch, min(on, today_here()))
     tell_withdrawn(batch, members)
 

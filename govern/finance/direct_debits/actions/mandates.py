@@ -126,7 +126,10 @@ def remove_unused_mandates(actor: Actor, mandate_ids: Collection[int]) -> None:
     in_use = select(Mandate.reference).where(Mandate.id.in_(mandate_ids), or_(has_debit, has_invoice, was_revoked))
     if references := db.session.scalars(in_use.order_by(Mandate.id).limit(5)).all():
         raise RuleBrokenError(
-            _("You cannot undo this import, because the following have been used since: %(what)s.", what=references)
+            _(
+                "You cannot undo this import, because the following records have since been used: %(what)s.",
+                what=references,
+            )
         )
     for mandate in mandates:
         record(actor, "mandate.removed", "mandate", mandate.id, before={"reference": mandate.reference})

@@ -48,7 +48,7 @@ def book_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
         )
     debits = db.session.scalars(select(Debit.id).where(Debit.batch_id == batch.id, Debit.ended_on.is_(None))).all()
     if not debits:
-        raise RuleBrokenError(_("The bank refused every debit in this batch. Withdraw it."))
+        raise RuleBrokenError(_("The bank has refused every debit in this batch. Withdraw the batch."))
     # The file for the bank names the account that invoices named when it was made.
     credit_debits(actor, debits, on=on, into=usual_money_account(day_here(batch.prepared_at)))
 
@@ -233,8 +233,8 @@ def _check_not_collected_again(debit: Debit) -> None:
     if other and other.payment_id:
         raise RuleBrokenError(
             _(
-                "You cannot reverse this, because batch %(message)s has collected the amount again. If the member "
-                "has paid twice, record the first payment manually.",
+                "You cannot reverse this, because the amount has been collected again in batch %(message)s. "
+                "If the member has paid twice, record the first payment manually.",
                 message=other.batch.message,
             )
         )

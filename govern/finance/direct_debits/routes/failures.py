@@ -38,7 +38,7 @@ def return_debit(debit: Debit) -> Response:
             pass_on=bool(form.pass_on.data),
         )
 
-    if submitted(form, act, _("The payment has been reversed; the amount it covered is owed again.")):
+    if submitted(form, act, _("The payment has been reversed, so the amount it covered is outstanding again.")):
         return redirect(url_for("direct_debits.batch", batch_id=debit.batch_id), code=303)
     invoice = debit.invoice
     card = get_card(debit.mandate.member_id)
@@ -58,7 +58,7 @@ def refuse_debit(debit: Debit) -> Response:
     def act() -> None:
         outcomes.refuse_debit(actor(), debit, on=date_value(form.on), reason=text_value(form.reason))
 
-    if submitted(form, act, _("The debit has been marked as refused. The member has to pay the amount.")):
+    if submitted(form, act, _("The debit has been marked as refused. The member still owes the amount.")):
         return redirect(url_for("direct_debits.batch", batch_id=debit.batch_id), code=303)
     member_id = debit.mandate.member_id
     effect = Forecast([member_id], today_here()).of_refused_debit(member_id, debit.amount_minor)

@@ -37,8 +37,8 @@ def check_mandate(reference: str, signed_on: date, today: date) -> None:
     if not MANDATE.fullmatch(reference):
         faults.append(
             _(
-                "A mandate reference can have up to 35 unaccented letters, digits and + ? / - : ( ) . , '"
-                " and must not begin or end with / or contain //."
+                "A mandate reference can have up to 35 characters. Use only unaccented letters, digits and the "
+                "symbols + ? / - : ( ) . , ' and do not use // anywhere or / at the start or end."
             )
         )
     if signed_on > today:
@@ -53,7 +53,10 @@ def check_collected_before(collected_on: date, signed_on: date, today: date, *, 
         raise InputError(_("A one-off mandate cannot be used again. Ask the member to sign a new one."))
     if not signed_on <= collected_on <= today:
         raise InputError(
-            _("The last collection must be between the date of signature, %(day)s, and today.", day=signed_on)
+            _(
+                "The date of the last collection must be between %(day)s, when the mandate was signed, and today.",
+                day=signed_on,
+            )
         )
 
 

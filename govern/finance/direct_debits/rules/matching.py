@@ -105,7 +105,8 @@ def _match_by_reference(waiting: _Waiting, line: Received) -> _Match | None:
             chosen = [debit for debit in debits if debit.position == int(position)]
         if name == message and sum(debit.amount_minor for debit in chosen) == line.amount_minor:
             reason = _(
-                "matches the exact total of our direct debit %(batch)s, which the description mentions", batch=message
+                "the amount exactly matches our direct debit %(batch)s, which is mentioned in the description",
+                batch=message,
             )
             return _Match(chosen, reason, 100)
     return None
@@ -130,7 +131,7 @@ def _match_by_sum(waiting: _Waiting, line: Received, day: date) -> _Match | None
         # The text names a debit that is not among these, so the equal sum may be chance.
         sure = False
     reason = _(
-        "the amount is exactly the total of our direct debit batch %(batch)s, dated %(day)s",
+        "the amount exactly matches the total of our direct debit batch %(batch)s, dated %(day)s",
         batch=chosen[0].message,
         day=chosen[0].collect_on,
     )

@@ -211,8 +211,8 @@ def _check_whole_years(valid_from: date, valid_to: date) -> None:
         if tariff is not None and not engine_of(tariff).is_yearly:
             raise RuleBrokenError(
                 _(
-                    "This concession applies to a whole year's dues. Enter 1 January to 31 December, or select "
-                    "Reduce on the invoice."
+                    "This concession applies to a whole year's dues. Set the dates from 1 January to 31 December, "
+                    "or select Reduce on the invoice."
                 )
             )
 

@@ -58,7 +58,7 @@ def _find_waiting(cell: Cell, year: int, value: str) -> UnitDeclaration | None:
 
 def _usual_evidence(cell: Cell, value: str) -> str:
     if value == cell.last:
-        return in_cluster_language(_("As in %(year)s", year=cell.last_year))
+        return in_cluster_language(_("Same as in %(year)s", year=cell.last_year))
     return in_cluster_language(_("Entered by the secretariat"))
 
 
@@ -109,7 +109,10 @@ def take_back_listed(made_ids: Collection[int], replaced_ids: Collection[int]) -
     if corrected:
         what = get_member(corrected[0].member_id).name
         raise RuleBrokenError(
-            _("These have changed since the import: %(what)s. Correct them manually instead.", what=what)
+            _(
+                "The following records have changed since the import: %(what)s. Correct them manually instead.",
+                what=what,
+            )
         )
     for declaration in replaced:
         declaration.state = APPROVED

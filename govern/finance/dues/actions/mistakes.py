@@ -29,7 +29,7 @@ def cancel_dues(actor: Actor, member_id: int, *, reason: str) -> None:
         cancel_invoice(actor, invoice, reason=reason, on=today_here())
     if any(balances_by_member(account).get(member_id) for account in (RECEIVABLES, PREPAYMENTS)):
         raise RuleBrokenError(
-            _("The member's account would still have entries. Reverse the other entries on its statement first.")
+            _("This would not bring the member's balance to zero. Reverse the other entries on its statement first.")
         )
     # Dues that stayed calculated would be invoiced again, and count as income in a budget.
     assessed = select(Assessment.id).where(Assessment.member_id == member_id)

@@ -73,7 +73,7 @@ def _draft_opening_item(item: OpenItem, currency: str) -> InvoiceDraft:
         text=text,
         currency=currency,
         amount_minor=item.total_minor,
-        lines=[Line(_("From previous accounts"), item.total_minor)],
+        lines=[Line(_("Brought forward from previous accounts"), item.total_minor)],
     )
 
 
@@ -101,7 +101,13 @@ def undo_open_items(actor: Actor, invoice_ids: Sequence[int], credit_ids: Sequen
     last_entry = get_entry(max(item.entry_id or 0 for item in booked))
     on = last_entry.booked_on
     if on <= (closed_through() or date.min):
-        raise RuleBrokenError(_("The accounts for %(day)s are closed. Correct the items one by one.", day=on))
+        raise RuleBrokenError(
+            _(
+                "You cannot undo this import because the accounts for %(day)s are closed. "
+                "Correct the imported items one by one instead.",
+                day=on,
+            )
+        )
 
     used_ids = _find_used_invoices(invoice_ids)
     in_use = {invoice.member_id for invoice in invoices if invoice.id in used_ids}
@@ -114,7 +120,7 @@ def undo_open_items(actor: Actor, invoice_ids: Sequence[int], credit_ids: Sequen
     if in_use:
         names = [get_member(member_id).name for member_id in sorted(in_use)[:NAMED]]
         raise RuleBrokenError(
-            _("You cannot undo this import, because the following have been used since: %(what)s.", what=names)
+            _("You cannot undo this import, because the following records have since been used: %(what)s.", what=names)
         )
 
     notes = [give_back(actor, invoice) for invoice in invoices]

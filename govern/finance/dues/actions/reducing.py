@@ -34,7 +34,7 @@ def check_reduction(reduction: Reduction) -> None:
         unpaid = Money(open_minor, invoice.currency)
         raise RuleBrokenError(
             _(
-                "%(amount)s of invoice %(number)s is outstanding. You cannot enter more than that.",
+                "The amount outstanding on invoice %(number)s is %(amount)s. You cannot enter more than that.",
                 amount=unpaid,
                 number=invoice.number,
             )
@@ -54,7 +54,7 @@ def _check_credit(reduction: Reduction) -> None:
     most_minor = remainder_of(invoice).amount_minor
     if reduction.minor > most_minor:
         most = Money(most_minor, invoice.currency)
-        raise RuleBrokenError(_("The credit note must be for more than 0 and no more than %(amount)s.", amount=most))
+        raise RuleBrokenError(_("The credit note amount must be above 0 and cannot exceed %(amount)s.", amount=most))
 
 
 def check_still_wanted(relief: Relief) -> Reduction:

@@ -38,7 +38,10 @@ def ask_small_amount(actor: Actor, minor: int) -> None:
     lock_accounts()
     if find_requested_amount() is not None:
         raise RuleBrokenError(
-            _("Another write-off limit is waiting for a second person's approval. Withdraw or refuse it first.")
+            _(
+                "Another change to the write-off limit is waiting for a second person's approval. "
+                "Withdraw or refuse that change first."
+            )
         )
     small = SmallAmount(amount_minor=minor, asked_by_id=actor.user_id, asked_by=actor.name)
     db.session.add(small)

@@ -39,7 +39,7 @@ LONGEST_DOCUMENT = 200_000
 def read_valid_tariff(text: str, from_year: int) -> engine.Tariff:
     """Read a tariff document that must fit the cluster's books; InputError with every fault and its place."""
     if len(text) > LONGEST_DOCUMENT:
-        raise InputError(_("A fee scale can have at most %(most)s characters.", most=LONGEST_DOCUMENT))
+        raise InputError(_("A fee scale must be no longer than %(most)s characters.", most=LONGEST_DOCUMENT))
     document = engine.read_tariff(text)
     currency = get_cluster().currency
     if document.currency != currency:
@@ -53,7 +53,9 @@ def read_valid_tariff(text: str, from_year: int) -> engine.Tariff:
     if document.year_start.month != 1 or document.year_start.day != 1:
         raise InputError(_("year_start: financial years in Govern begin on 1 January."))
     if document.valid_from and document.valid_from.year > from_year:
-        raise InputError(_("valid_from: the fee scale begins after %(year)s. Enter its first year.", year=from_year))
+        raise InputError(
+            _("valid_from: the fee scale starts after %(year)s. Enter the year in which it starts.", year=from_year)
+        )
     if document.valid_to and document.valid_to.year < from_year:
         raise InputError(_("valid_to: the fee scale ends before %(year)s. Change its end date.", year=from_year))
     return document
@@ -89,7 +91,7 @@ def adopt_document(actor: Actor, text: str, *, from_year: int, adopted_by: str, 
     if years and actor != SYSTEM and not is_agreed:
         raise RuleBrokenError(
             _(
-                "The dues for %(year)s have already been calculated. A second person must agree to a correction.",
+                "The dues for %(year)s have already been calculated. A second person must approve any correction.",
                 year=years[0],
             )
         )
@@ -121,7 +123,8 @@ def check_not_voted(from_year: int) -> None:
     if voted := find_voted_tariff(from_year):
         raise RuleBrokenError(
             _(
-                "The fee scale from %(year)s was adopted by a vote: %(decision)s. Only another vote can replace it.",
+                "The fee scale that starts in %(year)s was adopted by a vote (%(decision)s). "
+                "It can only be replaced by another vote.",
                 year=voted.from_year,
                 decision=voted.adopted_by,
             )
@@ -258,7 +261,11 @@ def withdraw_decided(actor: Actor, *, number: str) -> list[str]:
         values = {"name": tariff.name, "from_year": tariff.from_year}
         if not _is_assessed(tariff):
             _withdraw(actor, tariff)
-            text = _("The fee scale %(name)s from %(from_year)s is no longer in force. It is a draft again.", **values)
+            text = _(
+                "The fee scale %(name)s, with a start year of %(from_year)s, is no longer in force and is a draft "
+                "again.",
+                **values,
+            )
         else:
             text = _(
                 "Dues have already been calculated with the fee scale %(name)s. It stays in force until another is "

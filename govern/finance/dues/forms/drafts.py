@@ -11,15 +11,19 @@ from govern.web.forms import EditForm, Required
 
 
 class DraftForm(EditForm):
-    from_year = IntegerField(_l("From year"), [Required(), NumberRange(1900, 2200)])
+    from_year = IntegerField(_l("Start year"), [Required(), NumberRange(1900, 2200)])
     document = TextAreaField(_l("Fee scale"), [Required()])
     small_amount = small_amount_field()
 
 
 class DecisionForm(FlaskForm):
-    adopted_by = StringField(_l("Adopted by"), [InputRequired(_l("Enter the decision.")), Length(max=LONG)])
+    adopted_by = StringField(
+        _l("Adopted by"), [InputRequired(_l("Enter the decision that this is based on.")), Length(max=LONG)]
+    )
 
 
 class CorrectionForm(FlaskForm):
-    adopted_by = StringField(_l("Adopted by"), [InputRequired(_l("Enter the decision.")), Length(max=LONG)])
+    adopted_by = StringField(
+        _l("Adopted by"), [InputRequired(_l("Enter the decision that this is based on.")), Length(max=LONG)]
+    )
     reason = StringField(_l("Reason"), [Required(), Length(max=LONG)])

@@ -14,7 +14,7 @@ from govern.web.forms import CheckboxList, EditForm
 
 
 class EarlierBillingForm(EditForm):
-    members = CheckboxList(_l("Already charged before Govern"), coerce=int)
+    members = CheckboxList(_l("Charged before the move to Govern"), coerce=int)
     resumes_on = SelectField(_l("Start charging in Govern from"), choices=[])
 
     def offer(self, payers: Sequence[Payer]) -> None:

@@ -29,7 +29,7 @@ RULE_FIELD = re.compile(r"^rules-(\d+)")
 class EditorForm(EditForm):
     """``from_year`` and, beside it, a field for each value of ``node``; ``sections`` says where they stand."""
 
-    from_year = IntegerField(_l("From year"), [Required(), NumberRange(*YEARS)])
+    from_year = IntegerField(_l("Start year"), [Required(), NumberRange(*YEARS)])
     small_amount = small_amount_field()
     node: editing.Node
     rows: list[FeeRow]
@@ -61,7 +61,7 @@ class EditorForm(EditForm):
         """Note what a table needs before it can be saved, though not while rows are being added."""
         for row in self.rows:
             if row.lacks_label:
-                self.unread[row.cells["counts"]] = [_("Enter what is counted, such as beds or employees.")]
+                self.unread[row.cells["counts"]] = [_("Enter the unit to count, such as beds or employees.")]
 
     def refuse(self, faults: Sequence[str]) -> None:
         """Put each fault of the tariff at the field whose place it names, and the others above the form."""
@@ -86,7 +86,7 @@ def node_of(text: str, categories: Sequence[Any]) -> editing.Node:
     """The document ``text`` in the shape of the form; InputError when it is no JSON object."""
     found = load(text)
     if not isinstance(found, dict):
-        raise InputError(_("A fee scale must be an object in braces."))
+        raise InputError(_("A fee scale must be a JSON object, enclosed in curly brackets."))
     return fee_table.lay_out(editing.opened(found), categories)
 
 

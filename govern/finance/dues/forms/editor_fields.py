@@ -177,7 +177,7 @@ class Walk:
         day = read_year_day(typed, country_here())
         if day.is_ambiguous:
             doubt = _(
-                "%(text)s was read as %(day)s. If you meant another date, write the month as a word.",
+                "%(text)s has been interpreted as %(day)s. If you meant a different date, write the month as a word.",
                 text=typed,
                 day=day_in_words(day.stored),
             )

@@ -29,7 +29,7 @@ from govern.web.choices import SelectChoice
 JOINING = "joining_fee-amount"
 AMOUNTS = ("fixed", "each", "floor", "cap", JOINING)
 LONGEST_LABEL = 60
-SAME_COUNT = (("yes", _l("Yes, keep the members' billing units")), ("no", _l("No, ask for new billing units")))
+SAME_COUNT = (("yes", _l("Yes, keep the members' current figures")), ("no", _l("No, ask members for new figures")))
 
 
 @dataclass(slots=True)
@@ -148,7 +148,7 @@ def _add_label(walk: Walk, row: FeeRow, labels: Labels) -> None:
         return
     typed = " ".join(walk.sent[name].split())
     if len(typed) > LONGEST_LABEL:
-        walk.unread[name] = [_("Shorten this to %(most)s characters.", most=LONGEST_LABEL)]
+        walk.unread[name] = [_("Shorten this to %(most)s characters or fewer.", most=LONGEST_LABEL)]
     elif typed and typed != shown:
         _take_label(walk, row, labels, typed)
     has_bands = row.first_empty_band > 1

@@ -21,7 +21,7 @@ from govern.web.forms import Required, text_value
 
 
 class PlanForm(FlaskForm):
-    parts = TextAreaField(_l("Instalments"), [InputRequired(_l("Write one instalment on each line."))])
+    parts = TextAreaField(_l("Instalments"), [InputRequired(_l("Enter one instalment per line."))])
     document = StringField(
         _l("Document"), [InputRequired(_l("Enter the name of the document that contains the agreement."))]
     )
@@ -37,7 +37,7 @@ class PlanForm(FlaskForm):
                 parts.append((read_day(day), minor_typed(amount, currency)))
             except ValueError, InputError:
                 faults.append(
-                    _("Line %(number)s must be a date and an amount, such as 2027-03-01 16800.00.", number=number)
+                    _("Line %(number)s must contain a date and an amount, such as 2027-03-01 16800.00.", number=number)
                 )
         if faults:
             raise InputError(faults)

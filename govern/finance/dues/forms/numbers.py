@@ -39,6 +39,9 @@ def read_formula_field(typed: str, *, is_small: bool) -> str:
     is_formula = not PLAIN.fullmatch(read.removeprefix("-"))
     if is_formula and readers_decimal_sign() == "," and (unclear := POINT_FOR_THOUSANDS.search(typed)):
         raise InputError(
-            _("%(text)s could be read as two different amounts. Write thousands without a separator.", text=unclear[0])
+            _(
+                "%(text)s could be read as two different amounts. Enter the amount without a thousands separator.",
+                text=unclear[0],
+            )
         )
     return read

@@ -5,26 +5,26 @@ from typing import Any, NamedTuple
 from flask_babel import lazy_gettext as _l
 
 MODES = (
-    ("", _l("To the smallest currency unit (halves round up)")),
-    ("half_up", _l("To the nearest (halves round up)")),
-    ("half_even", _l("To the nearest (halves round to even)")),
-    ("half_down", _l("To the nearest (halves round down)")),
+    ("", _l("Round to the smallest currency unit (halves round up)")),
+    ("half_up", _l("Round to nearest (halves round up)")),
+    ("half_even", _l("Round to nearest (halves round to even)")),
+    ("half_down", _l("Round to nearest (halves round down)")),
     ("up", _l("Round up")),
     ("down", _l("Round down")),
 )
 PERIODS = (
-    ("", _l("No pro rata: charge the full fee")),
+    ("", _l("Charge the full fee (not pro rata)")),
     ("day", _l("By the day")),
     ("month", _l("By the month")),
     ("quarter", _l("By the quarter")),
-    ("half_year", _l("By the half-year")),
+    ("half_year", _l("In six-month periods")),
 )
-RARE_CHOICES = {"none": _l("Never pro rata"), "steps": _l("By the dates listed")}
+RARE_CHOICES = {"none": _l("Never charge pro rata"), "steps": _l("According to the dates listed")}
 """Offered only in a scale that has them."""
 FEE_PERIODS = (
     ("", _l("A year")),
-    ("half_year", _l("A half-year")),
-    ("quarter", _l("A quarter")),
+    ("half_year", _l("Six months")),
+    ("quarter", _l("Three months")),
     ("month", _l("A month")),
 )
 ASKED = (("", _l("As stated in the fee scale")), ("no", _l("None")), ("yes", _l("As stated here")))
@@ -72,7 +72,7 @@ class Shape(NamedTuple):
 
 ROUNDING = (
     Spot("rounding-mode", _l("Rounding"), "choice", MODES),
-    Spot("rounding-to", _l("Rounded to"), hint=_l("The amount to round to, such as 10.")),
+    Spot("rounding-to", _l("Rounded to"), hint=_l("For example, enter 10 to round to a multiple of 10.")),
 )
 COUNT_HINT = _l("A unit such as beds, or a formula.")
 STEPS = Rows(
@@ -92,7 +92,7 @@ STEPS = Rows(
 )
 COMPONENT_MORE = (
     Spot("label", _l("Text on the invoice")),
-    Spot("when", _l("Only when"), hint=_l("A condition, such as category == 'HOS'.")),
+    Spot("when", _l("Applies only if"), hint=_l("A condition, such as category == 'HOS'.")),
     Spot("times", _l("Multiplied by"), "names"),
     Spot("floor", _l("At least")),
     Spot("cap", _l("At most")),
@@ -103,29 +103,29 @@ COMPONENT_MORE = (
         "choice",
         (("", _l("Default")), ("fixed", _l("Fixed part")), ("variable", _l("Variable part"))),
     ),
-    Spot("indexed", _l("Increases with the index"), "choice", YES_NO),
-    Spot("prorated", _l("Pro rata in the first year"), "choice", YES_NO),
+    Spot("indexed", _l("Index-linked"), "choice", YES_NO),
+    Spot("prorated", _l("Charge pro rata in the first year"), "choice", YES_NO),
 )
 COUNTS = (
-    ("", _l("Exactly")),
+    ("", _l("Do not round")),
     ("started", _l("Round up to whole blocks")),
     ("completed", _l("Round down to whole blocks")),
 )
 MODE = Spot(
     "mode",
-    _l("Apply the amount per unit"),
+    _l("How the amount per unit applies"),
     "choice",
     (
         ("", _l("To all units, at the rate of the member's band")),
         ("excess", _l("Only to units above the previous band")),
-        ("sliced", _l("Band by band, each at its own rate")),
+        ("sliced", _l("To the units in each band, at that band's rate")),
     ),
 )
 ASKED_MODE = MODE._replace(choices=(("", _l("Choose")), ("whole", MODE.choices[0][1]), *MODE.choices[1:]))
 """In the table nothing is chosen in advance, because each way gives another fee."""
 PER = (
     Spot("per", _l("Charged per")),
-    Spot("count", _l("How to count incomplete blocks"), "choice", COUNTS),
+    Spot("count", _l("How to count an incomplete block of units"), "choice", COUNTS),
 )
 PERCENT = Spot(
     "of", _l("Of"), "names", hint=_l("Enter a billing unit, or leave this empty to use the fee calculated so far.")
@@ -133,22 +133,22 @@ PERCENT = Spot(
 COMPONENTS = {
     "fixed": Shape((Spot("fixed", _l("Amount")),), more=COMPONENT_MORE),
     "per_unit": Shape(
-        (Spot("per_unit", _l("Counts"), "names", hint=COUNT_HINT), Spot("amount", _l("Price per unit"))),
+        (Spot("per_unit", _l("Billing unit"), "names", hint=COUNT_HINT), Spot("amount", _l("Price per unit"))),
         more=(
-            Spot("free", _l("Free units")),
+            Spot("free", _l("Units free of charge")),
             *PER,
             Spot("most_units", _l("Maximum units charged")),
             *COMPONENT_MORE,
         ),
     ),
     "bands": Shape(
-        (Spot("bands", _l("Counts"), "names", hint=COUNT_HINT), MODE),
+        (Spot("bands", _l("Billing unit"), "names", hint=COUNT_HINT), MODE),
         (STEPS,),
         (*PER, *COMPONENT_MORE),
     ),
     "table": Shape(
         (
-            Spot("table", _l("By"), "names", hint=_l("An attribute such as country.")),
+            Spot("table", _l("Based on"), "names", hint=_l("A detail recorded for each member, such as “country”.")),
             Spot("otherwise", _l("Everybody else")),
         ),
         (
@@ -167,17 +167,20 @@ COMPONENTS = {
     "surcharge": Shape((Spot("surcharge", _l("Surcharge percentage")), PERCENT), more=COMPONENT_MORE),
     "share_of": Shape(
         (
-            Spot("share_of", _l("Total to share between members")),
+            Spot("share_of", _l("Total to be divided among members")),
             Spot(
                 "by",
                 _l("Divide according to"),
                 "names",
-                hint=_l("Enter a billing unit, a formula or votes. Leave empty for equal shares."),
+                hint=_l("Enter a billing unit, a formula or the word “votes”. Leave empty for equal shares."),
             ),
             Spot(
                 "label",
                 _l("Text on the invoice"),
-                hint=_l("Shares with the same invoice text are part of the same total."),
+                hint=_l(
+                    "If you use the same text in more than one place, all the members concerned will share a "
+                    "single total."
+                ),
             ),
         ),
         more=tuple(spot for spot in COMPONENT_MORE if spot.key in ("when", "part", "indexed", "prorated")),
@@ -188,7 +191,7 @@ KIND_NAMES = {
     "fixed": _l("Fixed amount"),
     "per_unit": _l("Per unit"),
     "bands": _l("Bands by number of units"),
-    "table": _l("Table by attribute"),
+    "table": _l("Amounts by member attribute"),
     "percent": _l("Percentage"),
     "discount": _l("Discount"),
     "surcharge": _l("Surcharge"),
@@ -197,33 +200,33 @@ KIND_NAMES = {
 }
 OTHERS = Rows(
     "others",
-    _l("Other conditions for members"),
+    _l("Other conditions that members must meet"),
     _l("Add a condition"),
     Shape(
         (
             Spot("name", _l("Attribute"), "names", hint=_l("For example, kind, class or country.")),
-            Spot("values", _l("Is one of"), hint=_l("Separate them with commas.")),
+            Spot("values", _l("Is one of"), hint=_l("Separate the values with commas.")),
         )
     ),
     _l("Condition"),
 )
 JOINING_AMOUNT = Spot("joining_fee-amount", _l("Joining fee"))
 JOINING_PERCENT = Spot("joining_fee-percent", _l("Percentage of an annual fee"))
-JOINING_FEES = Spot("joining_fee-annual_fees", _l("Number of annual fees due on joining"))
+JOINING_FEES = Spot("joining_fee-annual_fees", _l("Joining fee as a multiple of the annual fee"))
 FIRST_YEAR = Spot("proration-by", _l("First year"), "choice", PERIODS)
 SHARING = (
     Spot(
         "proration-apply",
-        _l("Apply pro rata to"),
+        _l("Apply the pro rata calculation to"),
         "choice",
         (
-            ("", _l("Each part, before the cap")),
+            ("", _l("Each component, before the cap")),
             ("after_cap", _l("The whole fee, after the cap")),
         ),
     ),
     Spot("proration-until_day", _l("Cut-off day for counting a month")),
-    Spot("proration-started", _l("Count part periods"), "choice", YES_NO),
-    Spot("proration-on_leaving", _l("Apply pro rata in the last year too"), "choice", NO_YES),
+    Spot("proration-started", _l("Count partial periods"), "choice", YES_NO),
+    Spot("proration-on_leaving", _l("Charge pro rata in the last year too"), "choice", NO_YES),
 )
 SHARES = Rows(
     "proration-steps",
@@ -251,11 +254,11 @@ RULE = Shape(
         Spot("category", _l("Applies to these categories"), "categories", quiet=True),
         Spot("name", _l("Name"), quiet=True),
         UNIT,
-        Spot("when", _l("Only when"), hint=_l("A condition, such as beds > 200.")),
+        Spot("when", _l("Applies only if"), hint=_l("A condition, such as beds > 200.")),
         Spot("votes", _l("Number of votes, regardless of dues paid")),
         Spot("sites-count", _l("Multiplied by the number of sites"), "names"),
-        Spot("sites-first", _l("First site pays")),
-        Spot("sites-others", _l("Each additional site pays")),
+        Spot("sites-first", _l("Share of the fee for the first site")),
+        Spot("sites-others", _l("Share of the fee for each additional site")),
         *ROUNDING,
         Spot("joining_fee-asked", _l("Joining fee"), "choice", ASKED),
         JOINING_FEES,
@@ -273,7 +276,7 @@ RULE = Shape(
     ),
     more_rows=(
         OTHERS,
-        Rows("components", _l("Other parts of the fee")),
+        Rows("components", _l("Other fee components")),
         SHARES,
         Rows("after_cap", _l("Added after the cap")),
     ),
@@ -281,20 +284,20 @@ RULE = Shape(
 RELIEF = Shape(
     (
         Spot("name", _l("Name")),
-        Spot("when", _l("Only when"), hint=_l("A condition, such as start_up.")),
-        Spot("annual_fees", _l("Number of annual fees it applies to")),
+        Spot("when", _l("Applies only if"), hint=_l("A condition, such as start_up.")),
+        Spot("annual_fees", _l("Number of annual fees covered")),
         Spot("share", _l("Share of the fee to pay"), hint=_l("For example, 1/2 or 0.")),
     ),
     more=(
         Spot("category", _l("Applies to these categories"), "categories"),
         Spot("months", _l("Duration in months")),
         Spot("until", _l("Until"), hint=_l("The concession ends when this condition is met.")),
-        Spot("fixed", _l("Share of the fixed part to pay")),
-        Spot("variable", _l("Share of the variable part to pay")),
-        Spot("amount", _l("Amount to pay instead")),
-        Spot("votes", _l("Votes during the concession")),
+        Spot("fixed", _l("Proportion of the fixed part payable")),
+        Spot("variable", _l("Proportion of the variable part payable")),
+        Spot("amount", _l("Amount to pay instead of the usual fee")),
+        Spot("votes", _l("Number of votes while the concession applies")),
         Spot("joining_fee-asked", _l("Joining fee"), "choice", ASKED),
-        Spot("joining_fee-amount", _l("Amount on joining")),
+        Spot("joining_fee-amount", _l("Joining fee amount")),
     ),
     more_rows=(OTHERS,),
 )
@@ -305,20 +308,25 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
         _l("Fee scale"),
         Shape(
             (
-                Spot("period", _l("Period the amounts cover"), "choice", FEE_PERIODS),
+                Spot("period", _l("Period covered by the amounts"), "choice", FEE_PERIODS),
                 Spot("name", _l("Name")),
-                Spot("due", _l("Due"), "day", hint=_l("For example, 1 March. For monthly dues, a day such as 10.")),
+                Spot(
+                    "due",
+                    _l("Due"),
+                    "day",
+                    hint=_l("For example, 1 March. For monthly dues, enter the day of the month, such as 10."),
+                ),
                 Spot(
                     "vote_suspended_after",
                     _l("Days overdue before voting rights are suspended"),
-                    hint=_l("Leave empty for %(days)s.", days=90),
+                    hint=_l("Leave empty to use %(days)s days.", days=90),
                 ),
             ),
             more=(
                 Spot(
                     "exclusion_after",
                     _l("Days overdue before exclusion is proposed"),
-                    hint=_l("Leave empty for %(days)s.", days=180),
+                    hint=_l("Leave empty to use %(days)s days.", days=180),
                 ),
                 Spot("source", _l("Source")),
                 *ROUNDING,
@@ -336,7 +344,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
         Shape(
             (
                 JOINING_AMOUNT,
-                Spot("joining_months", _l("Or number of months' dues"), "months"),
+                Spot("joining_months", _l("Or enter it as a number of months' dues"), "months"),
                 FIRST_YEAR,
             ),
             more=(JOINING_FEES._replace(quiet=True), JOINING_PERCENT, *SHARING),
@@ -381,10 +389,10 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
                     _l("Add a discount"),
                     Shape(
                         (
-                            Spot("until", _l("Paid in full by"), "day", hint=_l("For example, 1 March.")),
-                            Spot("days", _l("Or days after the invoice date")),
+                            Spot("until", _l("If paid in full by"), "day", hint=_l("For example, 1 March.")),
+                            Spot("days", _l("Or within this many days of the invoice date")),
                             Spot("percent", _l("Discount percentage")),
-                            Spot("amount", _l("Or a fixed discount")),
+                            Spot("amount", _l("Or a fixed discount amount")),
                         )
                     ),
                     _l("Discount"),
@@ -394,16 +402,16 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
     ),
     (
         "rising",
-        _l("How amounts increase"),
+        _l("Fee increases"),
         Shape(
             more=(
                 Spot(
                     "indexation-of",
                     _l("Increase applies to"),
                     "choice",
-                    (("", _l("Every amount")), ("fee", _l("The fee as a whole"))),
+                    (("", _l("Each individual amount")), ("fee", _l("The fee as a whole"))),
                 ),
-                Spot("indexation-caps", _l("The minimum and maximum also increase"), "choice", YES_NO),
+                Spot("indexation-caps", _l("Also increase the minimum and maximum"), "choice", YES_NO),
                 Spot("indexation-rounding-mode", _l("Rounding"), "choice", MODES),
                 Spot("indexation-rounding-to", _l("Rounded to")),
             ),
@@ -414,7 +422,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
                     _l("Add an increase"),
                     Shape(
                         (
-                            Spot("from_year", _l("From year")),
+                            Spot("from_year", _l("Start year")),
                             Spot("percent", _l("Percentage")),
                             Spot("every_year", _l("Repeat each year"), "choice", NO_YES),
                         )
@@ -426,10 +434,14 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
     ),
     (
         "weights",
-        _l("Votes by dues"),
+        _l("Votes based on dues"),
         Shape(
             more=(
-                Spot("votes-category_cap", _l("Maximum per category"), hint=_l("A share of all votes, such as 1/3.")),
+                Spot(
+                    "votes-category_cap",
+                    _l("Maximum per category"),
+                    hint=_l("A share of the total votes, such as 1/3."),
+                ),
                 Spot("votes-member_cap", _l("Maximum per member")),
                 Spot("votes-formula", _l("Formula instead of bands"), hint=_l("For example, ceil(paid^0.7/1000).")),
             ),

@@ -10,8 +10,9 @@ from govern.web.base_form import FlaskForm
 from govern.web.forms import Required
 
 MEANING = _l(
-    "A member whose total overdue amount is within this limit gets no reminder, keeps its voting rights and is "
-    "not proposed for exclusion. One person can write off up to this amount per member each year."
+    "If a member's total overdue amount is within this limit, it gets no reminders, keeps its voting rights and is "
+    "not proposed for exclusion. One person can write off up to this amount per member each year without a second "
+    "approval."
 )
 
 

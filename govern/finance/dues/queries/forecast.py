@@ -56,11 +56,11 @@ class Effect:
         """What a form says before a change of an account is confirmed: who is told, and what becomes of the vote."""
         sentences: list[str] = []
         if self.is_successor:
-            sentences.append(_("This member has merged, so the change applies to its successor."))
+            sentences.append(_("This member has merged with another, so the change applies to its successor."))
         if self.is_reached:
             sentences.append(_("The member will be notified by email."))
         else:
-            sentences.append(_("The member has no email address, so you need to contact them yourself."))
+            sentences.append(_("The member has no email address, so you will need to contact them yourself."))
         if self.may_vote:
             sentences.append(self._vote_sentence())
         if self.may_vote and self.afterwards:
@@ -72,9 +72,7 @@ class Effect:
         if self.had_vote and self.has_vote:
             return _("The member will keep its voting rights.")
         if self.had_vote:
-            return _(
-                "The member's voting rights will then be suspended, because it will have been in arrears for too long."
-            )
+            return _("The member will then have been in arrears for too long, so its voting rights will be suspended.")
         if not self.has_vote:
             return _("The member's voting rights will remain suspended.")
         if self.needed is not None:

@@ -74,7 +74,11 @@ def check_correctable(invoice: Invoice) -> None:
             raise RuleBrokenError(_("Invoice %(number)s has been replaced by %(other)s.", number=number, other=newest))
     elif sum_movements(invoice, MovementKind.WRITE_OFF):
         raise RuleBrokenError(
-            _("Invoice %(number)s has a write-off. Reverse that on the member's statement first.", number=number)
+            _(
+                "An amount has been written off on invoice %(number)s. "
+                "Reverse the write-off on the member's statement first.",
+                number=number,
+            )
         )
     elif has_waiting_plan(invoice):
         raise RuleBrokenError(

@@ -32,9 +32,9 @@ NAMES = {
     MovementKind.WITHHELD: _("Tax withheld"),
     MovementKind.BANK_FEE: _("Bank fee"),
     MovementKind.MOVE: _("Merger"),
-    MovementKind.RECLAIMED: _("Refund moved to invoice"),
+    MovementKind.RECLAIMED: _("Reclaimed refund moved to an invoice"),
     MovementKind.RECOVERY: _("Recovery of written-off invoice"),
-    MovementKind.OPENING: _("Opening credit"),
+    MovementKind.OPENING: _("Opening credit balance"),
 }
 
 

@@ -58,7 +58,8 @@ def preview_correction(document: engine.Tariff, years: Sequence[int]) -> list[Ch
         if is_closed_year(year):
             raise RuleBrokenError(
                 _(
-                    "The accounts for %(year)s are closed, so its fee scale cannot change. Choose a later first year.",
+                    "The accounts for %(year)s are closed, so the fee scale for that year cannot be changed. "
+                    "Choose a later start year.",
                     year=year,
                 )
             )

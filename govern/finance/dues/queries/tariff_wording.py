@@ -66,8 +66,8 @@ def text_of_draft(draft: TariffDraft) -> str:
     with translated_for():
         tariff_words = _words(terms_in_force(document), document)
         begins = _(
-            "The fee scale %(name)s is in force from %(year)s. Amounts are in %(currency)s a year. The first "
-            "line that matches a member applies.",
+            "The fee scale %(name)s is in force from %(year)s. Amounts are per year, in %(currency)s. "
+            "Each member pays according to the first line that applies to it.",
             name=document.name,
             year=str(draft.from_year),
             currency=document.currency,
@@ -89,7 +89,7 @@ def text_of_draft(draft: TariffDraft) -> str:
             terms.append(
                 (_("Write-off limit"), f"{amount}. {_('Arrears up to this total do not affect voting rights.')!s}")
             )
-        lists = ((_("Who pays what"), pays), (_("Votes by dues"), tariff_words.votes), (_("Terms"), terms))
+        lists = ((_("Who pays what"), pays), (_("Votes based on dues"), tariff_words.votes), (_("Terms"), terms))
         parts = [f"# {name}\n\n" + "\n".join(f"- {key}: {text}" for key, text in rows) for name, rows in lists if rows]
         return "\n\n".join([str(begins), *parts])
 
@@ -191,7 +191,7 @@ def _changed_pieces(before: list[str], after: list[str]) -> Iterator[tuple[str, 
 
 def _by_name(tariff_words: TariffWords) -> dict[str, list[str]]:
     pays = [(rule.who, piece) for rule in tariff_words.rules for piece in _pieces_of(rule)]
-    votes = [(_("Votes by dues"), f"{dues}: {count}") for dues, count in tariff_words.votes]
+    votes = [(_("Votes based on dues"), f"{dues}: {count}") for dues, count in tariff_words.votes]
     texts: dict[str, list[str]] = {}
     for name, text in [*pays, *votes, *tariff_words.terms]:
         texts.setdefault(str(name), []).append(str(text))

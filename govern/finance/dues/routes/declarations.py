@@ -145,7 +145,7 @@ def query_units(declaration: UnitDeclaration) -> Response:
     if submitted(
         form,
         lambda: actions.query_units(actor(), declaration, remark=text_value(form.remark), on=today_here()),
-        _("Saved. The member will see your question next to its figure, but will not get an email."),
+        _("Saved. The member will see your question next to the figure it declared, but will not get an email."),
     ):
         return redirect(url_for("dues.units"), code=303)
     return _units_page(_offered(UnitsForm(formdata=None)), query=form)
@@ -236,11 +236,11 @@ def approve_relief(relief: Relief) -> Response:
             flash_message(_("The debt has been reduced."))
             point_out_credit_note(reduction_of(relief))
         elif earlier_invoice is None:
-            flash_message(_("The concession is in force."))
+            flash_message(_("The concession is now in effect."))
         else:
             flash_message(
                 _(
-                    "The concession is in force. Invoice %(number)s was issued without it.",
+                    "The concession is now in effect. Invoice %(number)s was issued earlier and does not include it.",
                     number=earlier_invoice.number,
                 ),
                 kind="warn",

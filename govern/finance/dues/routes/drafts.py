@@ -237,7 +237,10 @@ def _save(form: DraftForm | EditorForm, text: str, draft: TariffDraft | None) ->
     named_years = YEAR.findall(saved.name)
     if named_years and str(saved.from_year) not in named_years:
         flash_message(
-            _("The draft has been saved. Check its name: the fee scale starts in %(year)s.", year=saved.from_year)
+            _(
+                "The draft has been saved. Check the year in its name, because the fee scale starts in %(year)s.",
+                year=saved.from_year,
+            )
         )
     if draft and saved is not draft:
         flash_message(
@@ -387,5 +390,5 @@ def _offers(now: Sequence[Assessed]) -> list[tuple[str, str]]:
     for dues in now:
         sums[dues.payer.category] = sums.get(dues.payer.category, 0) + dues.computation.amount_minor
     category = max(sums, key=lambda key: (sums[key], key))
-    offers = [(_("%(name)s leaves", name=dues.payer.name), dues.payer.code) for dues in largest]
-    return [*offers, (_("All members in %(name)s leave", name=category[-1]), category[0])]
+    offers = [(_("Departure of %(name)s", name=dues.payer.name), dues.payer.code) for dues in largest]
+    return [*offers, (_("All members in the category %(name)s leave", name=category[-1]), category[0])]

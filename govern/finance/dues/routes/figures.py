@@ -37,7 +37,7 @@ def save_grid(grid: Grid, form: FlaskForm, evidence: str = "") -> bool:
         flash_message(ngettext("%(num)s figure saved.", "%(num)s figures saved.", count))
         warn_of_differences(grid.year)
     else:
-        flash_message(_("No figure was changed."), kind="info")
+        flash_message(_("No figures have been changed."), kind="info")
     return True
 
 

@@ -86,7 +86,7 @@ def mark_paid() -> Response:
     if form.validate_on_submit() and (answer := attempt(form, act)):
         return answer
     for errors in form.errors.values():
-        flash_message(_("Nothing was marked as paid. %(why)s", why=errors[0]), kind="warn")
+        flash_message(_("Nothing has been marked as paid. %(why)s", why=errors[0]), kind="warn")
     return back_to_list()
 
 
@@ -152,24 +152,24 @@ def _flash_left(marked: Marked) -> None:
     """Name the invoices that were not marked, with the reason and the way on."""
     if marked.stale:
         changed = _(
-            "Not marked as paid: %(numbers)s. The amount due has changed since you opened the list. Check it, "
-            "then try again.",
+            "These invoices have not been marked as paid: %(numbers)s. "
+            "The amounts due have changed since you opened the list. Check the amounts, then try again.",
             numbers=", ".join(invoice.number for invoice in marked.stale),
         )
         flash_message(changed, kind="warn")
     if marked.just_paid:
         days = [f"{invoice.number} ({formats.current().day(day)})" for invoice, day in marked.just_paid.items()]
         recorded = _(
-            "Not marked as paid, because a payment is already recorded: %(numbers)s. Record another only if you "
-            "have received more money.",
+            "These invoices have not been marked as paid, because a payment is already recorded: %(numbers)s. "
+            "Record another payment only if you have received more money.",
             numbers=", ".join(days),
         )
         href = url_for("dues.new_payment", invoice=next(iter(marked.just_paid)).number, list=1)
         flash_message(recorded, kind="warn", href=href, href_text=_("Record a payment"))
     if marked.doubted:
         doubt = _(
-            "Not marked as paid: %(numbers)s. The money may already be recorded, or is being collected by direct "
-            "debit.",
+            "These invoices have not been marked as paid: %(numbers)s. "
+            "The payment may already have been recorded, or a direct debit may be in progress.",
             numbers=", ".join(invoice.number for invoice in marked.doubted),
         )
         href = url_for("dues.new_payment", invoice=marked.doubted[0].number, list=1)
@@ -182,7 +182,7 @@ def pointing_out_fees() -> Iterator[None]:
     before = count_unbooked_fees()
     yield
     if count_unbooked_fees() > before:
-        waits = _("The bank fee is still owed until a second person approves writing it off.")
+        waits = _("The bank fee will remain outstanding until a second person approves the write-off.")
         flash_message(waits, kind="warn", href=url_for("dues.reliefs"), href_text=_("Show"))
 
 
@@ -205,8 +205,8 @@ def named_invoice(payment: Payment) -> Response:
         form=form,
         title=_("Which invoice is the payment of %(amount)s for?", amount=amount),
         lead=_(
-            "The member will be notified by email. It may lose its voting rights if this leaves an older invoice "
-            "unpaid."
+            "The member will be notified by email. If this leaves an older invoice unpaid, the member may lose its "
+            "voting rights."
         ),
         crumbs=[(_("Invoices"), url_for("dues.index")), (payment.member.name, back)],
         submit=_("Save"),

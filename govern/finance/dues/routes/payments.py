@@ -174,8 +174,13 @@ def withheld(member: Member) -> Response:
 
     if submitted(form, act, _("Saved.")):
         return _to_statement(member.id)
-    lead = _("Use this if the member paid part of its dues to the tax office. That part counts as paid.")
-    return _movement_page(form, member, title=_("Tax withheld by the payer"), lead=lead, submit=_("Record the tax"))
+    lead = _(
+        "Use this if the member withheld part of its dues and paid it to the tax office. "
+        "That amount is treated as paid."
+    )
+    return _movement_page(
+        form, member, title=_("Tax withheld by the payer"), lead=lead, submit=_("Record tax withheld")
+    )
 
 
 @bp.route("/movements/<int:movement_id>/reverse", methods=["GET", "POST"])
@@ -199,7 +204,10 @@ def reverse_movement(movement: AccountMovement) -> Response:
     title = _("Reverse: %(what)s, %(amount)s", what=NAMES[movement.kind], amount=amount)
     lead = _("The entry will stay on the statement, and a reversing entry will be added.")
     if is_money:
-        lead += " " + _("The entry applies until the date below. To correct a mistake, leave the date unchanged.")
+        lead += " " + _(
+            "The original entry will remain in effect until the date below. "
+            "If you are correcting a mistake, leave the date unchanged."
+        )
     if movement.kind is MovementKind.RECOVERY:
         lead = _(
             "The money will then go towards unpaid invoices or be held as credit, and the debt will count as a "

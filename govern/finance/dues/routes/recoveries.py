@@ -33,7 +33,7 @@ def recovery(payment: Payment) -> Response:
         key = form.key("recovery", actor().user_id, payment.id)
         count_as_recovery(actor(), payment, amount_minor=minor, key=key)
 
-    if submitted(form, act, _("The recovery has been recorded against the written-off debt.")):
+    if submitted(form, act, _("The money has been recorded as a recovery of the written-off debt.")):
         return redirect(url_for("dues.statement", member_id=payment.member_id), code=303)
     # What that money had paid is then owed again, which may cost the member its vote.
     effect = Forecast([payment.member_id], today_here()).of_return(payment, most)
@@ -48,7 +48,8 @@ def flash_recovery(payment: Payment, text: str) -> None:
         amount = money(sum(movement.amount_minor for movement in recoveries), payment.currency)
         flash_message(
             _(
-                "%(amount)s from %(name)s goes towards a debt that was written off. It is not a credit.",
+                "The payment of %(amount)s from %(name)s has been put towards a debt that was written off. "
+                "It does not leave the member in credit.",
                 amount=amount,
                 name=name,
             ),
@@ -65,7 +66,8 @@ def flash_recovery(payment: Payment, text: str) -> None:
         amount = money(debtor.lost_minor, payment.currency)
         flash_message(
             _(
-                "The payment went towards unpaid invoices. Was it meant for the %(amount)s written off for %(name)s?",
+                "The payment has been put towards unpaid invoices. Was it meant for the debt of %(amount)s that was "
+                "written off for %(name)s?",
                 amount=amount,
                 name=name,
             ),

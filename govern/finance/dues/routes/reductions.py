@@ -50,7 +50,9 @@ def reduce(member: Member) -> Response:
         reduction = _read(form, member, invoice)
         key = form.key(f"reduce {request.full_path}", actor().user_id)
         if reduce_debt(actor(), reduction, key=key) is Verdict.WAITS:
-            flash_message(_("The amount is still owed until a second person approves."), kind="warn")
+            flash_message(
+                _("The amount will remain outstanding until a second person approves the reduction."), kind="warn"
+            )
             return redirect(url_for("dues.reliefs"), code=303)
         flash_message(_("The debt has been reduced."))
         point_out_credit_note(reduction)

@@ -94,7 +94,7 @@ def _correction_page(invoice: Invoice, form: ReplacementForm) -> Response:
 
 def _name_choices(planned: Replacements) -> dict[str, str]:
     names = {
-        Basis.SAME: _("Keep the amount"),
+        Basis.SAME: _("Keep the same amount"),
         Basis.TARIFF: _("Recalculate"),
         Basis.NEW_TAX: _("Recalculate with the current tax rate"),
     }

@@ -56,8 +56,8 @@ def say_sent(invoices: Sequence[Invoice]) -> None:
     if unreached := len(invoices) - mailed:
         flash_message(
             ngettext(
-                "%(num)s invoice cannot be emailed, because there is no address.",
-                "%(num)s invoices cannot be emailed, because there is no address.",
+                "%(num)s invoice cannot be emailed, because the member has no email address.",
+                "%(num)s invoices cannot be emailed, because there is no email address to send them to.",
                 unreached,
             ),
             kind="warn",
@@ -69,5 +69,6 @@ def say_sent(invoices: Sequence[Invoice]) -> None:
 def remind_of_accountant(results: Sequence[Invoice]) -> None:
     if numbers := list_outdated_numbers(results):
         flash_message(
-            _("Tell your accountant, who may need to correct: %(numbers)s", numbers=", ".join(numbers)), kind="warn"
+            _("Tell your accountant, who may need to correct these documents: %(numbers)s", numbers=", ".join(numbers)),
+            kind="warn",
         )

@@ -75,7 +75,7 @@ def ask_correction(draft: TariffDraft) -> Response:
     def act() -> None:
         actions.ask_correction(actor(), draft, adopted_by=text_value(form.adopted_by), reason=text_value(form.reason))
 
-    if submitted(form, act, _("The fee scale will be corrected once a second person approves.")):
+    if submitted(form, act, _("The fee scale will be corrected once a second person approves the change.")):
         return redirect(url_for("dues.draft", draft_id=draft.id), code=303)
     return correction_page(draft, form)
 
@@ -101,7 +101,10 @@ def ask_about_correction(correction_id: int) -> Question:
     changes, faults = _try_on_everybody(correction.draft)
     terms = list_changed_terms(correction.draft)
     changed_dues = {change.name for change in changes if change.before_minor != change.after_minor}
-    facts = [Fact(_("Adopted by"), correction.adopted_by), Fact(_("Members whose dues change"), len(changed_dues))]
+    facts = [
+        Fact(_("Adopted by"), correction.adopted_by),
+        Fact(_("Members whose dues would change"), len(changed_dues)),
+    ]
     for change in changes:
         if change.changes_votes:
             label = f"{_('Votes')} {change.year}: {change.name}"

@@ -106,7 +106,7 @@ def read_limits(text: str, read: ReadNumber, *, with_blanks: bool = True, times:
         return _one_limit(value_of(found[0], read, times), directions_in(text))
     # "Up to 10" cannot be a lower end, so the second number is a further column.
     if len(found) > BOTH_ENDS or directions_in(text[: found[0].start()]) & {"to", "below"}:
-        raise InputError(_("There are too many numbers. Keep only the limits and one amount."))
+        raise InputError(_("There are too many numbers. Enter only the limits of the band and one amount."))
     return _two_limits(found[0], found[1], read, times)
 
 
@@ -133,7 +133,7 @@ def _two_limits(first: re.Match[str], second: re.Match[str], read: ReadNumber, t
         alike = value_of(first, read, times_of(second["times"]))
         low = alike if alike < high else low
     if low > high:
-        raise InputError(_("The band ends before it begins."))
+        raise InputError(_("The band's upper limit is below its lower limit."))
     directions = directions_in(first.string)
     return Limits(End(low, "above" not in directions), End(high, "below" not in directions))
 
@@ -144,7 +144,7 @@ def check_separators(amounts: Sequence[str]) -> None:
         has_thousands = any(re.search(rf"(?<!\d)0*[1-9]\d*[{sign}]\d{{3}}(?!\d)", amount) for amount in amounts)
         for index, amount in enumerate(amounts):
             if has_thousands and re.search(rf"\d[{sign}]\d\d?(?!\d)", amount):
-                fault = _("Check this amount. In the others, “%(sign)s” separates thousands.", sign=sign)
+                fault = _("Check this amount. The other amounts use “%(sign)s” as the thousands separator.", sign=sign)
                 raise BandError(index, fault, cell="amount")
 
 

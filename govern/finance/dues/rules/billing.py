@@ -17,7 +17,7 @@ from govern.kernel.canonical import digest
 from govern.kernel.messages import gettext as _
 from govern.tariffs.rounding import apportion
 
-AMOUNTS_CHANGED = _("The amounts or dates have changed since you saw them. Check them, then try again.")
+AMOUNTS_CHANGED = _("The amounts or dates have changed since you last viewed them. Check them, then try again.")
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,7 +97,7 @@ def plan_bill(  # noqa: PLR0913 - all that a bill depends on
         parts = [(day, minor + tax_on(minor, tax.rate)) for day, minor in net_parts]
         tax_minor = sum(minor for _day, minor in parts) - draft.amount_minor
         if tax_minor != tax_on(draft.amount_minor, tax.rate):
-            why = Line(_("The tax is rounded for each period."), None)
+            why = Line(_("Tax is rounded separately for each period."), None)
             draft = replace(draft, lines=[*draft.lines, why])
         draft = _with_tax_of(draft, tax, tax_minor)
     return Bill(draft, not_before(parts, time_to_pay(issued_on)))

@@ -88,7 +88,7 @@ def check_relief(kind: ReliefKind, percent: int, amount_minor: int, first: date,
     if not 0 <= percent <= 100:  # noqa: PLR2004 - percent
         raise RuleBrokenError(_("The percentage must be between 1 and 100."))
     if last < first:
-        raise RuleBrokenError(_("A concession must end after it begins."))
+        raise RuleBrokenError(_("The concession's end date must be after its start date."))
     if (last - first).days > LONGEST_RELIEF_DAYS:
         raise RuleBrokenError(_("A concession can last up to three years. After that, it can be proposed again."))
 
@@ -155,10 +155,12 @@ def months_from(first: date, parts: int) -> list[date]:
 def check_plan(parts: int, first: date, today: date) -> None:
     """Refuse a payment plan unless it has 2 to 12 parts and begins soon: until it begins, nothing counts as late."""
     if not 2 <= parts <= MOST_PARTS:  # noqa: PLR2004 - one part is no plan
-        raise RuleBrokenError(_("A plan must have 2 to %(most_parts)s monthly instalments.", most_parts=MOST_PARTS))
+        raise RuleBrokenError(
+            _("A payment plan must have between 2 and %(most_parts)s monthly instalments.", most_parts=MOST_PARTS)
+        )
     if not today <= first <= today + LATEST_START:
         raise RuleBrokenError(
-            _("The first instalment must be due within %(days)s days of today.", days=LATEST_START.days)
+            _("The first instalment must be due within the next %(days)s days.", days=LATEST_START.days)
         )
 
 

@@ -20,7 +20,10 @@ DIFFERENCES = {Difference.FEE: _("Bank fee"), Difference.TAX: _("Tax withheld"),
 
 
 def ask_about_difference(minor: int, currency: str) -> str:
-    return _("%(amount)s short: is this a bank fee, withheld tax or still owed?", amount=Money(minor, currency))
+    return _(
+        "The payment is %(amount)s short. Is the difference a bank fee, withheld tax or an amount still owed?",
+        amount=Money(minor, currency),
+    )
 
 
 def find_shortfall(parts: Sequence[OpenPart], text: str, minor: int, on: date) -> int:

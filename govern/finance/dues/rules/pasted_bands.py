@@ -136,7 +136,7 @@ def _read_rows(bands: dict[int, str], terms: Terms, times: int) -> list[_Row]:
 
 
 def _no_amount() -> str:
-    return _("Each row needs a limit and then an amount.")
+    return _("Each row must contain a limit followed by an amount.")
 
 
 def _is_heading(line: str) -> bool:
@@ -171,7 +171,11 @@ def _read_heading(heading: dict[int, str], terms: Terms) -> int:
 def _other_period(text: str, terms: Terms) -> str:
     """Return a fault if the words about an amount name another period than the scale's, or else ""."""
     stated = next((period for period in PERIODS if pattern_of("bands", period).search(text)), terms.period)
-    return "" if stated == terms.period else _("This is for a different period from the one you chose above the table.")
+    return (
+        ""
+        if stated == terms.period
+        else _("The period stated here is different from the one you chose above the table.")
+    )
 
 
 def _without_numbering(lines: dict[int, str]) -> dict[int, str]:
@@ -238,8 +242,8 @@ def _check_beside_amount(text: str, terms: Terms) -> None:
         if currency is None or not same_currency(currency, terms.currency):
             raise InputError(
                 _(
-                    "“%(word)s” cannot appear next to an amount in %(currency)s. If this is a price per unit, "
-                    "type the bands instead.",
+                    "“%(word)s” cannot appear next to an amount in %(currency)s. "
+                    "If this is a price per unit, type in the bands instead of pasting them.",
                     word=word,
                     currency=terms.currency,
                 )

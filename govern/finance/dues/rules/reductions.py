@@ -46,7 +46,7 @@ class Leeway:
 def explain_own_member(name: str) -> str:
     """Say why a reduction is refused, and what to do instead."""
     return _(
-        "You act for %(name)s, so you cannot reduce its debt, and there is nobody else to approve it. Leave the "
-        "amount as still owed, or first appoint a treasurer under People.",
+        "You act for %(name)s, so you cannot reduce its debt, and there is nobody else to approve the reduction. "
+        "Leave the amount outstanding, or first appoint a treasurer under People.",
         name=name,
     )

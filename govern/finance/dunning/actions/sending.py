@@ -152,7 +152,8 @@ def rewrite_reminder(key: Sequence[str]) -> Words | None:
     words = ReminderText(case, level=notice.level, fee=fee, language=notice.language, on=today).as_mail()
     if case.total != notice.total_minor:
         words["small"] = _(
-            "This reminder was written on %(day)s for %(amount)s. It now shows what is overdue today.",
+            "This reminder was originally prepared on %(day)s for %(amount)s. "
+            "It has been updated to show the amount overdue today.",
             day=notice.sent_on,
             amount=Money(notice.total_minor, notice.currency),
         )

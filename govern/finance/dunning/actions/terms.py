@@ -25,7 +25,12 @@ def set_terms(actor: Actor, terms: Terms) -> None:
     check_terms(terms)
     small_minor = find_small_amount(today_here())
     if small_minor is not None and terms.tolerance_minor not in (0, small_minor):
-        raise RuleBrokenError(_("The write-off limit now determines who gets a reminder. Change that instead."))
+        raise RuleBrokenError(
+            _(
+                "The write-off limit now determines which amounts are too small for a reminder. "
+                "Change that limit instead."
+            )
+        )
     levels = levels_text(terms.levels)
     values = {"tolerance_minor": terms.tolerance_minor, "bank_days": terms.bank_days, "gap_days": terms.gap_days}
     row = DunningTerms(levels=levels, **values, user_id=actor.user_id or 0, recorded_at=clock.now())

@@ -116,8 +116,8 @@ def why_bank_is_behind(accounts: BankDays, waiting: int, terms: Terms, on: date)
             )
         name, last_day = behind[0]
         return _(
-            "Govern has no statements for %(account)s after %(last)s. Import its statements up to %(day)s before "
-            "you send reminders.",
+            "Govern has no bank statements for %(account)s after %(last)s. "
+            "Import the statements up to %(day)s before you send reminders.",
             account=name,
             last=last_day,
             day=needed_until,
@@ -137,14 +137,16 @@ def decide_step(case: Case, terms: Terms, on: date, currency: str) -> DunningSte
         return DunningStep(case, why_not=case.held)
     if case.total <= terms.tolerance_minor:
         tolerance = Money(terms.tolerance_minor, currency)
-        return DunningStep(case, why_not=_("No reminder for %(amount)s or less.", amount=tolerance))
+        return DunningStep(
+            case, why_not=_("Reminders are not sent for amounts of %(amount)s or less.", amount=tolerance)
+        )
 
     last_sent_on = max((part.sent_on for part in case.parts if part.sent_on is not None), default=None)
     # Old small change is listed in a reminder, but does not bring one forward.
     small_count = count_small((part.open_minor for part in case.parts), terms.tolerance_minor)
     with_levels_left = [part for part in case.parts[small_count:] if part.sent < len(terms.levels)]
     if last_sent_on is not None and not with_levels_left:
-        return DunningStep(case, why_not=_("The last reminder was sent on %(day)s.", day=last_sent_on), ended=True)
+        return DunningStep(case, why_not=_("The final reminder was sent on %(day)s.", day=last_sent_on), ended=True)
 
     # However late it is, a member gets some days to answer one reminder before the next.
     gap_ends_on = on
@@ -179,10 +181,18 @@ def check_terms(terms: Terms) -> None:
     """Refuse terms whose levels do not follow each other, or in which anything is negative."""
     days = [level.days for level in terms.levels]
     if not 1 <= len(days) <= MOST_LEVELS:
-        raise InputError(_("Enter 1 to %(most_levels)s levels.", most_levels=MOST_LEVELS))
-    rise_strictly = days == sorted(set(days))
-    if not rise_strictly or days[0] < 1 or days[-1] > LONGEST_DELAY:
-        raise InputError(_("Each level must be later than the one before, such as 15, 45, 75."))
+        raise InputError(_("Enter between 1 and %(most_levels)s reminder levels.", most_levels=MOST_LEVELS))
+    if days != sorted(set(days)):
+        raise InputError(
+            _(
+                "Each reminder level must start later than the one before, for example 15, 45 and 75 days after the "
+                "due date."
+            )
+        )
+    if days[0] < 1 or days[-1] > LONGEST_DELAY:
+        raise InputError(
+            _("Each reminder level must start between 1 and %(most)s days after the due date.", most=LONGEST_DELAY)
+        )
     fees = [level.fee_minor for level in terms.levels]
     if min(*fees, terms.tolerance_minor, terms.gap_days, terms.bank_days or 0) < 0:
         raise InputError(_("Fees, amounts and days cannot be negative."))

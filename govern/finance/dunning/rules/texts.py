@@ -24,16 +24,16 @@ TEXTS = (
         _("Second reminder: {amount} of your dues is overdue"),
         _(
             "To {member}\n\nPlease pay:\n\n{items}\n\n"
-            "If you cannot pay now, ask for instalments: after {suspended_on} you cannot vote until you have paid "
-            "or agreed on them.\n\n"
-            "Account: {iban}\nReference: {references}\n\nIf you have paid in the meantime, thank you.\n\n{cluster}\n"
+            "If you cannot pay now, ask to pay in instalments. After {suspended_on}, you will not be able to vote "
+            "until you have paid or agreed a payment plan.\n\nAccount: {iban}\nReference: {references}\n\n"
+            "If you have paid in the meantime, thank you.\n\n{cluster}\n"
         ),
     ),
     (
         _("Final reminder: pay by {suspended_on} to keep your voting rights"),
         _(
             "To {member}\n\nPlease pay:\n\n{items}\n\n"
-            "After {suspended_on} you cannot vote until you have paid or agreed on instalments.\n\n"
+            "After {suspended_on}, you will not be able to vote until you have paid or agreed a payment plan.\n\n"
             "Account: {iban}\nReference: {references}\n\nIf you have paid in the meantime, thank you.\n\n{cluster}\n"
         ),
     ),
@@ -76,7 +76,7 @@ def check_language(code: str) -> str:
     """Return the language that a typed code means; InputError where it means none."""
     language = find_language(code)
     if not language:
-        raise InputError(_("%(text)s is not a language code, such as pt.", text=code))
+        raise InputError(_("%(text)s is not a valid language code. Enter a code such as pt.", text=code))
     return language
 
 
@@ -87,7 +87,9 @@ def check_text(subject: str, body: str) -> None:
     unknown = set(PLACE.findall(subject + body)).difference(PLACEHOLDERS)
     if unknown:
         known = ", ".join("{" + name + "}" for name in PLACEHOLDERS)
-        raise InputError(_("{%(value)s} is not a placeholder. Use %(known)s.", value=min(unknown), known=known))
+        raise InputError(
+            _("{%(value)s} is not a valid placeholder. Use one of these: %(known)s.", value=min(unknown), known=known)
+        )
 
 
 def default_text(level: int, *, is_suspended: bool = False, may_vote: bool = True) -> tuple[str, str]:

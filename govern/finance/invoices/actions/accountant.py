@@ -17,7 +17,7 @@ def set_accountant_number(actor: Actor, invoice: Invoice, number: str) -> None:
     """Store the number, so that payments which quote it are recognised; "" removes it."""
     if not invoice.is_notice:
         raise RuleBrokenError(
-            pgettext("tax invoice", "You can only add the number of a separate tax invoice to a payment notice.")
+            pgettext("tax invoice", "A separate tax invoice number can only be added to a payment notice.")
         )
     before = find_accountant_number(invoice)
     if number == before:
@@ -35,7 +35,7 @@ def _check_number(invoice: Invoice, number: str) -> None:
     """Refuse mere words, and the number of another member's invoice."""
     key = key_of_number(number)
     if not any(character.isdigit() for character in key):
-        raise InputError(pgettext("tax invoice", "Enter the number as it is on the invoice, such as FT 2027/15."))
+        raise InputError(pgettext("tax invoice", "Enter the number as it appears on the invoice, such as FT 2027/15."))
     # One invoice can cover several notices of a member, and a series can start again each year.
     of_others = (
         select(Invoice.number, AccountantNumber.number)

@@ -322,7 +322,7 @@ def issue_note(actor: Actor, invoice: Invoice, *, reason: str, on: date, amount_
         raise RuleBrokenError(_("Choose %(day)s or later.", day=remainder.since))
     if not answers_note and not 0 < amount_minor <= remainder.amount_minor:
         most = Money(remainder.amount_minor, invoice.currency)
-        raise RuleBrokenError(_("The credit note must be for more than 0 and no more than %(amount)s.", amount=most))
+        raise RuleBrokenError(_("The credit note amount must be above 0 and cannot exceed %(amount)s.", amount=most))
 
     after: dict[str, object] = {"reason": reason}
     if amount_minor == remainder.amount_minor:
@@ -395,7 +395,7 @@ def _book_note(actor: Actor, note: Invoice, answered: Invoice) -> Entry:
 def check_plan(invoice: Invoice, parts: Parts, document: str) -> None:
     """Refuse a payment plan for an invoice that asks for nothing, without a document, or with parts that do not fit."""
     if invoice.kind in NOTES or is_cancelled(invoice):
-        raise RuleBrokenError(_("There is nothing left to credit on invoice %(number)s.", number=invoice.number))
+        raise RuleBrokenError(_("There is nothing to pay on %(number)s.", number=invoice.number))
     if not document.strip():
         raise RuleBrokenError(_("Enter the name of the document that contains the agreement."))
     # A replacement keeps due days from before its issue.

@@ -110,7 +110,7 @@ def _ways_to_pay(paper: InvoiceDocument) -> list[tuple[str, int]]:
         if len(paper.parts) > 1:
             caption = _("Instalment %(nth)s", nth=nth)
         elif paper.early:
-            caption = _("%(amount)s later", amount=shown.money(minor, currency))
+            caption = _("%(amount)s if paid later", amount=shown.money(minor, currency))
         else:
             caption = _("Scan to pay")
         asked.append((caption, minor))
@@ -163,7 +163,7 @@ def _without_how_to_pay(html: str) -> str:
 def _note_text(answered: Invoice, note: Invoice) -> str:
     """Say what a later note means for the invoice or credit note that it answers."""
     if note.undoes_import:
-        return messages.gettext("This invoice is void: its import was undone. Do not pay it.")
+        return messages.gettext("This invoice is void because its import was undone. Do not pay it.")
     if answered.kind in NOTES:
         return messages.gettext("This document has been reversed by %(number)s.", number=note.number)
     if note.cancels_id == answered.id:
@@ -175,7 +175,7 @@ def _note_text(answered: Invoice, note: Invoice) -> str:
         return messages.gettext(
             "Credit note %(number)s reduces this invoice by %(amount)s.", number=note.number, amount=amount
         )
-    return messages.gettext("%(number)s reverses a credit of %(amount)s.", number=note.number, amount=amount)
+    return messages.gettext("Document %(number)s reverses a credit of %(amount)s.", number=note.number, amount=amount)
 
 
 def e_invoice_file(invoice: Invoice) -> tuple[str, bytes]:
@@ -202,9 +202,7 @@ def _order_text(named: NamedOrder) -> str:
     if not named.order:
         return messages.gettext("Purchase order %(before)s no longer applies.", before=named.before)
     if named.before:
-        return messages.gettext(
-            "Purchase order %(order)s, instead of %(before)s.", order=named.order, before=named.before
-        )
+        return messages.gettext("Purchase order %(order)s replaces %(before)s.", order=named.order, before=named.before)
     return messages.gettext("Purchase order %(order)s.", order=named.order)
 
 

@@ -38,7 +38,9 @@ def get_payer(text: str) -> Member:
     if any(key_of(member.name) == key for member in members):
         raise InputError(_("Several members are called %(text)s. Enter the member code.", text=text))
     if near := [member.name for member in members if key and key in key_of(member.name)][:MOST_NAMED]:
-        raise InputError(_("No member is called %(text)s. Did you mean: %(names)s?", text=text, names=", ".join(near)))
+        raise InputError(
+            _("There is no member called %(text)s. Did you mean %(names)s?", text=text, names=", ".join(near))
+        )
     raise InputError(_("No member has the name or code %(text)s, and no invoice has this number.", text=text))
 
 

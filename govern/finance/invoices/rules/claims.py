@@ -121,10 +121,10 @@ def check_instalments(parts: Parts, amount_minor: int, currency: str, issued_on:
         raise RuleBrokenError(_("Each instalment must be more than 0."))
     days = [day for day, _minor in parts]
     if days != sorted(days):
-        raise RuleBrokenError(_("List the instalments by due date, the earliest first."))
+        raise RuleBrokenError(_("List the instalments in order of due date, starting with the earliest."))
     if days[0] < issued_on:
         raise RuleBrokenError(
-            _("No instalment can fall due before %(issued_on)s, the date it is agreed.", issued_on=issued_on)
+            _("An instalment cannot be due before the date of the agreement, %(issued_on)s.", issued_on=issued_on)
         )
     total = sum(minor for _day, minor in parts)
     if total != amount_minor:

@@ -135,7 +135,7 @@ def check_ready(invoice: EInvoice) -> None:
         why = _("No country is recorded")
     raise RuleBrokenError(
         _(
-            "A Factur-X file must state the country for %(name)s. %(why)s: choose it in the register.",
+            "A Factur-X file must state the country for %(name)s. %(why)s. Choose the country in the member's record.",
             name=invoice.party.name,
             why=why,
         )

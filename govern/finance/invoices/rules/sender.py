@@ -66,7 +66,7 @@ def checked_iban(text: str) -> str:
     """Return the IBAN without spaces; InputError when its check digits or its length are wrong."""
     plain = compact(text)
     if not iban_numbers.is_valid(plain, check_country=False):
-        raise InputError(_("%(text)s is not an IBAN: a digit is wrong or missing.", text=text))
+        raise InputError(_("%(text)s is not a valid IBAN. A digit is wrong or missing.", text=text))
     return plain
 
 
@@ -82,7 +82,9 @@ def checked_bic(text: str) -> str:
     """Return the BIC in capitals, or "" for none; InputError for what is none."""
     plain = compact(text)
     if plain and not BIC.fullmatch(plain):
-        raise InputError(_("%(text)s is not a BIC: it must have 8 or 11 letters and digits.", text=text))
+        raise InputError(
+            _("%(text)s is not a valid BIC. A BIC has 8 or 11 characters, using only letters and digits.", text=text)
+        )
     return plain
 
 
@@ -101,7 +103,7 @@ def check_sender(sender: Sender) -> None:
     if sender.creditor_id and not at_02.is_valid(sender.creditor_id):
         faults.append(
             _(
-                "%(creditor_id)s is not a creditor identifier: a digit is wrong or missing.",
+                "%(creditor_id)s is not a valid creditor identifier. A digit is wrong or missing.",
                 creditor_id=sender.creditor_id,
             )
         )
@@ -120,18 +122,21 @@ def _is_payment_link(link: str) -> bool:
 def _identity_faults(sender: Sender) -> Iterator[str]:
     """Yield what is wrong with the numbers by which a tax invoice identifies its sender."""
     if sender.tax_category == OUTSIDE and sender.vat_id:
-        yield _("You do not need a VAT number if dues are outside the scope of VAT: leave it empty, or choose exempt.")
+        yield _(
+            "You do not need a VAT number if dues are outside the scope of VAT. "
+            "Leave the field empty, or choose “Exempt from VAT”."
+        )
     if sender.tax_category == OUTSIDE and not sender.registration:
-        yield pgettext("tax invoice", "Enter the registration number: an invoice without VAT must identify its sender.")
+        yield pgettext("tax invoice", "Enter the registration number. An invoice without VAT must identify the issuer.")
     if sender.tax_category != OUTSIDE and not sender.vat_id:
-        yield pgettext("tax invoice", "Enter the tax number: a taxable or tax-exempt invoice must show it.")
+        yield pgettext("tax invoice", "Enter the tax number. It must appear on taxable and tax-exempt invoices.")
 
 
 def _tax_faults(sender: Sender) -> Iterator[str]:
     if sender.tax_category != TAXED and not sender.exemption:
-        yield _("Enter the reason for not charging VAT. This will be printed on every invoice.")
+        yield _("Enter the reason for not charging VAT. It will be printed on every invoice.")
     if sender.tax_category == TAXED and not (sender.tax_name and 0 < sender.tax_rate < WHOLE_RATE):
-        yield _("Enter the name of the tax and its rate, such as GST and 18.")
+        yield _("Enter the name of the tax (such as GST) and its rate (such as 18).")
 
 
 def may_be_paid(sender: Sender) -> bool:
@@ -142,4 +147,4 @@ def may_be_paid(sender: Sender) -> bool:
 def check_payable(sender: Sender) -> None:
     """Refuse to issue invoices that would not say who bills and how to pay."""
     if not may_be_paid(sender):
-        raise RuleBrokenError(_("Enter your billing details and bank account first: invoices must show both."))
+        raise RuleBrokenError(_("Enter your billing details and bank account first. Both must appear on invoices."))

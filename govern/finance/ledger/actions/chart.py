@@ -41,7 +41,7 @@ def add_account(actor: Actor, *, code: str, name: str, kind: AccountKind, cash: 
     if db.session.get(Account, code) is not None:
         raise RuleBrokenError(_("Account %(plain)s already exists.", plain=code))
     if cash and kind is not AccountKind.ASSET:
-        raise RuleBrokenError(_("Only an asset can be a bank or cash account."))
+        raise RuleBrokenError(_("Only an asset account can be a bank or cash account."))
     account = Account(code=code, name=name, kind=kind.value, cash=cash)
     db.session.add(account)
     db.session.flush()
@@ -133,7 +133,9 @@ def _check_name_is_open(is_booked_on: ColumnElement[bool]) -> None:
     """Say in words what the database would refuse: a new name for what was booked on in a closed period."""
     closed = select(Leg.id).join(Entry).where(is_booked_on, Entry.booked_on <= (closed_through() or date.min))
     if db.session.scalar(closed.limit(1)) is not None:
-        raise RuleBrokenError(_("This name appears in a closed period. Reopen the period to change it."))
+        raise RuleBrokenError(
+            _("This name is used in entries in a closed period. To change the name, reopen the period.")
+        )
 
 
 def deletion_of_fund(fund: Fund) -> Deletion:
@@ -149,7 +151,7 @@ def delete_fund(actor: Actor, fund: Fund) -> None:
 def close_fund(actor: Actor, fund: Fund, *, on: date) -> None:
     """Close a fund for entries by hand, once it holds no money and none is promised for it."""
     if fund.code == DUES_FUND:
-        raise RuleBrokenError(_("Dues are recorded in this fund. It cannot be closed."))
+        raise RuleBrokenError(_("This fund cannot be closed because dues are recorded in it."))
     if fund.closed_on is not None:
         raise RuleBrokenError(_("This fund has already been closed."))
     _check_empty(sum(row.minor for row in cash_by_fund(date.max) if row.fund_code == fund.code))

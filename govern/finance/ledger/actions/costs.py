@@ -62,7 +62,7 @@ def _check(cost: TypedCost) -> None:
     if cost.deposit_minor and cost.booked_minor * cost.minor <= 0:
         raise InputError(pgettext("tax invoice", "The deposit must be less than the amount of the invoice."))
     if cost.paid_from and cost.paid_from not in {account.code for account in list_money_accounts()}:
-        raise InputError(_("There is no open account %(code)s.", code=cost.paid_from))
+        raise InputError(_("There is no open account with the code %(code)s.", code=cost.paid_from))
 
 
 def correct_cost(
@@ -92,7 +92,7 @@ def pay_debts(actor: Actor, payment: TypedCost, debts: Sequence[Debt], file: Che
     """Book a payment of costs that the books have as unpaid. If it is too small, the newest stay open."""
     _check(payment)
     if not payment.paid_from:
-        raise InputError(_("Choose the account that it was paid from."))
+        raise InputError(_("Choose the account that the payment was made from."))
     shares = share_out(debts, payment.booked_minor)
     if sum(share.minor for share in shares) != payment.booked_minor:
         raise too_much(sum(debt.minor for debt in debts))
@@ -115,7 +115,7 @@ def pay_with_booked(
         # It has been recorded as a payment before, so only its scan is new.
         return join_booked(actor, payment, booked, file)
     if len(debts) > 1 or not all(may_be_payment(payment, each) for each in booked):
-        raise RuleBrokenError(_("The items you ticked add up to more than this expense. Untick one."))
+        raise RuleBrokenError(_("The items you ticked add up to more than this expense. Untick one of them."))
     bill = get_entry(debts[0].entry_id)
     _turn_into_payments(actor, booked, bill, debts[0].leg_id, payment.minor)
     if file is not None:
@@ -135,12 +135,12 @@ def join_booked(actor: Actor, cost: TypedCost, booked: Sequence[Booked], file: C
         raise RuleBrokenError(
             pgettext(
                 "tax invoice",
-                "That invoice is recorded with a different amount. Correct entry %(number)s.",
+                "That invoice has already been recorded with a different amount. Correct entry %(number)s.",
                 number=str(first.entry_id),
             )
         )
     if not all(may_be_payment(cost, payment) for payment in booked):
-        raise RuleBrokenError(_("The items you ticked add up to more than this expense. Untick one."))
+        raise RuleBrokenError(_("The items you ticked add up to more than this expense. Untick one of them."))
 
     # A deposit of an earlier year stays a cost of that year, whose accounts and statements may be out already.
     deposits = list_earlier_deposits(cost, booked)
@@ -151,7 +151,7 @@ def join_booked(actor: Actor, cost: TypedCost, booked: Sequence[Booked], file: C
         _note_deposits(actor, entry, deposits)
         return entry
     if payments:
-        raise RuleBrokenError(_("The items you ticked add up to more than this expense. Untick one."))
+        raise RuleBrokenError(_("The items you ticked add up to more than this expense. Untick one of them."))
     return _name_deposits(actor, cost, deposits, file)
 
 
@@ -194,7 +194,7 @@ def _turn_into_payments(actor: Actor, payments: Sequence[Booked], cost: Entry, d
     left_minor = most_minor
     for payment in payments:
         if not left_minor:
-            raise RuleBrokenError(_("The items you ticked add up to more than this expense. Untick one."))
+            raise RuleBrokenError(_("The items you ticked add up to more than this expense. Untick one of them."))
         minor = min(payment.minor, left_minor, key=abs)
         _turn_into_payment(actor, get_entry(payment.entry_id), cost, settling_leg(debt_id, minor))
         left_minor -= minor

@@ -23,7 +23,7 @@ def settling_leg(debt_id: int, minor: int) -> LegDraft:
     db.session.execute(select(Leg.id).where(Leg.id == debt_id).with_for_update())
     debt = find_debts([debt_id]).get(debt_id)
     if debt is None or minor * debt.minor <= 0:
-        raise RuleBrokenError(_("This expense has been paid or corrected in the meantime. Choose again."))
+        raise RuleBrokenError(_("This expense has been paid or corrected since you opened this page. Choose again."))
     if abs(minor) > abs(debt.minor):
         raise too_much(debt.minor)
     return LegDraft(debt.account, minor, fund=debt.fund, settles=debt_id)
@@ -80,7 +80,10 @@ def _list_heirs(leg_id: int, replacement: Entry) -> Sequence[int]:
 
 def _already_paid(payment_id: int) -> RuleBrokenError:
     return RuleBrokenError(
-        _("This expense was paid by entry %(number)s. Correct that payment first.", number=str(payment_id))
+        _(
+            "The payment of this expense is recorded in entry %(number)s. Correct that payment first.",
+            number=str(payment_id),
+        )
     )
 
 

@@ -118,9 +118,9 @@ def _add_voucher(actor: Actor, voucher: Voucher) -> None:
 
 def _check_accounts_and_funds(legs: Sequence[LegDraft]) -> None:
     if account := _first_unusable(Account, {leg.account for leg in legs}):
-        raise InputError(_("There is no open account %(code)s.", code=account))
+        raise InputError(_("There is no open account with the code %(code)s.", code=account))
     if fund := _first_unusable(Fund, {leg.fund for leg in legs}):
-        raise InputError(_("There is no open fund %(code)s.", code=fund))
+        raise InputError(_("There is no open fund with the code %(code)s.", code=fund))
 
 
 def _first_unusable(table: type[Account] | type[Fund], codes: set[str]) -> str:
@@ -172,7 +172,7 @@ def correct_by_hand(actor: Actor, entry: Entry, book_anew: Callable[[], Entry]) 
     """Replace an entry that was written by hand by the one that ``book_anew`` posts, and return that."""
     if entry.source == OPENING and first_bookable_day(entry.booked_on) != entry.booked_on:
         # On a later day, the difference would read as money that came in or went out.
-        raise RuleBrokenError(_("These opening balances are in a closed period. Reopen it to correct them."))
+        raise RuleBrokenError(_("These opening balances are in a closed period. To correct them, reopen the period."))
     after_id = last_entry_id()
     _reverse(actor, entry, first_bookable_day(entry.booked_on), in_cluster_language(_("Correction")))
     replacement = book_anew()
@@ -189,7 +189,7 @@ def _check_not_dated_back(entry: Entry, replacement: Entry) -> None:
     if reversal is not None and replacement.booked_on < reversal.booked_on:
         raise RuleBrokenError(
             _(
-                "This was corrected while its period was closed, so the original entry applies until %(day)s. "
+                "This entry was corrected while its period was closed, so the original entry applies until %(day)s. "
                 "Choose that date or a later one.",
                 day=reversal.booked_on,
             )

@@ -50,7 +50,10 @@ def close_period(  # noqa: PLR0913 - a period, its checklist and what is remarke
     if previous is not None and previous.asked_by_id is not None:
         # Only the last period can be reopened, so nobody could answer that request any more.
         raise RuleBrokenError(
-            _("A request to reopen %(name)s is waiting for approval. Answer or withdraw it first.", name=previous.name)
+            _(
+                "A request to reopen %(name)s is waiting for approval. Respond to the request or withdraw it first.",
+                name=previous.name,
+            )
         )
     first_on = begin_of_open()
     if first_on is None or first_on > last_on:  # nothing was booked in the period
@@ -83,7 +86,7 @@ def ask_reopening(actor: Actor, closing: Closing, *, reason: str) -> None:
     if closing.asked_by_id is not None:
         raise RuleBrokenError(_("This has already been requested."))
     if not reason.strip():
-        raise InputError(_("Enter a reason for reopening the period. The auditors will see this."))
+        raise InputError(_("Enter a reason for reopening the period. It will be shown to the auditors."))
     closing.asked_at = clock.now()
     closing.asked_by_id = actor.user_id or 0
     closing.asked_by = actor.name

@@ -190,7 +190,8 @@ def reverse_entry(actor: Actor, entry: Entry, *, booked_on: date, text: str, cur
         raise RuleBrokenError(
             pgettext(
                 "tax invoice",
-                "This has been deducted as a deposit in entry %(number)s. Correct that invoice first.",
+                "This amount was deducted as a deposit from the invoice in entry %(number)s. "
+                "Correct that invoice first.",
                 number=str(bill_id),
             )
         )

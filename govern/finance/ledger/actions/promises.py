@@ -24,7 +24,7 @@ def record_promise(  # noqa: PLR0913 - the fields of a promise
 ) -> list[Promise]:
     """Record what a department promised. ``parts`` are (day, minor units), with 0 for help in kind."""
     if not what.strip() or not document.strip():
-        raise InputError(_("Enter what was awarded, and the document that confirms it."))
+        raise InputError(_("Enter what was awarded and the document that confirms it."))
     if not parts or any(minor < 0 for _day, minor in parts):
         raise InputError(_("Enter the date and amount of each instalment."))
     # What a department has paid is read from the income of its funds. Help in kind needs no fund of its own.
@@ -56,7 +56,7 @@ def note_delivery(actor: Actor, promise: Promise, *, on: date, proof: str, today
     if not is_by_hand(promise, get_fund(promise.fund_code)):
         raise RuleBrokenError(_("Record this money as income in the grant's fund. It will then count as received."))
     if promise.delivered_on is not None:
-        raise RuleBrokenError(_("This has already been received."))
+        raise RuleBrokenError(_("This contribution has already been marked as received."))
     if on > today:
         raise InputError(_("Choose today or an earlier date."))
     promise.delivered_on = on
@@ -68,7 +68,7 @@ def note_delivery(actor: Actor, promise: Promise, *, on: date, proof: str, today
 def undo_delivery(actor: Actor, promise: Promise) -> None:
     """Take back the mark that promised help was received, unless its fund is closed by now."""
     if promise.delivered_on is None:
-        raise RuleBrokenError(_("This is not marked as received."))
+        raise RuleBrokenError(_("This contribution has not been marked as received."))
     if get_fund(promise.fund_code).closed_on is not None:
         raise RuleBrokenError(_("This fund has already been closed."))
     before = {"on": promise.delivered_on, "proof": promise.proof}

@@ -63,7 +63,7 @@ def with_chosen_use(choices: list[SelectChoice], key: str | None) -> list[Select
     """Keep a cost's use among the choices, although it is on offer no longer, such as an order that has ended."""
     if not key or key in {choice.value for choice in choices}:
         return choices
-    return [*choices, SelectChoice(value=key, label=_("As recorded"))]
+    return [*choices, SelectChoice(value=key, label=_("As previously recorded"))]
 
 
 class MoneyAccountField(SelectField):
@@ -164,7 +164,9 @@ class EntryForm(MoneyForm):
                     faults.append(_("Line %(number)s: enter an amount.", number=number))
                 continue
             if not account or (debit and credit):
-                faults.append(_("Line %(number)s: choose an account and enter one amount.", number=number))
+                faults.append(
+                    _("Line %(number)s: choose an account and enter either a debit or a credit.", number=number)
+                )
                 continue
             try:
                 minor = minor_typed(debit or credit, currency)
@@ -234,12 +236,12 @@ class PromiseForm(FlaskForm):
     fund = SelectField(_l("Fund"), validate_choice=False)
     what = StringField(_l("Description"), [Required(), Length(max=LONG)])
     document = StringField(_l("Document"), [Required(), Length(max=LONG)])
-    parts = TextAreaField(_l("Instalments"), [InputRequired(_l("Write one instalment on each line."))])
+    parts = TextAreaField(_l("Instalments"), [InputRequired(_l("Enter one instalment per line."))])
 
     def offer(self, departments: Iterable[Any], funds: Iterable[Any]) -> PromiseForm:
         self.department.choices = [SelectChoice(value=str(d.id), label=d.name) for d in departments]
         choices = [SelectChoice(fund.code, fund.name) for fund in funds]
-        self.fund.choices = [SelectChoice("", _("The funder's own fund")), *choices]
+        self.fund.choices = [SelectChoice("", _("A dedicated fund for this funder")), *choices]
         return self
 
     def read_parts(self, currency: str) -> list[tuple[date, int]]:
@@ -255,7 +257,7 @@ class PromiseForm(FlaskForm):
                 parts.append((read_day(day), minor_typed(amount.strip(), currency) if amount.strip() else 0))
             except ValueError, InputError:
                 faults.append(
-                    _("Line %(number)s must be a date and an amount, such as 2027-03-01 16800.00.", number=number)
+                    _("Line %(number)s must contain a date and an amount, such as 2027-03-01 16800.00.", number=number)
                 )
         if faults:
             raise InputError(faults)
@@ -289,7 +291,7 @@ class CloseForm(FlaskForm):
         # The hash of the day alone means that nothing fails.
         if mark != digest([day]) and mark != self.seen.data:
             self.seen.data = mark
-            raise QuestionError(_("Some checks failed. Review them, or close anyway."))
+            raise QuestionError(_("Some checks have failed. Review them, or close the period anyway."))
 
 
 class ScanForm(FlaskForm):

@@ -45,7 +45,7 @@ class CostForm(MoneyForm):
     account = SelectField(_l("Account"), validate_choice=False)
     paid = SelectField(_l("Paid from"), [Required()], validate_choice=False)
     file = FileField(_l("Supporting document"))
-    known = CheckboxList(_l("Does it match one of these?"), validate_choice=False)
+    known = CheckboxList(_l("Does this transaction match any of these items?"), validate_choice=False)
     offered = HiddenField()
     proposed = HiddenField()
 
@@ -148,15 +148,19 @@ class CostForm(MoneyForm):
         is_unanswered = self.needs_answer and not (ticked or is_new)
         if is_unanswered or not keys <= set(text_value(self.offered).split()):
             self.tick_likely()
-            raise QuestionError(_("Nothing has been saved yet. Choose whether this is one of the entries below."))
+            raise QuestionError(
+                _("Nothing has been saved yet. First say whether what you entered matches one of the entries below.")
+            )
         if not ticked <= keys:
             self.tick_likely()
-            raise QuestionError(_("The items you ticked no longer match. Check the form and submit it again."))
+            raise QuestionError(
+                _("The items you ticked no longer match what you entered. Check the form and submit it again.")
+            )
         debts = [debt for key, debt in self.debts.items() if key in ticked]
         booked = [each for key, each in self.booked.items() if key in ticked]
         if booked and not debts and self.debt.data:
             # Whatever is ticked on the form for a payment is that payment.
             debts = [debt for debt in self.debts.values() if str(debt.leg_id) == self.debt.data]
         if ticked and is_new:
-            raise InputError(_("The items you ticked add up to more than this expense. Untick one."))
+            raise InputError(_("Tick the matching items or “No, none of these”, but not both."))
         return sorted(debts, key=lambda debt: (debt.on, debt.leg_id)), booked

@@ -101,7 +101,8 @@ def check_grants(
             points.append(ClosingPoint(text, holds=False))
     if grants and has_grants_without_payer(date(year_ends[0].year, 1, 1), year_ends[-1]):
         text = _(
-            "Some grants are recorded in a fund that has no funder, so Govern cannot tell how much of them is unspent."
+            "Some grants are recorded in a fund that has no funder, so Govern cannot tell how much of this money is "
+            "unspent."
         )
         points.append(ClosingPoint(text, holds=False))
     return deferrals, points

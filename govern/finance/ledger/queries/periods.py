@@ -110,8 +110,9 @@ def _point_out_rests(last_on: date) -> list[ClosingPoint]:
         if debt.is_partly_paid and debt.on <= last_on:
             text = pgettext(
                 "tax invoice",
-                "%(amount)s of entry %(number)s is still outstanding. If this amount was paid as withheld tax or "
-                "as a deposit, correct that payment and tick the invoice it belongs to.",
+                "%(amount)s is still outstanding on entry %(number)s. If it has already been settled through "
+                "withheld tax or a deposit, correct the entry for that tax or deposit and tick the invoice it "
+                "belongs to.",
                 amount=Money(abs(debt.minor), get_cluster().currency),
                 number=str(debt.entry_id),
             )
@@ -134,8 +135,8 @@ def _point_out_late_bills(last_on: date) -> list[ClosingPoint]:
         if find_late_reversal(entry.id) is None:
             text = pgettext(
                 "tax invoice",
-                "Entry %(number)s is a supplier's invoice dated %(day)s that was posted later. To count it in "
-                "this period, correct the entry and save it unchanged.",
+                "Entry %(number)s is a supplier's invoice that is dated %(day)s but was posted later. "
+                "To include it in this period, open the entry for correction and save it without making any changes.",
                 number=str(entry.id),
                 day=dated_on,
             )

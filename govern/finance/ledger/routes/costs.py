@@ -212,7 +212,7 @@ def _point_out_rest(entry: Entry) -> None:
 def _point_out_closed(day: date, entry: Entry) -> None:
     if entry.booked_on != day:
         written = formats.current().day(entry.booked_on)
-        text = _("The period is closed, so this has been posted with the date %(day)s.", day=written)
+        text = _("The period is closed, so the entry has been posted with the date %(day)s.", day=written)
         flash_message(text, kind="info")
 
 

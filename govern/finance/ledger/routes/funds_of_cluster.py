@@ -80,5 +80,5 @@ def delete_fund(fund: Fund) -> Response:
         chart_actions.deletion_of_fund(fund),
         lambda: chart_actions.delete_fund(actor(), fund),
         back=url_for(".funds"),
-        ways_on=[(_("Close it under Funds"), url_for(".funds"))],
+        ways_on=[(_("Go to Funds to close it"), url_for(".funds"))],
     )

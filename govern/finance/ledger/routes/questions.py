@@ -28,5 +28,7 @@ def ask_about_reopening(closing_id: int) -> Question:
         agree=lambda actor: reopen_period(actor, lock_unchanged()),
         refuse=lambda actor: keep_closed(actor, lock_unchanged()),
         facts=[Fact(_("Period"), closing.name), Fact(_("Last day"), closing.last_on)],
-        notes=[_("The accounts for this period are closed. If you approve, they can be changed again.")],
+        notes=[
+            _("The accounts for this period are closed. If you approve the request, they will be reopened for changes.")
+        ],
     )

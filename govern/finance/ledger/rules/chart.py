@@ -68,7 +68,7 @@ CHART = (
     ("4900", _("Other income"), AccountKind.INCOME),
     ("6000", _("Staff"), AccountKind.EXPENSE),
     ("6100", _("Meetings and travel"), AccountKind.EXPENSE),
-    ("6200", _("Purchased services"), AccountKind.EXPENSE),
+    ("6200", _("External services"), AccountKind.EXPENSE),
     (PROJECTS, _("Projects and campaigns"), AccountKind.EXPENSE),
     (BANK_CHARGES, _("Bank charges"), AccountKind.EXPENSE),
     (WRITTEN_OFF, _("Debts written off"), AccountKind.EXPENSE),
@@ -107,5 +107,5 @@ def check_name(name: str) -> str:
     """Return a typed name with single blanks; InputError when it is empty or does not fit on a line."""
     plain = " ".join(name.split())
     if not plain or len(plain) > LONGEST_NAME:
-        raise InputError(_("Enter a name of at most %(longest_name)s characters.", longest_name=LONGEST_NAME))
+        raise InputError(_("Enter a name of %(longest_name)s characters or fewer.", longest_name=LONGEST_NAME))
     return plain

@@ -41,7 +41,7 @@ class Debt:
 def describe_debt(debt: Debt, currency: str) -> str:
     values = {"amount": Money(abs(debt.minor), currency), "day": debt.on}
     if not debt.is_sure:
-        return _("%(amount)s from %(day)s. Check that it is still outstanding.", **values)
+        return _("Check that the %(amount)s from %(day)s is still outstanding.", **values)
     return _("%(amount)s from %(day)s is still outstanding.", **values)
 
 

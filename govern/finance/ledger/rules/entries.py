@@ -72,7 +72,7 @@ def check_balanced(legs: Sequence[LegDraft], currency: str) -> None:
             raise RuleBrokenError(
                 _(
                     "Debits and credits must be equal in each fund. In fund %(fund)s they differ by %(amount)s. "
-                    "To transfer between funds, post to account %(account)s in both.",
+                    "To transfer money between two funds, post to account %(account)s in both funds.",
                     fund=fund,
                     amount=Money(abs(fund_total), currency),
                     account=BETWEEN_FUNDS,
@@ -151,7 +151,8 @@ def check_by_hand(legs: Sequence[LegDraft]) -> None:
     if reserved:
         raise RuleBrokenError(
             _(
-                "Invoices and payments are posted to account %(value)s automatically. Record one of those instead.",
+                "Invoices and payments are posted to account %(value)s automatically. "
+                "Record an invoice or a payment instead.",
                 value=min(reserved),
             )
         )

@@ -58,11 +58,11 @@ def _word_ending(actor: Actor, ended: Appointment, successor: str) -> tuple[str,
         return subject, f"{subject}. " + _("The appointment was recorded by mistake.")
     if ended.ending is Ending.MISTAKE:
         subject = _("Your invitation has been withdrawn: %(label)s", label=label)
-        return subject, f"{subject}. " + _("It was sent by mistake. You do not need to do anything.")
+        return subject, f"{subject}. " + _("The invitation was sent by mistake. You do not need to do anything.")
     if last_day := _last_day_to_come(ended):
         subject = _("You will act for %(label)s until %(day)s", label=label, day=shown(last_day))
         if successor:
-            return subject, _("%(successor)s takes over the following day.", successor=successor)
+            return subject, _("%(successor)s will take over the following day.", successor=successor)
         return subject, f"{subject}."
     subject = _("You no longer act for %(label)s", label=label)
     if successor:
@@ -72,7 +72,7 @@ def _word_ending(actor: Actor, ended: Appointment, successor: str) -> tuple[str,
             label=label,
         )
     return subject, _(
-        "%(actor)s has recorded that your appointment for %(label)s has ended.", actor=actor.signature, label=label
+        "%(actor)s has recorded that your appointment has ended: %(label)s.", actor=actor.signature, label=label
     )
 
 
@@ -126,7 +126,7 @@ def tell_corrected_address(actor: Actor, user: User, old_email: str, appointment
                 key=f"address-corrected:{user.id}:{clock.now().isoformat()}:{reader.id}",
                 to=reader.email,
                 subject=_("Email address corrected for %(name)s", name=user.name),
-                text=[_("%(actor)s has recorded:", actor=actor.signature), Facts(facts)],
+                text=[_("%(actor)s has recorded the following:", actor=actor.signature), Facts(facts)],
                 more=_("If this is wrong, tell the secretariat at once."),
                 user_id=reader.id,
             )
@@ -143,12 +143,12 @@ def tell_duties(user: User) -> None:
             listing = Listing([Item(duty.text) for duty in duties])
             closing = ""
             if any(duty.binds for duty in duties):
-                closing = _("The account will stay open for this purpose.")
+                closing = _("The account will stay open so that the person can still act as a key holder.")
             queue_mail(
                 key=f"duties:{user.id}:{today}:{reader.id}",
                 to=reader.email,
                 subject=_("%(name)s is leaving, which affects a vote", name=user.name),
-                text=[_("%(name)s leaves", name=user.name) + ":", listing, closing],
+                text=[_("Departure of %(name)s", name=user.name) + ":", listing, closing],
                 user_id=reader.id,
             )
 
@@ -197,8 +197,8 @@ def _tell(actor: Actor, reader: User, began: Sequence[Appointment], ended: Seque
         queue_mail(
             key=f"posts:{token_hex(8)}:{reader.id}",
             to=reader.email,
-            subject=_("Change of representatives for %(label)s", label=get_appointment_label(first)),
-            text=[_("%(actor)s has recorded:", actor=actor.signature), Listing(items)],
+            subject=_("Change of appointments: %(label)s", label=get_appointment_label(first)),
+            text=[_("%(actor)s has recorded the following:", actor=actor.signature), Listing(items)],
             button=(_("See current appointments"), overview),
             user_id=reader.id,
         )
@@ -207,14 +207,14 @@ def _tell(actor: Actor, reader: User, began: Sequence[Appointment], ended: Seque
 def _describe_ended(appointment: Appointment) -> str:
     names = {"name": appointment.user.name, "label": appointment_text(appointment)}
     if appointment.ending is Ending.DECLINED:
-        return str(_("%(name)s will not act for %(label)s: the appointment was declined.", **names))
+        return str(_("%(name)s will not act for %(label)s because the appointment was declined.", **names))
     if appointment.ending is Ending.MISTAKE:
-        return str(_("%(name)s was entered for %(label)s by mistake.", **names))
+        return str(_("The appointment of %(name)s was recorded by mistake: %(label)s.", **names))
     if last_day := _last_day_to_come(appointment):
         return str(_("%(name)s will act for %(label)s until %(day)s.", day=shown(last_day), **names))
     sentence = _("%(name)s no longer acts for %(label)s.", **names)
     if appointment.valid_to and appointment.valid_to < today_here():
-        return f"{sentence} " + str(_("The last day was %(day)s.", day=shown(appointment.valid_to)))
+        return f"{sentence} " + str(_("Their last day was %(day)s.", day=shown(appointment.valid_to)))
     return str(sentence)
 
 
@@ -227,7 +227,7 @@ def _describe_new(appointment: Appointment) -> str:
     name = appointment.user.name
     return str(
         _(
-            "%(name)s has been appointed for %(label)s. Document: %(document)s",
+            "%(name)s has been appointed to the following role: %(label)s. Document: %(document)s",
             name=name,
             label=label,
             document=document,

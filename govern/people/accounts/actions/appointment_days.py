@@ -54,7 +54,7 @@ def tell_first_day(arguments: Mapping[str, Any]) -> None:
     label = get_appointment_label(appointment)
     if appointment.awaits is None:
         with written_for(user):
-            subject = _("From today you act for %(label)s", label=appointment_text(appointment))
+            subject = _("You can act for %(label)s from today", label=appointment_text(appointment))
             if appointment.valid_from < today_here():
                 subject = _(
                     "Your role began on %(day)s: %(label)s",
@@ -70,7 +70,8 @@ def tell_first_day(arguments: Mapping[str, Any]) -> None:
             with written_for(delegate):
                 subject = _("%(name)s has not yet agreed to vote on behalf of %(label)s", name=user.name, label=label)
                 said = _(
-                    "Until they agree, nobody will vote in your place. You can name somebody else, or vote yourself."
+                    "Until this person agrees, nobody will vote in your place. "
+                    "You can choose somebody else or vote yourself."
                 )
                 _write(f"unanswered:{appointment.id}", delegate, subject, said)
 
@@ -85,7 +86,7 @@ def tell_after_deputy(arguments: Mapping[str, Any]) -> None:
             ballots = list_ballots(delegate, held)
             if ballots:
                 label = get_appointment_label(appointment)
-                subject = _("You are now the only person voting on behalf of %(label)s again", label=label)
+                subject = _("You are once again the only person who votes on behalf of %(label)s", label=label)
                 said = _("%(name)s is no longer your deputy.", name=appointment.user.name)
                 _write(f"back:{appointment.id}", delegate, subject, said, *ballots)
 

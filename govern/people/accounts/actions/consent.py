@@ -63,8 +63,8 @@ def ask_secretariat(actor: Actor, appointment: Appointment) -> None:
                 to=reader.email,
                 subject=_("Check the appointment document: %(name)s for %(label)s", name=person.name, label=label),
                 text=_(
-                    "%(actor)s has named %(name)s as %(role)s of %(label)s. %(name)s can vote once somebody in "
-                    "the secretariat has checked the document.\n\nDocument: %(document)s",
+                    "%(actor)s has named %(name)s as %(role)s of %(label)s. %(name)s will be able to vote once the "
+                    "secretariat has checked the appointment document.\n\nDocument: %(document)s",
                     actor=actor.signature,
                     name=person.name,
                     role=ROLE_NAMES[appointment.role],
@@ -87,7 +87,7 @@ def tell_refused(appointment: Appointment, reason: str) -> None:
                 subject=_("%(name)s cannot vote on behalf of %(label)s yet", name=person.name, label=label),
                 text=_(
                     "The secretariat has not accepted the appointment of %(name)s as %(role)s of %(label)s.\n\n"
-                    "Reason: %(reason)s\n\nYou can name the person again with another document.",
+                    "Reason: %(reason)s\n\nYou can appoint this person again with a different document.",
                     name=person.name,
                     role=ROLE_NAMES[appointment.role],
                     label=label,
@@ -117,7 +117,7 @@ def ask_member(actor: Actor, appointment: Appointment) -> None:
                     document=appointment.document or _("none"),
                 ),
                 button=(_("Confirm or refuse"), config.address(f"/appointments/{appointment.id}")),
-                small=_("It will take effect once somebody from %(label)s has confirmed it.", label=label),
+                small=_("The appointment will take effect once somebody from %(label)s has confirmed it.", label=label),
                 user_id=reader.id,
             )
 
@@ -132,5 +132,10 @@ def describe_outcome(appointment: Appointment, done: str) -> str:
             return str(_("This person already has an invitation, which now covers this role too."))
         return str(_("The person will get an email and can take up the role once they have accepted."))
     if appointment.awaits is Awaits.SECRETARIAT:
-        return str(_("The secretariat will check the document first. Send it to them if you have not already done so."))
+        return str(
+            _(
+                "The secretariat will check the appointment document first. "
+                "Send it to them if you have not already done so."
+            )
+        )
     return str(_("This person works in the secretariat, so the member will be asked to confirm the appointment first."))

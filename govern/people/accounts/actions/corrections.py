@@ -103,7 +103,7 @@ def _hand_over(actor: Actor, duplicate: User, person: User, appointments: Sequen
         if (capacity_of(appointment), appointment.role) in held:
             raise RuleBrokenError(
                 _(
-                    "%(name)s already has this role under the correct email address. End this appointment.",
+                    "%(name)s already has this role under the correct email address. End the duplicate appointment.",
                     name=person.name,
                 )
             )
@@ -155,14 +155,14 @@ def _check_correction(actor: Actor, user: User, email: str, appointments: Sequen
         raise RuleBrokenError(_("Only a system administrator can correct the address of another system administrator."))
     is_staff_mailbox = not list_staff().isdisjoint(other.id for other in list_people_at(email))
     if is_staff_mailbox and any(appointment.kind is not Capacity.STAFF for appointment in appointments):
-        raise RuleBrokenError(_("This address belongs to the secretariat. Enter the person's own address."))
+        raise RuleBrokenError(_("This email address belongs to the secretariat. Enter the person's own address."))
 
 
 def explain_fixed_address(user: User) -> str:
     return _(
-        "%(name)s has used this address, so only they can change it, under “My account”. If they no longer have "
-        "access to it, choose “Replace or end” on their page, and enter them as the successor with the new "
-        "address.",
+        "%(name)s has already used this email address, so only they can change it, under “My account”. If they no "
+        "longer have access to the address, choose “Hand over or end roles” on their page and enter them as their "
+        "own successor, using the new address.",
         name=user.name,
     )
 
@@ -177,8 +177,8 @@ def _check_no_namesake(user: User, email: str, name: str) -> None:
     if namesake := choose_person(others, name):
         raise RuleBrokenError(
             _(
-                "%(name)s is already registered with this address. Delete this entry or end its appointments, and"
-                " appoint that person instead.",
+                "%(name)s is already registered with this email address. Delete this duplicate entry or end its "
+                "appointments, then appoint the person who is already registered.",
                 name=namesake.name,
             )
         )

@@ -74,8 +74,8 @@ def relieve_predecessors(actor: Actor, appointment_ids: Collection[int], *, by_d
             if backdated and not by_decision and is_elected_term(earlier):
                 raise RuleBrokenError(
                     _(
-                        "%(name)s was elected, so ending that term on a past date needs two people. Record these "
-                        "rows as an election.",
+                        "%(name)s was elected, so ending their term on a past date requires the approval of two "
+                        "people. Record these rows as an election instead.",
                         name=earlier.user.name,
                     )
                 )
@@ -132,7 +132,9 @@ def remove_offices(actor: Actor, *, past_ids: Collection[int], running_ids: Coll
         is_invited = appointment.id in running_ids and appointment.awaits is not Awaits.INVITATION
         if is_invited or appointment.id in referred:
             name = appointment.user.name
-            raise RuleBrokenError(_("%(name)s has since been invited. End the appointment under People.", name=name))
+            raise RuleBrokenError(
+                _("%(name)s has since been invited. End the appointment on the “People” page instead.", name=name)
+            )
         record(actor, "appointment.removed", "appointment", appointment.id)
         db.session.delete(appointment)
     db.session.flush()

@@ -112,7 +112,10 @@ def check_not_elected(appointment: Appointment) -> None:
     """Refuse to let one person erase the past of an elected term, whose dates take two people to correct."""
     if is_elected_term(appointment):
         raise RuleBrokenError(
-            _("This person was elected, so their term stays on record. End it, or correct its dates.")
+            _(
+                "This person was elected, so their term of office must stay on record. "
+                "End the term or correct its dates instead."
+            )
         )
 
 
@@ -141,7 +144,7 @@ def state_ending(actor: Actor, appointment: Appointment, ending: Ending) -> None
     """Say, or correct, how an appointment ended that was never accepted, and so whether it has a past."""
     db.session.refresh(appointment, with_for_update=True)
     if appointment.ended_at is None or appointment.awaits not in UNACCEPTED:
-        raise RuleBrokenError(_("You can do this only for an appointment that ended before it was accepted."))
+        raise RuleBrokenError(_("You can only do this if the appointment ended before it was accepted."))
     if ending is Ending.SERVED:
         check_sole_holder(appointment, dates_of_term(appointment))
     elif appointment.ending is Ending.SERVED:

@@ -38,7 +38,7 @@ def fetch_data(actor: Actor, user: User) -> dict[str, list[dict[str, Any]]]:
 def request_erasure(actor: Actor, user: User, *, reason: str) -> Erasure:
     """Ask for ``user``'s data to be erased; nothing happens until a second person confirms."""
     if not reason.strip():
-        raise RuleBrokenError(_("Enter who requested it and why, for example by citing the person's letter."))
+        raise RuleBrokenError(_("Enter who requested the erasure and why. For example, refer to the person's letter."))
     waiting = select(Erasure.id).where(Erasure.user_id == user.id, Erasure.refused_at.is_(None))
     if db.session.scalar(waiting) is not None:
         raise RuleBrokenError(_("This has already been requested."))

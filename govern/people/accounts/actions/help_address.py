@@ -17,7 +17,7 @@ def list_help_address(actor: Actor, user: User) -> Iterator[Belonging]:
         yield Belonging(
             key="help-address",
             label=_("Replies to the cluster's emails go to %(email)s", email=user.email),
-            detail=_("They will go to the successor, or to somebody else in the secretariat."),
+            detail=_("Replies will go to the successor or to somebody else in the secretariat."),
             for_successor=_("Replies to the cluster's emails"),
             pass_on=partial(_replace_address, actor, user),
         )

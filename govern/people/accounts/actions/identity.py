@@ -46,7 +46,7 @@ def answer_name(actor: Actor, user: User, *, accept: bool) -> None:
     before = user.name
     asked = user.asked_name
     if not asked:
-        raise RuleBrokenError(_("This has already been answered."))
+        raise RuleBrokenError(_("This request has already been answered."))
     new_name = asked if accept else before
     rename(user, new_name, confirmed=True)  # either way this ends the request
     db.session.flush()
@@ -54,7 +54,7 @@ def answer_name(actor: Actor, user: User, *, accept: bool) -> None:
     if accept:
         mails.account_changed(user, _("Your name is now %(name)s.", name=asked))
     else:
-        mails.account_changed(user, _("The secretariat did not confirm the name %(name)s.", name=asked))
+        mails.account_changed(user, _("The secretariat has not approved your change of name to %(name)s.", name=asked))
 
 
 def ask_address(user: User, email: str) -> None:
@@ -66,7 +66,9 @@ def ask_address(user: User, email: str) -> None:
     if email == user.email:
         raise RuleBrokenError(_("This is already your email address."))
     if find_person(email, user.name) is not None:
-        raise RuleBrokenError(_("Somebody with your name already has this address. Ask the secretariat."))
+        raise RuleBrokenError(
+            _("Somebody with the same name as you already uses this email address. Contact the secretariat.")
+        )
     _ask(user, email, to=email)
 
 
@@ -124,7 +126,7 @@ def _ask(user: User, new: str, *, to: str) -> None:
                 old=user.email,
             ),
             button=(_("Confirm the new address"), config.address(f"/address/{token}")),
-            small=_("If it is not correct, do nothing: the address will not change."),
+            small=_("If this is not correct, you can ignore this email. The address will not be changed."),
             user_id=user_id,
             secret=True,
             urgent=True,

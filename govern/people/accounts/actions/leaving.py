@@ -152,11 +152,17 @@ def _check(actor: Actor, offices: Sequence[Sequence[Appointment]], departure: De
     if departure.last_day < today and not actor.is_staff:
         raise RuleBrokenError(_("The end date has passed. Choose a later one."))
     if departure.is_mistake and departure.last_day != today:
-        raise InputError(_("If the invitation was a mistake, there is no last day to enter. Leave today's date."))
+        raise InputError(
+            _("If the invitation was a mistake, you do not need to enter a last day. Leave the date set to today.")
+        )
     for first, *_renewals in offices:
         if departure.is_mistake and first.awaits is None:
             raise RuleBrokenError(
-                _("%(label)s has been accepted, so it cannot be withdrawn as a mistake.", label=appointment_text(first))
+                _(
+                    "The invitation for %(label)s has already been accepted, so you cannot withdraw it as having "
+                    "been sent by mistake.",
+                    label=appointment_text(first),
+                )
             )
         if departure.is_mistake:
             check_not_elected(first)
@@ -199,7 +205,7 @@ def _vacate(actor: Actor, office: Sequence[Appointment], departure: Departure, h
         _end(actor, appointment, last_day, departure)
     handover.ended += office
     if takes_two:
-        reason = departure.document or in_cluster_language(_("%(name)s leaves", name=first.user.name))
+        reason = departure.document or in_cluster_language(_("Departure of %(name)s", name=first.user.name))
         correct_term(actor, first, TermDates(first.valid_from, departure.last_day), reason=reason)
         handover.asks_second_person = True
     return vacancy
@@ -253,7 +259,7 @@ def _appoint_successor(
 
 def _describe_lost_term(coming: Appointment) -> str:
     return _(
-        "%(name)s also gives up the term that was to begin on %(day)s: %(title)s.",
+        "%(name)s is also giving up the term of office that was due to begin on %(day)s (%(title)s).",
         name=coming.user.name,
         day=coming.valid_from,
         title=get_appointment_label(coming),

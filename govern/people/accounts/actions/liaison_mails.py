@@ -32,7 +32,8 @@ def tell_deputy_confirmed(post: Appointment) -> None:
     for reader in _liaisons(post):
         with written_for(reader):
             said = _(
-                "%(name)s will get an email, and can respond on behalf of your department after accepting.",
+                "%(name)s will get an email and will be able to respond on behalf of your department once they have "
+                "accepted.",
                 name=post.user.name,
             )
             queue_mail(
@@ -51,9 +52,13 @@ def tell_deputy_refused(post: Appointment, reason: str = "") -> None:
     for reader in _liaisons(post):
         with written_for(reader):
             if reason:
-                said = _("The secretariat has not confirmed %(name)s. Reason: %(reason)s", name=name, reason=reason)
+                said = _(
+                    "The secretariat has refused to confirm the appointment of %(name)s. Reason: %(reason)s",
+                    name=name,
+                    reason=reason,
+                )
             else:
-                said = _("%(name)s has declined. You can name somebody else.", name=name)
+                said = _("%(name)s has declined. You can choose somebody else.", name=name)
             queue_mail(
                 key=f"liaison-refused:{post.id}:{reader.id}",
                 to=reader.email,

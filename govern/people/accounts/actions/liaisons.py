@@ -36,7 +36,7 @@ def name_deputy(  # noqa: PLR0913 - the fields of the form
         overlaps = appointment.valid_from <= (last or date.max) and first <= (appointment.valid_to or date.max)
         if appointment.user_id == user.id and overlaps:
             raise RuleBrokenError(
-                _("%(name)s has already been named for your department on these dates.", name=user.name)
+                _("%(name)s has already been appointed to act for your department on these dates.", name=user.name)
             )
     appointment = appoint(
         actor,

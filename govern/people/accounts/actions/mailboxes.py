@@ -38,7 +38,7 @@ def send_password_link(actor: Actor, user: User, *, said: str = "") -> None:
             subject=_("Choose your password for %(cluster)s", cluster=cluster.name),
             text=said or _("%(actor)s has sent you this link because you need a new password.", actor=actor.signature),
             button=(_("Choose a password"), config.address(f"/invitations/{token}")),
-            small=_("The link is for %(name)s only. It works once and expires after 14 days.", name=user.name),
+            small=_("The link is for %(name)s only. It can be used once and expires after 14 days.", name=user.name),
             user_id=user.id,
             secret=True,
             urgent=True,

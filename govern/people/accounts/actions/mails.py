@@ -43,11 +43,9 @@ WORK = {
         "You will vote on behalf of your organisation and get notices of meetings. We will email "
         "you when you need to do something."
     ),
-    Role.ALTERNATE: _l("You can vote on behalf of your organisation when its voting representative does not."),
+    Role.ALTERNATE: _l("You can vote on behalf of your organisation if its voting representative does not vote."),
     Role.DUES_CONTACT: _l("You will get your organisation's invoices and can see what it has paid."),
-    Role.LIAISON: _l(
-        "You will respond on behalf of your department when a decision concerns its money or its licences."
-    ),
+    Role.LIAISON: _l("You will respond on behalf of your department to decisions that affect its funds or licences."),
 }
 """What somebody from outside the office will do here."""
 PASSWORD_NEEDED = messages.gettext("Choose a password, because other people also use this mailbox.")
@@ -105,8 +103,8 @@ def link_accepts(held: Appointment) -> str:
         )
     return str(
         _(
-            "You have been invited to act for %(post)s. If you have not accepted yet, you can do so "
-            "using a link in this email.",
+            "You have been invited to take up this role: %(post)s. "
+            "If you have not accepted yet, you can do so by following a link in this email.",
             post=appointment_text(held),
         )
     )
@@ -128,9 +126,12 @@ def sign_in_link(people: Sequence[User], link: SignInLink, address: str) -> None
             key=f"sign-in-link:{link.token_hash}",
             to=user.email,
             subject=_("Your link to sign in to %(cluster)s", cluster=cluster.name),
-            text=_("This link will sign you in: %(name)s", name=", ".join(person.name for person in people)),
+            text=_("This sign-in link is for %(name)s.", name=", ".join(person.name for person in people)),
             button=(_("Sign in"), address),
-            small=_("It works once and expires after 15 minutes. If you did not ask for it, do nothing."),
+            small=_(
+                "The link can only be used once and expires after 15 minutes. "
+                "If you did not request it, you can ignore this email."
+            ),
             user_id=user_id,
             secret=True,
             urgent=True,
@@ -144,7 +145,7 @@ def invitation(actor: Actor, user: User, held: Appointment, token: str, more: Se
         queue_mail(
             key=f"invitation:{token_hash(token)}",
             to=user.email,
-            subject=_("You are invited to %(cluster)s", cluster=cluster.name),
+            subject=_("You have been invited to %(cluster)s", cluster=cluster.name),
             text=_(
                 "%(inviter)s has invited you to take part in %(cluster)s as %(role)s (%(target)s).",
                 inviter=actor.name,
@@ -155,8 +156,8 @@ def invitation(actor: Actor, user: User, held: Appointment, token: str, more: Se
             button=(_("Accept the invitation"), config.address(f"/invitations/{token}")),
             more=[str(WORK.get(held.role, "")), *list_ballots(user, held), *_list_also_covered(user, held), *more],
             small=_(
-                "The link works once and expires after 14 days. If this is not meant for you, you do not need"
-                " to do anything."
+                "The link can only be used once and expires after 14 days. "
+                "If this email was not meant for you, you can ignore it."
             ),
             user_id=user.id,
             secret=True,
@@ -170,7 +171,13 @@ def _list_also_covered(user: User, held: Appointment) -> list[Part]:
     for other in list_invitations_of(user.id):
         if other.id != held.id:
             target = ", ".join(filter(None, [get_appointment_label(other), span(other)]))
-            parts.append(_("You are also invited as %(role)s (%(target)s).", role=_name_roles_of(other), target=target))
+            parts.append(
+                _(
+                    "You have also been invited to serve as %(role)s (%(target)s).",
+                    role=_name_roles_of(other),
+                    target=target,
+                )
+            )
             parts.extend(list_ballots(user, other))
     return parts
 
@@ -182,7 +189,7 @@ def open_votes(user: User, held: Appointment) -> None:
             queue_mail(
                 key=f"accept:{held.id}:{user.id}",
                 to=user.email,
-                subject=_("Open votes for %(label)s", label=get_appointment_label(held)),
+                subject=_("Votes now open for %(label)s", label=get_appointment_label(held)),
                 text=[link_accepts(held), *ballots],
                 user_id=user.id,
                 secret=True,
@@ -197,7 +204,8 @@ def new_capacity(actor: Actor, user: User, held: Appointment, label: str) -> Non
             to=user.email,
             subject=_("Do you accept the role of %(role)s (%(target)s)?", role=_name_roles_of(held), target=label),
             text=_(
-                "%(inviter)s has appointed you as %(role)s (%(target)s). You can act once you have accepted.",
+                "%(inviter)s has appointed you as %(role)s (%(target)s). "
+                "You can take up the role once you have accepted it.",
                 inviter=actor.name,
                 role=_name_roles_of(held),
                 target=", ".join(filter(None, [label, span(held)])),
@@ -224,7 +232,7 @@ def takes_over(actor: Actor, predecessor: User, began: Sequence[Appointment], mo
             Listing(items),
         ]
         if any(appointment.awaits for appointment in began):
-            text.append(_("Use the link under a role to accept or decline it."))
+            text.append(_("To accept or decline a role, use the link below it."))
         queue_mail(
             key=f"takes-over:{began[0].id}",
             to=user.email,
@@ -247,8 +255,8 @@ def invitation_reminder(user: User, held: Appointment, token: str) -> None:
         if token:
             button = (_("Accept the invitation"), config.address(f"/invitations/{token}"))
             small = _(
-                "The link works once and expires after 14 days. If this is not meant for you, you do not need"
-                " to do anything."
+                "The link can only be used once and expires after 14 days. "
+                "If this email was not meant for you, you can ignore it."
             )
         else:
             button = (_("Accept or decline"), config.address(f"/appointments/{held.id}"))
@@ -262,7 +270,7 @@ def invitation_reminder(user: User, held: Appointment, token: str) -> None:
         queue_mail(
             key=reminder_key(held),
             to=user.email,
-            subject=_("Reminder: you are invited to %(cluster)s", cluster=cluster.name),
+            subject=_("Reminder: you have been invited to %(cluster)s", cluster=cluster.name),
             text=[_("You have not accepted your invitation to %(cluster)s yet.", cluster=cluster.name), Facts(facts)],
             button=button,
             more=[*list_ballots(user, held), *_list_also_covered(user, held)],
@@ -287,12 +295,12 @@ def appointed(
         if appointment.seat_id:
             subject = _("Your appointment from %(day)s: %(label)s", day=day, label=label)
         elif appointment.valid_from > clock.today(cluster.zone):
-            subject = _("From %(day)s you will act for %(label)s", day=day, label=label)
+            subject = _("You will act for %(label)s from %(day)s", day=day, label=label)
         else:
             subject = _("You now act for %(label)s", label=label)
         text = f"{subject}."
         if again:
-            text += " " + _("The change has been undone, so you stay in office.")
+            text += " " + _("The change has been undone, so you remain in office.")
         if appointment.valid_to:
             last_day = _("The last day is %(day)s.", day=shown(appointment.valid_to))
             text = f"{text} {last_day}"
@@ -359,6 +367,6 @@ def data_fetched(actor: Actor, user: User) -> None:
                 cluster=cluster.name,
             ),
             more=_("If you did not ask for this, write to %(help)s.", help=cluster.help_email or cluster.name),
-            small=_("It includes ballots only from votes that have closed."),
+            small=_("The file only includes ballots from votes that have closed."),
             user_id=user.id,
         )

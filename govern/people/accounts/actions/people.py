@@ -151,14 +151,14 @@ def invite(  # noqa: PLR0913 - what an invitation says
         raise RuleBrokenError(_("The end date has passed. Choose a later one."))
     if since is not None and (kind not in {Capacity.SEAT, Capacity.OFFICE} or since > day):
         raise RuleBrokenError(
-            _("“In office since” is for a seat or office that the person already holds. Leave it empty.")
+            _("Leave “In office since” empty. It only applies to a seat or office that the person already holds.")
         )
     user = find_person(email, name) or add_user(actor, email=email, name=name.strip())
     user.phone = user.phone or phone
     held = _find_same_appointment(user, kind, role, target, (day, last_day))
     if held is not None and since not in {None, held.valid_from}:
         raise RuleBrokenError(
-            _("%(name)s has already been entered for this seat from %(day)s.", name=user.name, day=held.valid_from)
+            _("%(name)s is already recorded as holding this seat from %(day)s.", name=user.name, day=held.valid_from)
         )
     is_repeated = held is not None and held.awaits is Awaits.PERSON
     if held is None:
@@ -272,12 +272,12 @@ def check_invitation(actor: Actor, role: Role, kind: Capacity, target: int | Non
     if (target is not None) is not (kind in appointments.KINDS_WITH_TARGET):
         raise RuleBrokenError(
             _(
-                "Choose the member, department or seat that this role is for. A chair needs a seat. For other "
-                "offices, leave this empty."
+                "Choose the member, department or seat that this role is for. For a chair, choose a seat. "
+                "For other offices, leave this field empty."
             )
         )
     if appointments.needs_document(role) and not document.strip():
-        raise RuleBrokenError(_("Enter the document that appoints this person."))
+        raise RuleBrokenError(_("Enter the details of this person's appointment document."))
 
 
 def _find_same_appointment(
@@ -348,8 +348,8 @@ def check_seat_owner(user: User, seat_id: int, day: date) -> None:
     if owner is not None and acts_for and owner.member_id not in acts_for:
         raise RuleBrokenError(
             _(
-                "This seat belongs to %(owner)s, but %(name)s acts for another member. Choose somebody from "
-                "%(owner)s, or change who the seat belongs to under Board and committees.",
+                "This seat belongs to %(owner)s, but %(name)s acts for another member. "
+                "Choose somebody from %(owner)s, or reassign the seat under “Board and committees”.",
                 owner=owner.name,
                 name=user.name,
             )
@@ -424,7 +424,7 @@ def refuse(actor: Actor, appointment: Appointment, reason: str = "") -> None:
 def _check_asked(appointment: Appointment) -> None:
     db.session.refresh(appointment, with_for_update=True)
     if appointment.awaits is None or appointment.ended_at is not None:
-        raise RuleBrokenError(_("This question has already been answered."))
+        raise RuleBrokenError(_("This appointment is no longer waiting for a response."))
 
 
 def accept_invitation(

@@ -116,7 +116,7 @@ def _admit(email: str, people: set[int], visitor: Visitor) -> tuple[set[int], li
         if not wait:
             admitted |= group
     if all(waits):
-        raise too_many_error(min(waits), _("Or ask for a link by email: it will work straight away."))
+        raise too_many_error(min(waits), _("You can also ask for a sign-in link by email and use it straight away."))
     return admitted, counted
 
 

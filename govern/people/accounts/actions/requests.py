@@ -19,7 +19,9 @@ def ask_second_person(request: OpenRequest, *details: Part, urgent: bool = False
     for user, role, _oversees in Answerers().list_for(request):
         with translated_for(user):
             opening = _(
-                "%(name)s needs a second person's approval. Nothing will change until then.", name=request.asked_by
+                "%(name)s has made a request that needs a second person's approval. "
+                "Nothing will change until it is approved.",
+                name=request.asked_by,
             )
             queue_mail(
                 key=f"second-person-asked:{occasion}:{user.id}",

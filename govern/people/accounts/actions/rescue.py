@@ -31,15 +31,15 @@ def report_lost(user: User) -> None:
         user.loss_reported_at = clock.now()
     record(Actor(user_id=user.id, name=user.name), "second_step.reported_lost", "user", user.id)
     said = _(
-        "%(name)s cannot sign in: they have lost both the phone with their authenticator and "
-        "their recovery codes. Call them on a number you know to check that this is true. Then "
-        "use this page to ask for two-step verification to be removed.",
+        "%(name)s cannot sign in because they have lost their recovery codes and the phone with their authenticator "
+        "app. Call them on a number you already know, to check that this is true. "
+        "Then use this page to ask for two-step verification to be removed.",
         name=user.name,
     )
     if not has_two_rescuers(user):
         said = _(
-            "%(name)s cannot sign in. Call them on a number you know to check that this is true. Nobody is "
-            "available to confirm your request, so ask the person who runs the server to help.",
+            "%(name)s cannot sign in. Call them on a number you already know, to check that this is true. "
+            "Nobody is available to confirm your request, so ask the person who runs the server for help.",
             name=user.name,
         )
     for reader in Answerers().list_for(describe_loss(user)):
@@ -68,8 +68,8 @@ def ask_rescue(actor: Actor, user: User, *, reason: str) -> Rescue:
     record(actor, "second_step.rescue_asked", "user", user.id, after={"request": made.id})
     ask_second_person(describe_rescue(made), urgent=True)
     told = _(
-        "%(actor)s has been notified that you have lost your authenticator and your recovery codes. Once a "
-        "second person has confirmed this, you will be able to sign in without them a day later.",
+        "%(actor)s has been told that you have lost your authenticator and recovery codes. "
+        "One day after a second person confirms this, you will be able to sign in without them.",
         actor=actor.signature,
     )
     _tell_owner(user, made, told)
@@ -141,7 +141,7 @@ def _signer() -> URLSafeSerializer:
 def _check_open(request: Rescue) -> None:
     db.session.refresh(request, with_for_update=True)
     if request.done_at is not None or request.refused_at is not None:
-        raise RuleBrokenError(_("This has already been decided."))
+        raise RuleBrokenError(_("This request has already been dealt with."))
 
 
 def _ask(reader: User, user: User, *, key: str, said: str) -> None:

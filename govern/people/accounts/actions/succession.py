@@ -45,7 +45,7 @@ def find_or_add_successor(actor: Actor, successor: Successor, predecessor: User)
     if user is None:
         return add_user(actor, email=successor.email, name=successor.name)
     if user.id == predecessor.id:
-        raise RuleBrokenError(_("%(name)s already has this role. Enter the new person's address.", name=user.name))
+        raise RuleBrokenError(_("%(name)s already has this role. Enter the successor's email address.", name=user.name))
     return user
 
 

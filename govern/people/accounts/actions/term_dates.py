@@ -71,7 +71,7 @@ def agree_to_dates(actor: Actor, appointment: Appointment, *, seen: str) -> None
     if actor.user_id == appointment.user_id:
         raise RuleBrokenError(_("This is your own term of office, so somebody else must make this change."))
     if request.term_was != dates_of_term(appointment).mark:
-        raise RuleBrokenError(_("The term has changed since this was requested. Refuse the request."))
+        raise RuleBrokenError(_("The term of office has changed since this request was made. Refuse the request."))
     # Again, because somebody else may have been given the seat since.
     _check(actor, appointment, request.dates)
     _apply(actor, appointment, request.dates, request.reason)
@@ -118,7 +118,10 @@ def _check(actor: Actor, appointment: Appointment, new: TermDates) -> None:
     # An imported holder of long ago, or somebody whose data was erased, has no address to invite.
     if _is_revived(appointment, old, new) and appointment.user.email.endswith(".invalid"):
         raise RuleBrokenError(
-            _("%(name)s has no account. Invite them under People instead.", name=appointment.user.name)
+            _(
+                "%(name)s does not have an account. Invite them from the “People” page instead.",
+                name=appointment.user.name,
+            )
         )
     for added in list_added_days(old, new):
         if actor.user_id == appointment.user_id:
@@ -141,7 +144,12 @@ def _check_role(actor: Actor, appointment: Appointment, added: TermDates) -> Non
     if role is Role.ADMIN and not actor.has(Role.ADMIN):
         raise RuleBrokenError(_("You cannot invite somebody to this role."))
     if must_confirm(role, actor, appointment.user_id, list_staff()):
-        raise RuleBrokenError(_("The member must confirm this person's right to vote. Appoint them again instead."))
+        raise RuleBrokenError(
+            _(
+                "The member must confirm this person's right to vote. "
+                "Make a new appointment instead of changing the dates."
+            )
+        )
     check_sole_holder(appointment, added)
     if appointment.member_id is not None:
         check_mandate(appointment.user, role, appointment.member_id, added)
@@ -152,11 +160,11 @@ def _check_member_stayed(appointment: Appointment, dates: TermDates) -> None:
     day = min(dates.end, max(today_here(), dates.first))
     if db.session.scalar(select(Appointment.id).where(Appointment.id == appointment.id, lost_by(day))) is not None:
         if appointment.member_id is not None:
-            raise RuleBrokenError(_("This role ended when the member left. It cannot continue after that date."))
+            raise RuleBrokenError(_("This role ended when the member left and cannot extend beyond that date."))
         raise RuleBrokenError(
             _(
-                "This seat fell vacant when a member left. A term cannot continue after that date. Invite the "
-                "person again instead."
+                "This seat fell vacant when a member left, so the term cannot extend beyond the leaving date. "
+                "Invite the person again instead."
             )
         )
 

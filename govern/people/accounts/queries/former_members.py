@@ -41,7 +41,7 @@ def warn_of_former_members(appointment_ids: Collection[int], today: date) -> lis
     )
     return [
         _(
-            "%(name)s has a term of office from %(day)s, but %(member)s is no longer a member on that date. "
+            "%(name)s has a term of office starting on %(day)s, but %(member)s is no longer a member on that date. "
             "If your statutes do not allow this, the secretariat must end the appointment.",
             name=name,
             member=member,

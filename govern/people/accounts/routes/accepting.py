@@ -140,7 +140,12 @@ def _agreed(answered: Question) -> str:
     appointment = answered.appointment
     names = {"name": answered.person.name, "label": answered.label}
     if appointment.awaits is Awaits.PERSON:
-        return str(_("Thank you. %(name)s will get an email and can act for %(label)s after accepting.", **names))
+        return str(
+            _(
+                "Thank you. %(name)s will get an email and will be able to act for %(label)s once they have accepted.",
+                **names,
+            )
+        )
     if appointment.seat_id:
         return str(_("%(name)s holds the seat “%(label)s” from %(day)s.", day=shown(appointment.valid_from), **names))
     if _is_coming(appointment):

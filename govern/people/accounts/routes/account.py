@@ -41,7 +41,7 @@ def _profile(*, sent: bool = True) -> ProfileForm:
     else:
         form = ProfileForm(formdata=None, obj=user)
     form.guard(ProfileForm(formdata=None, obj=user))
-    return form.offer({"": _("Same as the cluster")} | languages())
+    return form.offer({"": _("Cluster default")} | languages())
 
 
 def _account(form: ProfileForm) -> Response:
@@ -126,7 +126,10 @@ def _new_hash(form: PasswordForm) -> str:
         return ""
     if not has_one and not sign_in.is_fresh(*describe_sign_in()):
         raise NotAllowedError(
-            _("Sign in again using a link first. You can then set your first password within half an hour.")
+            _(
+                "To set your first password, sign in again using an email link. "
+                "You will then have half an hour to set it."
+            )
         )
     try:
         sign_in.check_password(secret(form.password), email=email, name=name)

@@ -21,7 +21,10 @@ def delete(user: User) -> Response:
         lambda: delete_person(actor(), user),
         back=url_for(".show", user_id=user.id),
         after=url_for(".index"),
-        note=_("Their appointments will be deleted too, and their links will stop working. They will not be notified."),
+        note=_(
+            "This person's appointments will also be deleted, and any links sent to them will stop working. "
+            "They will not be notified."
+        ),
         ways_on=[
             (_("End appointments"), url_for(".leaving", user_id=user.id)),
             (_("Personal data"), url_for(".privacy", user_id=user.id)),

@@ -21,7 +21,9 @@ def address() -> Response:
     form = AddressForm()
     user = get_user(actor().user_id)
     email = text_value(form.email)
-    done = _("We have sent a link to %(email)s. Open it, then confirm from your old address.", email=email)
+    done = _(
+        "We have sent a link to %(email)s. Open the link, then confirm the change from your old address.", email=email
+    )
     if submitted(form, lambda: identity.ask_address(user, email), done):
         return redirect(url_for("accounts.account"), code=303)
     return page("accounts/address.html", form=form, user=user)
@@ -35,9 +37,11 @@ def confirm_address(token: str) -> Response:
         user, new, _to = identity.find_change(token)
         return page("accounts/address_confirm.html", token=token, user=user, new=new)
     if identity.confirm_address(token):
-        flash_message(_("Your address has been changed. Emails will go to the new address from now on."))
+        flash_message(_("Your email address has been changed. From now on, emails will go to the new address."))
     else:
-        flash_message(_("Confirmed. Now open the link that we have sent to your old address."))
+        flash_message(
+            _("Your new address has been confirmed. Now open the link that we have sent to your old address.")
+        )
     return redirect(url_for("accounts.account"), code=303)
 
 

@@ -34,7 +34,7 @@ def remind_and_say(invitations: Sequence[Invitation]) -> None:
     if count:
         flash_message(ngettext("%(num)s reminder is on its way.", "%(num)s reminders are on their way.", count))
     elif invitations:
-        flash_message(_("They have already been reminded today. You can remind them again tomorrow."), kind="warn")
+        flash_message(_("A reminder has already been sent today. You can send another one tomorrow."), kind="warn")
     else:
         flash_message(_("No invitations are waiting to be accepted."))
 

@@ -104,14 +104,16 @@ def _name_known_successor(form: LeavingForm) -> None:
 
 
 def _say_what_was_done(user: User, handover: Handover, last_day: date) -> None:
-    sentences = [_("The change has been recorded. Votes already cast stay valid.")]
+    sentences = [_("The change has been recorded. Votes already cast remain valid.")]
     if last_day > today_here():
         sentences.append(_("The last day is %(day)s.", day=shown(last_day)))
     if handover.is_closed:
         sentences.append(_("The account for %(name)s has been closed.", name=user.name))
     if handover.began:
         taken = "; ".join(map(appointment_text, handover.began))
-        sentences.append(_("%(name)s takes over: %(what)s.", name=handover.began[0].user.name, what=taken))
+        sentences.append(
+            _("%(name)s is taking over the following: %(what)s.", name=handover.began[0].user.name, what=taken)
+        )
     for appointment in handover.began:
         if appointment.awaits is Awaits.PERSON:
             sentences.append(
@@ -130,15 +132,17 @@ def warn_of_what_is_left(handover: Handover) -> None:
     warnings = []
     for appointment in handover.kept:
         if appointment.ended_at is None:
-            warnings.append(_("%(name)s stays in post until the successor has accepted.", name=appointment.user.name))
+            warnings.append(
+                _("%(name)s will stay in post until their successor has accepted.", name=appointment.user.name)
+            )
     for appointment in handover.given_up:
         label = get_appointment_label(appointment)
-        warnings.append(_("%(name)s gives up the seat %(seat)s.", name=appointment.user.name, seat=label))
+        warnings.append(_("%(name)s is giving up the seat “%(seat)s”.", name=appointment.user.name, seat=label))
     if handover.asks_second_person:
         warnings.append(
             _(
-                "The elected person's term of office has been ended as of today. A second person must approve "
-                "the earlier end date."
+                "This person was elected, so their term of office has been ended as of today. "
+                "The earlier end date that you entered needs a second person's approval."
             )
         )
     warnings += handover.warnings
@@ -146,8 +150,14 @@ def warn_of_what_is_left(handover: Handover) -> None:
         flash_message(warning, kind="warn")
     if handover.left_over:
         user = handover.ended[0].user
-        text = _("%(name)s still has: %(what)s.", name=user.name, what=shorten("; ".join(handover.left_over), 300))
-        flash_message(text, kind="warn", href=url_for("people.leaving", user_id=user.id), href_text=_("Replace or end"))
+        text = _(
+            "%(name)s is still responsible for the following: %(what)s.",
+            name=user.name,
+            what=shorten("; ".join(handover.left_over), 300),
+        )
+        flash_message(
+            text, kind="warn", href=url_for("people.leaving", user_id=user.id), href_text=_("Hand over or end roles")
+        )
 
 
 def _next_page(user: User, handover: Handover) -> str:
@@ -195,7 +205,7 @@ def _describe_consequence(appointment: Appointment) -> Any:
     if appointment.seat_id and (term_ends_on := appointment.valid_to or appointment.term_to):
         return _("The current term ends on %(day)s.", day=shown(term_ends_on))
     if is_last_one(appointment):
-        return _("%(name)s stays in post until the successor has accepted.", name=appointment.user.name)
+        return _("%(name)s will stay in post until their successor has accepted.", name=appointment.user.name)
     if appointment.department_id and not appointment.rank:
         return _(
             "The department's deputies will stay in post, so that somebody can respond. End their appointments"
@@ -209,7 +219,7 @@ def _describe_consequence(appointment: Appointment) -> Any:
         if other.role is Role.ALTERNATE and other.valid_to is None and user.id != appointment.user_id
     ]
     if others:
-        return _("%(names)s can vote until there is a new voting representative.", names=", ".join(others))
+        return _("%(names)s can vote until a new voting representative is appointed.", names=", ".join(others))
     return _("Without a successor, nobody can vote on this member's behalf.")
 
 

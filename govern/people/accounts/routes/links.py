@@ -85,7 +85,7 @@ def prove(form: FlaskForm, user_id: int, email: str) -> tuple[Candidate, str] | 
     release()
     proven = check_own(user_id, email, secret(form.proof), visitor=visitor())
     if proven is None:
-        form.proof.errors = [_("That does not match this person's password or current authenticator code.")]
+        form.proof.errors = [_("What you entered does not match this person's password or current authenticator code.")]
     return proven
 
 

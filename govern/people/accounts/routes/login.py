@@ -81,7 +81,9 @@ def sign_in() -> Response:
         answer.headers["Retry-After"] = str(locked.seconds)
         return answer
     if len(found) > 1:
-        form.form_errors.append(_("Several people who share this mailbox have this password. Ask for a link by email."))
+        form.form_errors.append(
+            _("More than one person uses this email address and password. Ask for a sign-in link by email instead.")
+        )
     elif not found:
         form.form_errors.append(_("The email address or password is incorrect. Try again, or ask for a link by email."))
     else:
@@ -119,7 +121,7 @@ def second_step() -> Response:
     state = half_way()
     if state is None:
         if form.is_submitted():
-            flash_message(_("Signing in took too long. Start again."), kind="warn")
+            flash_message(_("Your sign-in attempt has timed out. Start again."), kind="warn")
         return redirect(url_for("accounts.sign_in"), code=303)
     if form.validate_on_submit():
         release()

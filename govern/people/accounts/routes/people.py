@@ -167,7 +167,10 @@ def _knows_last_day(form: InvitationForm, holder: Appointment | None) -> bool:
     form.holder_last_day.data = since - timedelta(days=1) if since and not form.since.errors else today_here()
     if form.is_submitted():
         form.holder_last_day.errors = [
-            _("%(name)s holds this seat. Check their last day, then continue.", name=holder.user.name)
+            _(
+                "%(name)s currently holds this seat. Check the date of their last day in office, then continue.",
+                name=holder.user.name,
+            )
         ]
     return False
 
@@ -212,7 +215,7 @@ def _invite(form: InvitationForm) -> Appointment:
     role = Role(form.role.data)
     if key and appointments.KIND_OF[role] is not Capacity(kind):
         raise RuleBrokenError(
-            _("This role does not go with your selection. Choose a member, seat or department that suits the role.")
+            _("This role does not match your selection. Choose a member, seat or department that the role applies to.")
         )
     target = None
     target_name = ""

@@ -76,7 +76,7 @@ def _erasure_page(user: User, form: ErasureForm) -> Response:
 @people_bp.post("/people/erasures/<int:erasure_id>/confirm")
 @allow(may_manage_personal_data, erasure=get_erasure)
 def confirm_erasure(erasure: Erasure) -> Response:
-    return _decide(erasure, erasure_actions.confirm_erasure, _("Person's data erased"))
+    return _decide(erasure, erasure_actions.confirm_erasure, _("Personal data erased"))
 
 
 @people_bp.post("/people/erasures/<int:erasure_id>/refuse")

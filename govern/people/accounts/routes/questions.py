@@ -22,12 +22,12 @@ def ask_about_erasure(erasure_id: int) -> Question:
         facts=[Fact(_("Email address"), erasure.user.email), Fact(_("Reason"), erasure.reason)],
         notes=[
             _(
-                "Name, address, sign-in data, devices and email will be erased. "
-                "Registers will show a number instead of the name."
+                "The person's name, email address, sign-in data, devices and emails will be erased. "
+                "Registers will show a number instead of their name."
             ),
             _(
-                "Votes cast, decisions, official acts, approved minutes, the audit log and text that people have typed "
-                "will stay as they are."
+                "Votes cast, decisions, official acts, approved minutes, the audit log and any text entered by "
+                "users will remain unchanged."
             ),
         ],
         is_final=True,
@@ -42,7 +42,10 @@ def ask_about_rescue(rescue_id: int) -> Question:
         refuse=lambda actor: stop_rescue(actor, rescue),
         facts=[Fact(_("Email address"), rescue.user.email)],
         notes=[
-            _("A day after you confirm, this person can sign in without a code. They will get a link to cancel this.")
+            _(
+                "One day after you confirm, this person will be able to sign in without a code. "
+                "They will be sent a link that they can use to stop this."
+            )
         ],
     )
 

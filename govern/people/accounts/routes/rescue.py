@@ -40,14 +40,14 @@ def second_step_lost() -> Response:
 def _say_what_follows(user: User) -> None:
     if has_two_rescuers(user):
         message = _(
-            "Somebody will call you to check your report. Once two people have approved it, you will be able to "
-            "sign in without a code a day later. You will get an email at each step."
+            "Somebody will call you to check what you have reported. Once two people have approved your request, "
+            "you will have to wait one day. You can then sign in without a code. You will get an email at each step."
         )
         flash_message(message)
     else:
         message = _(
-            "Two other people must approve this, but not enough people are available. The person who runs the "
-            "server can do it straight away with this command:"
+            "Two other people must approve this change, but not enough people are available. "
+            "The person who runs the server can make the change straight away with this command:"
         )
         flash_message(f"{message} govern unlock {user.email}", kind="warn")
 
@@ -75,7 +75,10 @@ def second_step(user: User) -> Response:
     if submitted(
         form,
         lambda: rescue_actions.ask_rescue(actor(), user, reason=text_value(form.reason)),
-        _("Requested. A second person must confirm. Everybody concerned will get an email."),
+        _(
+            "Your request has been recorded and must now be confirmed by a second person. "
+            "Everybody concerned will get an email."
+        ),
     ):
         return redirect(url_for("people.second_step", user_id=user.id), code=303)
     return _rescue_page(user, form)
@@ -105,7 +108,7 @@ def confirm_rescue(rescue: Rescue) -> Response:
     return _decide(
         rescue,
         rescue_actions.confirm_rescue,
-        _("Confirmed. A day from now the person will be able to sign in without a code."),
+        _("The request has been confirmed. In 24 hours, the person will be able to sign in without a code."),
     )
 
 

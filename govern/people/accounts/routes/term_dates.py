@@ -54,7 +54,8 @@ def correct_term(appointment: Appointment) -> Response:
         has_stopped = not appointment.valid_from <= today <= (appointment.valid_to or today)
         if dates.first <= today <= dates.end and has_stopped:
             text = _(
-                "With these dates, %(name)s is not in office today. If that is wrong, correct the dates again.",
+                "According to these dates, %(name)s is not currently in office. "
+                "If that is wrong, correct the dates again.",
                 name=appointment.user.name,
             )
             flash_message(text, kind="warn")

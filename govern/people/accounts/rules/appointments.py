@@ -31,8 +31,8 @@ class Ending(StrEnum):
 
 
 ENDINGS = {
-    Ending.SERVED: _("They held the position until it ended"),
-    Ending.DECLINED: _("They declined and never held the position"),
+    Ending.SERVED: _("Held the position until the appointment ended"),
+    Ending.DECLINED: _("Declined and never held the position"),
     Ending.MISTAKE: _("The invitation was a mistake"),
 }
 AGREED_FIRST = frozenset({Awaits.MEMBER, Awaits.SECRETARIAT})
@@ -61,7 +61,7 @@ CONFIRMS = frozenset({Role.DELEGATE, Role.MEMBER_ADMIN})
 KINDS_WITH_TARGET = frozenset({Capacity.MEMBER, Capacity.SEAT, Capacity.LIAISON})
 MEMBER_ROLES = (Role.DELEGATE, Role.ALTERNATE, Role.DUES_CONTACT, Role.MEMBER_ADMIN)
 LAST_ONES = {
-    Role.SECRETARIAT: _("Nobody else is in the secretariat. Invite a colleague first."),
+    Role.SECRETARIAT: _("There is nobody else in the secretariat. Invite a colleague first."),
     Role.ADMIN: _("There is no other administrator. Invite a colleague first."),
 }
 """Roles that somebody always holds, and why the last one cannot give them up."""

@@ -7,7 +7,9 @@ from govern.kernel.messages import gettext as _
 def check_erasure(*, acts: bool) -> None:
     """Refuse to erase somebody who still ``acts`` in a role."""
     if acts:
-        raise RuleBrokenError(_("This person still has active roles. End or replace their appointments first."))
+        raise RuleBrokenError(
+            _("This person still has active roles. First end their appointments or appoint a successor.")
+        )
 
 
 def pseudonym(user_id: int) -> tuple[str, str]:

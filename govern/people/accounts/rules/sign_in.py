@@ -74,7 +74,7 @@ def check_password(password: str, *, email: str, name: str) -> None:
     if len(password) < SHORTEST_PASSWORD:
         raise RuleBrokenError(_("Choose a password of at least %(count)s characters.", count=SHORTEST_PASSWORD))
     if len(password) > LONGEST_PASSWORD:
-        raise RuleBrokenError(_("Choose a password of at most %(count)s characters.", count=LONGEST_PASSWORD))
+        raise RuleBrokenError(_("Choose a password of %(count)s characters or fewer.", count=LONGEST_PASSWORD))
     known = {email.lower(), name.lower(), email.partition("@")[0].lower()}
     if len(set(password)) < FEWEST_CHARACTERS or password.lower() in known:
         raise RuleBrokenError(

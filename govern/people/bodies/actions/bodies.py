@@ -42,7 +42,7 @@ def deletion_of_body(body: Body) -> Deletion:
     uses = []
     if body.kind is BodyKind.ASSEMBLY:
         has_another = exists().where(Body.kind == BodyKind.ASSEMBLY, Body.id != body.id)
-        uses.append((_("Members' voting, which needs an assembly"), ~has_another))
+        uses.append((_("Members' votes, which cannot be held without an assembly"), ~has_another))
     return Deletion(body, body.name, ("seat", *SEAT_PARTS, "rule_profile"), uses)
 
 

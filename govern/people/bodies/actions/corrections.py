@@ -93,7 +93,7 @@ def confirm_seat(actor: Actor, seat: Seat) -> None:
     record(actor, "seat.checked", "seat", seat.id)
     if changed := _give_roles(actor, seat):
         facts = [Fact(appointment.user.name, ROLE_NAMES[appointment.role]) for appointment in changed]
-        mails.tell_body(actor, seat, facts, _("Whoever holds the chair's seat is the chair."))
+        mails.tell_body(actor, seat, facts, _("Whoever holds the chair's seat has the chair's permissions in Govern."))
 
 
 def _lock(seat: Seat) -> None:
@@ -130,7 +130,9 @@ def _check(seat: Seat, facts: SeatFacts, first_day: date) -> None:
 def check_one_holder(seat: Seat) -> None:
     holder_ids = {user.id for _appointment, user in list_seat_holders([seat.id], today_here())}
     if len(holder_ids) > 1:
-        raise RuleBrokenError(_("More than one person holds this seat. First record who has left it."))
+        raise RuleBrokenError(
+            _("More than one person is recorded as holding this seat. Record who has left before you continue.")
+        )
 
 
 def _check_vacant(seat: Seat, first_day: date) -> None:
@@ -139,7 +141,8 @@ def _check_vacant(seat: Seat, first_day: date) -> None:
     if holders:
         raise RuleBrokenError(
             _(
-                "%(name)s holds this seat on or after that date. Only a vacant seat can be abolished.",
+                "You cannot abolish this seat because it is held by %(name)s on or after that date. "
+                "The seat must be vacant.",
                 name=holders[0].name,
             )
         )

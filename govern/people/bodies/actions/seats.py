@@ -162,7 +162,7 @@ def remove_unused_seats(actor: Actor, seat_ids: Collection[int]) -> None:
         if seat.id in referred:
             raise RuleBrokenError(
                 _(
-                    "You cannot undo this import, because the following have been used since: %(what)s.",
+                    "You cannot undo this import, because the following records have since been used: %(what)s.",
                     what=seat.label,
                 )
             )

@@ -46,7 +46,7 @@ def renew_terms(
     if not ending:
         raise RuleBrokenError(_("No terms of office are due to end soon."))
     if not document.strip():
-        raise RuleBrokenError(_("Enter the decision that reappoints them."))
+        raise RuleBrokenError(_("Enter the decision that approved the reappointment."))
     began: dict[int, Appointment] = {}
     # A chair of earlier releases holds the seat by two appointments, which are one term.
     terms = {(old.seat_id, user.id): (old, user, ends_on) for old, user, ends_on in ending}

@@ -82,7 +82,7 @@ def delete(body: Body) -> Response:
         lambda: actions.delete_body(actor(), body),
         back=url_for(".show", body_id=body.id),
         after=url_for(".index"),
-        note=_("Its seats and voting rules will be deleted too."),
+        note=_("This governing body's seats and voting rules will also be deleted."),
         ways_on=[(_("Edit"), url_for(".edit", body_id=body.id)), (_("People"), url_for("people.index"))],
     )
 
@@ -133,7 +133,8 @@ def renew(body: Body) -> Response:
     if form.validate_on_submit() and (names := attempt(form, act)):
         flash_message(
             _(
-                "Another term has been recorded for %(names)s. Those who have accepted their seat will get an email.",
+                "A new term of office has been recorded for %(names)s. "
+                "Those who have already accepted their seat will get an email.",
                 names=", ".join(names),
             )
         )

@@ -65,7 +65,7 @@ def _to_request(seat: Seat) -> Response:
 @bp.post("/seats/<int:seat_id>/confirm")
 @allow(rules.may_change_bodies, seat=queries.get_seat)
 def confirm_seat(seat: Seat) -> Response:
-    run_and_flash(lambda: actions.confirm_seat(actor(), seat), _("Seat checked"))
+    run_and_flash(lambda: actions.confirm_seat(actor(), seat), _("Seat details checked"))
     return redirect(url_for(".edit_seat", seat_id=seat.id), code=303)
 
 

@@ -26,6 +26,6 @@ def confirm_restore() -> Response:
     def act() -> None:
         handlers.confirm_restore(actor(), form.last_numbers, nothing_lost=form.says_nothing_lost)
 
-    if submitted(form, act, _("Confirmed. This copy replaces the original.")):
+    if submitted(form, act, _("Confirmed. This restored copy has replaced the original installation.")):
         return redirect(url_for("overview.home"), code=303)
     return page("installation/confirm_restore.html", form=form, restore=restore, skipped=SKIPPED)

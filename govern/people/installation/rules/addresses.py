@@ -15,4 +15,4 @@ def check_address(address: str) -> str:
         scheme, host_name, ipv6_host = match.groups()
         if scheme == "https" or (host_name or ipv6_host) in HERE:
             return address
-    raise InputError(_("%(address)s cannot be used. Type an address that begins with https://.", address=address))
+    raise InputError(_("%(address)s cannot be used. Enter an address that begins with https://.", address=address))

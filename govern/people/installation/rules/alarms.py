@@ -22,11 +22,11 @@ class Event(StrEnum):
 ALARMS = {
     Event.BACKUP_FAILED: (
         _("The last backup failed"),
-        _("Fix the cause, and back up again under Settings > System."),
+        _("Fix the problem, then make a new backup under Settings > System."),
     ),
     Event.BACKUP_FLAWED: (
         _("The last backup contains errors"),
-        _("Keep the older backups. Deal with the errors under Settings > System, and back up again."),
+        _("Keep the older backups. Fix the errors shown under Settings > System, then make a new backup."),
     ),
     Event.CHECK_FAILED: (
         _("The check found errors in the records"),
@@ -34,7 +34,7 @@ ALARMS = {
     ),
     Event.WITNESS_FAILED: (
         _("The check against a saved checkpoint found errors"),
-        _("Keep all backups. To see the errors, run on the server: govern check --witness FILE"),
+        _("Keep all backups. To see the errors, run this command on the server: govern check --witness FILE"),
     ),
     Event.RESTORED: (
         _("This restored copy does not send emails"),
@@ -54,7 +54,7 @@ def alarm_sign(event: Event, reason: str) -> Sign:
     happened, todo = ALARMS[event]
     text = _("%(happened)s. %(todo)s", happened=happened, todo=todo)
     if reason:
-        text = _("%(advice)s The message was: %(answer)s", advice=text, answer=reason)
+        text = _("%(advice)s The error message was: %(answer)s", advice=text, answer=reason)
     return Sign(BAD, event.value, text)
 
 

@@ -6,7 +6,7 @@ from govern.kernel.messages import gettext as _
 
 WARNING_DAYS = (30, 7, 1)
 """So many days ahead an email warns. Pages do from the first of them on."""
-HEADLINE = _("Renew the secret for Microsoft 365")
+HEADLINE = _("Renew the Microsoft 365 client secret")
 
 
 def warning_stage(expires_on: date, today: date) -> int | None:
@@ -17,7 +17,7 @@ def warning_stage(expires_on: date, today: date) -> int | None:
 
 def expiry_advice(day: date) -> str:
     return _(
-        "The secret for Microsoft 365 expires on %(day)s. After that, no emails will be sent until it is "
+        "The Microsoft 365 client secret expires on %(day)s. After that, no emails will be sent until it is "
         "replaced. The administrator can enter the new secret and its expiry date under Settings > Email.",
         day=day,
     )

@@ -19,7 +19,7 @@ def may_set_mail(actor: Actor) -> bool:
 def why_fixed(variable: str, *, demo: bool) -> str:
     """Say why the mail server cannot be chosen on the page; "" if it can. ``variable``: GOVERN_MAIL_URL."""
     if demo:  # its people are made up
-        return _("The demonstration saves its emails as files.")
+        return _("In this demonstration, emails are saved as files instead of being sent.")
     if variable:  # it would go before whatever the page saves
         return _("The mail server is set by GOVERN_MAIL_URL on the server. Remove that variable first.")
     return ""
@@ -35,24 +35,24 @@ def explain(error: Exception, answer: str, *, server: Server | None = None, may_
     advice = _advice(error, answer)
     if server and _is_blocked(error):
         advice = _(
-            "Port %(port)s seems to be blocked: Govern cannot reach %(host)s there. If the name and port are right, "
-            "ask your hosting company to open the port, or use a relay as described in the manual.",
+            "Govern cannot reach %(host)s on port %(port)s, which seems to be blocked. If the server name and port "
+            "are correct, ask your hosting company to open the port, or use a relay as described in the manual.",
             port=str(server.port),
             host=server.host,
         )
     elif server and server.tenant and _refuses_method(answer):
         advice = _(
-            "Microsoft has switched off SMTP sign-in for this mailbox or tenant. Ask your Microsoft administrator to "
-            "check that and the “security defaults”, or use a relay as described in the manual."
+            "Microsoft has switched off SMTP sign-in for this mailbox or tenant. Ask your Microsoft administrator "
+            "to check this setting and the “security defaults”, or use a relay as described in the manual."
         )
     # In a container nothing answers at localhost, and under the machine's own name Govern insists on encryption.
     if may_be_relay and isinstance(error, ConnectionRefusedError | smtplib.SMTPNotSupportedError):
         advice = _(
-            "%(advice)s With Docker, a relay on the same machine is called host.docker.internal and must accept "
-            "connections from the container.",
+            "%(advice)s If you use Docker with a relay on the same machine, enter host.docker.internal as the "
+            "server name. The relay must accept connections from the container.",
             advice=advice,
         )
-    return _("%(advice)s The message was: %(answer)s", advice=advice, answer=answer)
+    return _("%(advice)s The error message was: %(answer)s", advice=advice, answer=answer)
 
 
 def _is_blocked(error: Exception) -> bool:
@@ -69,20 +69,27 @@ def _refuses_method(answer: str) -> bool:
 def _advice(error: Exception, answer: str) -> str:
     """Say what to do about a failure: by the status code of a known provider if there is one, else by its type."""
     if _refuses_method(answer):
-        return _("Microsoft does not accept this sign-in method. Choose “Use Microsoft 365” and follow the manual.")
+        return _(
+            "Microsoft does not accept this sign-in method. Choose “Use Microsoft 365” and follow the steps in "
+            "the manual."
+        )
     if "5.7.3 " in answer:
         return _(
-            "Microsoft does not let this application use the mailbox. Check its permissions as described in the manual."
+            "Microsoft does not allow this application to use the mailbox. "
+            "Check the application's permissions as described in the manual."
         )
     if "5.7.9 " in answer:
         return _("Google needs an app password here, not the account password.")
     if isinstance(error, ssl.SSLCertVerificationError):
         if error.verify_code in WRONG_NAME:
-            return _("The mail server's certificate is not valid for this name. Enter the name given by your provider.")
+            return _(
+                "The mail server's certificate does not match the server name you entered. "
+                "Enter the name that your provider gave you."
+            )
         return _("The mail server's certificate cannot be trusted: %(reason)s.", reason=error.verify_message)
     cause = cause_in(answer)
     if cause in {Cause.LIMIT, Cause.PACE}:
-        return _("The mail account has reached its provider's limit. Try again later.")
+        return _("The email account has reached its provider's sending limit. Try again later.")
     # Some servers refuse the sender only after the recipient or the text, where smtplib raises another error.
     error_type = smtplib.SMTPSenderRefused if cause is Cause.SENDER else type(error)
     for known_type, advice in ADVICE:
@@ -99,7 +106,7 @@ ADVICE: tuple[tuple[type[Exception], str], ...] = (
     (smtplib.SMTPAuthenticationError, _("The mail server has rejected this user name or password.")),
     (
         smtplib.SMTPSenderRefused,
-        _("The mail server will not send emails from this sender. Use the account's own address."),
+        _("The mail server does not accept this sender address. Use the mail account's own address."),
     ),
     (smtplib.SMTPRecipientsRefused, _("The mail server is rejecting emails to this address.")),
     (smtplib.SMTPNotSupportedError, _("The mail server does not support encryption on this port. Try port 465.")),
@@ -108,7 +115,10 @@ ADVICE: tuple[tuple[type[Exception], str], ...] = (
     (smtplib.SMTPException, _("The mail server did not accept the email.")),
     (
         OSError,
-        _("The mail server is not responding. Check the name and port; some providers open the port only on request."),
+        _(
+            "The mail server is not responding. Check the server name and port. "
+            "Some providers only open the port on request."
+        ),
     ),
 )
 """The first that fits counts."""

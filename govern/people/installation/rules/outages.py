@@ -15,7 +15,7 @@ class Outage(StrEnum):
 
 
 REASONS = {
-    Outage.RESTORED: _("This is a restored copy that the administrator has not confirmed."),
+    Outage.RESTORED: _("This is a restored copy, and the administrator has not confirmed it yet."),
     Outage.NO_SERVER: _("The administrator has not set up email yet."),
     Outage.PAUSED: _("The mail server is not accepting the emails."),
     Outage.HELD: _("The mail server is not accepting the emails."),

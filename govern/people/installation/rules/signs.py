@@ -41,12 +41,15 @@ def wakes_monitor(sign: Sign) -> bool:
 def address_sign(origin: str, *, https: bool, proxies: int) -> Sign:
     """Judge whether people reach the installation over HTTPS, through a proxy that Govern knows of."""
     if (urlsplit(origin).hostname or "") in HERE:
-        return Sign(OK, "address", _("Only this machine can open %(address)s.", address=origin))
+        return Sign(OK, "address", _("%(address)s can only be opened on this computer.", address=origin))
     if not https:
         text = _("The address does not use HTTPS, so passwords can be read in transit. Use a proxy with HTTPS.")
         return Sign(WARN, "address", text)
     if not proxies:
-        text = _("GOVERN_PROXIES is 0: everybody shares one sign-in limit. Behind a proxy, set it to 1.")
+        text = _(
+            "GOVERN_PROXIES is set to 0, so all users share the same limit on sign-in attempts. "
+            "If Govern runs behind a proxy, set the variable to 1."
+        )
         return Sign(WARN, "address", text)
     return Sign(OK, "address", _("%(address)s uses HTTPS.", address=origin))
 
@@ -64,7 +67,8 @@ def zone_sign(here: str, packaged: str, today: date) -> Sign:
     newest = max(here, packaged)
     if int(newest[:4]) < today.year - 1:
         text = _(
-            "The time zone data is version %(release)s, so deadlines may be wrong. Upgrade Govern.", release=newest
+            "The time zone data is out of date (version %(release)s), so deadlines may be wrong. Upgrade Govern.",
+            release=newest,
         )
         return Sign(WARN, "time zones", text)
     return Sign(OK, "time zones", _("The time zone data is version %(release)s.", release=newest))
@@ -82,8 +86,8 @@ def unsealed_sign(reason: str) -> Sign:
 
 def old_database_sign(file: str) -> Sign:
     text = _(
-        "%(file)s is left over from the move to PostgreSQL. Delete it once everything works, because erasing "
-        "personal data does not affect this file.",
+        "%(file)s is left over from the move to PostgreSQL. Personal data that you erase in Govern stays in this "
+        "file, so delete the file once everything is working.",
         file=file,
     )
     return Sign(WARN, "old database", text)
@@ -106,21 +110,24 @@ def worker_sign(round_at: datetime | None, started_at: datetime | None, now: dat
         return Sign(OK, "worker", _("The background service is running."))
     if started_at is not None and abs(now - started_at) <= START_AGE:
         return Sign(OK, "worker", _("The background service is starting."))
-    text = _("The background service is not running, so no emails are going out. On the server, run: govern work")
+    text = _(
+        "The background service is not running, so no emails are being sent. "
+        "Run this command on the server: govern work"
+    )
     return Sign(WARN, "worker", text)
 
 
 def mail_sign(server: str, *, demo: bool) -> Sign:
     """Judge whether mail can go out at all. ``server``: its host, "" without one."""
     if demo:
-        return Sign(OK, "mail", _("The demonstration saves its emails as files."))
+        return Sign(OK, "mail", _("In this demonstration, emails are saved as files instead of being sent."))
     if not server:
         return Sign(
             WARN,
             "mail",
-            _("No mail server has been set up, so no emails are going out. Set one up under Settings > Email."),
+            _("No mail server has been set up, so no emails are being sent. Set one up under Settings > Email."),
         )
-    return Sign(OK, "mail", _("Emails go out through %(server)s.", server=server))
+    return Sign(OK, "mail", _("Emails are sent through %(server)s.", server=server))
 
 
 def waiting_sign(since: datetime, reason: str) -> Sign:
@@ -142,5 +149,5 @@ def refused_sign(addresses: list[str]) -> Sign:
     named = addresses[:MOST_NAMED]
     if len(addresses) > MOST_NAMED:
         named.append(_("%(number)s more", number=len(addresses) - MOST_NAMED))
-    text = _("Emails to %(addresses)s are not arriving. See the to-do list on Home.", addresses=named)
+    text = _("Emails to %(addresses)s are not being delivered. See the to-do list on the Home page.", addresses=named)
     return Sign(WARN, "mail", text, for_secretariat=True)

@@ -23,7 +23,7 @@ def send_receipt(application: Application, address: str) -> None:
             key=f"application-received:{application.id}",
             to=application.email,
             subject=_("Your application to %(cluster)s", cluster=cluster.name),
-            text=[_("We have received your application. You will get an answer in writing."), Facts(facts)],
+            text=[_("We have received your application. You will get a written reply."), Facts(facts)],
             button=(_("Track the application"), address),
         )
 
@@ -44,13 +44,14 @@ def send_duplicate_warning(application: Application, newer: Application, address
             to=application.email,
             subject=_("Another application from %(name)s", name=application.name),
             text=_(
-                "We have received another application in the name of %(name)s. Yours, %(number)s, is still open.",
+                "We have received another application in the name of %(name)s. "
+                "Your application, %(number)s, is still open.",
                 name=application.name,
                 number=application.number,
             ),
             button=(_("Track the application"), address),
             more=_(
-                "If neither you nor a colleague sent the new one, write to %(help)s.",
+                "If neither you nor a colleague sent the new application, write to %(help)s.",
                 help=cluster.help_email or cluster.name,
             ),
         )

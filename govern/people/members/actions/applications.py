@@ -277,7 +277,7 @@ def tell_applicant(actor: Actor, application: Application, *, reasons: str, link
     check_state(state_of(application), ApplicationState.ADMITTED, ApplicationState.REFUSED)
     check_reasons(application.outcome, reasons)
     if application.told_on is not None:
-        raise RuleBrokenError(_("The reply was already written on %(day)s.", day=application.told_on))
+        raise RuleBrokenError(_("A reply has already been written, dated %(day)s.", day=application.told_on))
     application.reasons = reasons.strip()
     application.told_on = today_here()
     # The deadline is stored, so that a later change of the by-laws does not move what the applicant was told.

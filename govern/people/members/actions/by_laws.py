@@ -18,12 +18,12 @@ def set_by_laws(actor: Actor, figures: ByLaws) -> None:
     if shortest_period < 1 or figures.notice_months < 0:
         raise RuleBrokenError(
             _(
-                "The time limits for deciding on an application, appealing, reporting a change and keeping "
-                "contact details must each be at least 1."
+                "The time limits for deciding on an application, appealing, reporting a change and keeping contact "
+                "details must each be set to 1 or more."
             )
         )
     if not 0 <= figures.inside_percent <= 100:  # noqa: PLR2004 - percent
-        raise RuleBrokenError(_("The share inside the territory must be a percentage from 0 to 100."))
+        raise RuleBrokenError(_("The percentage of members based within the territory must be between 0 and 100."))
     before = asdict(get_by_laws())
     db.session.merge(MembershipRules(id=1, **asdict(figures)))
     db.session.flush()

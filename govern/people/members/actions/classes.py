@@ -36,7 +36,7 @@ def save_class(  # noqa: PLR0913 - the fields of a class
         "note": note,
     }
     if guest_months < 0:
-        raise RuleBrokenError(_("Enter the number of months a class lasts, or 0 for no limit."))
+        raise RuleBrokenError(_("Enter the number of months that a member stays in this class, or 0 for no limit."))
     code_owner_id = db.session.scalar(select(MembershipClass.id).where(MembershipClass.code == code))
     if code_owner_id is not None and (existing is None or code_owner_id != existing.id):
         raise RuleBrokenError(_("The code %(code)s is already in use. Choose another one.", code=code))

@@ -32,7 +32,12 @@ def add_criterion(actor: Actor, *, question: str, evidence: str = "", category: 
 def change_criterion(actor: Actor, criterion: Criterion, *, question: str, evidence: str) -> None:
     """Reword a question; RuleBrokenError once it was answered, because the answer would then be to another one."""
     if find_referred(Criterion, [criterion.id]):
-        raise RuleBrokenError(_("An applicant has answered this question. Remove it and add a new one."))
+        raise RuleBrokenError(
+            _(
+                "You cannot edit this question because an applicant has already answered it. "
+                "Remove it and add a new one."
+            )
+        )
     change_and_record(actor, "criterion.changed", criterion, {"question": question, "evidence": evidence})
 
 

@@ -105,7 +105,10 @@ def _refuse_changed_since(updates: Sequence[ImportChange]) -> None:
         distinct = dict.fromkeys(names)
         what = _first_names(distinct, len(distinct))
         raise RuleBrokenError(
-            _("These have changed since the import: %(what)s. Correct them manually instead.", what=what)
+            _(
+                "The following records have changed since the import: %(what)s. Correct them manually instead.",
+                what=what,
+            )
         )
 
 
@@ -126,7 +129,7 @@ def _refuse_in_use(created_ids: Mapping[str, set[int]]) -> None:
         names = (_name_of(kind, key) for kind, key in distinct)  # lazy, because each name costs a query
         what = _first_names(names, len(distinct))
         raise RuleBrokenError(
-            _("You cannot undo this import, because the following have been used since: %(what)s.", what=what)
+            _("You cannot undo this import, because the following records have since been used: %(what)s.", what=what)
         )
 
 

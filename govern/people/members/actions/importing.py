@@ -145,7 +145,7 @@ def map_columns(actor: Actor, run: ImportRun, given: Mapping[str, str], *, name:
     _waiting(run)
     check_map(given, FIELDS, many=MANY)
     if "name" not in given.values():
-        raise InputError(_("No column contains the name. Give it the heading “name”, or choose the column."))
+        raise InputError(_("No column of names was found. Give that column the heading “name”, or choose it yourself."))
     run.mapping = canonical_text(given)
     keep_mapping(KIND, name, given)
     record(actor, "import.mapped", "import_run", run.id, after={"mapping": given, "saved_as": name.strip()})
@@ -378,7 +378,9 @@ def discard_import(actor: Actor, run: ImportRun) -> None:
     """Throw an uploaded file away without importing it."""
     db.session.refresh(run, with_for_update=True)
     if run.applied_at is not None:
-        raise RuleBrokenError(_("This file has already been imported. Undo the import instead."))
+        raise RuleBrokenError(
+            _("This file has already been imported, so it is too late to cancel. Undo the import instead.")
+        )
     run.content = None
     db.session.flush()
     record(actor, "import.discarded", "import_run", run.id)

@@ -64,7 +64,7 @@ def _invite(actor: Actor, invitee: Invitee, email: str, document: str, just_invi
         raise RuleBrokenError(
             _("%(email)s is already registered to %(names)s.", email=email, names=", ".join(others))
             + " "
-            + _("Appoint the person on the member's page. You will be asked there which person you mean.")
+            + _("Make the appointment on the member's page, where you will be asked which person you mean.")
         )
     appointment = invite(
         actor,

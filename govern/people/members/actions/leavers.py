@@ -35,10 +35,10 @@ def list_addresses(actor: Actor, user: User) -> Iterator[Belonging]:
                 key=f"address:{member.id}",
                 label=_("Invoices for %(member)s are sent to %(email)s", member=member.name, email=user.email),
                 detail=_(
-                    "This address will be removed. If a successor acts for this member, they will get the "
+                    "This address will be removed. If the successor represents this member, they will get the "
                     "invoices instead."
                 ),
-                for_successor=_("The invoices for %(member)s", member=member.name),
+                for_successor=_("Invoices for %(member)s", member=member.name),
                 pass_on=partial(_replace_address, actor, member, user.email),
                 member_id=member.id,
                 gets_invoices=True,

@@ -38,8 +38,8 @@ def warn_of_licences(_arguments: object = None) -> None:
                     to=person.email,
                     subject=_("Licence %(number)s expires on %(day)s", number=licence.number, day=day),
                     text=_(
-                        "Licence %(number)s, held by %(member)s, expires on %(day)s. Send the renewal to the "
-                        "secretariat before that date: %(help)s",
+                        "Licence %(number)s, held by %(member)s, expires on %(day)s. "
+                        "Send the renewed licence to the secretariat before that date: %(help)s",
                         number=licence.number,
                         member=member.name,
                         day=day,

@@ -60,7 +60,7 @@ def add_licence(  # noqa: PLR0913 - the fields of a licence
 def _renew(member: Member, licence: Licence, earlier: Licence) -> None:
     """Record that ``licence`` replaces the ``earlier`` one of the same member, which is renewed at most once."""
     if earlier.member_id != member.id:
-        raise RuleBrokenError(_("A licence can only be renewed by another licence held by the same member."))
+        raise RuleBrokenError(_("A licence and its renewal must belong to the same member."))
     if db.session.scalar(select(LicenceRenewal.licence_id).where(LicenceRenewal.renews_id == earlier.id)) is not None:
         raise RuleBrokenError(_("Licence %(number)s has already been renewed.", number=earlier.number))
     db.session.add(LicenceRenewal(licence_id=licence.id, renews_id=earlier.id))

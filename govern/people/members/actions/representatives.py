@@ -64,7 +64,7 @@ def _appoint(  # noqa: PLR0913 - the fields of an appointment
     check_other(role, actor, user.id)
     check_period(valid_from, valid_to)
     if not document.strip():
-        raise RuleBrokenError(_("Enter the document that appoints this person."))
+        raise RuleBrokenError(_("Enter the details of this person's appointment document."))
     check_mandate(user, role, member.id, days)
     settle_contact(member.id, user)
     return appoint(

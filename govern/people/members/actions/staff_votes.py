@@ -60,11 +60,11 @@ def _queue_warning(member: Member, staff_names: str, reader: User | None) -> Non
             to=to,
             subject=_("Somebody in the secretariat can vote on behalf of %(member)s", member=member.name),
             text=_(
-                "%(voting)s in the secretariat can vote on behalf of %(member)s.",
+                "%(voting)s, from the secretariat, can vote on behalf of %(member)s.",
                 voting=staff_names,
                 member=member.name,
             ),
-            button=(_("See who acts for you"), member_page),
+            button=(_("See your representatives"), member_page),
             more=_(
                 "The appointment will continue until somebody ends it. You will need to confirm any new "
                 "appointments of this kind.\n\nIf this is wrong, write to the secretariat: %(help)s",

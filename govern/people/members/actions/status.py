@@ -130,7 +130,7 @@ def undo_activation(actor: Actor, activation: StatusChange, *, reason: str) -> N
 
 def _follow_change(actor: Actor, member: Member, on: date) -> None:
     review_composition(
-        actor, cause=_("%(name)s has a different status from %(day)s onwards.", name=member.name, day=on)
+        actor, cause=_("The status of %(name)s changed with effect from %(day)s.", name=member.name, day=on)
     )
     signals.standing_changed.send(member.id)
     # Its people join or leave the lists of coming meetings.

@@ -18,14 +18,14 @@ MOST_TEXT = 5000
 STATE_NAMES = {
     ApplicationState.RECEIVED: _l("Received"),
     ApplicationState.COMPLETE: _l("Complete"),
-    ApplicationState.PROPOSED: _l("Before the board"),
+    ApplicationState.PROPOSED: _l("Put to the board"),
     ApplicationState.ADMITTED: _l("Admitted"),
     ApplicationState.REFUSED: _l("Refused"),
     ApplicationState.APPEALED: _l("Appealed"),
     ApplicationState.DECIDED: _l("Decided on appeal"),
     ApplicationState.WITHDRAWN: _l("Withdrawn"),
 }
-FINDING_NAMES = {Finding.OPEN: _l("Not examined"), Finding.MET: _l("Met"), Finding.NOT_MET: _l("Not met")}
+FINDING_NAMES = {Finding.OPEN: _l("Not checked"), Finding.MET: _l("Met"), Finding.NOT_MET: _l("Not met")}
 
 
 class ApplicantForm(EditForm):

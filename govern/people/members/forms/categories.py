@@ -27,7 +27,7 @@ class CategoryForm(EditForm):
 
     def offer(self, colleges: Iterable[Any]) -> CategoryForm:
         names = {college.code: college.name for college in colleges}
-        self.college.choices = {"": _("None: its members have no vote")} | names
+        self.college.choices = {"": _("None (members in this category have no vote)")} | names
         return self
 
 
@@ -37,7 +37,7 @@ class MinimumLabelForm(EditForm):
 
 class MinimumForm(MinimumLabelForm):
     category = SelectField(_l("Category"), [Required()])
-    scope = StringField(_l("With a licence for"), [Length(max=LONG)])
+    scope = StringField(_l("Required licence"), [Length(max=LONG)])
     least = whole_number_field(_l("At least"), 1, 1000)
 
     def offer(self, categories: Iterable[Any]) -> MinimumForm:

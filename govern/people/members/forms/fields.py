@@ -31,7 +31,7 @@ def a_reason(_form: FlaskForm, field: Field) -> None:
     """Refuse a mere yes or no as the reason for an exemption."""
     reason = text_value(field)
     if reason and not is_reason(reason):
-        raise ValidationError(_l("Enter the reason, or leave this empty if the member pays the tax."))
+        raise ValidationError(_l("Write out the reason for the exemption, or leave this empty if the member pays tax."))
 
 
 def texts_of(form: FlaskForm, *names: str) -> dict[str, Any]:

@@ -31,7 +31,7 @@ class StatusForm(FlaskForm):
     status = SelectField(_l("New status"), [Required()])
     on = DateField(_l("From"), [Required()])
     reason = TextAreaField(
-        _l("Reason"), [InputRequired(_l("Give a reason: the decision, letter or rule behind this change."))]
+        _l("Reason"), [InputRequired(_l("Give a reason, such as the decision, letter or rule behind this change."))]
     )
     document = StringField(_l("Document"), [Length(max=LONG)])
     notice_on = DateField(_l("Date of notice"), [Optional()])
@@ -48,8 +48,8 @@ class ClassForm(EditForm):
         _l("Code"), [InputRequired(_l("Enter a code, such as %(code)s.", code="GUEST")), Length(max=SHORT)]
     )
     votes = BooleanField(_l("Has a vote"))
-    fee_exempt = BooleanField(_l("Pays no dues"))
-    guest_months = whole_number_field(_l("Length in months"), 0, 120)
+    fee_exempt = BooleanField(_l("Exempt from dues"))
+    guest_months = whole_number_field(_l("Duration in months"), 0, 120)
     note = StringField(_l("Note"), [Length(max=LONG)])
 
     def values(self) -> dict[str, Any]:
@@ -77,7 +77,9 @@ class RestrictForm(FlaskForm):
     valid_from = DateField(_l("Start date"), [Required()])
     valid_to = DateField(_l("Last day"), [Optional()])
     reason = StringField(_l("Reason"), [Required(), Length(max=LONG)], description=WHO_READS)
-    document = StringField(_l("Decision"), [InputRequired(_l("Enter the decision.")), Length(max=LONG)])
+    document = StringField(
+        _l("Decision"), [InputRequired(_l("Enter the decision that this is based on.")), Length(max=LONG)]
+    )
 
 
 class LiftForm(FlaskForm):
@@ -86,11 +88,13 @@ class LiftForm(FlaskForm):
 
 
 class ByLawsForm(EditForm):
-    decision_months = whole_number_field(_l("Months to respond to an application"), 1, 60)
-    appeal_days = whole_number_field(_l("Days to appeal against a refusal"), 1, MOST_DAYS)
+    decision_months = whole_number_field(_l("Months allowed for responding to an application"), 1, 60)
+    appeal_days = whole_number_field(_l("Days allowed for appealing against a refusal"), 1, MOST_DAYS)
     notice_months = whole_number_field(_l("Months' notice before a resignation takes effect"), 0, 60)
-    change_days = whole_number_field(_l("Days to report a change of representative"), 1, MOST_DAYS)
-    contact_months = whole_number_field(_l("Months to keep an unsuccessful applicant's contact details"), 1, 120)
+    change_days = whole_number_field(_l("Days allowed for reporting a change of representative"), 1, MOST_DAYS)
+    contact_months = whole_number_field(
+        _l("How long to keep an unsuccessful applicant's contact details (months)"), 1, 120
+    )
     inside_percent = whole_number_field(_l("Percentage of members based within the territory"), 0, 100)
     open_to_public = BooleanField(_l("Anybody can apply through the public page"))
 

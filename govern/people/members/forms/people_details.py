@@ -17,7 +17,7 @@ class SharedMailboxForm(FlaskForm):
     """A question that appears only where a person is given somebody else's address."""
 
     asked_address = HiddenField()
-    shares_mailbox = BooleanField(_l("Yes, they share this mailbox"))
+    shares_mailbox = BooleanField(_l("Yes, it is a shared mailbox"))
 
     def check_mailbox(self, email: str, others: Sequence[str]) -> None:
         """Raise InputError, with the question on the form, until it is answered for this very address."""
@@ -27,7 +27,7 @@ class SharedMailboxForm(FlaskForm):
             return
         self.asked_address.data = email.lower()
         self.shares_mailbox.data = False
-        raise InputError(_("This is the address of %(names)s. Do they share a mailbox?", names=others))
+        raise InputError(_("This email address is already used by %(names)s. Is it a shared mailbox?", names=others))
 
 
 class PersonDetailsForm(SharedMailboxForm, EditForm):

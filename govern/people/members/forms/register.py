@@ -30,7 +30,7 @@ class MemberForm(EditForm):
     joined_on = DateField(_l("Joined on"), [Optional()])
     website = StringField(_l("Website"), [Length(max=LONG)])
     email = StringField(_l("Email address"), [Optional(), only_emails])
-    address = TextAreaField(_l("Address as one text"), [Length(max=LONG)])
+    address = TextAreaField(_l("Full address (single field)"), [Length(max=LONG)])
     street = StringField(_l("Street and number"), [Length(max=LONG)])
     postcode = StringField(_l("Postcode"), [Length(max=SHORT)])
     town = StringField(_l("Town"), [Length(max=LONG)])
@@ -39,7 +39,7 @@ class MemberForm(EditForm):
     tax_exemption = StringField(_l("Reason for tax exemption"), [Length(max=LONG), a_reason])
     buyer_reference = StringField(_l("Reference on invoices"), [Length(max=LONG)])
     public_body = BooleanField(_l("Public body"))
-    needs_mandate = BooleanField(_l("Votes only with a resolution of its own council"))
+    needs_mandate = BooleanField(_l("Needs a resolution of its own council to vote"))
     start_up = BooleanField(_l("Start-up"))
 
     def offer(self, categories: Iterable[Any], country: str = "") -> MemberForm:

@@ -22,10 +22,10 @@ ROLE_NAMES = {
     Role.MEMBER_ADMIN: _l("Administrator"),
 }
 ROLE_MEANINGS = {
-    Role.DELEGATE.value: _l("Casts the member's vote and speaks for it. One person at a time."),
+    Role.DELEGATE.value: _l("Votes and speaks on behalf of the member. Only one person can have this role at a time."),
     Role.ALTERNATE.value: _l("Votes when the voting representative does not."),
-    Role.DUES_CONTACT.value: _l("Sees what is owed and gets the invoices. No vote."),
-    Role.MEMBER_ADMIN.value: _l("Manages the member's own people and data. No vote."),
+    Role.DUES_CONTACT.value: _l("Sees what the member owes and receives its invoices. Cannot vote."),
+    Role.MEMBER_ADMIN.value: _l("Manages the member's representatives and details. Cannot vote."),
 }
 
 
@@ -38,11 +38,13 @@ class RepresentativeForm(WhoseForm):
     rank = IntegerField(_l("Order of precedence among deputies"), [Optional(), NumberRange(1, 99)])
     valid_from = DateField(_l("Start date"), [Required()])
     valid_to = DateField(_l("Last day"), [Optional()])
-    document = StringField(_l("Document"), [InputRequired(_l("Enter the document that appoints this person."))])
+    document = StringField(
+        _l("Document"), [InputRequired(_l("Enter the details of this person's appointment document."))]
+    )
 
 
 class InvitationsForm(FlaskForm):
-    document = StringField(_l("Document"), [InputRequired(_l("Enter the document that appoints these people."))])
+    document = StringField(_l("Document"), [InputRequired(_l("State which document appoints these people."))])
 
 
 class DeputyForm(WhoseForm):

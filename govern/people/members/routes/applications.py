@@ -143,7 +143,7 @@ def _step(application: Application, action: Callable[[Actor, Application], objec
 @bp.post("/applications/<int:application_id>/complete")
 @allow(may_manage_members, application=load)
 def complete_application(application: Application) -> Response:
-    return _step(application, actions.complete, _("Application completed"))
+    return _step(application, actions.complete, _("Application marked as complete"))
 
 
 @bp.post("/applications/<int:application_id>/propose")
@@ -177,7 +177,7 @@ def answer_application(application: Application) -> Response:
         link = status_address(application.number)
         actions.tell_applicant(actor(), application, reasons=text_value(form.reasons), link=link)
 
-    if submitted(form, act, _("Application answered")):
+    if submitted(form, act, _("Reply to the applicant issued")):
         return _at(application.id)
     return page("members/answer_application.html", form=form, application=application)
 

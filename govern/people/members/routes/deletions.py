@@ -24,10 +24,13 @@ def delete(member: Member) -> Response:
         lambda: deleting.delete_member(actor(), member),
         back=url_for(".show", member_id=member.id),
         after=url_for(".index"),
-        note=_("Its sites, licences and billing units will be deleted too. Anybody who acts for it will get an email."),
+        note=_(
+            "The member's sites, licences and billing units will be deleted too. "
+            "Anybody who represents it will be notified by email."
+        ),
         ways_on=[
             (_("Mark as entered by mistake"), url_for("overview.mistaken_member", member_id=member.id)),
-            (_("Record its departure"), url_for("overview.leaving", member_id=member.id)),
+            (_("Record the member's departure"), url_for("overview.leaving", member_id=member.id)),
         ],
     )
 

@@ -40,7 +40,9 @@ def deputy(member: Member) -> Response:
 
     is_ready = form.validate_on_submit() and (colleague_id or knows_whose(form, actor(), member.id))
     if is_ready and (appointment := attempt(form, act)):
-        done = _("%(name)s can vote on your behalf on these dates and will get an email.", name=appointment.user.name)
+        done = _(
+            "%(name)s can vote on your behalf on these dates and will be notified by email.", name=appointment.user.name
+        )
         flash_message(describe_outcome(appointment, done))
         return redirect(url_for("members.deputy", member_id=member.id), code=303)
     return page("members/deputy.html", form=form, member=member, deputies=list_deputies(member.id, today), today=today)

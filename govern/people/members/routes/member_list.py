@@ -6,6 +6,7 @@ from typing import Any
 from flask import request
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
+from flask_babel import pgettext
 from werkzeug.wrappers import Response
 
 from govern.kernel import clock
@@ -178,7 +179,7 @@ def export() -> Response:
     shows_vote = _shows_vote(late, chosen)
     head = [_("Code"), _("Member"), _("Category"), _("College"), _("Joined"), _("Status")]
     if shows_vote:
-        head.append(_("Vote"))
+        head.append(pgettext("right to vote", "Vote"))
     fields = EXPORTED + EXPORTED_FOR_OFFICE if _may_see_all_dues() else EXPORTED
     head += [str(FIELD_NAMES[name]) for name in fields]
     holders = None
@@ -212,7 +213,7 @@ def _vote(late: Any, *, suspended: bool, voteless: bool) -> str:
     if suspended:
         return str(_("Suspended"))
     if voteless:
-        return str(_("No vote"))
+        return str(_("No voting rights"))
     # That a member is late but may still vote is not for its competitors to see.
     if late and _may_see_all_dues():
         return str(_("Overdue"))

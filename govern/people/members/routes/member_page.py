@@ -217,8 +217,8 @@ def _warn_of_invoices(member: Member) -> None:
         if invoice.kind != "dues" or invoice.fiscal_year < this_year or not invoice.live:
             continue
         warning = _(
-            "Invoice %(number)s was calculated for the old category and has not changed. If you correct it, the "
-            "new category will apply to the whole year.",
+            "Invoice %(number)s was calculated for the old category and has not changed. "
+            "If you correct the invoice, the new category will apply to the whole year.",
             number=invoice.number,
         )
         href = url_for("dues.invoice", invoice_id=invoice.id)

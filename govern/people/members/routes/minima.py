@@ -51,12 +51,12 @@ def new_minimum() -> Response:
         form=form,
         crumbs=[(_("Members"), url_for("members.index")), (_("Composition"), url_for("members.composition"))],
         back=url_for("members.composition"),
-        title=_("Add a minimum"),
+        title=_("Add a requirement"),
         lead=_(
             "If you enter a word here, only members that hold a valid licence with this word in its scope or "
             "number will be counted."
         ),
-        submit=_("Add a minimum"),
+        submit=_("Add a requirement"),
     )
 
 

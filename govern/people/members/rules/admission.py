@@ -98,7 +98,7 @@ def check_findings(findings: Iterable[tuple[str, Finding, str]]) -> None:
         if finding is Finding.OPEN:
             faults.append(_("Choose whether this criterion is met: %(question)s", question=question))
         elif finding is Finding.NOT_MET and not reason.strip():
-            faults.append(_("Give the reason why this criterion is not met: %(question)s", question=question))
+            faults.append(_("Explain why this criterion is not met: %(question)s", question=question))
     if faults:
         raise InputError(faults)
 
@@ -139,10 +139,10 @@ def motion_text(  # noqa: PLR0913 - what a board must know of an applicant
     answer_on: date,
 ) -> str:
     """Write the motion to admit, in the language now in force: who applies, and what was found on each criterion."""
-    sentences = [_("The board admits %(name)s as a member of the category %(category)s.", name=name, category=category)]
+    sentences = [_("The board admits %(name)s as a member in the category %(category)s.", name=name, category=category)]
     if licence:
         sentences.append(_("It holds licence %(number)s.", number=licence))
-    sentences.append(_("Application %(number)s: answer in writing by %(day)s.", number=number, day=answer_on))
+    sentences.append(_("A written reply to application %(number)s is due by %(day)s.", number=number, day=answer_on))
     introduction = " ".join(map(str, sentences))
     if not findings:
         return introduction

@@ -113,7 +113,7 @@ def shortfall_on(spans: Sequence[Span], least: int, day: date, *, begin: date) -
 def describe_shortfall(label: str, shortfall: Shortfall) -> str:
     """Say in one sentence which minimum is not met, since when, and by how much."""
     return _(
-        "Composition below minimum since %(day)s: %(label)s, %(found)s of %(least)s.",
+        "Minimum membership requirement not met since %(day)s: %(label)s (%(found)s of the %(least)s required).",
         day=shortfall.since,
         label=label,
         found=shortfall.found,

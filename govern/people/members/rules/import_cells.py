@@ -108,7 +108,9 @@ def _read(name: str, cell: Cell, order: str, decimal: str) -> Any:
     if name == "units":
         return _read_count(_with_decimal_point(text, decimal), 0, MOST_UNITS)
     if name == "tax_exemption" and not is_reason(text):
-        raise InputError(_("“%(text)s” is not a reason. Describe the reason, or leave the cell empty", text=text))
+        raise InputError(
+            _("“%(text)s” is not a valid reason. Write out the reason, or leave the cell empty", text=text)
+        )
     if len(text) > LONGEST:
         raise InputError(_("longer than %(longest)s characters", longest=LONGEST))
     if name == "address":

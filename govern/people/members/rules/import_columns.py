@@ -66,7 +66,7 @@ def recognise(headers: Sequence[str], given: Mapping[str, str]) -> Columns:
         elif name in index:
             faults.append(
                 _(
-                    'The columns "%(first)s" and "%(second)s" both mean %(field)s. Choose one.',
+                    'The columns "%(first)s" and "%(second)s" both correspond to %(field)s. Choose one of them.',
                     first=headers[index[name]],
                     second=heading,
                     field=name,
@@ -75,7 +75,7 @@ def recognise(headers: Sequence[str], given: Mapping[str, str]) -> Columns:
         else:
             index[name] = place
     if "name" not in index:
-        faults.append(_("No column contains the name. Give it the heading “name”, or choose the column."))
+        faults.append(_("No column of names was found. Give that column the heading “name”, or choose it yourself."))
     if faults:
         raise InputError(faults)
     return Columns(index, tuple(ignored), tuple(people), tuple(counts))

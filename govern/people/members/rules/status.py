@@ -37,7 +37,7 @@ def check_notice(notice_on: date | None, on: date, months: int) -> None:
     if on < earliest:
         raise RuleBrokenError(
             _(
-                "With notice given on %(day)s, a resignation takes effect on %(earliest)s at the earliest.",
+                "If notice was given on %(day)s, the resignation cannot take effect before %(earliest)s.",
                 day=notice_on,
                 earliest=earliest,
             )
@@ -47,7 +47,7 @@ def check_notice(notice_on: date | None, on: date, months: int) -> None:
 def check_document(document: str) -> None:
     """Refuse an exclusion, its end, a merger or a restriction that names no decision or contract."""
     if not document.strip():
-        raise RuleBrokenError(_("Enter the decision or contract behind this change, for example its number."))
+        raise RuleBrokenError(_("Identify the decision or contract behind this change, for example by its number."))
 
 
 def check_succession(absorbed_id: int, successor_id: int, *, gone: bool) -> None:
@@ -115,4 +115,4 @@ def day_left(changes: Mapping[date, MemberStatus], today: date) -> date | None:
 def check_reason(reason: str) -> None:
     """Refuse a change of status, class or right to vote that gives no reason."""
     if not reason.strip():
-        raise RuleBrokenError(_("Give a reason: the decision, letter or rule behind this change."))
+        raise RuleBrokenError(_("Give a reason, such as the decision, letter or rule behind this change."))

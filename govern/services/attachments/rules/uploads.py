@@ -38,7 +38,7 @@ def _check_pdf(name: str, content: bytes) -> None:
         ) from None
     if needs_password:
         raise InputError(
-            _("%(name)s is password-protected. Save it as a PDF without a password and add that.", name=name)
+            _("%(name)s is password-protected. Save a copy as a PDF without a password, then add the copy.", name=name)
         )
     if not pages:
         raise InputError(_("%(name)s has no pages.", name=name))

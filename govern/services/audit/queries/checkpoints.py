@@ -33,7 +33,9 @@ def sign_checkpoint(head: Head | None) -> tuple[str, Key]:
     if head is None or key is None:
         raise RuleBrokenError(_("Nothing has been sealed yet. New entries are sealed within seconds."))
     if head.public_key != key.public or not is_signed(head):
-        raise RuleBrokenError(_("The newest checkpoint was not signed by this installation. Run govern check."))
+        raise RuleBrokenError(
+            _("The latest checkpoint was not signed by this installation. Run the command “govern check”.")
+        )
     checkpoint = Checkpoint(key.name, head.size, head.root)
     return replace(checkpoint, signature=signing_key().sign(checkpoint.body.encode())).note(key), key
 
@@ -52,8 +54,8 @@ def check_mail(checkpoint: Checkpoint) -> tuple[bool, str]:
     # An equal root in the table proves nothing until the entries are found to give that root.
     if signed_root == checkpoint.root and verify_log().holds:
         return True, _(
-            "Yes: the current audit log is consistent with this email, and none of the entries that the email "
-            "covers has been changed."
+            "Yes: the current audit log is consistent with this email, and none of the entries covered by the email "
+            "have been changed."
         )
     return False, _("No: since this email was sent, the records have been changed or restored from an older backup.")
 

@@ -165,8 +165,8 @@ class _Verifier:
             if not is_signed(head):
                 self._fault(
                     ngettext(
-                        "The audit log checkpoint for %(num)s entry has been altered: its signature is invalid.",
-                        "The audit log checkpoint for %(num)s entries has been altered: its signature is invalid.",
+                        "The audit log checkpoint covering %(num)s entry has been altered: its signature is invalid.",
+                        "The audit log checkpoint covering %(num)s entries has been altered: its signature is invalid.",
                         head.size,
                     )
                 )
@@ -179,8 +179,8 @@ class _Verifier:
             if newest.key_id != own_key_id:
                 self._fault(
                     _(
-                        "The newest checkpoint was signed with the key %(key)s, but this installation has the "
-                        "key %(own)s. Copy signing.key from the original server or from a backup.",
+                        "The latest checkpoint was signed with key %(key)s, but this installation uses key %(own)s. "
+                        "Copy the file signing.key from the original server or from a backup.",
                         key=newest.key_id[:16],
                         own=own_key_id[:16],
                     )
@@ -210,10 +210,10 @@ class _Verifier:
     def _report_witness_mismatch(self, witness: Head) -> None:
         self._fault(
             ngettext(
-                "The saved checkpoint from %(moment)s does not match: %(num)s entry, the first, was changed "
-                "after it was signed.",
-                "The saved checkpoint from %(moment)s does not match: the first %(num)s entries were changed "
-                "after it was signed.",
+                "The saved checkpoint from %(moment)s does not match the log: %(num)s entry (the first) has been "
+                "changed since the checkpoint was signed.",
+                "The saved checkpoint from %(moment)s does not match the log: at least one of the first %(num)s "
+                "entries has been changed since the checkpoint was signed.",
                 witness.size,
                 moment=witness.signed_at,
             )
@@ -245,8 +245,8 @@ class _Verifier:
         if size < signed_size and not self.has_gap:
             self._fault(
                 ngettext(
-                    "The newest checkpoint covers %(num)s entry, but only %(size)s are sealed.",
-                    "The newest checkpoint covers %(num)s entries, but only %(size)s are sealed.",
+                    "The latest checkpoint covers %(num)s entry, but only %(size)s are sealed.",
+                    "The latest checkpoint covers %(num)s entries, but only %(size)s are sealed.",
                     signed_size,
                     size=size,
                 )
@@ -256,8 +256,8 @@ class _Verifier:
         if witness and witness.size > size:
             self._fault(
                 _(
-                    "The saved checkpoint from %(moment)s covers %(size)s entries, but the log has only "
-                    "%(here)s: the latest entries have been removed.",
+                    "The saved checkpoint from %(moment)s covers %(size)s entries, but the log has only %(here)s. "
+                    "The latest entries have been removed.",
                     moment=witness.signed_at,
                     size=witness.size,
                     here=size,
@@ -301,7 +301,10 @@ class _Verifier:
             self._fault(_("The seal at position %(place)s is missing.", place=str(missing)))
         if position < self.next_position:
             self._fault(
-                _("Entry %(number)s was inserted later: another entry has its position.", number=str(entry_id)),
+                _(
+                    "Entry %(number)s was inserted later: another entry already has the same position in the log.",
+                    number=str(entry_id),
+                ),
                 entry_id,
             )
 
@@ -332,7 +335,9 @@ class _Verifier:
         # One row more than suspected, to see what is missing right behind it.
         for entry_id, payload, code in self._read(_CODES.format(start=max(start - 1, 0))):
             if entry_id >= first_coded_id and code != code_of(self.key, payload):
-                self._fault(_("Entry %(number)s was altered or inserted later.", number=str(entry_id)), entry_id)
+                self._fault(
+                    _("Entry %(number)s has been altered, or was inserted later.", number=str(entry_id)), entry_id
+                )
             # A rollback can leave a gap in the ids too, so gaps are named only where a head does not fit.
             if previous_id is not None and entry_id > previous_id + 1 and self.has_misfit:
                 self._report_missing(previous_id + 1, entry_id - 1)
@@ -353,7 +358,10 @@ class _Verifier:
         # The search through the whole log is made only if the counts show that there is something to find.
         if entry_count > self.entries_with_seal + self.report.waiting:
             for entry_id, *_rest in self._read(_WAITING.format(side="<=", settled=settled_id)):
-                self._fault(_("Entry %(number)s was inserted later: it has no seal.", number=str(entry_id)), entry_id)
+                self._fault(
+                    _("Entry %(number)s has no seal, which means it was inserted later.", number=str(entry_id)),
+                    entry_id,
+                )
 
     def _check_waiting_rows(self, rows: Sequence[Any], first_with_leaf: dict[bytes, int]) -> None:
         """Report waiting entries with a wrong code, and copies. ``first_with_leaf``: the waiting ones met so far."""
@@ -362,9 +370,14 @@ class _Verifier:
         for (entry_id, payload, code), leaf in zip(rows, leaf_hashes, strict=True):
             original_id = sealed.get(leaf) or first_with_leaf.setdefault(leaf, entry_id)
             if code != code_of(self.key, payload):
-                self._fault(_("Entry %(number)s was altered or inserted later.", number=str(entry_id)), entry_id)
+                self._fault(
+                    _("Entry %(number)s has been altered, or was inserted later.", number=str(entry_id)), entry_id
+                )
             elif original_id != entry_id:
-                self._fault(_("Entry %(number)s was inserted later: it is a copy.", number=str(entry_id)), entry_id)
+                self._fault(
+                    _("Entry %(number)s was inserted later: it is a copy of another entry.", number=str(entry_id)),
+                    entry_id,
+                )
             self.report.waiting += 1
 
     def _sealed_entries_with(self, leaf_hashes: Sequence[bytes]) -> dict[bytes, int]:

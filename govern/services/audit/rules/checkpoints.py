@@ -62,7 +62,12 @@ def parse_witness_key(text: str) -> Key:
         # Writing it again checks that the id is that of this name and key.
         if is_of_witness and str(key) == text:
             return replace(key, kind=WITNESS)
-    raise InputError(_("This is not a witness key. Copy the whole Ed25519 key: name+8 characters+44 characters."))
+    raise InputError(
+        _(
+            "This is not a witness key. Copy the whole Ed25519 key. "
+            "It has 3 parts joined by plus signs: a name, 8 characters and 44 characters."
+        )
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,13 +92,17 @@ class Checkpoint:
         for key in {*self.keys, *known}:
             if is_valid_signature(key, self.signature, self.body.encode()):
                 return key
-        raise InputError(_("The signature on this checkpoint is not valid. Use the whole email, unchanged."))
+        raise InputError(
+            _("The signature on this checkpoint is not valid. Use the full text of the email, without changing it.")
+        )
 
 
 def read_checkpoint(data: bytes) -> Checkpoint:
     """Find the one checkpoint in a text, or in a mail that is pasted, quoted or saved. Its signature is not checked."""
     if len(data) > LONGEST_MAIL:
-        raise InputError(_("This is too long to be a result email. Use only the text of the email."))
+        raise InputError(
+            _("This text is too long to be an email announcing a result. Use only the text of that email.")
+        )
     # Tags, spaces and marks of quoting go: mail programs add them where they like.
     text = re.sub(r"<[a-z/][^<>]{0,200}>|[\s>\u200b]", "", _text_of_mail(data))
     # A set, because the plain and the HTML part of one mail hold the same checkpoint.
@@ -101,8 +110,8 @@ def read_checkpoint(data: bytes) -> Checkpoint:
     if not matches:
         raise InputError(
             _(
-                "The lines needed for the check are missing or incomplete. Use the whole email announcing"
-                " the result of the vote."
+                "The lines needed for the check are missing or incomplete. "
+                "Use the full text of the email that announced the result of the vote."
             )
         )
     if len(matches) > 1:

@@ -38,7 +38,7 @@ def new_department() -> Response:
         agrees = form.silence.data == AGREES
         actions.add_department(actor(), code=text_value(form.code), name=text_value(form.name), silence_agrees=agrees)
 
-    if submitted(form, act, _("The department has been added. Appoint its liaison next.")):
+    if submitted(form, act, _("The department has been added. Next, appoint its liaison.")):
         return redirect_to("cluster.departments")
     return page("cluster/department.html", form=form, department=None)
 
@@ -64,7 +64,7 @@ def end_department(department: Department) -> Response:
     def act() -> None:
         actions.end_department(actor(), department, on=queries.today_here(), reason=text_value(form.reason))
 
-    if submitted(form, act, _("The department's role has ended. Its open reviews remain.")):
+    if submitted(form, act, _("The department's role has ended. Any reviews already in progress will continue.")):
         return redirect_to("cluster.departments")
     return page("cluster/end_department.html", form=form, department=department)
 

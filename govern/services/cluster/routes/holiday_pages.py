@@ -75,7 +75,7 @@ def _warn_of_doubts(text: str) -> None:
     doubtful = [draft for draft in parse_holidays(text, queries.country_here()) if draft.doubtful]
     for draft in doubtful[:3]:
         doubt = _(
-            "%(text)s was read as %(day)s. If you meant another date, write the month as a word.",
+            "%(text)s has been interpreted as %(day)s. If you meant a different date, write the month as a word.",
             text=draft.doubtful,
             day=formats.current().day_short(date(LEAP_YEAR, draft.month, draft.day)),
         )

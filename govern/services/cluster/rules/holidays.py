@@ -68,7 +68,8 @@ def parse_holidays(text: str, country: str = "") -> list[HolidayDraft]:
             drafts.append(draft)
             continue
         fault = _(
-            "Line %(number)s, %(text)s: enter a date such as 1 May 2027, or 1 May for every year.",
+            "Line %(number)s (%(text)s): enter a date such as “1 May 2027”, or just “1 May” if it is the same every "
+            "year.",
             number=number,
             text=line[:40],
         )

@@ -69,8 +69,8 @@ def _read_picture(content: bytes) -> Image.Image:
         if b"<svg" in content:
             raise InputError(
                 _(
-                    "Govern cannot use an SVG file, because many email programs do not show it. Save the logo as a PNG "
-                    "file and choose that."
+                    "Govern cannot use SVG files, because many email programs do not display them. "
+                    "Save the logo as a PNG file and upload that instead."
                 )
             ) from None
         raise InputError(
@@ -80,7 +80,7 @@ def _read_picture(content: bytes) -> Image.Image:
 
 
 def _too_many_pixels() -> InputError:
-    return InputError(_("This image has too many pixels. Choose one that is at most 6,000 pixels wide and high."))
+    return InputError(_("This image is too large. Choose one that is no more than 6,000 pixels in width or height."))
 
 
 def _in_screen_colours(picture: Image.Image) -> Image.Image:

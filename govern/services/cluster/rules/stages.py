@@ -47,9 +47,9 @@ def check_stage(draft: StageDraft, now_in: Stage | None, since: date | None, tod
     """
     faults: list[str] = []
     if now_in is not None and draft.stage not in NEXT_STAGES[now_in]:
-        faults.append(_("This stage cannot follow the current one."))
+        faults.append(_("The cluster cannot move from its current stage to this one. Choose another stage."))
     if draft.valid_from > today:
-        faults.append(_("The stage cannot begin in the future."))
+        faults.append(_("The start date of the stage cannot be in the future."))
     if since is not None and draft.valid_from < since:
         faults.append(_("Choose a date on or after %(day)s, when the previous stage began.", day=since))
     if now_in is Stage.EXPLORING and not draft.document.strip():
@@ -67,9 +67,9 @@ def _obstacle_faults(draft: StageDraft) -> list[str]:
     if not draft.owner.strip():
         faults.append(_("Enter the person responsible for dealing with the obstacle."))
     if draft.decide_by is None:
-        faults.append(_("Choose the deadline for a decision on the obstacle."))
+        faults.append(_("Choose a deadline for the decision about the obstacle."))
     elif draft.decide_by <= draft.valid_from:
-        faults.append(_("The decision date must be after the date the stage begins."))
+        faults.append(_("The deadline for the decision must be after the stage's start date."))
     return faults
 
 
@@ -78,7 +78,7 @@ def check_binding(stage: Stage | None, *, binding: bool) -> None:
     if stage is Stage.EXPLORING and binding:
         raise RuleBrokenError(
             _(
-                "Only advisory votes are possible while the cluster is at the exploring stage. Choose an "
-                "advisory rule, or record the statutes adopted by the founding assembly under Settings > Stage."
+                "Only advisory votes are possible while the cluster is at the “Exploring” stage. Choose an advisory "
+                "rule, or go to Settings > Stage and record the statutes adopted by the founding assembly."
             )
         )

@@ -24,7 +24,8 @@ from govern.services.jobs.actions.queue import enqueue
 
 SEAL_JOB = "documents.seal_next"
 SIGNED_SINCE = _(
-    "The document was sealed, signed or added to after you downloaded it. Download the PDF again and sign that file."
+    "The document has been sealed, signed or added to since you downloaded it. "
+    "Download the PDF again and sign the new copy."
 )
 
 

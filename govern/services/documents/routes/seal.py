@@ -32,12 +32,12 @@ def seal() -> Response:
     def act() -> None:
         pkcs12 = form.file.data.read()
         if len(pkcs12) > LARGEST_SEAL:
-            raise InputError(_("This file is too large to be a seal. Choose the .p12 or .pfx file."))
+            raise InputError(_("This file is too large to be a seal certificate. Choose the .p12 or .pfx file."))
         tried = try_seal(pkcs12, form.password.data or "", text_value(form.stamp_address))
         database.start_writing()
         actions.set_seal(actor(), tried)
 
-    if submitted(form, act, _("The seal works. Certificates and approved minutes are being sealed.")):
+    if submitted(form, act, _("The seal has been set up. Certificates and approved minutes are now being sealed.")):
         return redirect(url_for("documents.seal"), code=303)
     not_installed = "" if is_installed() else NOT_INSTALLED
     return page(

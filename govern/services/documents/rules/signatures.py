@@ -13,7 +13,8 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 
 NOT_INSTALLED = _(
-    "This needs an optional component. Run this command on the server, then restart Govern: python3 run.py pades"
+    "This feature needs an optional component. Run the following command on the server, then restart Govern: "
+    "python3 run.py pades"
 )
 RETRY_AFTER = timedelta(minutes=15)
 """How long the worker waits after a seal could not be made."""

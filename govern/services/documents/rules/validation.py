@@ -54,9 +54,9 @@ ONLY_SIGNATURES = StandardDiffPolicy(
     ),
 )
 
-CHANGED = _("This file has other changes besides signatures. Download the PDF again, and add only your signature.")
+CHANGED = _("This file contains changes other than signatures. Download the PDF again, and add only your signature.")
 BROKEN = _(
-    "A signature does not match, because this file was changed after signing. Download the PDF and sign it again."
+    "One of the signatures is invalid, because the file was changed after signing. Download the PDF and sign it again."
 )
 OUTSIDE = _(
     "A signature is outside the signature area and could cover text. Download the PDF again, "

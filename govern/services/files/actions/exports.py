@@ -75,7 +75,7 @@ def cancel_export(actor: Actor, export: ExportJob) -> None:
     """Stop after the present step; what is done stays done. RuleBrokenError when it has ended."""
     db.session.refresh(export, with_for_update=True)
     if export.ended_at is not None:
-        raise RuleBrokenError(_("This has already ended."))
+        raise RuleBrokenError(_("This process has already ended."))
     export.cancelled = True
     _end(export)
     record(actor, "making.cancelled", "making", export.id, after={"done": export.done, "total": export.total})

@@ -151,9 +151,13 @@ def check_upload(
                 )
             )
         if _PHONE.match(content):
-            raise InputError(_("%(name)s is in the iPhone photo format. Save or send it as JPEG.", name=name))
+            raise InputError(_("%(name)s is in the iPhone photo format. Save or send it as a JPEG.", name=name))
         known = ", ".join(sorted(SUFFIXES[kind].removeprefix(".").upper() for kind in allowed))
         raise InputError(
-            _("%(name)s is not a type of file that you can upload here. Use one of: %(known)s.", name=name, known=known)
+            _(
+                "You cannot upload %(name)s here because of its file type. Use one of these types: %(known)s.",
+                name=name,
+                known=known,
+            )
         )
     return CheckedUpload(clean_name(name, media_type), media_type, content)

@@ -142,7 +142,7 @@ def _with_outdated_items_marked(mail: DueMail) -> DueMail:
         return mail
     with force_locale(mail.language):
         for row in outdated:
-            row["note"] = str(_("The matter in this email has changed or ended since the email was written."))
+            row["note"] = str(_("The item that this email refers to has changed or ended since the email was written."))
     return replace(mail, text=layout.as_text(), layout=layout.as_json())
 
 

@@ -76,8 +76,14 @@ def _with_note_on_missing_file(mail: DueMail) -> DueMail:
         layout = layout_of_old_mail(mail.text, mail.button)
     with force_locale(mail.language):
         if mail.button:
-            note = _("We could not attach a document to this email. If you cannot find it online, ask the secretariat.")
+            note = _(
+                "We could not attach a document to this email. If you cannot find the document online, ask the "
+                "secretariat for a copy."
+            )
         else:
-            note = _("We could not attach a document to this email. If you need it, ask the secretariat.")
+            note = _(
+                "We could not attach a document to this email. If you need the document, ask the secretariat for a "
+                "copy."
+            )
     layout = replace(layout, blocks=[*layout.blocks, *blocks_of(note)])
     return replace(mail, text=layout.as_text(), layout=layout.as_json())

@@ -106,7 +106,7 @@ def small_print_lines(small: str, unsubscribe: str) -> list[str]:
     if cluster and cluster.help_email:  # replies go to that address
         lines.append(str(_("Questions? Reply to this email.")))
     if unsubscribe:
-        lines.append(str(_("Stop emails like this: %(link)s", link=unsubscribe)))
+        lines.append(str(_("Unsubscribe from emails like this: %(link)s", link=unsubscribe)))
     return lines
 
 

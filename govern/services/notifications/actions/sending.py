@@ -174,8 +174,8 @@ def _passes_probe(mail: DueMail, error: Exception, settings: Settings) -> bool |
     with force_locale(mail.language):
         subject = _("Test email")
         text = _(
-            "The mail server rejected an email, so Govern checked that the account works. You do not "
-            "need to do anything."
+            "The mail server rejected an email, so Govern sent this test to check that the mail account works. "
+            "You do not need to do anything."
         )
     try:
         for address in _list_own_addresses(settings):

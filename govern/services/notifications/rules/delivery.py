@@ -53,28 +53,28 @@ LONGEST_BACK_OFF = timedelta(minutes=10)
 """Less than a link for signing in lasts."""
 REMEDIES = {
     Cause.PACE: _(
-        "The mail server keeps asking Govern to try later. If this goes on, show the reason it gives to the person "
-        "who looks after the mail account."
+        "The mail server keeps asking Govern to try again later. "
+        "If this continues, show the server's error message to the person who looks after the mail account."
     ),
-    Cause.AWAY: _("The mail server is not responding. Tell the person who runs it."),
+    Cause.AWAY: _("The mail server is not responding. Contact the person who manages it."),
     Cause.SIGN_IN: _(
-        "Govern cannot sign in to the mail account. The administrator can enter a new password or secret under "
-        "Settings > Email."
+        "Govern cannot sign in to the mail account. The administrator can enter a new password or client secret "
+        "under Settings > Email."
     ),
     Cause.SENDER: _(
         "Emails cannot be sent from this address. The administrator can change the sender under Settings > Email."
     ),
     Cause.LIMIT: _(
-        "The mail account has reached its provider's limit. Govern will resume automatically when"
-        " the provider allows it, usually within a day."
+        "The mail account has reached its provider's limit. Govern will automatically start sending again when the "
+        "provider allows it, usually within a day."
     ),
     Cause.ACCOUNT: _(
-        "The mail server is rejecting emails, even to the cluster's own address. Show the reason it gives to the "
-        "person who looks after the mail account."
+        "The mail server is rejecting emails, even those sent to the cluster's own address. "
+        "Show the server's error message to the person who looks after the mail account."
     ),
     Cause.HELD: _(
-        "The mail server keeps rejecting emails to addresses that may be correct. Show the reason"
-        " it gives to the person who looks after the mail account."
+        "The mail server keeps rejecting emails, although the addresses may be correct. "
+        "Show the server's error message to the person who looks after the mail account."
     ),
 }
 # Providers answer for the account with the codes that mean "no such mailbox" too. A full mailbox also "exceeds a

@@ -51,8 +51,8 @@ def check_latest(profile: RuleProfile, day: date = date.max) -> None:
     if last and (last.in_force_from, last.version) > (profile.in_force_from, profile.version):
         raise RuleBrokenError(
             _(
-                "Version %(number)s applies from %(day)s, and would replace this one. Enter the rule with"
-                " that date or a later one.",
+                "Version %(number)s applies from %(day)s and would replace this version. "
+                "Enter the rule with a start date on or after that date.",
                 number=last.version,
                 day=last.in_force_from,
             )
@@ -62,7 +62,7 @@ def check_latest(profile: RuleProfile, day: date = date.max) -> None:
 def enter(actor: Actor, vote: PaperVote, source: str, *, competition_confirmed: bool = False) -> PaperVote:
     """Let a vote wait for the second person. ``source`` says where it was held."""
     if not source.strip():
-        raise InputError(_("Enter where this was decided: the meeting, its date and the item."))
+        raise InputError(_("Enter the meeting, date and agenda item where this decision was made."))
     vote.source = source.strip()
     vote.entered_at = clock.now()
     vote.entered_by_id = actor.user_id
@@ -100,7 +100,7 @@ def confirm(
     if not minutes and not vote.earlier:
         raise RuleBrokenError(_("Add the minutes of the vote first."))
     if seen is not None and seen != minutes_mark(vote):
-        raise RuleBrokenError(_("The minutes have changed since you opened this page. Compare them again."))
+        raise RuleBrokenError(_("The minutes have changed since you opened this page. Check them again."))
     vote.confirmed = True
     if vote.profile_id is not None:
         profile = db.session.get_one(RuleProfile, vote.profile_id)

@@ -84,7 +84,12 @@ def store_version(actor: Actor, draft: ProfileDraft, status: ProfileStatus = Pro
     except CountingError as refused:
         raise InputError([str(fault) for fault in refused.faults]) from refused
     if draft.counting not in {BY_HEADS, BY_WEIGHT}:
-        raise InputError(_("A vote must be counted per voter or by weight, not by %(given)s.", given=draft.counting))
+        raise InputError(
+            _(
+                "“%(given)s” is not a valid way to count votes. Votes must be counted per voter or by weight.",
+                given=draft.counting,
+            )
+        )
     check_terms(draft.terms)
     check_method(draft.terms)
     check_body(parsed, draft.terms, by_seats=draft.body.kind is not BodyKind.ASSEMBLY)
@@ -131,7 +136,7 @@ def adopt_on_paper(actor: Actor, draft: ProfileDraft) -> RuleProfile:
             _("The rule %(name)s was adopted by a vote. Only another vote can replace it.", name=voted.shown_name)
         )
     if not draft.source.strip():
-        raise InputError(_("Enter where this rule was adopted: the document and its article."))
+        raise InputError(_("Enter the document and article that this rule comes from."))
     _check_draft(draft)
     return store_version(actor, draft)
 
@@ -180,7 +185,8 @@ def _check_ordinary_rule_stays(draft: ProfileDraft, current: RuleProfile, day: d
         return
     raise RuleBrokenError(
         _(
-            "%(body)s needs this rule for its ordinary decisions. You can only edit it.",
+            "%(body)s needs this rule for its ordinary decisions. "
+            "You can edit the rule, but you cannot retire it or assign it to another body or purpose.",
             body=current.body.name,
         )
     )

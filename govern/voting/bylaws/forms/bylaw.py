@@ -78,7 +78,10 @@ EXTRA_OF = {
 class RuleNameForm(EditForm):
     name = StringField(
         _l("Name"),
-        description=_l("Correct the spelling, not the meaning. Existing certificates and minutes will not change."),
+        description=_l(
+            "Correct spelling mistakes only, without changing the meaning. "
+            "Existing certificates and minutes will not change."
+        ),
         validators=[Required(), Length(max=LONGEST_TITLE)],
     )
 
@@ -87,11 +90,11 @@ class AdoptionForm(FlaskForm):
     """How a rule is changed or retired, and from when."""
 
     adoption = SelectField(
-        _l("How is this rule adopted?"),
+        _l("Basis for this rule"),
         choices=[
             SelectChoice("paper", _l("It is already in our statutes")),
-            SelectChoice("recorded", _l("Decided at a meeting: record the decision")),
-            SelectChoice("motion", _l("By a vote: draft the motion now")),
+            SelectChoice("recorded", _l("It was decided at a meeting: record the decision")),
+            SelectChoice("motion", _l("It needs a vote: draft the motion now")),
         ],
     )
     source = StringField(
@@ -106,7 +109,9 @@ class BylawForm(AdoptionForm):
     """A version of a rule. Made by ``bylaw_form``, with a field for each parameter."""
 
     code = StringField(
-        _l("Code"), description=_l("Leave empty to generate it from the name."), validators=[Length(max=LONGEST_CODE)]
+        _l("Code"),
+        description=_l("Leave this empty to generate a code from the name."),
+        validators=[Length(max=LONGEST_CODE)],
     )
     name = StringField(_l("Name"), validators=[Required(), Length(max=LONGEST_TITLE)])
     body = SelectField(_l("Decided by"), coerce=int)
@@ -155,7 +160,8 @@ class BylawForm(AdoptionForm):
             holds = False
         for switch, labels in list_ignored_figures(Rule, self) + list_ignored_figures(Terms, self):
             why = _(
-                "These fields apply only when “%(switch)s” is set. Set it, or clear the fields: %(fields)s.",
+                "Some fields apply only when “%(switch)s” is set. Either set that option or clear these fields: "
+                "%(fields)s.",
                 switch=switch.label.text,
                 fields="; ".join(labels),
             )
@@ -201,7 +207,7 @@ class BylawForm(AdoptionForm):
     def rule(self) -> Rule:
         """InputError for a share of 0: the preview reads forms that are not valid yet."""
         if any(field.share == 0 for field in self.shares):
-            raise InputError(_("Enter a share above 0 and no more than 1, such as 2/3."))
+            raise InputError(_("Enter a share that is greater than 0 and no more than 1, such as 2/3."))
         parameters = read_parameters(Rule, self)
         parameters["quorum"] = self._asked("quorum")
         found = Rule(**parameters)
@@ -303,7 +309,7 @@ def bylaw_form(
         ("all", _l("everybody eligible to vote")),
         *((COLLEGE + code, _l("college %(code)s", code=code)) for code in colleges),
         *((f"category:{code}", _l("category %(code)s", code=code)) for code in categories),
-        (CLASS, _l("a class of members, named below")),
+        (CLASS, _l("a class of members (specify below)")),
     ]
     fields["electorate"] = SelectField(_l("Who can vote"), choices=[SelectChoice(*each) for each in voters])
     for code in colleges:

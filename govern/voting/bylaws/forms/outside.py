@@ -29,7 +29,7 @@ def outside_form(rules: Sequence[RuleProfile]) -> EditForm:
         for rule in rules
     }
     for rule in rules:
-        checks = [Optional(), NumberRange(0, 366, _l("Enter 0 to 366 days."))]
+        checks = [Optional(), NumberRange(0, 366, _l("Enter a number of days from 0 to 366."))]
         fields[notice_name(rule)] = IntegerField(
             _l("Notice period for meetings (days)"), checks, default=rule.body.notice_days
         )

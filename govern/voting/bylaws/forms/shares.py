@@ -60,14 +60,20 @@ class ShareField(StringField):
             return
         if 1 < share <= 100:  # noqa: PLR2004 - per cent
             raise ValidationError(
-                _("%(typed)s would be more than the total. Did you mean %(typed)s per cent?", typed=self.typed)
+                _(
+                    "A share of %(typed)s would be more than 100 per cent. Did you mean %(typed)s per cent?",
+                    typed=self.typed,
+                )
             )
         if not 0 < share <= 1:
-            raise ValidationError(_("Enter a share above 0 and no more than 1, such as 2/3."))
+            raise ValidationError(_("Enter a share that is greater than 0 and no more than 1, such as 2/3."))
         beside = re.sub(r"(threshold|share)$", "comparison", self.short_name)
         if share == 1 and beside in form and form[beside].data == "more_than":
             raise ValidationError(
-                _("A vote cannot require more than all the votes. To require all of them, choose “at least”.")
+                _(
+                    "A rule cannot require more than 100 per cent of the votes. "
+                    "To require every vote, choose “at least”."
+                )
             )
         if self.third is not None:
             raise ValidationError(_("Confirm below whether you mean %(share)s.", share=self.third_words))

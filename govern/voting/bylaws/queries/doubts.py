@@ -42,8 +42,8 @@ def list_doubts(day: date) -> list[Doubt]:
         second_call = terms_of(rule).second_call
         if second_call and not second_call.quorum and read_rule(rule.rule).quorum:
             why = _(
-                "Under “%(name)s”, a vote that does not reach a quorum is repeated with no quorum requirement. A "
-                "single voter could then decide.",
+                "Under “%(name)s”, a vote that does not reach a quorum is repeated with no quorum requirement. "
+                "A single voter could then decide the outcome.",
                 name=rule.shown_name,
             )
             doubts.append(Doubt(rule, why))

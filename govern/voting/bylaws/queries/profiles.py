@@ -228,10 +228,10 @@ def text_of_version(profile: RuleProfile) -> str:
 def motion_for_version(profile: RuleProfile) -> str:
     """Write the words on which members vote. They stay true however late the vote is held."""
     begins = _(
-        "This rule is in force from its adoption or from %(day)s, whichever is later:", day=profile.in_force_from
+        "This rule comes into force when it is adopted or on %(day)s, whichever is later:", day=profile.in_force_from
     )
     if profile.retires:
-        begins = _("From this decision or from %(day)s, whichever is later:", day=profile.in_force_from)
+        begins = _("From the date of this decision or from %(day)s, whichever is later:", day=profile.in_force_from)
     return f"{in_cluster_language(begins)}\n\n{sentences_of_version(profile)}"
 
 

@@ -348,8 +348,8 @@ def _adopt(draft: ProfileDraft, adoption: str) -> str:
         signals.drafter.get()(actor(), draft, today_here())
         flash_message(
             _(
-                "The version and its motion have been drafted. The version will come into force when the "
-                "motion is adopted."
+                "The new version of the rule and the motion to adopt it have been drafted. "
+                "The version will come into force when the motion is adopted."
             )
         )
         return url_for("votes.index", view="prepared")

@@ -24,14 +24,14 @@ def check_notice(terms: Terms, announced: date | None, day: date, holidays: Coll
     if not asked:
         return
     if announced is None:
-        raise RuleBrokenError(_("The rule requires notice before this vote opens. Give notice first."))
+        raise RuleBrokenError(_("The rule requires you to give notice before this vote opens. Give notice first."))
     given = days_between(announced, day, terms, holidays)
     # Notice may be counted in working days; consultation is always counted in calendar days.
     shown = (day - announced).days
     if given < terms.notice_days:
         raise RuleBrokenError(
             _(
-                "Notice was given on %(day)s, %(given)s ago. The rule requires %(needed)s.",
+                "Notice was given only %(given)s ago, on %(day)s. The rule requires %(needed)s.",
                 day=announced,
                 given=days_of(given, terms),
                 needed=days_of(terms.notice_days, terms),
@@ -40,7 +40,7 @@ def check_notice(terms: Terms, announced: date | None, day: date, holidays: Coll
     if shown < terms.consultation_days:
         raise RuleBrokenError(
             _(
-                "The text has been open for comments for %(given)s, since %(day)s. The rule requires %(needed)s.",
+                "The text has only been open for comments for %(given)s (since %(day)s). The rule requires %(needed)s.",
                 day=announced,
                 given=count_of_days(shown),
                 needed=count_of_days(terms.consultation_days),
@@ -54,12 +54,20 @@ def check_days(terms: Terms, day: date, last: date, holidays: Collection[date]) 
     if days < terms.least_days:
         least = days_of(terms.least_days, terms)
         raise InputError(
-            _("The rule requires this vote to be open for at least %(days)s, not %(given)s.", days=least, given=days)
+            _(
+                "Under the rule, this vote must stay open for at least %(days)s, but you have allowed only %(given)s.",
+                days=least,
+                given=days,
+            )
         )
     if terms.most_days and days > terms.most_days:
         most = days_of(terms.most_days, terms)
         raise InputError(
-            _("The rule allows this vote to be open for at most %(days)s, not %(given)s.", days=most, given=days)
+            _(
+                "Under the rule, this vote cannot stay open for more than %(days)s, but you have allowed %(given)s.",
+                days=most,
+                given=days,
+            )
         )
 
 

@@ -250,8 +250,8 @@ def check_resolution(code: str, given: str, known: str) -> str:
     if not named or len(named) > LONGEST_RESOLUTION:
         raise InputError(
             _(
-                "%(name)s votes by a resolution of its own governing body. Enter the resolution number, "
-                "in %(most)s characters or fewer.",
+                "%(name)s needs a resolution from its own governing body to vote. "
+                "Enter the resolution number, in %(most)s characters or fewer.",
                 name=code,
                 most=LONGEST_RESOLUTION,
             )
@@ -271,9 +271,9 @@ def check_mandates(roll: Sequence[RollLine], *, days: int, opens: date, last: da
     if bound:
         raise RuleBrokenError(
             ngettext(
-                "The vote must be open for at least %(num)s day, because these members need a resolution of their "
+                "The vote must be open for at least %(num)s day, because these members need a resolution from their "
                 "own governing body: %(names)s.",
-                "The vote must be open for at least %(num)s days, because these members need a resolution of "
+                "The vote must be open for at least %(num)s days, because these members need a resolution from "
                 "their own governing body: %(names)s.",
                 days,
                 names=bound,
@@ -290,8 +290,9 @@ def check_alike(roll: Sequence[RollLine], rule: Rule, *, between_options: bool) 
         most = max(code_by_weight)
         raise RuleBrokenError(
             _(
-                "In a secret vote each ballot must carry the same weight, but %(one)s has %(least)s and "
-                "%(other)s has %(most)s votes. Choose a rule with one vote each, or a named vote.",
+                "In a secret vote, every ballot must carry the same weight, but %(one)s and %(other)s have "
+                "different numbers of votes (%(least)s and %(most)s). "
+                "Choose a rule that gives everybody one vote, or hold a named vote.",
                 one=code_by_weight[least],
                 least=least,
                 other=code_by_weight[most],

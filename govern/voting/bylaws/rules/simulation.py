@@ -305,9 +305,12 @@ def _say_who_suffices(heads: int, least: int | None, sure: int | None, noun: str
         return _("With this list of voters, the motion cannot pass even if everybody agrees.")
     figures = {"least": least, "who": many(heads, noun), "sure": sure}
     if least == sure:
-        return _("If everybody votes for or against, at least %(least)s of %(who)s must vote for it.", **figures)
+        return _(
+            "If everybody votes and nobody abstains, at least %(least)s of %(who)s must vote in favour.", **figures
+        )
     return _(
-        "If everybody votes for or against, %(least)s of %(who)s may be enough, and %(sure)s will always be enough.",
+        "If everybody votes and nobody abstains, the motion could pass with as few as %(least)s of %(who)s in "
+        "favour. It is certain to pass with %(sure)s in favour.",
         **figures,
     )
 
@@ -322,8 +325,8 @@ def _say_coalition(coalition: dict[str, int], voices: Sequence[Voice]) -> list[s
         if college:
             parts.append(_("%(number)s of %(all)s in college %(college)s", college=college, **figures))
         else:
-            parts.append(_("%(number)s of %(all)s without a college", **figures))
-    return [_("The smallest group that can adopt it: %(parts)s.", parts=parts)]
+            parts.append(_("%(number)s of %(all)s outside the colleges", **figures))
+    return [_("Smallest group that can pass a motion: %(parts)s.", parts=parts)]
 
 
 def _say_what_is_needed(rule: Rule, voices: Sequence[Voice]) -> list[str]:
@@ -350,8 +353,8 @@ def _say_abstentions(rule: Rule, voices: Sequence[Voice]) -> list[str]:
     rest = len(voices) - abstaining
     return [
         _(
-            "Abstentions count only towards the quorum: if %(some)s abstain, %(least)s of the other "
-            "%(rest)s are enough.",
+            "Abstentions count only towards the quorum. If %(some)s abstain, it is enough for %(least)s of the "
+            "other %(rest)s to vote in favour.",
             some=abstaining,
             least=_bound_of_majority(None, first, voices[:rest]).least,
             rest=rest,

@@ -80,7 +80,7 @@ def propose_amendment(  # noqa: PLR0913 - the fields of an amendment
     if document and is_of_document(clause.text):
         change = read_amendment(new_text)
         if change is None:
-            raise InputError(_("Say where the document should change, and how."))
+            raise InputError(_("Say which part of the document should be changed, and how."))
         new_text = change._replace(sha256=document.sha256).stored
         clause = clause._replace(key=DOCUMENT_KEY, text="")
     else:
@@ -239,7 +239,7 @@ def _adopt(actor: Actor, motion: Motion, amendment: Amendment, how: str) -> None
             actor,
             amendment,
             AmendmentState.FALLEN,
-            _("%(how)s However, the wording it amends had already been changed.", how=how),
+            _("%(how)s However, the wording that the amendment refers to had already been changed.", how=how),
         )
         return
     try:
@@ -276,10 +276,12 @@ def _write_question(amendment: Amendment, motion: Motion) -> str:
         with translated_for():
             return f"{readable(amendment.new_text)}\n\n{document.caution_for(change)}"
     if not amendment.new_text:
-        return _("The following wording is deleted:\n\n%(old)s\n\nNothing else changes.", old=amendment.old_text)
+        return _(
+            "The following wording is deleted:\n\n%(old)s\n\nThe rest of the text is unchanged.", old=amendment.old_text
+        )
     # The new words come first, because a phone and the projector may show only the beginning.
     return _(
-        "The new wording is:\n\n%(new)s\n\nIt replaces:\n\n%(old)s\n\nNothing else changes.",
+        "The new wording is:\n\n%(new)s\n\nIt replaces:\n\n%(old)s\n\nThe rest of the text is unchanged.",
         old=amendment.old_text,
         new=amendment.new_text,
     )

@@ -19,7 +19,7 @@ from govern.voting.votes.queries.wording import read_text
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
 from govern.voting.votes.rules.main_document import without_amendment
 
-BUILT_ON = _("The same clause has since been changed. Propose a new amendment to put it right.")
+BUILT_ON = _("The clause has been changed again since this amendment. Propose a new amendment to correct it.")
 
 
 def undo_amendment(actor: Actor, decision: Decision, _reason: str) -> list[str]:
@@ -33,8 +33,8 @@ def undo_amendment(actor: Actor, decision: Decision, _reason: str) -> list[str]:
     was_adopted = amendment.state is AmendmentState.ADOPTED
     if not is_prepared:
         stays = _(
-            "The amendment's wording is already part of: %(title)s. The proposer must revise that motion or "
-            "propose it again.",
+            "The amendment's wording is already part of “%(title)s”. "
+            "The proposer must revise that motion or propose it again.",
             title=motion.title,
         )
         return [stays] if was_adopted else []

@@ -102,9 +102,9 @@ def dispose_comment(actor: Actor, forum: Forum, comment: Comment, *, disposition
     """Answer a comment, and email its author the answer with the reason."""
     lock_vote(forum.vote.id)
     if forum.state is not VoteState.PREPARED:
-        raise RuleBrokenError(_("The vote has opened. The answers can no longer be changed."))
+        raise RuleBrokenError(_("The vote has opened, so answers to comments can no longer be given or changed."))
     if comment.parent_id is not None:
-        raise RuleBrokenError(_("This is a reply. Answer the comment above it."))
+        raise RuleBrokenError(_("You cannot give an official answer to a reply. Answer the original comment instead."))
     if comment.late:
         raise RuleBrokenError(_("This comment arrived too late. It has been saved for the next review."))
     check_disposition(disposition, reason)

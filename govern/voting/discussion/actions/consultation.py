@@ -86,7 +86,7 @@ def _write_consultation(
     )
     sentences = [will_review]
     if until:
-        subject = _("Comment by %(until)s", until=until)
+        subject = _("Send your comments by %(until)s", until=until)
         sentences.append(
             _("The department's comments will be taken into account if they are made by %(until)s.", until=until)
         )
@@ -116,7 +116,7 @@ def tell_departments_of_withdrawal(vote: Vote, reason: str) -> None:
         return
 
     def write() -> mails.Letter:
-        message = _("The vote on this text has been withdrawn. Your department does not need to comment further.")
+        message = _("The vote on this text has been withdrawn. No further comments are needed from your department.")
         reason_line = _("Reason: %(reason)s", reason=reason)
         return mails.Letter(_("Vote withdrawn"), message, inside=reason_line if reason else "")
 
@@ -140,7 +140,9 @@ def set_window(actor: Actor, forum: Forum, *, closes_at: datetime | None, grace_
     if closes_at is not None and closes_at <= clock.now():
         raise InputError(_("This date has passed. Choose a later one."))
     if not 0 <= grace_days <= MOST_GRACE:
-        raise InputError(_("Enter between 0 and %(MOST_GRACE)s extra days for departments.", MOST_GRACE=MOST_GRACE))
+        raise InputError(
+            _("The number of extra days for departments must be between 0 and %(MOST_GRACE)s.", MOST_GRACE=MOST_GRACE)
+        )
     discussion = db.session.get(Discussion, vote.motion_id) or Discussion(motion_id=vote.motion_id)
     discussion.closes_at = closes_at
     discussion.grace_days = grace_days

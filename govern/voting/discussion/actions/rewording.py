@@ -49,7 +49,11 @@ def _follow_clause(actor: Actor, amendment: Amendment, clause: Clause | None, nu
     if amendment.state is not AmendmentState.PROPOSED:
         return
     if words is None:
-        why = _("Its wording was changed in version %(number)s: %(reason)s.", number=number, reason=reason)
+        why = _(
+            "The wording that this amendment refers to was changed in version %(number)s: %(reason)s.",
+            number=number,
+            reason=reason,
+        )
     else:
         why = _("Version %(number)s already contains this wording.", number=number)
     settle(actor, amendment, AmendmentState.FALLEN, why)

@@ -121,8 +121,8 @@ def check_amended_document(vote: Vote, planned: Opening) -> None:
     if amended.differs_from_notice and document_of(amended.text):
         raise StepMissingError(
             _(
-                "Voters cannot read the document that this would amend. Give notice of the vote on that document "
-                "again first."
+                "Voters cannot see the document that would be amended. "
+                "First send a new notice for the vote on that document."
             ),
             link=link_to("votes.notice", vote_id=vote.amends_id),
             label=_("Ask for comments"),

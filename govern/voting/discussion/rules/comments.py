@@ -19,8 +19,8 @@ LONGEST_COMMENT = 10_000
 LONGEST_REASON = 2000
 MOST_GRACE = 60
 CLAUSE_GONE = _(
-    "This clause was changed or deleted while you were writing. Copy your text, and choose "
-    "the clause in the discussion again."
+    "This clause was changed or deleted while you were writing. "
+    "Copy your text, then go back to the discussion and choose the clause again."
 )
 
 
@@ -98,7 +98,7 @@ def check_comment(state: VoteState, words: str, *, announced: bool) -> None:
     if not words.strip():
         raise InputError(_("Enter your comment."))
     if len(words) > LONGEST_COMMENT:
-        raise InputError(_("Shorten this to %(most)s characters.", most=LONGEST_COMMENT))
+        raise InputError(_("Shorten this to %(most)s characters or fewer.", most=LONGEST_COMMENT))
 
 
 def check_disposition(disposition: Disposition, reason: str) -> None:

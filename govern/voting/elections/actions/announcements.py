@@ -29,7 +29,7 @@ def tell_declined(
         with written_for(reader):
             items = [Item(_("%(name)s was elected, but has declined the seat.", name=option.label))]
             if option.successor:
-                items.append(Item(_("%(name)s takes the seat instead.", name=option.successor)))
+                items.append(Item(_("%(name)s will take the seat instead.", name=option.successor)))
             elif kept is not None:
                 names = {"name": kept.appointment.user.name, "seat": bench.seat(seat_id).label}
                 items.append(Item(_("%(name)s keeps the seat %(seat)s.", **names)))
@@ -39,7 +39,7 @@ def tell_declined(
                 key=f"seat-declined:{option.id}:{bool(option.successor)}:{reader.id}",
                 to=reader.email,
                 subject=_("%(body)s: %(name)s has declined a seat", body=bench.body.name, name=option.label),
-                text=[_("%(actor)s has recorded:", actor=actor.signature), Listing(items)],
+                text=[_("%(actor)s has recorded the following:", actor=actor.signature), Listing(items)],
                 button=button,
                 more=_("If this is wrong, tell the secretariat at once."),
                 user_id=reader.id,

@@ -73,7 +73,7 @@ def enter_count(actor: Actor, vote: Vote, count: RoomCount) -> None:
     vote = lock_vote(vote.id)
     detail = get_contest(vote.id)
     if vote.room is None or vote.secret or vote.tallied_at or not is_added_up(detail.frozen):
-        raise RuleBrokenError(_("This vote cannot be counted by entering totals."))
+        raise RuleBrokenError(_("The result of this vote cannot be entered as totals."))
     voters = sum(voice.can_raise for voice in list_voices(vote))
     check_room_count(detail.frozen, count, voters, on_paper=vote.room is Room.PAPER)
     counted = asdict(count) | {"tellers": [plain_label(name) for name in count.tellers]}

@@ -41,7 +41,13 @@ def decline_seat(actor: Actor, decision: Decision, label: str, *, move_up: bool)
         place = list_given(decision, detail).get(option.id)
         if place is not None:
             if not may_decline_seat(decision.declared_at, clock.now(), has_begun=_has_begun(place)):
-                raise RuleBrokenError(_("%(name)s has taken the seat. End the appointment under People.", name=label))
+                raise RuleBrokenError(
+                    _(
+                        "%(name)s has already taken the seat, so it can no longer be declined. "
+                        "End the appointment under People instead.",
+                        name=label,
+                    )
+                )
             ended, gave_way = take_back(actor, decision, place, document=_("Declined"), ending=Ending.DECLINED)
         drop_seating(option)
         option.declined_at = clock.now()

@@ -74,8 +74,8 @@ def _write_barred(why: str, *, has_seat: bool) -> mails.Letter:
     if has_seat:
         return mails.Letter(_("You are not a candidate"), why)
     text = _(
-        "The vote has opened. Under the rule for this vote, people can be elected only if all the members they "
-        "represent can vote."
+        "The vote has opened. Under the rule for this vote, a person can be elected only if every member they "
+        "represent is eligible to vote."
     )
-    then = _("Once that is resolved, you can be nominated again.")
+    then = _("Once this problem has been resolved, you can be nominated again.")
     return mails.Letter(_("You are not a candidate"), f"{text}\n\n{why}\n\n{then}")

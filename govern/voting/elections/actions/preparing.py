@@ -67,12 +67,10 @@ def prepare_contest(actor: Actor, motion: Motion, profile: RuleProfile, draft: C
 def revise_contest(actor: Actor, vote: Vote, draft: ContestDraft) -> None:
     """Change a contest that has not opened. Nominees who stay on it keep their answers."""
     if state_of(vote, clock.now()) is not VoteState.PREPARED:
-        raise RuleBrokenError(_("This vote has opened and cannot be changed."))
+        raise RuleBrokenError(_("This vote has already opened and can no longer be changed."))
     detail = get_contest(vote.id)
     if detail.contest.follows:
-        raise RuleBrokenError(
-            _("This is a further ballot that follows on from the previous one, so it cannot be changed.")
-        )
+        raise RuleBrokenError(_("This ballot cannot be changed because it follows on from an earlier ballot."))
     draft = _checked(draft)
     check_bylaw(draft, terms_of(get_profile(vote.profile_id)))
     before = detail.draft
@@ -92,10 +90,10 @@ def revise_contest(actor: Actor, vote: Vote, draft: ContestDraft) -> None:
 def add_nominee(actor: Actor, vote: Vote, nominee: OptionDraft) -> ContestOption:
     """Add one person to an election that has not opened. That needs no new notice, and the others keep their keys."""
     if state_of(lock_vote(vote.id), clock.now()) is not VoteState.PREPARED:
-        raise RuleBrokenError(_("Nominations are closed: this vote has opened or been withdrawn."))
+        raise RuleBrokenError(_("Nominations are closed because this vote has already opened or has been withdrawn."))
     detail = get_contest(vote.id)
     if detail.contest.follows or detail.contest.asked is not OptionKind.PERSONS:
-        raise RuleBrokenError(_("This vote does not take nominations."))
+        raise RuleBrokenError(_("Candidates cannot be nominated for this vote."))
     draft = _checked(replace(detail.draft, options=[*detail.draft.options, nominee]))
     option = _add_option(vote.id, draft.options[-1], Standing.NOMINATED, answered_at=None)
     record(actor, "contest.revised", "vote", vote.id, before=_audit_values(detail.draft), after=_audit_values(draft))
@@ -114,7 +112,7 @@ def _checked(draft: ContestDraft) -> ContestDraft:
     draft = replace(draft, options=options)
     check_contest(draft, {college.code for college in list_colleges()})
     if draft.office_id is not None and get_seat(draft.office_id).body_id != draft.body_id:
-        raise InputError(_("Choose an office in the body whose seats are being filled."))
+        raise InputError(_("Choose an office that belongs to the governing body this election is for."))
     return draft
 
 

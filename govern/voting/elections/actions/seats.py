@@ -73,9 +73,9 @@ def seat_one(actor: Actor, decision: Decision, label: str, *, seat_id: int | Non
     today = today_here()
     place = next((place for place in plan_seats(decision, detail, today) if place.label == label), None)
     if place is None or (place.sits_already and not _is_to_begin(place, today)):
-        raise RuleBrokenError(_("%(name)s is not waiting for a seat.", name=label))
+        raise RuleBrokenError(_("%(name)s is not waiting to be assigned a seat.", name=label))
     if place.sits_already:
-        _unseat(actor, decision, place, document=_("Takes the seat earlier"))
+        _unseat(actor, decision, place, document=_("Start of term brought forward"))
     elif find_account(place.option) is None:
         if not is_usable_address(email):
             raise InputError(_("Enter the email address of %(name)s, who has no account yet.", name=label))
@@ -192,7 +192,7 @@ def _open_account(actor: Actor, option: ContestOption) -> User:
         raise RuleBrokenError(_("Enter the email address of %(name)s, who has no account yet.", name=option.label))
     person = find_person(option.email, option.label) or add_user(actor, email=option.email, name=option.label)
     if any(other.user_id == person.id for other in get_contest(option.vote_id).options):
-        raise RuleBrokenError(_("This address and name belong to another candidate."))
+        raise RuleBrokenError(_("This email address and name belong to another candidate."))
     option.user_id = person.id
     option.email = ""
     return person
@@ -235,5 +235,5 @@ def _unseat(actor: Actor, decision: Decision, place: Place, *, document: str) ->
         if ended.valid_from <= today_here():
             sentences.append(_("%(name)s no longer holds the seat %(seat)s.", **names))
         else:
-            sentences.append(_("%(name)s will not take the seat %(seat)s.", **names))
+            sentences.append(_("%(name)s will not take up the seat “%(seat)s”.", **names))
     return sentences + restore_terms(actor, place.seat.body_id, gave_way)

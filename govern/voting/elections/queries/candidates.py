@@ -100,7 +100,7 @@ def list_just_elected(detail: ContestDetail) -> dict[int, str]:
     reasons: dict[int, str] = {}
     for option in detail.options:
         if option.standing is not Standing.DECLINED and any(is_same_person(option, winner) for winner in winners):
-            reasons[option.id] = _("%(name)s has just been elected to another seat of this body.", name=option.label)
+            reasons[option.id] = _("%(name)s has just been elected to another seat on this body.", name=option.label)
     return reasons
 
 

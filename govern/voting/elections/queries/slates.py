@@ -70,8 +70,8 @@ def check_not_begun_since(giving_way: dict[Appointment, Elected]) -> None:
         if elected.first_day <= held.valid_from <= today_here():
             raise RuleBrokenError(
                 _(
-                    "The term of %(name)s (%(seat)s) only began on %(day)s. Choose a later start date, or leave "
-                    "that seat and person out.",
+                    "%(name)s's term (%(seat)s) did not begin until %(day)s. "
+                    "Choose a later start date, or leave that seat and that person out of the election.",
                     name=held.user.name,
                     seat=get_seat(held.seat_id or 0).label,
                     day=held.valid_from,

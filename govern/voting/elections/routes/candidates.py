@@ -144,7 +144,7 @@ def _decline(decision: Decision, label: str, *, move_up: bool) -> None:
     places = list_given(decision, get_contest(decision.vote_id)).values()
     seat = next((place.seat for place in places if place.label == label), None)
     if name := decline_seat(actor(), decision, label, move_up=move_up):
-        flash_message(_("%(name)s takes the seat instead.", name=name))
+        flash_message(_("%(name)s will take the seat instead.", name=name))
         return
     flash_message(_("%(name)s was elected, but has declined the seat.", name=label))
     if seat is not None and (holder := get_bench(seat.body_id, today_here()).latest(seat)):

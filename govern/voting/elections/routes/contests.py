@@ -49,7 +49,7 @@ def new() -> Response:
     if is_ready_to_save(form):
         vote = attempt(form, lambda: prepare_from_form(form))
         if vote:
-            flash_message(_("The vote has been drafted. Record who accepts their nomination, then open it."))
+            flash_message(_("The vote has been saved as a draft. Record which nominees accept, then open the vote."))
             warn_of_vacant_seats(vote.id)
             return redirect(url_for("votes.show", vote_id=vote.id), code=303)
     return form_page(form, None)

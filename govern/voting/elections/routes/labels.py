@@ -53,7 +53,10 @@ def instruction(paper: BallotPaper) -> str:
     if paper.kind is ContentKind.SCORES:
         return str(_("Give each option 0 to %(top)s points. Options left blank will score 0.", top=paper.top))
     sentences = [
-        _("Put 1 for your first choice, 2 for the next, and so on. Leave blank any that you do not want to rank.")
+        _(
+            "Enter 1 for your first choice, 2 for your second, and so on. "
+            "If you do not want to rank an option, leave it blank."
+        )
     ]
     if paper.equal:
         sentences.append(_("You can give several options the same rank."))
@@ -90,7 +93,7 @@ def content_in_one_line(content: Content, labels: Sequence[str]) -> str:
 def headline(result: ContestResult) -> str:
     """Return the sentence that states the outcome of a count."""
     names = "; ".join(result.count.winners)
-    no_winner = _("Nobody was elected") if result.vacant else _("Nothing was chosen")
+    no_winner = _("Nobody was elected") if result.vacant else _("No option was chosen")
     texts = {
         "elected": _("Elected: %(names)s", names=names),
         "chosen": _("Chosen: %(names)s", names=names),
@@ -190,7 +193,7 @@ def rules_of(detail: ContestDetail) -> list[str]:
     paper = detail.paper
     lines: list[str] = []
     if paper.kind is ContentKind.CHOICE:
-        lines.append(_("One person is standing: vote for or against."))
+        lines.append(_("There is only one candidate. Vote for or against."))
     else:
         lines.append(f"{method_words(detail.frozen)[0]}.")
     if seats := seats_words(detail):
@@ -201,7 +204,7 @@ def rules_of(detail: ContestDetail) -> list[str]:
         lines.append(_("Only members of college %(college)s vote.", college=detail.electorate))
     if paper.kind is ContentKind.APPROVE and paper.labels:
         lines.append(ngettext("Voters can mark one option.", "Voters can mark up to %(num)s options.", paper.limit))
-    lines.append(_("An empty ballot is a blank vote: it counts towards the turnout."))
+    lines.append(_("A ballot with no marks is treated as a blank vote and counts towards the turnout."))
     lines += conditions_words(detail.frozen)
     return [str(line) for line in lines]
 
@@ -221,9 +224,9 @@ def warn_of_limits(detail: ContestDetail) -> list[str]:
         if option.user_id is None and option.standing is not Standing.DECLINED:
             warnings.append(
                 _(
-                    "%(name)s has no account, and so does not count towards any organisation's seat limit. If"
-                    " that is wrong, first add the person to the member under People, then nominate that "
-                    "account.",
+                    "%(name)s has no account, so is not counted towards any organisation's seat limit. If this "
+                    "person represents a member, add them to that member under People, then nominate them using "
+                    "their account.",
                     name=option.label,
                 )
             )
@@ -266,7 +269,7 @@ def remarks(figures: Mapping[str, Any], ballots: Mapping[str, str] | None = None
         names = "; ".join(further["options"])
         sentences.append(
             _(
-                "A further ballot will be held between: %(names)s. Seats: %(seats)s.",
+                "A further ballot will be held between %(names)s. Seats to be filled: %(seats)s.",
                 names=names,
                 seats=further["seats"],
             )

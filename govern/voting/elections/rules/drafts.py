@@ -31,19 +31,31 @@ def _shape_faults(draft: ContestDraft) -> list[str]:
     if not 1 <= draft.seats <= MOST_SEATS:
         faults.append(_("Enter a number of seats from 1 to %(most)s.", most=MOST_SEATS))
     if draft.asked is OptionKind.PERSONS and draft.office_id is not None and draft.seats != 1:
-        faults.append(_("An office has only one seat. Enter 1 seat, or choose the body's ordinary seats."))
+        faults.append(
+            _(
+                "An office can be held by only one person. Set the number of seats to 1, or choose the body's "
+                "ordinary seats."
+            )
+        )
     if is_equal_shares and not is_projects:
-        faults.append(_("The equal shares method is for projects within a budget. Choose another method."))
+        faults.append(
+            _("The equal shares method can be used only to choose projects within a budget. Select another method.")
+        )
     if is_projects and not is_equal_shares:
         faults.append(_("Projects must be chosen using the equal shares method. Select that method."))
     if is_projects and draft.budget_minor <= 0:
         faults.append(_("Enter the budget for the projects."))
     if draft.method is Method.SCORE and not 1 <= draft.top <= HIGHEST_SCORE:
-        faults.append(_("Enter a highest score from 1 to %(most)s.", most=HIGHEST_SCORE))
+        faults.append(_("Enter a maximum score between 1 and %(most)s.", most=HIGHEST_SCORE))
     if draft.most is not None and draft.most < 1:
-        faults.append(_("A ballot must allow at least one mark. Leave the field empty for no limit."))
+        faults.append(_("Voters must be allowed to mark at least one option. Leave the field empty for no limit."))
     if draft.method is Method.PLURALITY and draft.most not in {None, 1}:
-        faults.append(_("With plurality, voters can mark only one option. Choose approval to allow several."))
+        faults.append(
+            _(
+                "With plurality voting, voters can mark only one option. "
+                "Choose approval voting to let them mark several."
+            )
+        )
     return faults
 
 
@@ -52,7 +64,9 @@ def _option_faults(draft: ContestDraft, colleges: Collection[str]) -> list[str]:
     faults = _name_faults([option.label for option in draft.options])
     for option in draft.options:
         if option.college and option.college not in colleges:
-            faults.append(_("%(name)s: there is no college %(college)s.", name=option.label, college=option.college))
+            faults.append(
+                _("%(name)s: there is no college called %(college)s.", name=option.label, college=option.college)
+            )
         if option.email and not is_email(option.email):
             faults.append(_("%(name)s: enter an email address such as name@example.org.", name=option.label))
     if draft.asked is OptionKind.PROJECTS:
@@ -72,7 +86,7 @@ def _name_faults(labels: Sequence[str]) -> list[str]:
     faults: list[str] = []
     # Ballots files and results know an option only by its name.
     for label in _list_duplicates(labels):
-        faults.append(_("%(name)s has been entered twice. Give each option its own name.", name=label))
+        faults.append(_("%(name)s has been entered twice. Give each option a different name.", name=label))
     for row, label in enumerate(labels, 1):
         if not label.strip():
             faults.append(_("Option %(row)s: enter a name.", row=row))
@@ -94,13 +108,17 @@ def _reserve_faults(draft: ContestDraft, colleges: Collection[str]) -> list[str]
     faults: list[str] = []
     for college in (*reserved, draft.electorate):
         if college and college not in colleges:
-            faults.append(_("There is no college %(college)s.", college=college))
+            faults.append(_("There is no college called %(college)s.", college=college))
     if any(seats < 0 for seats in reserved.values()):
         faults.append(_("The number of reserved seats cannot be negative."))
     total = sum(reserved.values())
     if total > draft.seats:
         faults.append(
-            _("%(reserved)s seats are reserved, but the total is only %(seats)s.", reserved=total, seats=draft.seats)
+            _(
+                "You have reserved %(reserved)s seats, but the total number of seats is only %(seats)s.",
+                reserved=total,
+                seats=draft.seats,
+            )
         )
     return faults + method_faults(draft.method, draft.seats, reserved=bool(reserved))
 
@@ -114,7 +132,7 @@ def check_bylaw(draft: ContestDraft, terms: Terms) -> None:
     if terms.method != "motion":
         faults += _bylaw_faults(draft, terms)
     if faults:
-        raise RuleBrokenError(*faults, _("Change the vote, or choose another rule."))
+        raise RuleBrokenError(*faults, _("Edit the details of the vote, or choose another voting rule."))
 
 
 def _bylaw_faults(draft: ContestDraft, terms: Terms) -> list[str]:
@@ -140,7 +158,7 @@ def _bylaw_faults(draft: ContestDraft, terms: Terms) -> list[str]:
 def check_answer(standing: Standing, *, prepared: bool) -> None:
     """Refuse an answer to a nomination once the vote has opened, and any answer but accepting or declining."""
     if not prepared:
-        raise RuleBrokenError(_("Nominations are closed: this vote has opened or been withdrawn."))
+        raise RuleBrokenError(_("Nominations are closed because this vote has already opened or has been withdrawn."))
     if standing not in {Standing.ACCEPTED, Standing.DECLINED}:
         raise InputError(_("Accept or decline the nomination."))
 

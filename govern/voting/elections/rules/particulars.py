@@ -54,7 +54,7 @@ def decline_words(candidate: Candidate) -> str:
         return ""
     if candidate.successor:
         return _(
-            "%(name)s declined the seat, and %(next)s takes it instead.", name=candidate.name, next=candidate.successor
+            "%(name)s declined the seat, so it has passed to %(next)s.", name=candidate.name, next=candidate.successor
         )
     return _("%(name)s declined the seat.", name=candidate.name)
 

@@ -37,7 +37,7 @@ def check_room_count(frozen: Frozen, count: RoomCount, voters: int, *, on_paper:
     paper = paper_of(frozen)
     faults: list[str] = []
     if min(count.valid, count.blank, count.invalid, *count.marks.values()) < 0:
-        faults.append(_("Enter numbers of 0 or more."))
+        faults.append(_("Each number must be 0 or more."))
     cast = count.valid + count.blank + count.invalid
     if cast > voters:
         faults.append(
@@ -57,8 +57,8 @@ def check_room_count(frozen: Frozen, count: RoomCount, voters: int, *, on_paper:
     if max(count.marks.values()) > count.valid or not fewest_marks <= marks <= most_marks:
         faults.append(
             ngettext(
-                "The number of marks (%(marks)s) is not possible with %(num)s ballot. Count again.",
-                "The number of marks (%(marks)s) is not possible with %(num)s ballots. Count again.",
+                "The number of marks (%(marks)s) is not possible with %(num)s valid ballot. Count again.",
+                "The number of marks (%(marks)s) is not possible with %(num)s valid ballots. Count again.",
                 count.valid,
                 marks=marks,
             )
@@ -66,6 +66,6 @@ def check_room_count(frozen: Frozen, count: RoomCount, voters: int, *, on_paper:
     tellers = {caseless(plain_label(name)) for name in count.tellers} - {""}
     candidates = {caseless(label) for label in paper.labels}
     if on_paper and (len(tellers) < TELLERS or tellers & candidates):
-        faults.append(_("Name two tellers who are not candidates."))
+        faults.append(_("Enter the names of two tellers who are not candidates."))
     if faults:
         raise InputError(faults)

@@ -19,7 +19,11 @@ class Elected(NamedTuple):
 def word_election(name: str, office: str, first: date, last: date | None) -> str:
     """Return the sentence by which register and minutes say that somebody is elected."""
     if last is None:
-        return _("%(name)s is elected (%(office)s) from %(first)s.", name=name, office=office, first=first)
+        return _("%(name)s is elected (%(office)s) with effect from %(first)s.", name=name, office=office, first=first)
     return _(
-        "%(name)s is elected (%(office)s) from %(first)s to %(last)s.", name=name, office=office, first=first, last=last
+        "%(name)s is elected (%(office)s) for the period %(first)s to %(last)s.",
+        name=name,
+        office=office,
+        first=first,
+        last=last,
     )

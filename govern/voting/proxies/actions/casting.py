@@ -68,7 +68,7 @@ def _check_casting(actor: Actor, vote_id: int, proxy: Proxy, kind: VoteKind, man
     _check_holder(actor, proxy)
     elector = find_elector(proxy.member_id, vote_id)
     if elector is None:
-        raise NotAllowedError(_("This member cannot vote here."))
+        raise NotAllowedError(_("This member cannot take part in this vote."))
     check_elector_has_vote(elector, vote)
     rules.check_not_recused(actor.name, recused=is_recused(actor.user_id, vote_id))
     carried = _check_carried(actor, vote, proxy)
@@ -111,7 +111,7 @@ def _check_may_replace(vote: Vote, rank: int) -> None:
     """Refuse to replace a ballot unless it was cast by proxy too, and the rule allows ballots to be changed."""
     check_rank(PROXY, rank, same_person=rank == PROXY)
     if not vote.may_change:
-        raise RuleBrokenError(_("This vote has already been cast. The rule does not allow changes."))
+        raise RuleBrokenError(_("This vote has already been cast. The voting rule does not allow it to be changed."))
 
 
 def _check_holder(actor: Actor, proxy: Proxy) -> None:

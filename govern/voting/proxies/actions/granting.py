@@ -147,7 +147,7 @@ def _check_may_carry(vote: Vote, member_id: int, holder_id: int, holder: str) ->
     if elector is not None:
         check_elector_has_vote(elector, vote)
     elif vote.opens_at is not None:
-        raise RuleBrokenError(_("This member cannot vote here."))
+        raise RuleBrokenError(_("This member cannot take part in this vote."))
     carried = rules.carried_beside(member_id, list_members_carried(holder_id, vote.id))
     rules.check_cap(terms.proxies, holder, carried)
     rules.check_not_recused(holder, recused=is_recused(holder_id, vote.id))

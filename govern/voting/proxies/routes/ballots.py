@@ -145,7 +145,7 @@ def cast(ballot_id: int, proxy: Proxy) -> Response:
     name = line.elector.label
     resolution = line.mandate.number if line.mandate else None
     if not form.is_complete(resolution):
-        fault = _("The vote on behalf of %(name)s was not cast: something is missing.", name=name)
+        fault = _("The vote on behalf of %(name)s was not cast because some details are missing.", name=name)
         return show_again(vote, SentBallots(refused=place, form=form, fault=fault))
     cast_by_proxy(actor(), ballot_id, proxy, Choice(form.choice.data), mandate=form.mandate.data or "")
     if marked := find_marked(ballot_id, place):

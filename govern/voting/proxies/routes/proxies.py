@@ -34,7 +34,7 @@ def index() -> Response:
     lines = sorted(list_proxies(me), key=_needs_no_answer)
     carried = [line for line in lines if rules.is_holder(me, line.proxy)]
     given = [line for line in lines if not rules.is_holder(me, line.proxy)]
-    given_title = _("Given on paper") if me.is_staff else _("Given by your organisation")
+    given_title = _("Proxies given on paper") if me.is_staff else _("Given by your organisation")
     parts = [(_("Given to you"), "carried", carried), (given_title, "given", given)]
     return page("proxies/index.html", parts=parts, me=me, rules=rules)
 

@@ -66,7 +66,7 @@ def _parse_share(given: str) -> tuple[int, int]:
 def _open_box(actor: Actor, vote: Vote, box: BallotBox, private: bytes) -> None:
     """Unseal all ballots in memory, store what they say without their electors, and delete the sealed ones."""
     if sealing.public_of(private).hex() != box.public_key:
-        raise RuleBrokenError(_("The key does not open the ballots for this vote. Run govern check."))
+        raise RuleBrokenError(_("The key does not open the ballots for this vote. Run the command “govern check”."))
     commitments = list_commitments(vote)
     listed = {"ballots": len(commitments), "list_hash": secrecy.hash_of_list(commitments)}
     record(actor, "sealed_ballots.listed", "vote", vote.id, after=listed)

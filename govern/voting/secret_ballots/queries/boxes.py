@@ -136,11 +136,11 @@ def list_key_duties(user_id: int) -> list[Duty]:
     for title, opens_at in db.session.execute(statement):
         if opens_at:
             # The key was split at opening, so this holder can no longer be replaced.
-            text = _("Holds a key to the secret vote “%(title)s”, and is needed to open its ballots.", title=title)
+            text = _("Is a key holder for the secret vote “%(title)s” and is needed to open the ballots.", title=title)
             duties.append(Duty(text, binds=True))
         else:
             text = _(
-                "Is a key holder for the secret vote “%(title)s”. Choose another key holder before it opens.",
+                "Is a key holder for the secret vote “%(title)s”. Choose another key holder before the vote opens.",
                 title=title,
             )
             duties.append(Duty(text))

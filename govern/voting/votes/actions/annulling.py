@@ -36,7 +36,7 @@ def annul_decision(actor: Actor, decision: Decision, *, reason: str) -> Annulmen
     # An appeal that was lodged in time may be heard much later.
     has_time_limit = terms.contest_days > 0 and terms.annulling != "appeal"
     if has_time_limit and stage_of(vote, clock.now(), terms.contest_days) is Stage.FINAL:
-        raise RuleBrokenError(_("This result is final under its rule. Only a new vote can change it."))
+        raise RuleBrokenError(_("Under the voting rule, this result is final. Only a new vote can change it."))
     return annul(actor, decision, reason=reason)
 
 
@@ -99,7 +99,7 @@ def _end_acts_of(actor: Actor, decision: Decision) -> list[str]:
         # An act cannot end before it begins, so one dated in the future ends on its first day.
         store_end(actor, act, reason=reason, effective_on=max(today, act.effective_on))
         if act.kind is ActKind.SUPERSEDED:
-            effects.append(_("The replacement of decision %(number)s no longer applies.", number=number))
+            effects.append(_("Decision %(number)s is no longer treated as replaced.", number=number))
         else:
-            effects.append(_("The revocation of decision %(number)s no longer applies.", number=number))
+            effects.append(_("Decision %(number)s is no longer treated as revoked.", number=number))
     return effects

@@ -184,8 +184,10 @@ def _bring_closing_forward(vote: Vote) -> None:
     def write() -> mails.Letter:
         said = [_("Everybody has voted, so this vote will close earlier than announced.")]
         if vote.may_change:
-            said.append(_("Votes can still be changed until it closes. Otherwise you do not need to do anything."))
-        return mails.Letter(_("Vote closes early"), said, perishable=True)
+            said.append(
+                _("You can still change your vote until voting closes. Otherwise you do not need to do anything.")
+            )
+        return mails.Letter(_("Vote will close early"), said, perishable=True)
 
     mails.tell_roll(vote, "shortened", write)
     secretaries = [(user, Capacity.STAFF) for user in list_holders({Role.SECRETARIAT}, today_here())]
@@ -197,7 +199,7 @@ def check_extension(vote: Vote, *, closes_at: datetime, reason: str) -> datetime
     if state_of(vote, clock.now()) is not VoteState.OPEN or vote.closes_at is None or vote.record_date is None:
         raise RuleBrokenError(_("Only an open vote can be extended."))
     if not reason.strip():
-        raise InputError(_("Give a reason. All voters can read it."))
+        raise InputError(_("Give a reason. All voters will be able to read it."))
     if closes_at <= vote.closes_at:
         raise InputError(_("Choose a time after the current closing time."))
     last = last_day(closes_at, get_cluster().zone)

@@ -80,7 +80,7 @@ def declare(actor: Actor, vote: Vote, *, seen: str | None = None) -> Decision:
         # Its time has run out, but the quorum needs to know who was in the room, which only closing it there records.
         raise RuleBrokenError(_("This vote is being held in a meeting. Close it from its agenda item."))
     if seen is not None and seen != hash_verdict(verdict_of(vote)):
-        raise RuleBrokenError(_("The result has changed since you saw it. Read it again, then certify it."))
+        raise RuleBrokenError(_("The result has changed since you last saw it. Check it again before you certify it."))
 
     decision = _create_decision(actor, vote)
     vote.declared_at = decision.declared_at

@@ -100,7 +100,7 @@ def describe_correction(replaced: Replaced) -> list[Part]:
     changes += [quote_difference(difference) for difference in replaced.differences]
     parts: list[Part] = [Quote(replaced.reason, _("Reason")), list_of_changes(changes)]
     if replaced.lacked_quorum:
-        parts.insert(0, _("Too few people voted last time."))
+        parts.insert(0, _("Too few people voted last time to reach the quorum."))
     if not replaced.differences and replaced.file is None:
         parts.append(_("The text has not changed."))
     return parts + describe_file_changes(replaced.file)

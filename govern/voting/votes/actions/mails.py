@@ -125,10 +125,10 @@ def _state_facts(vote: Vote) -> list[Fact]:
     """Return the row of a mail that says that the vote is not open yet, or when it closes; none after its end."""
     state = state_of(vote, clock.now())
     if state is VoteState.PREPARED:
-        return [Fact(_("State"), _("Not open yet"))]
+        return [Fact(_("Status"), _("Not open yet"))]
     if state is VoteState.OPEN and vote.room is not None:
         # Its stored end is only a limit for a vote that the chair forgets to close.
-        return [Fact(_("State"), _("Open until the chair closes it"))]
+        return [Fact(_("Status"), _("Open until the chair closes it"))]
     if state is VoteState.OPEN:
         return [Fact(_("Closes"), closing_of(vote))]
     return []
@@ -240,7 +240,7 @@ def tell_delegate(arguments: Mapping[str, Any]) -> None:
     def write() -> Letter:
         message = _("%(name)s has voted on behalf of %(member)s.", name=name, member=elector.label)
         is_open = state_of(vote, clock.now()) is VoteState.OPEN
-        button_text = _("See whether you can still change it") if is_open else _("See the vote")
+        button_text = _("Check if you can still change the vote") if is_open else _("See the vote")
         return Letter(_("Somebody else has cast your vote"), message, button_text)
 
     # One mail for each caster. A proxy is told from a user by its negative sign.

@@ -56,7 +56,7 @@ def read_main_document(name: str, content: bytes) -> ReadDocument:
 def _advise(file: CheckedUpload) -> str:
     if file.media_type == PDF:
         return _("Correct the document that this PDF was made from, save it as a new PDF and upload that.")
-    return _("Accept or reject the changes, delete the comments and the hidden text, and upload it again.")
+    return _("Accept or reject the tracked changes, delete any comments and hidden text, and upload the file again.")
 
 
 def keep_reading(read: ReadDocument) -> None:

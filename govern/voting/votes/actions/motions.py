@@ -216,7 +216,7 @@ def set_concerned_member(actor: Actor, motion: Motion, member_id: int | None) ->
 def _check_unopened(votes: Sequence[Vote]) -> None:
     if any(vote.opens_at is not None for vote in votes):
         raise RuleBrokenError(
-            _("The vote on this text has opened, so the text can no longer be changed. Start a new vote on it.")
+            _("You can no longer change this text, because voting on it has opened. Start a new vote instead.")
         )
 
 

@@ -64,7 +64,7 @@ def _withdraw_planned_call(opened: Vote, earlier_id: int) -> None:
         return
     vote = lock_vote(planned.vote_id)
     if vote.opens_at is not None:
-        raise RuleBrokenError(_("The second vote has already opened: vote %(id)s.", id=str(vote.id)))
+        raise RuleBrokenError(_("The second vote (vote %(id)s) has already opened.", id=str(vote.id)))
     vote.withdrawn_at = clock.now()
     db.session.delete(planned)
     db.session.flush()

@@ -94,7 +94,9 @@ def repeat_proposal(
     ``follows`` is the vote whose conflicts of interest the new one inherits, if any.
     """
     if earlier.vote.amends_id is not None:
-        raise RuleBrokenError(_("This was the vote on an amendment. Put it to the vote again from the motion's page."))
+        raise RuleBrokenError(
+            _("This vote was on an amendment. To put the amendment to the vote again, go to the motion's page.")
+        )
     motion = lock_motion(earlier.motion.id)
     repeating_motions = db.select(Motion.id).where(Motion.follows_id == motion.id)
     repeating_ids = db.session.scalars(

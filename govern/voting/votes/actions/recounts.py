@@ -38,7 +38,7 @@ def confirm_result(actor: Actor, corrected: Corrected, *, reason: str) -> None:
     if not get_corrected(decision.id).waits:
         raise RuleBrokenError(_("This result has already been confirmed, annulled or replaced."))
     if not reason.strip():
-        raise InputError(_("Enter who confirmed the result, when and why."))
+        raise InputError(_("Say who confirmed the result, when and why."))
     recount = corrected.recount
     recount.confirmed_at = clock.now()
     recount.confirmed_by = actor.signature

@@ -132,8 +132,8 @@ def _tell_once(vote: Vote, recused: recusals.ProposedRecusal | RollLine, write: 
 def _write_proposal(vote: Vote, proposal: recusals.ProposedRecusal) -> mails.Letter:
     """Word the mail that tells an elector of its proposed recusal."""
     message = _(
-        "%(name)s cannot vote on this: conflict of interest. Reason: %(ground)s.\n\nYou will not "
-        "see the documents for the item, only its result.",
+        "%(name)s cannot vote on this item because of a conflict of interest. Reason: %(ground)s.\n\n"
+        "You will see the result, but not the documents for the item.",
         name=proposal.label,
         ground=proposal.ground,
     )
@@ -178,8 +178,8 @@ def _write_recusal(vote: Vote, line: RollLine) -> mails.Letter:
     Before the opening it can object; afterwards only withdrawing the vote helps.
     """
     message = _(
-        "%(name)s cannot vote on this: conflict of interest. Reason: %(ground)s.\n\nYou will not "
-        "see the documents for the item, only its result.",
+        "%(name)s cannot vote on this item because of a conflict of interest. Reason: %(ground)s.\n\n"
+        "You will see the result, but not the documents for the item.",
         name=line.label,
         ground=line.recusal_ground,
     )

@@ -108,11 +108,11 @@ def store_end(actor: Actor, act: RegisterAct, *, reason: str, effective_on: date
     db.session.refresh(act)
     # An entry is ended by a further entry, which cannot be ended in its turn.
     if act.kind is ActKind.ENDED or any(line.act.ends_id == act.id for line in acts_of(decision.id)):
-        raise RuleBrokenError(_("This entry has already ended."))
+        raise RuleBrokenError(_("This entry in the register has already been ended."))
     if not reason.strip():
         raise InputError(_("Give a reason."))
     if effective_on < act.effective_on:
-        raise InputError(_("The entry cannot end before it begins. Choose a later date."))
+        raise InputError(_("The end date cannot be before the date this entry takes effect. Choose a later date."))
     end = RegisterAct(
         decision_id=decision.id,
         kind=ActKind.ENDED,

@@ -55,7 +55,9 @@ def _describe(act: RegisterAct, number: str, by_number: str) -> tuple[str, str]:
     if act.kind is ActKind.RESCINDED:
         return _("Revoked"), _("Decision %(by)s revokes decision %(number)s from %(day)s.", by=by_number, **named)
     if act.ends_id and get_act(act.ends_id).kind is ActKind.STAYED:
-        return _("Suspension lifted"), _("The suspension of decision %(number)s is lifted from %(day)s.", **named)
-    return _("Entry ended"), _(
-        "From %(day)s, the replacement or revocation of decision %(number)s no longer applies.", **named
+        return _("Suspension lifted"), _(
+            "The suspension of decision %(number)s has been lifted with effect from %(day)s.", **named
+        )
+    return _("Earlier change no longer applies"), _(
+        "From %(day)s, decision %(number)s is no longer treated as replaced or revoked.", **named
     )

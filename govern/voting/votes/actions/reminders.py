@@ -90,9 +90,9 @@ def remind_silent(actor: Actor, vote: Vote) -> tuple[int, int]:
     vote = lock_vote(vote.id)
     check_open(state_of(vote, clock.now()))
     if vote.room is not None:
-        raise RuleBrokenError(_("This vote is held in a meeting, so nobody is reminded by email."))
+        raise RuleBrokenError(_("This vote is being held in a meeting, so no email reminders are sent."))
     if _was_done(vote, ReminderStage.ASKED):
-        raise RuleBrokenError(_("They have already been reminded today. You can remind them again tomorrow."))
+        raise RuleBrokenError(_("A reminder has already been sent today. You can send another one tomorrow."))
     silent = list_silent(vote.id)
     reminded = remind(vote, ReminderStage.ASKED)
     record(actor, "vote.reminded", "vote", vote.id)
@@ -236,7 +236,7 @@ def ballots_waiting(user: User, appointment: Appointment) -> list[Part]:
     if not items:
         return []
     return [
-        _("These votes are open. Each link is just for you and only works once. Do not forward it."),
+        _("These votes are open. Each link is just for you and only works once. Do not forward the links."),
         Listing(items),
     ]
 

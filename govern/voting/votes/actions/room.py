@@ -212,7 +212,7 @@ def _store_numbers(vote: Vote, voices: Sequence[Voice], numbers: Numbers) -> Non
     That is possible only under a rule for which it does not matter whose hand was which.
     """
     if not counts_heads(get_vote_detail(vote.id).rule, vote.counting):
-        raise RuleBrokenError(_("Under this rule, a show of hands must be recorded by name."))
+        raise RuleBrokenError(_("Under this rule, you must record how each voter voted in a show of hands."))
     check_numbers(numbers, sum(voice.can_raise for voice in voices))
     vote.room = Room.NUMBERS
     db.session.add(HandCount(vote_id=vote.id, yes=numbers.yes, no=numbers.no, abstain=numbers.abstain))

@@ -51,7 +51,7 @@ def tell_suspended_of_opening(vote: Vote) -> None:
 
 def _write_opening(elector: Elector, reason: str) -> Letter:
     said = [
-        _("A vote has opened in which %(name)s cannot vote.", name=elector.label),
+        _("A vote has opened, but %(name)s cannot take part in it.", name=elector.label),
         str(reason),
         _("Changes made since the vote opened will apply from the next vote."),
     ]

@@ -21,11 +21,13 @@ class CompetitionForm(FlaskForm):
 
     competition = BooleanField(
         _l(
-            "I confirm that nothing here, apart from items cleared as the cluster's own purchases, concerns "
-            "members' own prices, commissions, wages or capacity, or sharing out patients"
+            "I confirm that nothing here concerns members' own prices, commissions, wages or capacity, or the "
+            "sharing out of patients, except for items cleared as the cluster's own purchases"
         ),
         validators=[
-            DataRequired(_l("Confirm that nothing here is a matter that competitors must decide independently."))
+            DataRequired(
+                _l("Confirm that this vote does not cover any matter that competitors must decide independently.")
+            )
         ],
     )
     # The fingerprint of the words as they were when the page was made; ``words_mark`` is that of the words now.
@@ -47,4 +49,6 @@ class CompetitionForm(FlaskForm):
         """Refuse a tick that was given for other words, and empty the box."""
         if self.has_unseen_words:
             field.data = False
-            raise ValidationError(_("The wording changed after you opened this page. Read it, then confirm again."))
+            raise ValidationError(
+                _("The wording has changed since you opened this page. Read the new wording, then confirm again.")
+            )

@@ -13,7 +13,7 @@ LONGEST_CHANGE = 20_000
 
 class DocumentAmendmentForm(PassageForm):
     template = "votes/document_amendment.html"
-    where = StringField(_l("Place in the document"), validators=[Required(), Length(max=LONGEST_TITLE)])
+    where = StringField(_l("Part of the document"), validators=[Required(), Length(max=LONGEST_TITLE)])
     what = TextAreaField(_l("Proposed change"), validators=[Required(), Length(max=LONGEST_CHANGE)])
 
     def written(self) -> str:

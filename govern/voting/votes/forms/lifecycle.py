@@ -56,4 +56,4 @@ class ExtensionForm(ClosingForm, ReasonForm):
 
 
 class WithdrawalForm(ReasonForm):
-    again = BooleanField(_l("Correct it and hold the vote again"))
+    again = BooleanField(_l("Make corrections and hold the vote again"))

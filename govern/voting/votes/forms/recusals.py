@@ -34,8 +34,8 @@ class RulingForm(FlaskForm):
     lifted = RadioField(
         _l("Ruling"),
         choices=[
-            SelectChoice("stands", _l("Exclude from the vote")),
-            SelectChoice("lifted", _l("Allow to vote")),
+            SelectChoice("stands", _l("Exclude them from the vote")),
+            SelectChoice("lifted", _l("Allow them to vote")),
         ],
         validators=[Required()],
     )

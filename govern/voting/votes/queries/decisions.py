@@ -148,7 +148,8 @@ def check_not_older(decided_on: date, in_force: Decision | None) -> None:
     if in_force is not None and day_here(in_force.decided_at) > decided_on:
         raise RuleBrokenError(
             _(
-                "Decision %(number)s of %(day)s has since settled this. An older decision cannot replace it.",
+                "A later decision (%(number)s of %(day)s) has already settled this matter. "
+                "An older decision cannot replace it.",
                 number=in_force.number,
                 day=day_here(in_force.decided_at),
             )

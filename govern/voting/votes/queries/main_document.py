@@ -55,11 +55,12 @@ class FileComparison:
             return _("Govern could not compare this document with the earlier text. Read it in full.")
         if not self.differences:
             return _(
-                "Govern found no changes to the wording. It can miss changes in tables, pictures or scanned "
-                "pages, so check those."
+                "Govern found no changes to the wording. It may miss changes in tables, pictures or scanned pages, "
+                "so check those yourself."
             )
         return _(
-            "This wording has changed. Govern can miss changes in tables, pictures or scanned pages, so check those."
+            "The wording below has changed. Govern may miss changes in tables, pictures or scanned pages, so check "
+            "those yourself."
         )
 
     @property

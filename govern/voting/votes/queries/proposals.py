@@ -103,7 +103,7 @@ def rule_for_bylaws(code: str, day: date) -> RuleProfile:
     found = find_profile_for("statutes", day) or find_profile_in_force(code, day)
     if found is None:
         raise RuleBrokenError(
-            _("There is no rule for changing the statutes yet. Record the first one as adopted on paper.")
+            _("There is no rule for changing the statutes yet. Record the first such rule as adopted on paper.")
         )
     return found
 
@@ -116,8 +116,8 @@ def check_proposal(vote: Vote, motion: Motion, subjects: Sequence[SubjectDraft],
     if is_reworded(motion):
         raise RuleBrokenError(
             _(
-                "The text does not match what would come into force. Withdraw this vote and put the "
-                "matter to the vote again."
+                "The text of this vote does not match what would come into force if it passed. "
+                "Withdraw the vote and start a new one on the same matter."
             )
         )
     if isinstance(proposed, TariffDraft):
@@ -126,7 +126,10 @@ def check_proposal(vote: Vote, motion: Motion, subjects: Sequence[SubjectDraft],
         needed = rule_for_bylaws(proposed.code, day)
         if needed.code != rule.code:
             raise RuleBrokenError(
-                _("Rule changes must be decided under the rule %(name)s. Choose it for this vote.", name=needed.name)
+                _(
+                    "Rule changes must be decided under the rule %(name)s. Choose that rule for this vote.",
+                    name=needed.name,
+                )
             )
 
 
@@ -144,7 +147,7 @@ def _check_tariff_body(draft: TariffDraft, body: Body) -> None:
     if db.session.scalar(adopted) != body.id:
         raise RuleBrokenError(
             _(
-                "The fee scale in force was adopted by a vote. Only the same body or the assembly can replace it: "
-                "choose one of their rules."
+                "The current fee scale was adopted by a vote, so only the body that adopted it or the assembly can "
+                "replace it. Choose a voting rule for one of these bodies."
             )
         )

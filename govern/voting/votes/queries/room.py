@@ -30,7 +30,7 @@ class Carrier(NamedTuple):
     holder: str
 
 
-ONLINE = _("Is taking part online.")
+ONLINE = _("Taking part online.")
 
 
 class WaitingAmendment(NamedTuple):
@@ -154,10 +154,13 @@ def list_voices(vote: Vote, *, among: ColumnElement[bool] | None = None) -> list
         if with_paper is not None and elector.id not in with_paper:
             trouble = ONLINE
         elif row.mandate is not None:
-            trouble = _("Needs a resolution of its own governing body, so votes on its own page.")
+            trouble = _(
+                "This member needs a resolution from its own governing body, so it must cast its vote from its own "
+                "page in Govern."
+            )
         elif user_id and votes_for[user_id] is not elector:
             trouble = _(
-                "%(person)s is already voting on behalf of %(name)s. Somebody else must vote here.",
+                "%(person)s is already voting on behalf of %(name)s. Somebody else must cast this vote.",
                 person=name,
                 name=votes_for[user_id].label,
             )
@@ -278,9 +281,14 @@ def _read_people(vote: Vote, user_ids: Collection[int]) -> dict[int, _Person]:
 def _why_no_hand(row: Any, now: datetime) -> str:
     """Return why no raised hand may be recorded for a person in the room, or "" if one may."""
     if row.bound:
-        return _("Also represents somebody with a conflict of interest. Another representative must vote.")
+        return _(
+            "This person also represents somebody with a conflict of interest, so another representative must vote."
+        )
     if is_due(row.asked_at, row.valid_until, now):
-        return _("Has not confirmed their interests this year. They must first do so on their own page.")
+        return _(
+            "This person has not confirmed their interests this year. "
+            "They must do so on their own page before they can vote."
+        )
     return ""
 
 

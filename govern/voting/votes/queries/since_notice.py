@@ -56,7 +56,7 @@ def compare_with_notice(vote: Vote, motion: Motion) -> SinceNotice | None:
         differences += _compare_words(vote, motion, noticed)
         old = find_main_paper(motion.id, noticed)
         new = find_main_paper(motion.id, motion.text)
-        file = compare_files(_("The document has changed since the notice"), noticed, old, motion.text, new)
+        file = compare_files(_("The document has changed since notice was given"), noticed, old, motion.text, new)
     if not (differences or annexes or file or amendments):
         return None
     if _had_other_readers(vote, noticed_at):

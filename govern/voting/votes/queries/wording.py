@@ -121,7 +121,9 @@ def faults_of(motion: Motion) -> list[str]:
     faults = [fault for found in signals.before_notice.send(motion) for fault in found]
     document = document_of(motion.text)
     if document and find_main_paper(motion.id, motion.text) is None:
-        faults.append(_("The file %(name)s has been removed. Edit the text and upload it again.", name=document.name))
+        faults.append(
+            _("The file %(name)s has been removed. Edit the text and upload the file again.", name=document.name)
+        )
     return faults
 
 

@@ -44,14 +44,14 @@ def way_on_from_advice(advice: VoteDetail) -> tuple[str, str]:
 def remark_on_footing(planned: Opening, vote: VoteDetail) -> list[Remark]:
     """Warn before opening that a vote needs more than in a meeting, or settles nothing, and give the way on."""
     if planned.footing in STRICTER:
-        return [Remark(_("A stricter rule applies online"), STRICTER[planned.footing])]
+        return [Remark(_("A stricter rule applies to online votes"), STRICTER[planned.footing])]
     if planned.terms.binding or vote.vote.amends_id is not None:
         return []
     ways = []
     if planned.stage is Stage.EXPLORING:
         ways.append(_("No vote is binding until you record your statutes under Settings > Stage."))
     if terms_of(planned.profile).binding:
-        ways.append(_("For a binding vote, put it on the agenda of a meeting and open it there."))
+        ways.append(_("To make this vote binding, put it on the agenda of a meeting and open it there."))
     else:
         ways.append(_("For a binding vote, choose another rule or change this one under Votes > More > Voting rules."))
     return [Remark(_("This vote is advisory and not binding"), " ".join(ways))]

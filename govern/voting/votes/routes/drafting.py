@@ -99,8 +99,8 @@ def new() -> Response:
     if terms.notice_days or terms.consultation_days:
         flash_message(
             _(
-                "The vote has been drafted. The rule requires notice to be given first: choose the closing date "
-                "when you open the vote."
+                "The draft vote has been saved. The rule requires you to give notice first, so you will choose the "
+                "closing date when you open the vote."
             )
         )
         return redirect(url_for("votes.show", vote_id=vote.id), code=303)
@@ -212,7 +212,7 @@ def _write_words(form: MotionForm, document: MainDocument | None, read: ReadDocu
         document = read.document.in_place_of(document)
     if document and any(subject.kind == "standard" for subject in form.drafts(current_user.cluster.currency)):
         # Members would have nothing to answer.
-        raise InputError(_("To vote on the document of a standard, go to Standards and select “New standard”."))
+        raise InputError(_("To put a document to the vote as a standard, go to Standards and select “New standard”."))
     return with_document(typed, document)
 
 
@@ -221,8 +221,8 @@ def say_saved(vote: VoteDetail, *, announced: bool) -> None:
     said = _("Saved.")
     if vote.differs_from_notice or (announced and not vote.announced):
         said += " " + _(
-            "You have changed the vote, so the notice no longer applies. Give notice again, or "
-            "restore the wording that was sent out."
+            "You have edited the vote, so its notice is no longer valid. "
+            "Give notice again, or restore the wording that was sent out."
         )
     flash_message(said)
 

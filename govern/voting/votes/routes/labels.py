@@ -45,13 +45,13 @@ class Tag(NamedTuple):
 STATES = {
     VoteState.PREPARED: Tag("plain", _l("Draft"), "pencil"),
     VoteState.OPEN: Tag("info", _l("Open"), "circle-dot"),
-    VoteState.CLOSED: Tag("warn", _l("Closed, not declared"), "lock"),
+    VoteState.CLOSED: Tag("warn", _l("Closed, awaiting declaration"), "lock"),
     VoteState.DECLARED: Tag("mute", _l("Declared"), "stamp"),
     VoteState.WITHDRAWN: Tag("mute", _l("Withdrawn"), "undo-2"),
 }
 STAGES = {
     Stage.DISCUSSION: Tag("plain", _l("Under discussion"), "message-square"),
-    Stage.TALLIED: Tag("warn", _l("Counted, not declared"), "lock"),
+    Stage.TALLIED: Tag("warn", _l("Counted, awaiting declaration"), "lock"),
     Stage.FINAL: Tag("mute", _l("Final"), "stamp"),
     Stage.EXPIRED: Tag("mute", _l("Expired"), "clock"),
     Stage.ANNULLED: Tag("bad", _l("Annulled"), "ban"),
@@ -148,13 +148,13 @@ def _count_silent(criterion: Criterion, figures: CriterionResult) -> Fraction:
 def base_name(criterion: Criterion, figures: CriterionResult) -> str:
     """Word what a majority is a share of, such as "of the votes cast", by whether heads or weights are counted."""
     if _count_silent(criterion, figures):
-        return str(_("of the votes present"))
+        return str(_("of the votes represented"))
     names = {
         ("heads", "cast"): _("of the votes cast"),
         ("weight", "cast"): _("of the votes cast"),
         ("heads", "present"): _("of those voting"),
         ("weight", "present"): _("of all votes cast, including abstentions"),
-        ("heads", "entitled"): _("of all who can vote"),
+        ("heads", "entitled"): _("of all eligible voters"),
         ("weight", "entitled"): _("of all votes"),
     }
     return str(names[criterion.count, criterion.base])
@@ -328,7 +328,7 @@ def quorum_words(quorum: QuorumResult, body: BodyKind) -> str:
     if quorum.count == "weight":
         return str(_("At least %(least)s of %(all)s votes must be cast.", **figures))
     if body is not BodyKind.ASSEMBLY:
-        return str(_("At least %(least)s of %(all)s seats must vote.", **figures))
+        return str(_("At least %(least)s of %(all)s seat holders must vote.", **figures))
     return str(_("At least %(least)s of %(all)s members must vote.", **figures))
 
 
@@ -359,10 +359,12 @@ def _passing_words(criterion: Criterion, body: BodyKind) -> str:
         return str(_("It passes only if everybody votes in favour."))
     if criterion.count == "heads" and criterion.base == "entitled":
         if body is not BodyKind.ASSEMBLY:
-            return str(_("It passes if %(share)s of all seats vote in favour.", share=share))
+            return str(_("It passes if the holders of %(share)s of all seats vote in favour.", share=share))
         return str(_("It passes if %(share)s of all members vote in favour.", share=share))
+    if criterion.base == "present":
+        return str(_("It passes if %(share)s of the votes, including abstentions, are in favour.", share=share))
     if criterion.count == "heads":
-        return str(_("It passes if %(share)s of those voting are in favour.", share=share))
+        return str(_("It passes if %(share)s of those voting for or against are in favour.", share=share))
     if criterion.base == "entitled":
         return str(_("It passes if %(share)s of all votes are in favour.", share=share))
     return str(_("It passes if %(share)s of the votes cast are in favour.", share=share))
@@ -440,8 +442,8 @@ def change_words(vote: Vote) -> str:
         return str(_("You can change your vote until voting closes."))
     return str(
         _(
-            "Under the rule for this vote, your ballot cannot be changed once submitted. The page will show your "
-            "receipt."
+            "After you submit your ballot, you will see your receipt. "
+            "Under the rule for this vote, a submitted ballot cannot be changed."
         )
     )
 
@@ -454,7 +456,7 @@ def voting_as(elector: Elector | None, *, by_weight: bool) -> Markup:
     if not by_weight:
         return escape(_("Voting on behalf of %(name)s")) % {"name": name}
     votes = Markup("<b>{}</b>").format(votes_words(elector.weight))
-    return escape(_("Voting on behalf of %(name)s with %(votes)s")) % {"name": name, "votes": votes}
+    return escape(_("Casting %(votes)s on behalf of %(name)s")) % {"name": name, "votes": votes}
 
 
 def meanings(rule: Rule) -> dict[str, str]:
@@ -469,6 +471,6 @@ def meanings(rule: Rule) -> dict[str, str]:
         raises_the_bar = _("The text will not be adopted, because everybody must agree")
     return {
         Choice.YES.value: _("Adopt the text"),
-        Choice.NO.value: _("Do not adopt it"),
+        Choice.NO.value: _("Do not adopt the text"),
         Choice.ABSTAIN.value: without_effect if bases == {"cast"} else raises_the_bar,
     }

@@ -65,7 +65,7 @@ def _read_filter() -> VoteFilter:
 def export() -> Response:
     """All pages of the list as it is filtered, for spreadsheets."""
     zone = clock.zone_of(get_cluster().zone)
-    head = [_("Question"), _("Decision"), _("Body"), _("State"), _("Closes"), _("You")]
+    head = [_("Question"), _("Decision"), _("Body"), _("Status"), _("Closes"), _("You")]
     rows: list[list[Cell]] = [
         [
             row.title,
@@ -88,9 +88,9 @@ def _own_ballot_tag(row: Row[Any]) -> tuple[str, str]:
     if row.Elector.recused:
         return "mute", _("Conflict of interest")
     if not row.Elector.entitled:
-        return "mute", _("No vote")
+        return "mute", _("No voting rights")
     if row.ballot_at:
         return "ok", _("Voted")
     if state_of(row.Vote, clock.now()) is VoteState.OPEN:
-        return "warn", _("Not voted yet")
+        return "warn", _("Not yet voted")
     return "mute", _("Did not vote")

@@ -37,7 +37,8 @@ def find_ballot_lock(vote: VoteDetail, own: OwnElector) -> BallotLock | None:
     if own.recused:
         cause = _("Reason: %(ground)s. You cannot see the documents for this item.", ground=own.ground)
         way_out = _(
-            "If you dispute the reason, write to the secretariat soon: it can withdraw the vote and open it again."
+            "If you dispute the reason, write to the secretariat as soon as you can. "
+            "The secretariat can withdraw the vote and open it again."
         )
         return BallotLock(
             _("You cannot vote on this: conflict of interest"),
@@ -101,8 +102,8 @@ def _lock_by_gates(own: OwnElector) -> BallotLock | None:
         return BallotLock(_("You cannot take part in this vote"), cause)
     if own.gates.bound:
         cause = _(
-            "You also represent somebody with a conflict of interest, so you cannot vote here. Another "
-            "representative can."
+            "You cannot take part in this vote because you also represent somebody with a conflict of interest. "
+            "Another representative can vote instead."
         )
         return BallotLock(_("You cannot take part in this vote"), cause)
     if own.gates.away:

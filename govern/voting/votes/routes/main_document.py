@@ -25,7 +25,8 @@ from govern.web import formats
 def document_limits() -> str:
     return str(
         _(
-            "Word, OpenDocument, PDF or text. Up to %(size)s MB, %(pages)s pages of PDF and %(characters)s characters.",
+            "Use a Word, OpenDocument, PDF or text file of up to %(size)s MB and %(characters)s characters. "
+            "A PDF can have up to %(pages)s pages.",
             size=LARGEST_DOCUMENT // MEGABYTE,
             pages=MOST_PAGES,
             characters=formats.current().number(LONGEST_DOCUMENT),

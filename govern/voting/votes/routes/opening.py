@@ -288,14 +288,17 @@ def _remark_on_no_effect(planned: Opening) -> list[Remark]:
         return [
             Remark(
                 _("This vote will not change any rule or fee scale"),
-                _("To change a rule or fee scale, start from its own page."),
+                _("To change a rule or fee scale, start the vote from the page for that rule or fee scale."),
             )
         ]
     named = any(subject.kind == ADMISSION for subject in planned.subjects)
     if not named or find_proposed(planned.motion) is not None:
         return []
     return [
-        Remark(_("This vote will not admit anybody"), _("To admit an applicant, start the vote from its application."))
+        Remark(
+            _("This vote will not admit a new member"),
+            _("To admit an applicant, start the vote from the application page."),
+        )
     ]
 
 
@@ -310,8 +313,8 @@ def _remark_on_arrears(planned: Opening) -> list[Remark]:
     )
     read = _("No bank statement has been imported.")
     if known is not None:
-        read = _("You have bank statements up to %(day)s.", day=formats.current().day(known))
-    since = _("First record any recent payments, so that these members can vote.")
+        read = _("Bank statements have been imported up to %(day)s.", day=formats.current().day(known))
+    since = _("Record any recent payments first, so that these members can vote.")
     return [Remark(title, f"{read} {since}")]
 
 
@@ -339,7 +342,10 @@ def _remark_on_waiting_reductions(planned: Opening) -> list[Remark]:
     return [
         Remark(
             title,
-            _("Get a decision on it before you open the vote, because it may restore the member's right to vote."),
+            _(
+                "A reduction may restore the member's right to vote, so ask for a decision on it before you open "
+                "the vote."
+            ),
         )
     ]
 
@@ -351,11 +357,14 @@ def _remark_on_missing_delegates(planned: Opening) -> list[Remark]:
         return []
     if without[0].seat_id:
         title = ngettext(
-            "%(num)s seat holder has not accepted yet", "%(num)s seat holders have not accepted yet", len(without)
+            "%(num)s seat holder has not accepted their seat yet",
+            "%(num)s seat holders have not accepted their seats yet",
+            len(without),
         )
         holders = list_seat_holders([line.seat_id or 0 for line in without], planned.day)
         advice = _(
-            "Their seats are included in the count, and they can vote once they have accepted: %(names)s.",
+            "These people can vote once they accept their seats: %(names)s. "
+            "Their seats already count towards the total.",
             names=formats.current().value([user.name for _post, user in holders]),
         )
         return [Remark(title, advice)]
@@ -374,8 +383,8 @@ def _remark_on_missing_delegates(planned: Opening) -> list[Remark]:
             "%(num)s member has no voting representative", "%(num)s members have no voting representative", len(names)
         )
         advice = _(
-            "Nobody can vote on behalf of %(names)s. Invite a voting representative: they can vote until the "
-            "vote closes.",
+            "Nobody can vote on behalf of %(names)s. Invite a voting representative, who will be able to take part "
+            "until the vote closes.",
             names=formats.current().value(names),
         )
         found.append(Remark(title, advice))
@@ -411,10 +420,15 @@ def _say_how_to_add_review(planned: Opening) -> str:
     if "standard" in kinds:
         return str(
             _(
-                "To have it reviewed, go to the standard, select Edit and tick the department before you open "
-                "the vote. If it is not listed, add it under Settings > Government liaisons."
+                "To have the standard reviewed, go to its page, select Edit and tick the department before you open "
+                "the vote. If the department is not listed, add it under Settings > Government liaisons."
             )
         )
     if BUDGET_LINE in kinds:
         return str(_("A government department reviews the budget lines that it helps to fund."))
-    return str(_("To have a motion you wrote yourself reviewed, edit it and name the department under More."))
+    return str(
+        _(
+            "If you want a department to review a motion that you wrote yourself, edit the motion and specify the "
+            "department under More."
+        )
+    )

@@ -28,7 +28,9 @@ def list_closing_remarks(closes_at: datetime, usual_days: int) -> list[Remark]:
     found = []
     if days > usual_days:
         title = ngettext(
-            "The vote would be open for %(num)s more day", "The vote would be open for %(num)s more days", days
+            "The vote would stay open for another %(num)s day",
+            "The vote would stay open for another %(num)s days",
+            days,
         )
         usual = ngettext(
             "Usual period under this rule: %(num)s day.", "Usual period under this rule: %(num)s days.", usual_days
@@ -49,7 +51,7 @@ def list_notice_remarks(vote: Vote) -> list[Remark]:
     if not sentences:
         return []
     advice = _(
-        "Count the notice period from the date the last email is sent. If you open the vote sooner, the result "
-        "will say so."
+        "Count the notice period from the date the last email is sent. "
+        "If you open the vote before that period ends, this will be noted in the result."
     )
     return [Remark(_("Not everybody was notified in time"), " ".join([*sentences, str(advice)]))]

@@ -32,6 +32,9 @@ def remind(vote: VoteDetail) -> Response:
         how_many = ngettext(
             "%(num)s voter will not get a reminder.", "%(num)s voters will not get a reminder.", left_out
         )
-        why = _("They have no address, have switched reminders off, or an earlier email to them has not gone out.")
+        why = _(
+            "Either they have no email address, they have switched reminders off, or an earlier email to them "
+            "has not been sent yet."
+        )
         flash_message(f"{how_many} {why}", kind="warn")
     return back

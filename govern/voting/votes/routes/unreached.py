@@ -26,5 +26,5 @@ def unreached() -> Response:
 @allow(may_manage_unreached, user=get_user)
 def confirm_address(user: User) -> Response:
     reminders.confirm_address(actor(), user)
-    flash_message(_("You have confirmed the address of %(name)s.", name=user.name))
+    flash_message(_("You have confirmed that the email address for %(name)s is correct.", name=user.name))
     return redirect(url_for("votes.unreached"), code=303)

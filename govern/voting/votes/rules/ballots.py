@@ -124,7 +124,11 @@ def _read_marks(paper: BallotPaper, sent: Sequence[str]) -> Content:
             faults.append(_("%(option)s is marked twice. Mark it once.", option=_label_of(paper, number)))
     if len(marked_options) > paper.limit:
         faults.append(
-            _("You marked %(number)s options. Mark at most %(limit)s.", number=len(marked_options), limit=paper.limit)
+            _(
+                "You marked %(number)s options. Mark no more than %(limit)s of them.",
+                number=len(marked_options),
+                limit=paper.limit,
+            )
         )
     _refuse_faults(faults)
     return {"approve": marks}
@@ -157,12 +161,20 @@ def _read_ranks(paper: BallotPaper, entered: Mapping[int, str]) -> Content:
             labels = [_label_of(paper, number) for number in options_by_rank[rank]]
             if len(labels) > 1:
                 faults.append(
-                    _("%(options)s share rank %(rank)s. Give each a different rank.", options=labels, rank=rank)
+                    _(
+                        "%(options)s have the same rank (%(rank)s). Give each a different rank.",
+                        options=labels,
+                        rank=rank,
+                    )
                 )
         faults += _gap_faults(ranks)
     if len(entered) > paper.limit:
         faults.append(
-            _("You ranked %(number)s options. Rank at most %(limit)s.", number=len(entered), limit=paper.limit)
+            _(
+                "You ranked %(number)s options. Rank no more than %(limit)s of them.",
+                number=len(entered),
+                limit=paper.limit,
+            )
         )
     _refuse_faults(faults)
     return {"ranking": [sorted(options_by_rank[rank]) for rank in ranks]}
@@ -197,7 +209,7 @@ def _read_scores(paper: BallotPaper, entered: Mapping[int, str]) -> Content:
     if len(entered) > paper.limit:
         faults.append(
             _(
-                "You scored %(number)s options. Score at most %(limit)s.",
+                "You scored %(number)s options. Score no more than %(limit)s of them.",
                 number=len(entered),
                 limit=paper.limit,
             )

@@ -58,7 +58,7 @@ def check_rank(own: int, standing: int | None, *, same_person: bool) -> None:
     if may_replace(own, standing, same_person=same_person):
         return
     if own == PROXY:
-        raise RuleBrokenError(_("The member has voted directly. Its own vote counts."))
+        raise RuleBrokenError(_("The member has cast its own vote, so that is the one that counts."))
     if standing == FIRST:
         raise RuleBrokenError(_("Your voting representative has already voted. A deputy cannot change that vote."))
     raise RuleBrokenError(
@@ -93,8 +93,8 @@ def check_caster(actor: Actor, paper: Gates) -> int:
     if paper.bound:
         raise RuleBrokenError(
             _(
-                "You also represent somebody with a conflict of interest, so you cannot vote here. Another "
-                "representative can."
+                "You cannot take part in this vote because you also represent somebody with a conflict of interest. "
+                "Another representative can vote instead."
             )
         )
     if paper.away:
@@ -115,5 +115,7 @@ def check_statement(reason: str) -> str:
         return ""
     tidied = texts.tidy(reason)
     if len(tidied) > LONGEST_STATEMENT:
-        raise InputError(_("Shorten the reason to %(longest_reason)s characters.", longest_reason=LONGEST_STATEMENT))
+        raise InputError(
+            _("Shorten the reason to %(longest_reason)s characters or fewer.", longest_reason=LONGEST_STATEMENT)
+        )
     return tidied

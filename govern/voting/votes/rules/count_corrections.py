@@ -30,7 +30,10 @@ def check_correction(declared: Mapping[str, Any], corrected: Mapping[str, Any], 
         raise InputError(_("Give a reason."))
     if correction(declared, corrected) or _run_off(declared) != _run_off(corrected):
         raise RuleBrokenError(
-            _("These figures would change the outcome. Have the result annulled under its rule, or hold a new vote.")
+            _(
+                "These figures would change the outcome. Ask for the result to be annulled under the voting rule, "
+                "or hold a new vote."
+            )
         )
 
 

@@ -14,7 +14,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 
-NOT_COUNTED = _("Recorded result, not counted in Govern")
+NOT_COUNTED = _("Recorded result (votes counted outside Govern)")
 """The mark of a decision that was taken outside Govern, wherever it is shown."""
 ONLY_ADVICE = _("The result is advisory and not binding.")
 SERIES = "decision"
@@ -99,9 +99,11 @@ def check_other(*, own: bool, takes_effect: bool, annulled: bool, earlier: bool)
     if own:
         raise RuleBrokenError(_("Enter the number of the later decision, not of this one."))
     if not takes_effect or annulled:
-        raise RuleBrokenError(_("The later decision was never in force. Enter another one."))
+        raise RuleBrokenError(_("The decision you entered was never in force. Enter a different one."))
     if earlier:
-        raise RuleBrokenError(_("That decision is older than this one. Enter the number of the later decision."))
+        raise RuleBrokenError(
+            _("The decision you entered is older than this one. Enter the number of the later decision.")
+        )
 
 
 def place_in_series(number: str) -> tuple[int, int] | None:

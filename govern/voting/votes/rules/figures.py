@@ -208,11 +208,13 @@ def _read_share(part: str, currency: str) -> tuple[str, int]:
     # In much of Europe 20.000 means twenty thousand, so any other number of decimals is refused and not guessed at.
     if len(decimals) not in {0, exponent(currency)}:
         example = _write_amount(2000000, currency)
-        raise InputError(_("%(amount)s is not clear. Write amounts like %(value)s.", amount=amount, value=example))
+        raise InputError(
+            _("The amount %(amount)s is ambiguous. Use the format %(value)s.", amount=amount, value=example)
+        )
     return payer, parse_major(amount.replace(",", ""), currency)
 
 
 def check_line(old: str, new: str) -> None:
     """Refuse an amendment that replaces a line of figures with anything but lines of figures, or nothing."""
     if is_line(old) and not all(is_line(line) for line in new.splitlines() if line.strip()):
-        raise InputError(_("Change only the amounts in this line: %(old)s", old=old))
+        raise InputError(_("You can only change the amounts in this line: %(old)s", old=old))

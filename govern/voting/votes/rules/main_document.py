@@ -22,8 +22,10 @@ from govern.kernel.messages import gettext as _
 
 LONGEST_DOCUMENT = 500_000
 """Characters of a text that can be voted on: statutes of well over 100 pages."""
-CHECKLIST = _("The clauses are only a checklist. Where they differ from the document, the document prevails.")
-TO_EARLIER_FILE = _("It was written for an earlier version of the document, whose numbering and wording may differ.")
+CHECKLIST = _("The clauses are only a checklist. If they differ from the document, the document takes precedence.")
+TO_EARLIER_FILE = _(
+    "This amendment was written for an earlier version of the document, so the numbering and wording may differ."
+)
 _NAMED = "Document voted on:"
 _CHECKLIST = "It prevails over the checklist of clauses below."
 _AMENDED = "Amendment that prevails over the document, at:"
@@ -176,7 +178,7 @@ def _file_in_words(found: re.Match[str]) -> str:
 
 def _amendment_in_words(document: MainDocument | None, found: re.Match[str]) -> str:
     amendment = _as_amendment(found)
-    heading = _("Amendment that prevails over the document (%(where)s):", where=_as_text(amendment.where))
+    heading = _("Amendment that overrides the document (%(where)s):", where=_as_text(amendment.where))
     lines = [_as_text(line.strip()) for line in amendment.what.splitlines() if line.strip()]
     if document and (caution := document.caution_for(amendment)):
         lines.append(str(caution))

@@ -44,11 +44,11 @@ class Shortfall(StrEnum):
 
 
 SHORTFALLS = {
-    Shortfall.NOTICE: _("It was decided without the required notice."),
-    Shortfall.QUORUM: _("It was decided without a quorum."),
+    Shortfall.NOTICE: _("The decision was taken without the required notice."),
+    Shortfall.QUORUM: _("The decision was taken without a quorum."),
     Shortfall.NOTICE_UNKNOWN: _("Govern has no record of the notice."),
     Shortfall.QUORUM_UNKNOWN: _("Govern could not check the quorum."),
-    Shortfall.ATTENDANCE: _("The attendance list has since been changed, and no longer supports this decision."),
+    Shortfall.ATTENDANCE: _("The attendance list was changed later, and is no longer consistent with this decision."),
 }
 
 
@@ -98,7 +98,7 @@ class StatedResult:
         if self.advisory:
             remarks.append(str(ONLY_ADVICE))
         if self.second_call:
-            remarks.append(str(_("It was decided on second call.")))
+            remarks.append(str(_("The decision was taken at the second call.")))
         if self.weighted:
             remarks.append(str(_("The figures are weighted votes.")))
         if self.secret:
@@ -145,7 +145,10 @@ def check_stated_result(stated: StatedResult, rule: Rule, voters: Sequence[Group
     if figures is None:
         if stated.outcome is StatedOutcome.ADOPTED and not is_simple:
             raise InputError(
-                _("This rule needs more than a simple majority. Enter the figures, unless it was unanimous.")
+                _(
+                    "This rule requires more than a simple majority. Enter the voting figures, unless the decision "
+                    "was unanimous."
+                )
             )
         all_for = [voter._replace(vote="yes") if voter.present else voter for voter in voters]
         if stated.is_adopted and is_known and not adopts(rule, all_for):
@@ -216,8 +219,8 @@ def _count_castable(stated: StatedResult, figures: Numbers, voters: Sequence[Gro
     if figures.together > most:
         raise InputError(
             _(
-                "The figures add up to %(counted)s, but those who attended could cast only %(most)s. Correct the"
-                " figures or the attendance.",
+                "The figures add up to %(counted)s, but those who attended could cast no more than %(most)s in "
+                "total. Correct the figures or the attendance list.",
                 counted=figures.together,
                 most=most,
             )

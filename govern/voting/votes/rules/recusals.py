@@ -285,11 +285,15 @@ def settle_recusals(proposals: Sequence[ProposedRecusal], by_hand: Mapping[str, 
     """
     waiting = [proposal.code for proposal in proposals if proposal.contested and proposal.lifted is None]
     if waiting:
-        raise RuleBrokenError(_("The chair must first rule on the objection from: %(names)s.", names=waiting))
+        raise RuleBrokenError(_("The chair must first rule on the objection raised by %(names)s.", names=waiting))
     lifted = [proposal.code for proposal in proposals if proposal.lifted and proposal.code in by_hand]
     if lifted:
         raise RuleBrokenError(
-            _("The chair has decided that the following can vote: %(names)s. Remove them from the list.", names=lifted)
+            _(
+                "The chair has decided that the following can vote: %(names)s. "
+                "Remove them from the list of conflicts of interest.",
+                names=lifted,
+            )
         )
     proposed = {proposal.code: proposal.ground for proposal in proposals if not proposal.lifted}
     return proposed | dict(by_hand)
@@ -342,5 +346,7 @@ def check_reason(reason: str) -> str:
     if not kept:
         raise InputError(_("Give a reason."))
     if len(kept) > LONGEST_REASON:
-        raise InputError(_("Shorten the reason to %(longest_reason)s characters.", longest_reason=LONGEST_REASON))
+        raise InputError(
+            _("Shorten the reason to %(longest_reason)s characters or fewer.", longest_reason=LONGEST_REASON)
+        )
     return kept

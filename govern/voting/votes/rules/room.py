@@ -18,10 +18,10 @@ from govern.voting.votes.rules.lifecycle import Room
 
 LATEST = timedelta(hours=3)
 """Nobody casts a ballot so long after the opening, even when the chair forgot to close."""
-WAY_OUT = _("It cannot be decided today. Give notice of it under Voting, or put it on the next agenda.")
+WAY_OUT = _("This matter cannot be decided today. Give notice of it under Votes, or put it on the next agenda.")
 UNLESS_ALL_AGREE = _("The only exception is when every voter is present and agrees.")
-ON_PAPER = _("To use ballot papers, count them yourselves, then select “Add a decision” under this item.")
-ON_PHONES = _("This vote is secret. Everybody votes on a phone.")
+ON_PAPER = _("If you use ballot papers, count them by hand, then select “Add a decision” under this item.")
+ON_PHONES = _("This vote is secret. Everybody votes on their phone.")
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,8 +67,8 @@ def why_not_in_room(terms: Terms) -> str:
     """Say why a vote cannot be decided during a meeting; return "" if it can."""
     if terms.least_days:
         return _(
-            "The rule requires this vote to be open for at least %(days)s, so it cannot be decided in"
-            " the meeting. Open it from its own page.",
+            "The rule requires this vote to be open for at least %(days)s, so it cannot be decided in the meeting. "
+            "Go to the vote's page to open it.",
             days=days(terms.least_days),
         )
     return ""
@@ -81,10 +81,12 @@ def check_room(terms: Terms, room: Room, *, motion: bool) -> None:
     if motion and terms.secrecy == "secret" and room is not Room.PHONES:
         raise RuleBrokenError(ON_PHONES, ON_PAPER)
     if motion and room is Room.PAPER:
-        raise RuleBrokenError(_("In Govern, a motion must be voted on by a show of hands or on phones."), ON_PAPER)
+        raise RuleBrokenError(
+            _("In Govern, people must vote on a motion by show of hands or from their phones."), ON_PAPER
+        )
     if terms.secrecy == "secret" and room not in {Room.PHONES, Room.PAPER}:
         raise RuleBrokenError(
-            _("This election is secret. Either everybody votes on a phone, or everybody votes on paper.")
+            _("This election is secret. Either everybody votes on their phone, or everybody votes on paper.")
         )
 
 
@@ -102,7 +104,7 @@ def counts_heads(rule: Rule, counting: str) -> bool:
 def check_numbers(numbers: Numbers, heads: int) -> None:
     """Refuse counted hands unless they add up to the ``heads`` in the room that have not voted on a phone."""
     if min(numbers.yes, numbers.no, numbers.abstain) < 0:
-        raise InputError(_("Enter numbers of 0 or more."))
+        raise InputError(_("Each number must be 0 or more."))
     if numbers.together != heads:
         raise InputError(
             _(

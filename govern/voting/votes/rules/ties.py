@@ -25,5 +25,5 @@ def describe_ties(result: Mapping[str, Any]) -> list[Message]:
     steps = " ".join(count["steps"])
     sentences = [sentence for sentence, signs in _WAYS.items() if any(sign in steps for sign in signs)]
     if count["ties"] and "further" in count:
-        sentences.append(_("There was a tie. It goes to a further ballot."))
+        sentences.append(_("There was a tie. It will be decided by a further round of voting."))
     return sentences

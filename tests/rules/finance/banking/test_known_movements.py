@@ -35,7 +35,7 @@ def test_an_account_number_is_stored_plain(typed, stored):
     [
         (" . ", "Enter the IBAN, or the account number"),
         (" Savings 12 ", "Savings 12 is not an account number"),
-        (" de88 3704 0044 0532 0130 00 ", "de88 3704 0044 0532 0130 00 is not an IBAN"),
+        (" de88 3704 0044 0532 0130 00 ", "de88 3704 0044 0532 0130 00 is not a valid IBAN"),
     ],
 )
 def test_what_is_no_account_number(typed, why_not):

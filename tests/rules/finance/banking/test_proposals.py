@@ -177,9 +177,9 @@ def test_each_line_has_its_own_proposal():
 @pytest.mark.parametrize(
     ("minor", "parts", "score", "reason"),
     [
-        (390_00, ((1, 140_00), (2, 250_00)), 90, "for 2 members"),
-        (389_99, ((1, 389_99),), 50, "for 2 members, but the total is different"),
-        (390_01, ((1, 390_01),), 50, "for 2 members, but the total is different"),
+        (390_00, ((1, 140_00), (2, 250_00)), 90, "matches the total for the invoices of 2 members"),
+        (389_99, ((1, 389_99),), 50, "but the amount does not match their total"),
+        (390_01, ((1, 390_01),), 50, "but the amount does not match their total"),
     ],
 )
 def test_one_transfer_for_several_members_is_split_only_when_exact(minor, parts, score, reason):

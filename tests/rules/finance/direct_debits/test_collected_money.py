@@ -18,7 +18,7 @@ DEBITS = [
     Collected(13, BATCH, 3, "OOFF", DAY, 1, "2026-0103", 40),
 ]
 NEXT_BATCH = [replace(debit, id=debit.id + 10, message="DD2026-0002") for debit in DEBITS]
-NAMED = f"{BATCH}, which the description mentions"
+NAMED = f"{BATCH}, which is mentioned in the description"
 BY_SUM = f"{BATCH}, dated {shown(DAY)}"
 
 

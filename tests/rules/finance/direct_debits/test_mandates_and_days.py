@@ -25,7 +25,7 @@ def test_a_reference_that_banks_take(reference):
 
 @pytest.mark.parametrize("reference", ["", "M" * 36, "/M1", "M1/", "M//1", "M 1", "M_1", "Ü1", "M1\n"])
 def test_a_reference_that_banks_refuse(reference):
-    assert says(refusal(check_mandate, reference, TODAY, TODAY), "up to 35 unaccented letters")
+    assert says(refusal(check_mandate, reference, TODAY, TODAY), "up to 35 characters. Use only unaccented letters")
 
 
 @pytest.mark.parametrize(

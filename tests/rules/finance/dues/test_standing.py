@@ -149,7 +149,7 @@ def test_small_rules(rule, arguments, expected):
         ("reduction", 1, 1, 1, "either a percentage or an amount"),
         ("zero", 1, 0, 1, "cannot have a percentage"),
         ("hold", 0, 1, 1, "cannot have a percentage"),
-        ("hold", 0, 0, -1, "must end after"),
+        ("hold", 0, 0, -1, "end date must be after"),
         ("write_off", 0, 1, 0, ""),
     ],
 )
@@ -159,7 +159,14 @@ def test_what_a_relief_may_be(kind, percent, minor, days, words):
 
 @pytest.mark.parametrize(
     ("parts", "start", "words"),
-    [(1, 0, "2 to 12"), (2, 0, ""), (12, 60, ""), (13, 0, "2 to 12"), (2, -1, "60 days"), (2, 61, "60 days")],
+    [
+        (1, 0, "between 2 and 12"),
+        (2, 0, ""),
+        (12, 60, ""),
+        (13, 0, "between 2 and 12"),
+        (2, -1, "60 days"),
+        (2, 61, "60 days"),
+    ],
 )
 def test_what_a_plan_may_be(parts, start, words):
     assert says(refusal(reliefs.check_plan, parts, day(start), TODAY), words)

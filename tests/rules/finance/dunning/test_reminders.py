@@ -42,7 +42,7 @@ def late(days, minor=100_00, sent=0, sent_ago=None):
             f"on {shown(ago(13))}. The next can be sent from {shown(ago(-1))}.",
         ),
         ([late(44, sent=1, sent_ago=4)], {}, 0, 0, f"Next reminder on {shown(ago(-10))}."),
-        ([late(99, sent=2, sent_ago=30)], {}, 0, 0, f"last reminder was sent on {shown(ago(30))}."),
+        ([late(99, sent=2, sent_ago=30)], {}, 0, 0, f"final reminder was sent on {shown(ago(30))}."),
         ([late(99, sent=2, sent_ago=30), late(15)], {}, 1, 0, ""),
         ([late(99, sent=2, sent_ago=30), late(14)], {}, 0, 0, f"on {shown(ago(-1))}."),
     ],
@@ -50,7 +50,7 @@ def late(days, minor=100_00, sent=0, sent_ago=None):
 def test_the_next_step(parts, exceptions, level, fee, why_not):
     case = Case(1, "M1", "Clinic", tuple(parts), **exceptions)
     step = decide_step(case, TERMS, TODAY, "EUR")
-    assert (step.case, step.level, step.fee_minor, step.ended) == (case, level, fee, "last reminder" in why_not)
+    assert (step.case, step.level, step.fee_minor, step.ended) == (case, level, fee, "final reminder" in why_not)
     assert says(step.why_not, why_not)
     if level:
         assert step.parts == ((parts[-1], level),)
@@ -60,7 +60,7 @@ def test_the_next_step(parts, exceptions, level, fee, why_not):
     ("accounts", "waiting", "bank_days", "words"),
     [
         ([("Main", ago(5))], 0, 5, ""),
-        ([("Main", ago(6))], 0, 5, f"Main after {shown(ago(6))}. Import its statements up to {shown(ago(5))}"),
+        ([("Main", ago(6))], 0, 5, f"Main after {shown(ago(6))}. Import the statements up to {shown(ago(5))}"),
         ([("Main", ago(6)), ("Second", None)], 0, 5, f"statements for Second. Import statements up to {shown(ago(5))}"),
         ([], 0, 5, ""),
         ([], 0, None, ""),
@@ -82,9 +82,10 @@ def test_the_bank_is_known_as_far_as_its_oldest_account(days, known):
     [
         ([1], {"bank_days": None, "gap_days": 0}, ""),
         ([1, 2, 3, 4, 1000], {}, ""),
-        ([], {}, "1 to 5"),
-        ([1, 2, 3, 4, 5, 6], {}, "1 to 5"),
-        *[(days, {}, "later than") for days in ([0, 5], [5, 5], [6, 5], [1, 2, 1001])],
+        ([], {}, "between 1 and 5"),
+        ([1, 2, 3, 4, 5, 6], {}, "between 1 and 5"),
+        *[(days, {}, "start later than the one before") for days in ([5, 5], [6, 5])],
+        *[(days, {}, "between 1 and 1000 days") for days in ([0, 5], [1, 2, 1001])],
         *[([1], {name: -1}, "cannot be negative") for name in ("tolerance_minor", "gap_days", "bank_days")],
     ],
 )
@@ -106,7 +107,7 @@ def test_levels_are_stored_and_read_back():
         ("{amount}", "To {member}", ""),
         (" ", "Text", "subject and a message"),
         ("Subject", " ", "subject and a message"),
-        ("{sum}", "{total}", "{sum} is not a placeholder. Use {member}, {amount}, "),
+        ("{sum}", "{total}", "{sum} is not a valid placeholder. Use one of these: {member}, {amount}, "),
     ],
 )
 def test_own_texts(subject, body, words):
@@ -132,4 +133,4 @@ def test_placeholders_and_languages():
     assert texts.text_of("{member} {other}", {"member": "Clinic"}) == "Clinic {other}"
     assert [texts.find_language(code) for code in (" PT ", "pt-BR", "fi", "??")] == ["pt_PT", "pt_PT", "fi", ""]
     assert texts.check_language("pt") == "pt_PT"
-    assert says(refusal(texts.check_language, "zz"), "zz is not a language code")
+    assert says(refusal(texts.check_language, "zz"), "zz is not a valid language code")

@@ -32,7 +32,7 @@ HARMLESS = [ClosingPoint("B.", holds=False), ClosingPoint("C.", holds=True, bloc
         (
             entries.check_balanced,
             ([Leg("1", 1, fund="grant"), Leg("2", -1)], "EUR"),
-            f"In fund dues they differ by {CENT}. To transfer between funds, post to account 1900",
+            f"In fund dues they differ by {CENT}. To transfer money between two funds, post to account 1900",
         ),
         (entries.check_by_hand, ([Leg("1000", 1)],), ""),
         (entries.check_by_hand, ([Leg("2100", 1), Leg("1100", -1)],), "account 1100"),
@@ -46,8 +46,8 @@ HARMLESS = [ClosingPoint("B.", holds=False), ClosingPoint("C.", holds=True, bloc
         (chart.check_code, ("A" * 12,), ""),
         (chart.check_code, ("A" * 13,), "up to 12"),
         (chart.check_name, ("a" * 80,), ""),
-        (chart.check_name, ("a" * 81,), "at most 80"),
-        (chart.check_name, (" ",), "at most 80"),
+        (chart.check_name, ("a" * 81,), "80 characters or fewer"),
+        (chart.check_name, (" ",), "80 characters or fewer"),
     ],
 )
 def test_refusals(check, arguments, words):

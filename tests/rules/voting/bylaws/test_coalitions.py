@@ -72,7 +72,10 @@ QUORUM_ONLY = "Abstentions count only towards the quorum."
         (
             RULES["heads"],
             EIGHT,
-            "Abstentions count only towards the quorum: if 2 abstain, 4 of the other 6 are enough.",
+            (
+                "Abstentions count only towards the quorum. If 2 abstain, it is enough for 4 of the other 6 to vote in "
+                "favour."
+            ),
         ),
         (RULES["heads"], EIGHT[:3], QUORUM_ONLY),
         (RULES["weight"], EIGHT, QUORUM_ONLY),
@@ -80,7 +83,7 @@ QUORUM_ONLY = "Abstentions count only towards the quorum."
         (Rule((HEADS,), colleges=Colleges(1)), EIGHT, QUORUM_ONLY),
         (Rule((replace(HEADS, within="college:I"),)), EIGHT, QUORUM_ONLY),
         (Rule((replace(HEADS, base="present"),)), EIGHT, "An abstention has the same effect as a vote against."),
-        (RULES["heads"], EIGHT, "If everybody votes for or against, at least 5 of 8 members must vote for it."),
+        (RULES["heads"], EIGHT, "If everybody votes and nobody abstains, at least 5 of 8 members must vote in favour."),
         (
             Rule((HEADS,), colleges=Colleges(1)),
             EIGHT,
@@ -89,7 +92,7 @@ QUORUM_ONLY = "Abstentions count only towards the quorum."
         (
             RULES["weight"],
             [Voice("I", None, 3), Voice(None, None, 1), Voice(None, None, 1)],
-            "The smallest group that can adopt it: 0 of 2 without a college and 1 of 1 in college I.",
+            "Smallest group that can pass a motion: 0 of 2 outside the colleges and 1 of 1 in college I.",
         ),
     ],
 )

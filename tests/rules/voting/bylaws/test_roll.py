@@ -125,8 +125,8 @@ def test_no_member_is_above_its_cap(cap, weight, expected):
 def test_the_number_of_a_resolution():
     assert roll.check_resolution("M1", " R  7 ", "R 6") == "R 7"
     assert roll.check_resolution("M1", " ", "x" * 100) == "x" * 100
-    assert says(refusal(roll.check_resolution, "M1", "x" * 101, ""), "M1 votes by a resolution…100")
-    assert says(refusal(roll.check_resolution, "M1", "", ""), "M1 votes by a resolution")
+    assert says(refusal(roll.check_resolution, "M1", "x" * 101, ""), "M1 needs a resolution…100")
+    assert says(refusal(roll.check_resolution, "M1", "", ""), "M1 needs a resolution")
 
 
 @pytest.mark.parametrize(
@@ -153,7 +153,12 @@ APART = "Under this rule, colleges are counted separately"
     ("other", "rule", "election", "expected"),
     [
         (HILL, PLAIN, False, ""),
-        (replace(HILL, weight=3), PLAIN, True, "In a secret vote…M1 has 1 and M2 has 3 votes. Choose a rule"),
+        (
+            replace(HILL, weight=3),
+            PLAIN,
+            True,
+            "In a secret vote…M1 and M2 have different numbers of votes (1 and 3). Choose a rule",
+        ),
         (replace(HILL, weight=3, recused=True), PLAIN, True, ""),
         (HILL, replace(PLAIN, tie="casting_vote"), False, "Under this rule, the chair's vote"),
         (HILL, replace(PLAIN, tie="casting_vote"), True, ""),
@@ -199,16 +204,16 @@ HOLIDAYS = {date(2026, 3, 10)}
     ("terms", "waited", "expected"),
     [
         (Terms(), None, ""),
-        (Terms(consultation_days=3), None, "The rule requires notice"),
+        (Terms(consultation_days=3), None, "The rule requires you to give notice"),
         (Terms(notice_days=3), 3, ""),
-        (Terms(notice_days=3), 2, "Notice was given on …2026…, 2 days ago. The rule requires 3 days."),
+        (Terms(notice_days=3), 2, "Notice was given only 2 days ago, on …2026…. The rule requires 3 days."),
         (Terms(notice_days=2, day_kind="working"), 5, ""),
-        (Terms(notice_days=2, day_kind="working"), 4, "Notice…1 working day ago. The rule requires 2 working days."),
+        (Terms(notice_days=2, day_kind="working"), 4, "Notice…1 working day ago…The rule requires 2 working days."),
         (Terms(consultation_days=3, day_kind="working"), 3, ""),
         (
             Terms(consultation_days=3),
             2,
-            "The text has been open for comments for 2 days, since …2026…. The rule requires 3 days.",
+            "The text has only been open for comments for 2 days (since …2026…). The rule requires 3 days.",
         ),
     ],
 )
@@ -223,8 +228,16 @@ def test_notice_and_consultation(terms, waited, expected):
     [
         (Terms(), 400, ""),
         (Terms(least_days=3, most_days=3), 3, ""),
-        (Terms(least_days=3), 2, "The rule requires this vote to be open for at least 3 days, not 2."),
-        (Terms(most_days=3), 4, "The rule allows this vote to be open for at most 3 days, not 4."),
+        (
+            Terms(least_days=3),
+            2,
+            "Under the rule, this vote must stay open for at least 3 days, but you have allowed only 2.",
+        ),
+        (
+            Terms(most_days=3),
+            4,
+            "Under the rule, this vote cannot stay open for more than 3 days, but you have allowed 4.",
+        ),
         (Terms(most_days=1, day_kind="working"), 4, ""),
     ],
 )

@@ -88,7 +88,9 @@ def majority(threshold, comparison="at_least", **more):
 def test_two_thirds_of_23_are_16():
     found = simulate(majority("2/3"), heads(23))
     assert (found.least, found.sure) == (16, 16)
-    assert found.sentences[0] == "If everybody votes for or against, at least 16 of 23 members must vote for it."
+    assert (
+        found.sentences[0] == "If everybody votes and nobody abstains, at least 16 of 23 members must vote in favour."
+    )
 
 
 def test_exactly_two_thirds_pass_at_least_and_exactly_half_fails_more_than():
@@ -100,7 +102,7 @@ def test_quorum_and_abstentions_are_said_in_figures():
     rule = majority("3/4", quorum=(Quorum(share=Fraction(2, 3)),))
     said = " ".join(simulate(rule, heads(23)).sentences)
     assert "Quorum: at least 16 of 23 members." in said
-    assert "if 5 abstain, 14 of the other 18 are enough." in said
+    assert "If 5 abstain, it is enough for 14 of the other 18 to vote in favour." in said
 
 
 @pytest.mark.parametrize(
@@ -123,7 +125,7 @@ def test_a_bound_college_needs_its_own():
     found = simulate(rule, [*heads(5), *heads(10, "II")])
     assert found.least == 8
     assert found.sure == 13  # the ten of college II and two of college I still fail
-    assert "The smallest group that can adopt it" in " ".join(found.sentences)
+    assert "Smallest group that can pass a motion" in " ".join(found.sentences)
 
 
 def test_a_motion_that_cannot_pass_is_said_to():

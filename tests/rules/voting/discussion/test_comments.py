@@ -92,7 +92,7 @@ def test_the_author_changes_a_comment_for_a_quarter_of_an_hour(actor, age, expec
         ("withdrawn", False, "Why?", "The discussion of this vote has ended."),
         ("open", True, " \n", "Enter your comment."),
         pytest.param("open", True, "x" * 10_000, "", id="longest"),
-        pytest.param("open", True, "x" * 10_001, "Shorten this to 10…000 characters.", id="too long"),
+        pytest.param("open", True, "x" * 10_001, "Shorten this to 10…000 characters or fewer.", id="too long"),
     ],
 )
 def test_a_comment_needs_words_and_a_running_discussion(state, announced, words, expected):

@@ -21,7 +21,7 @@ from tests.rules.voting.refusals import refusal, says
 COLLEGES = {"I", "II"}
 BOARD = ContestDraft(OptionKind.PERSONS, Method.APPROVAL, (OptionDraft("Marsh"), OptionDraft("Feld")), seats=2)
 PROJECTS = ContestDraft(OptionKind.PROJECTS, Method.EQUAL_SHARES, (OptionDraft("Fair", cost_minor=1),), budget_minor=1)
-CHANGE = "Change the vote, or choose another rule."
+CHANGE = "Edit the details of the vote, or choose another voting rule."
 
 
 def faults_of(draft):
@@ -62,24 +62,24 @@ def test_an_election_within_every_limit_can_be_prepared(changes):
     [
         ({"seats": 0}, "Enter a number of seats from 1 to 100."),
         ({"seats": 101}, "Enter a number of seats from 1 to 100."),
-        ({"method": Method.EQUAL_SHARES}, "The equal shares method is for projects"),
-        ({"method": Method.SCORE, "top": 0}, "Enter a highest score from 1 to 100."),
-        ({"method": Method.SCORE, "top": 101}, "Enter a highest score from 1 to 100."),
-        ({"most": 0}, "A ballot must allow at least one mark."),
-        ({"method": Method.PLURALITY, "most": 2}, "With plurality, voters can mark only one option."),
+        ({"method": Method.EQUAL_SHARES}, "The equal shares method can be used only to choose projects"),
+        ({"method": Method.SCORE, "top": 0}, "Enter a maximum score between 1 and 100."),
+        ({"method": Method.SCORE, "top": 101}, "Enter a maximum score between 1 and 100."),
+        ({"most": 0}, "Voters must be allowed to mark at least one option."),
+        ({"method": Method.PLURALITY, "most": 2}, "With plurality voting, voters can mark only one option."),
         ({"method": Method.IRV}, "This method fills only one seat. For 2 seats, choose"),
         (
             {"method": Method.SCORE, "reserved": {"I": 1}},
             "Seats can be reserved only with plurality or approval voting.",
         ),
         ({"reserved": {"I": -1}}, "The number of reserved seats cannot be negative."),
-        ({"reserved": {"I": 2, "II": 1}}, "3 seats are reserved, but the total is only 2."),
-        ({"reserved": {"IX": 1}}, "There is no college IX."),
-        ({"electorate": "IX"}, "There is no college IX."),
+        ({"reserved": {"I": 2, "II": 1}}, "You have reserved 3 seats, but the total number of seats is only 2."),
+        ({"reserved": {"IX": 1}}, "There is no college called IX."),
+        ({"electorate": "IX"}, "There is no college called IX."),
         ({"options": [OptionDraft("Marsh"), OptionDraft(" Marsh")]}, "Marsh has been entered twice."),
         ({"options": [OptionDraft("Marsh"), OptionDraft(" ")]}, "Option 2: enter a name."),
         ({"options": [OptionDraft("M" * 201)]}, "M" * 40 + "...: the name is longer than 200 characters."),
-        ({"options": [OptionDraft("Marsh", college="IX")]}, "Marsh: there is no college IX."),
+        ({"options": [OptionDraft("Marsh", college="IX")]}, "Marsh: there is no college called IX."),
         (
             {"options": [OptionDraft(f"Option {number}") for number in range(501)]},
             "A vote can have at most 500 options.",
@@ -115,7 +115,7 @@ def test_all_faults_are_named_at_once_and_empty_names_are_no_doubles():
         "Enter a number of seats from 1 to 100.",
         "Option 1: enter a name.",
         "Option 2: enter a name.",
-        "There is no college IX.",
+        "There is no college called IX.",
     ]
 
 

@@ -118,10 +118,10 @@ def test_the_proxies_of_a_past_meeting_stay_as_they_are(meeting, expected):
     [
         (0, [], "The rule for this vote does not allow proxies."),
         (1, [], ""),
-        (1, ["TAR"], "Ivo already holds a proxy for: TAR."),
+        (1, ["TAR"], "Ivo already holds a proxy for TAR."),
         (2, ["TAR"], ""),
-        (2, ["TAR", "VIC"], "Ivo already holds a proxy for: TAR…VIC."),
-        (1, ["TAR", "VIC"], "Ivo already holds a proxy for: TAR…VIC."),
+        (2, ["TAR", "VIC"], "Ivo already holds a proxy for TAR…VIC."),
+        (1, ["TAR", "VIC"], "Ivo already holds a proxy for TAR…VIC."),
     ],
 )
 def test_nobody_carries_more_than_the_rule_allows(cap, carried, expected):
@@ -152,8 +152,8 @@ def test_earlier_proxies_and_ballots_already_cast_come_first(lines, place, befor
         (True, False, "", ""),
         (True, True, "", "Tarrega cannot vote because of a conflict of interest"),
         (False, True, "It is suspended.", "Tarrega cannot vote because of a conflict of interest"),
-        (False, False, "It is suspended.", "Tarrega cannot vote here. It is suspended."),
-        (False, False, "", "Tarrega cannot vote here."),
+        (False, False, "It is suspended.", "Tarrega cannot take part in this vote. It is suspended."),
+        (False, False, "", "Tarrega cannot take part in this vote."),
     ],
 )
 def test_a_member_without_a_vote_has_none_to_give(entitled, recused, reason, expected):

@@ -49,7 +49,7 @@ def test_words_are_no_figures(text):
     [
         ("- Budget line L2, Fairs: own share USD 5.00", "Use EUR"),
         ("- Budget line L2, Fairs: turism EUR 5.00", "code turism"),
-        ("- Budget line L2, Fairs: own share EUR 20.000", "is not clear"),
+        ("- Budget line L2, Fairs: own share EUR 20.000", "is ambiguous"),
         ("- Budget line L2, Fairs: own share EUR 15,5", "cannot be read"),
         ("Budget line L2 is 40,000", "cannot be read"),
     ],
@@ -63,7 +63,7 @@ def test_a_line_gives_way_to_lines_alone():
     figures.check_line(CAMPAIGN, CAMPAIGN.replace("18,000.00", "20000") + f"\n\n{STANDARD}\n")
     figures.check_line(CAMPAIGN, "")
     figures.check_line("Any words.", "Other words.")
-    with pytest.raises(InputError, match="Change only the amounts"):
+    with pytest.raises(InputError, match="only change the amounts"):
         figures.check_line(CAMPAIGN, "Line L2 is EUR 40,000, of which Tourism 20,000.")
 
 

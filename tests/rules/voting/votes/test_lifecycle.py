@@ -169,7 +169,7 @@ def test_deputies_rank_between_the_delegate_and_a_proxy(actor, rank):
         (2, 1, True, ""),
         (2, 2, False, "Another deputy has already voted"),
         (1, FIRST, False, "Your voting representative has already voted"),
-        (PROXY, 1, False, "The member has voted directly"),
+        (PROXY, 1, False, "The member has cast its own vote"),
     ],
 )
 def test_whose_ballot_may_be_replaced(own, standing, same_person, expected):
@@ -201,7 +201,7 @@ def test_the_checks_before_every_ballot(change, passes):
     row = SimpleNamespace(**dict.fromkeys(names) | change)
     words = refusal(casting.check_gates, representative(Role.ALTERNATE), row, OPENS)
     assert (words == "") is passes
-    assert words.startswith("You also represent somebody") is bool(row.bound)
+    assert ("you also represent somebody" in words) is bool(row.bound)
     assert (words == casting.AWAY) is bool(row.away)
 
 

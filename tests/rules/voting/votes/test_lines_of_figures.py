@@ -51,7 +51,7 @@ def test_the_words_end_where_the_figures_begin():
         ("nothing", "This line cannot be read: - Budget line L2"),
         ("health EUR 1.00", "No department has the code health. The codes are: tourism."),
         ("own share USD 1.00", "Use EUR for amounts, not USD."),
-        ("own share EUR 20.000", "20.000 is not clear. Write amounts like EUR 20,000.00."),
+        ("own share EUR 20.000", "The amount 20.000 is ambiguous. Use the format EUR 20,000.00."),
     ],
 )
 def test_a_line_is_never_guessed_at(shares, expected):
@@ -64,7 +64,7 @@ def test_a_line_is_never_guessed_at(shares, expected):
         ("Words.", "Other words.", ""),
         (BUDGET, "", ""),
         (BUDGET, f"{STANDARD}\n\n{BUDGET}", ""),
-        (BUDGET, f"{BUDGET}\nWords.", f"Change only the amounts in this line: {BUDGET}"),
+        (BUDGET, f"{BUDGET}\nWords.", f"You can only change the amounts in this line: {BUDGET}"),
     ],
 )
 def test_figures_are_replaced_only_by_figures(old, new, expected):

@@ -66,9 +66,9 @@ def test_entering_an_act(change, expected):
     [
         ({}, ""),
         ({"own": True}, "Enter the number of the later decision"),
-        ({"takes_effect": False}, "The later decision was never in force"),
-        ({"annulled": True}, "The later decision was never in force"),
-        ({"earlier": True}, "That decision is older than this one"),
+        ({"takes_effect": False}, "The decision you entered was never in force"),
+        ({"annulled": True}, "The decision you entered was never in force"),
+        ({"earlier": True}, "The decision you entered is older than this one"),
     ],
 )
 def test_which_decision_can_replace_another(change, expected):

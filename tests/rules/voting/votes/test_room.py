@@ -32,8 +32,13 @@ def test_the_second_call_begins_after_its_minutes(after, waited, is_second):
     [
         (Terms(), "hands", True, ""),
         (Terms(), "paper", False, ""),
-        (Terms(), "paper", True, "In Govern, a motion must be voted on by a show of hands"),
-        (Terms(least_days=3), "hands", True, "The rule requires this vote to be open for at least 3 days…own page."),
+        (Terms(), "paper", True, "In Govern, people must vote on a motion by show of hands"),
+        (
+            Terms(least_days=3),
+            "hands",
+            True,
+            "The rule requires this vote…at least 3 days…page to open it.",
+        ),
         (SECRET, "phones", True, ""),
         (SECRET, "hands", True, "This vote is secret"),
         (SECRET, "paper", False, ""),
@@ -66,9 +71,9 @@ def test_hands_are_counted_without_names_only_where_all_are_alike(rule, counting
         ((3, 2, 1), ""),
         ((6, 0, 0), ""),
         ((3, 2, 0), "You counted 5, but the number of eligible voters in the room is 6…correct the attendance list."),
-        ((-1, 7, 0), "Enter numbers of 0 or more"),
-        ((7, -1, 0), "Enter numbers of 0 or more"),
-        ((7, 0, -1), "Enter numbers of 0 or more"),
+        ((-1, 7, 0), "Each number must be 0 or more"),
+        ((7, -1, 0), "Each number must be 0 or more"),
+        ((7, 0, -1), "Each number must be 0 or more"),
     ],
 )
 def test_the_numbers_are_those_of_the_people_in_the_room(numbers, expected):
