@@ -69,6 +69,13 @@ def test_after_an_outage_nobody_is_called_to_a_closed_vote_and_the_result_says_s
     assert not db.session.scalars(select(Mail.id).where(Mail.text.contains("/ballot-link/"))).all()
 
 
+def test_nobody_is_said_to_be_missed_in_the_first_moments_of_a_vote(cluster, vote_id):
+    assert not has(cluster.secretary.client().get(f"/votes/{vote_id}"), "reach")
+    with on(1, 12):
+        warning = text_in(cluster.secretary.client().get(f"/votes/{vote_id}"), "reach")
+    assert "has not been emailed to 12 voters yet" in warning
+
+
 @pytest.mark.parametrize("lost", [NoticeParty, Mail])
 def test_a_missing_record_does_not_read_as_never_told(cluster, vote_id, lost):
     work()

@@ -1,7 +1,7 @@
 """Whom the notice of an online vote and its call have reached, and when."""
 
 from collections.abc import Mapping, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 from typing import NamedTuple
 
@@ -22,6 +22,8 @@ from govern.voting.votes.rules.lifecycle import VoteState, state_of
 from govern.voting.votes.rules.reminders import is_late_call
 
 CALL_TOPIC = "vote-call:"
+TIME_TO_CALL = timedelta(minutes=5)
+"""The invitations to vote are written in the background, so none exists in the first moments of a vote."""
 
 
 class VoteReach(NamedTuple):
@@ -62,7 +64,11 @@ def reach_of_vote(vote: Vote) -> VoteReach:
     now = clock.now()
     is_late = partial(is_late_call, vote.opens_at, vote.closes_at)
     is_over = state_of(vote, now) is not VoteState.OPEN
-    return VoteReach(notice, judge_reach(tellings[call_topic(vote.id)], is_late, now=now, is_final=is_over))
+    calls = tellings[call_topic(vote.id)]
+    has_just_opened = not is_over and now - vote.opens_at < TIME_TO_CALL
+    if has_just_opened and not any(call.mails for call in calls):
+        return VoteReach(notice, Reach())
+    return VoteReach(notice, judge_reach(calls, is_late, now=now, is_final=is_over))
 
 
 def _judge_notice(vote: Vote, tellings: Sequence[Telling]) -> Reach:
