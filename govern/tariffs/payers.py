@@ -137,7 +137,7 @@ class Facts:
             values = {"text": repr(text), "units": self.unit(key).plural, "year": self.year, "remedy": WHERE_WRONG}
             raise InputError(
                 _(
-                    "The number of %(units)s for %(year)s is ambiguous: %(text)s could be read in two ways. %(remedy)s",
+                    "The figure for %(units)s in %(year)s is ambiguous: %(text)s could be read in two ways. %(remedy)s",
                     **values,
                 )
             )
