@@ -105,14 +105,14 @@ def test_a_draft_that_breaks_a_limit_is_kept_and_refused_with_its_figures_until_
     sent = sent_back(client, asked, propose="1", **lowering(asked))
     assert sent.location.startswith("/votes/1/opening?closes_on=")
     page = client.get("/votes/1")
-    assert "164,000.00 93,000.00 56.71 28,000.00 17.07 43,000.00 26.22 43.29 50" in " ".join(
+    assert "164,000.00 93,000.00 56.71 28,000.00 17.07 43,000.00 26.22 43.29 7 50" in " ".join(
         figures_in(page, "proposal")
     )
     assert re.search(r"Health : EUR 28,000.00 .* Tourism : EUR 43,000.00", seen(page))
     assert (page.text.count("Line L2"), "Budget line L2," in page.text) == (1, False)
     first, second = list_versions_of(find_draft(2027))
     assert "own share EUR 15,000.00; tourism EUR 45,000.00; kind of cost promotion" in first.text
-    assert "rejected. Department of Tourism: 75 % of line L2" in second.reason
+    assert "rejected. Share paid by Department of Tourism: 75 % of line L2" in second.reason
 
 
 def test_a_budget_of_one_line_is_held_to_the_limit_on_all_lines(house):

@@ -181,7 +181,7 @@ def test_shares_are_not_saved_until_the_row_of_their_grant_is_named(house, clien
     assert gap_of(saved) == 110 - 140
     assert (sent_back(client, saved).status_code, find_draft(2027).text) == (303, text)
     with_new_row = MultiDict([*form_of(saved).form_values(), ("source", "Care fund"), ("income", "140")])
-    assert "Department of Health: which row" in refusal(client.post(DRAFT, data=with_new_row))
+    assert "the grant from Department of Health?" in refusal(client.post(DRAFT, data=with_new_row))
 
 
 def test_an_amendment_neither_loses_a_row_of_income_nor_adds_a_payer_unnoticed(house, client):

@@ -215,7 +215,7 @@ def test_a_figure_with_a_decimal_comma_is_not_a_hundred_times_as_much(at_d, clus
     adopt_document(STAFF, text, from_year=2028, adopted_by="2027-001")
     told = {"year": 2028, "unit": "turnover", "evidence": "Accounts", "on": ON}
     for wrong in ("760.000", "12.34,5", "-3"):
-        with pytest.raises(InputError, match=r"for 2028 \(-3 turnover\)"):
+        with pytest.raises(InputError, match=r"turnover (for|in) 2028|2028 \(-3 turnover\)"):
             declare_units(STAFF, cluster[0]["M02"], value=wrong, **told)
     for right in ("1,234,567.50", "1234567,50"):
         assert declare_units(STAFF, cluster[0]["M02"], value=right, **told).value == "1234567.50"

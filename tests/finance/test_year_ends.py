@@ -92,8 +92,9 @@ def test_pages_and_files_show_the_year(app, books):
     assert "No entries were posted" in client.get("/ledger/balance-sheet?on=2020-12-31").text
     first = client.get("/ledger/").text
     assert "Results from previous years" in first
-    assert "Income 2026 EUR 300.00 Expenditure 2026 EUR 50.00 Result EUR 250.00 Bank and cash EUR 1,600.00" in words(
-        first
+    assert (
+        "Income in 2026 EUR 300.00 Expenditure in 2026 EUR 50.00 Result EUR 250.00 Bank and cash EUR 1,600.00"
+        in words(first)
     )
     rows = list(csv.DictReader(io.StringIO(client.get("/ledger/exports/trial").data.decode("utf-8-sig"))))
     grants = next(row for row in rows if row["account"] == "4200")

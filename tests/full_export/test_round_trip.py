@@ -98,7 +98,7 @@ def test_the_demo_moves_into_a_new_cluster(demo_app, sqlite_template, tmp_path):
         assert faults_of_check() == []
         with pdfs_as_html():
             again = export(secretary)
-    assert b"Deferred debts are imported as due" in files["index.html"]
+    assert b"deferred debts as due" in files["index.html"]
     assert b'id="faults"' not in again["index.html"]
     assert b"no longer shows" not in again["index.html"]
     assert len([path for path in again if path.startswith("decisions/")]) == len(before["decisions"])

@@ -201,7 +201,7 @@ def test_a_paper_in_the_box_counts_when_its_voter_leaves_during_the_count(hall):
     hall.adopt_by_hands(hall.press(hall.block(4), "Put to the vote"))
     minutes = lxml.html.fromstring(hall.get("~/minutes").text)
     assert "7 of the 9" in minutes.get_element_by_id(f"procedure-{hall.election}").text
-    assert "6 of 9" in minutes.get_element_by_id(f"procedure-{hall.motion}").text
+    assert "6 of the 9" in minutes.get_element_by_id(f"procedure-{hall.motion}").text
 
 
 def test_an_amendment_sent_in_beforehand_is_minuted_with_its_day(hall):

@@ -149,7 +149,7 @@ def test_a_winner_from_outside_counts_once_he_is_on_the_list(app, sitting):
         minutes = lxml.html.fromstring(secretary.get(f"/meetings/{sitting.id}/minutes").text)
     said = " ".join(minutes.get_element_by_id("handovers").text_content().split())
     assert said.startswith(
-        "Bo ceased to be a member of this body during the meeting. Abe took over the “Treasurer” seat"
+        "Bo ceased to be a member of this body during the meeting. Abe took over the “Treasurer (Member M01)” seat"
     )
     assert "Guests" not in minutes.text_content()
 

@@ -86,7 +86,7 @@ def test_faulty_rows_are_named_and_left_out_only_on_request(secretary):
     address = upload(secretary, "tasks", "Task,Owner,Due\nCall,Nobody,2027-03-04\nAsk,V01,soon\nGo,V01,2027-03-04\n")
     faults = pages.text_in(secretary.get(address), "faults")
     assert "2 Owner Govern cannot tell which member" in faults
-    assert "3 Due 'soon' is not a date" in faults
+    assert "3 Due 'soon' is not a valid date" in faults
     assert "2 rows have errors" in pages.refusal(secretary.post(address))
     secretary.post(address, data={"skip_faulty": "y"})
     assert [task.title for task in stored(Task)] == ["Go"]

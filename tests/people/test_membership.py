@@ -243,7 +243,7 @@ def test_a_resignation_below_the_minimum_alerts_the_board_and_shows_the_liaison(
     mails = db.session.scalars(select(Mail.subject).where(Mail.key.startswith("composition:"))).all()
     assert mails == ["Minimum membership not met: Recovery places with a nursing licence"] * 3
     item = db.session.scalar(select(AgendaItem).where(AgendaItem.meeting_id == places["meeting"]))
-    assert item.title == "Composition: Recovery places with a nursing licence"
+    assert item.title == "Composition of the cluster: Recovery places with a nursing licence"
     assert "Minimum membership requirement not met since Fri 20 Nov 2026" in item.purpose
     assert "Villa Quieta" in item.purpose
     liaison = app.test_client().as_user(places["liaison"], "liaison:1")

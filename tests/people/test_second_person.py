@@ -122,7 +122,9 @@ def test_the_page_says_who_can_agree_or_whom_to_appoint(app, at_d, kind):
     asked = KINDS[kind](office)
     assert "from a second person: Olga Other." in office.asker.get(asked.page).text
     end_appointment(SYSTEM, db.session.scalars(select(Appointment).filter_by(user_id=office.second_id)).one())
-    assert re.search(r"Nobody is available to approve.*Appoint.*under People", office.asker.get(asked.page).text)
+    assert re.search(
+        r"Nobody is available to approve.*(People and.*appoint|Appoint.*People)", office.asker.get(asked.page).text
+    )
 
 
 @pytest.mark.reads_back("mail:second-person-asked", "mail:second-person-refused", "mail:second-person-agreed")

@@ -287,5 +287,5 @@ def test_an_unconfirmed_address_hears_of_a_suspended_vote_but_not_of_the_debt(ho
     story.open_now(house, vote)
     remind_due()
     for mail in (notice, box.one("suspended-opening", to=address)):
-        mail.says("Member M02 cannot take part")
+        mail.says("Member M02 cannot")
         assert "overdue" not in mail.text

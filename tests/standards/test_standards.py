@@ -180,7 +180,7 @@ def test_whoever_acts_for_a_member_is_led_to_its_seat_in_the_committee(demo_app)
     ("first", "told"),
     [
         ({"from_on": date(2027, 3, 1)}, ", in force from Mon 1 Mar 2027"),
-        ({"months": 6}, "to come into force after 6 months"),
+        ({"months": 6}, ", to come into force after 6 months"),
         ({}, ""),
     ],
 )

@@ -78,7 +78,7 @@ def test_it_takes_both_and_stays_visible(house):
     box.one("second-person-asked", to=house.users["chair"].email).says("Ada Keller", fault, REASON)
 
     assert answer(house.chair).status_code == 303
-    box.one("system-findings-answered", to=house.users["auditor"].email).says("Clara Stein", "has agreed", fault)
+    box.one("system-findings-answered", to=house.users["auditor"].email).says("Clara Stein", "has accepted", fault)
     work()
     assert (find_last_check().faults, list_alarms()) == ([], [])
     shown = text_in(house.auditor.get(SYSTEM), "accepted")

@@ -96,7 +96,7 @@ def test_everything_that_a_new_goal_lacks_is_said_at_once(app, world):
     page = app.test_client().as_user(world["staff"].user_id, "staff").post("/tasks/goals/new", data={})
     said = (
         "Goal: fill in this field",
-        "Measured by: fill in this field",
+        "How it is measured: fill in this field",
         "Due: fill in this field",
         "Owner: choose",
         "Assessor: choose",

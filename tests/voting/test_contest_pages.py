@@ -103,7 +103,7 @@ def test_a_ballot_is_looked_back_at_before_it_is_cast(lite_app, house):
     page = client.get(f"/votes/{vote_id}").text
     assert page.count("<select") >= 3
     slip = client.post(f"/votes/{vote_id}/marks/check", data={"rank-1": "1", "rank-2": "1"})
-    assert re.search("Elena Marsh .* Jonas Feld .* 1", refusal(slip))
+    assert re.search("Elena Marsh .* Jonas Feld .*1", refusal(slip))
     assert '<option value="1" selected>' in slip.text
     back = client.post(f"/votes/{vote_id}/marks/check", data={"rank-1": "2", "rank-2": "1", "rank-3": ""})
     said = re.findall(r"<li><bdi>([^<]+)</bdi></li>", back.text)

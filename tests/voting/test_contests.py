@@ -87,7 +87,7 @@ def test_an_unfilled_reserved_seat_is_vacant_and_never_filled_from_another_colle
 
 def test_only_the_college_votes_and_the_others_are_told_why(house):
     vote = material.opened(house, material.board_election(house))
-    with pytest.raises(NotAllowedError, match="Voting is limited to members of college II"):
+    with pytest.raises(NotAllowedError, match="Only members of college II vote"):
         mark(house, vote, "M01", MARSH)
     assert turnout_of(vote).heads_entitled == len(material.COLLEGE_II)
 

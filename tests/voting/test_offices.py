@@ -54,7 +54,7 @@ def test_officers_elected_one_by_one_get_their_own_offices(board):
     assert chair.role is Role.CHAIR
     assert is_elected_term(chair)
     assert appointment_text(chair) == "Board (chair)"
-    assert "Office to be filled: Treasurer (Board)." in loads(find_certificate(decision.id).document)["sentences"]
+    assert "Office to fill: Treasurer (Board)." in loads(find_certificate(decision.id).document)["sentences"]
 
 
 def test_an_election_goes_by_the_kind_of_a_seat_and_not_by_its_name(board):

@@ -331,7 +331,7 @@ def test_a_secret_ballot_is_sealed_for_the_member_and_says_nothing_of_its_proxy(
         cast_by_proxy(house.delegate("M02"), vote.id, first, YES)
     # Final is what the member cast, not what was cast for it.
     secret.cast(house, vote, "M01", "yes")
-    with pytest.raises(RuleBrokenError, match="does not allow it to be changed"):
+    with pytest.raises(RuleBrokenError, match="does not allow changes"):
         secret.cast(house, vote, "M01", "no")
     receipt, code = find_own_receipt(house.delegate("M03"), vote.id)
     assert (receipt.rank, code) == (PROXY, "M03")

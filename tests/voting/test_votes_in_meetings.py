@@ -107,7 +107,7 @@ def test_whoever_is_present_without_voting_is_shown_in_the_base(room):
     rule = replace(rule, criteria=(replace(rule.criteria[0], base="present"),))
     stored["criteria"][0]["base"] = "2"
     glance = glance_at(rule, stored)
-    assert "50% of the votes present" in glance.headline
+    assert "50% of the votes represented" in glance.headline
     assert [number for _kind, _word, number in glance.bars[0].parts] == [1, 0, 0, 1]
 
 

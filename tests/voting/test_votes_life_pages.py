@@ -183,7 +183,7 @@ def test_an_election_is_certified_and_annulled_as_a_motion_is(lite_app):
     with clock.frozen_at(closes_at):
         assert f'href="{address}/certification"' in staff.get(address).text
         page = staff.get(f"{address}/certification").text
-        assert "Elena Marsh, Ruta Vale: 3 marks" in page
+        assert "Elena Marsh, Ruta Vale: elected with 3 marks" in page
         (seen,) = re.findall(r'name="seen" value="(\w+)"', page)
         assert staff.post(f"{address}/declare", data={"seen": seen}).status_code == 303
         page = chair.get(address).text

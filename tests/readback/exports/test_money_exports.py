@@ -102,7 +102,7 @@ def test_the_reports_of_the_books(staff):
     assert columns(sheets.pop("cash"), "account", "amount", "currency") == [("1000", "1600.00", "EUR")]
     assert columns(sheets.pop("account"), "booked on", "text", "debit", "credit") == [
         ("2026-11-20", "Write-off: 2026-0002", "1560.00", "0.00"),
-        ("2026-11-20", "Recovered after write-off: 2026-0002", "0.00", "600.00"),
+        ("2026-11-20", "Recovery: 2026-0002", "0.00", "600.00"),
     ]
     journal = columns(sheets.pop("journal"), "booked on", "source", "account", "member", "debit", "credit")
     assert [line for line in journal if line[0] == "2026-03-02"] == [

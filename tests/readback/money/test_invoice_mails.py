@@ -242,7 +242,7 @@ def test_a_reminder_asks_for_what_is_late_when_it_leaves(go_to):
     aurora.pays(400_00)
     mail = Mailbox().one("dunning")
     assert (mail.subject, mail.facts["Amount"]) == ("Still EUR 500.00", "EUR 500.00")
-    mail.says(f"Pay EUR 500.00 to {ACCOUNT} by Fri 29 May 2026.", "written on Wed 15 Apr 2026 for EUR 900.00")
+    mail.says(f"Pay EUR 500.00 to {ACCOUNT} by Fri 29 May 2026.", "prepared on Wed 15 Apr 2026 for EUR 900.00")
 
 
 def test_a_reminder_without_a_fee_attaches_the_oldest_late_bill_that_was_issued_here(go_to):
