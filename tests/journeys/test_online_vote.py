@@ -126,7 +126,7 @@ def test_an_outage_a_typo_low_turnout_an_extension_a_late_link_and_an_early_end(
     with on(16):
         vote_by_link(lite_app, calls[-1], vote_id, "no")
         others = [mail for mail in provider.arrivals() if mail.subject != receipt.subject]
-        assert summary(others) == {("Vote will close early", "Thu 17 Dec 2026, 10:00"): 13}
+        assert summary(others) == {("Vote will close", "Thu 17 Dec 2026, 10:00"): 13}
     with on(17):
         results = provider.arrivals()
         readers = [*delegates, secretary, cluster.chair, cluster.auditor, cluster.liaison]

@@ -20,7 +20,7 @@ from tests.support.moving_in import bring_in, faults_of_check, mails_after_work,
 from tests.support.pages import leads_to, refusal, text_in
 from tests.support.paper import enter, press, record, undo
 
-MARK = "Recorded result (votes counted outside Govern)"
+MARK = "Recorded (votes counted outside Govern)"
 PAGE = "/decisions/7~2019"
 
 

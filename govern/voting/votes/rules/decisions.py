@@ -14,7 +14,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 
-NOT_COUNTED = _("Recorded result (votes counted outside Govern)")
+NOT_COUNTED = _("Recorded (votes counted outside Govern)")
 """The mark of a decision that was taken outside Govern, wherever it is shown."""
 ONLY_ADVICE = _("The result is advisory and not binding.")
 SERIES = "decision"
