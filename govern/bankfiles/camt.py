@@ -327,7 +327,7 @@ def _check_totals(draft: Draft, node: Node) -> None:
         if stated_count and stated_count != str(len(amounts)):
             draft.warn(
                 _(
-                    "%(place)s: the bank reports %(value)s entries, but %(value2)s were read.",
+                    "%(place)s: the bank gives the number of entries as %(value)s, but the file has %(value2)s.",
                     place=total.place,
                     value=stated_count[:20],
                     value2=len(amounts),

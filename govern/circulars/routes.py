@@ -122,9 +122,10 @@ def _address_like(form: CircularForm, earlier: Circular) -> None:
 def _tell_who_is_reached(sent: Circular) -> None:
     flash_message(_("The message is being sent."))
     recipients = queries.list_recipients(sent)
-    if uninvited := ", ".join(person.name for person in recipients.people.uninvited):
+    if uninvited := [person.name for person in recipients.people.uninvited]:
+        names = formats.current().value(uninvited)
         flash_message(
-            _("These people have not been invited yet, so they will not get an email: %(names)s.", names=uninvited),
+            _("%(names)s will not get an email, because they have not been invited yet.", names=names),
             kind="warn",
         )
     if unreached := recipients.unreached:

@@ -281,7 +281,9 @@ class _Parser:
         # "if" takes pairs of a condition and a value, and then the value for all other cases.
         lacks_otherwise = name == "if" and len(parts) % 2 == 0
         if not least <= len(parts) <= most or lacks_otherwise:
-            raise FormulaError(_("%(name)s cannot take %(count)s arguments", name=name, count=len(parts)), token.at)
+            raise FormulaError(
+                _("%(name)s has the wrong number of arguments (%(count)s)", name=name, count=len(parts)), token.at
+            )
         return self.node("call", token.at, name, parts)
 
     def listed(self) -> tuple[Node, ...]:

@@ -131,6 +131,7 @@ def test_one_changed_amount_holds_back_all_and_a_stale_bill_loses_its_tick(hotel
     db.session.commit()
     one = press(office, listed, invoice=[1, 2], received_on="2026-03-12")
     assert (paid(), shown_values(one).getlist("invoice")) == ([(1, 40)], ["2"])
+    assert "has not been marked as paid. The amount due has changed" in flashed(one, "warn")
 
 
 def test_last_months_date_does_not_pay_this_month_for_who_had_paid_the_last(hotels, go_to):

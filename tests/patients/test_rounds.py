@@ -100,7 +100,7 @@ def test_an_answer_is_checked_corrected_and_taken_back(house):
     assert "In 2024: 100" in clinic.get("/patients/2025/answer").text
     assert "even if it is 0" in pages.refusal(send(clinic))
     assert "a number for Spain too" in pages.refusal(send(clinic, Total=120, Germany=60))
-    assert "more than your total of 120" in pages.refusal(send(clinic, Total=120, Germany=60, Spain=61))
+    assert "total number of patients is only 120" in pages.refusal(send(clinic, Total=120, Germany=60, Spain=61))
 
     doubted = send(clinic, Total=1200, Germany=60, Spain=0)
     assert "lower than in 2024: Total number of patients." in pages.refusal(doubted)

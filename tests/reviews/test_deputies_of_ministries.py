@@ -51,7 +51,7 @@ def test_the_deputy_answers_where_the_liaison_has_an_interest(world, app):
         lambda: answer_review(world["tourism"], line, answer=Answer.NO_OBJECTION),
         lambda: ask_question(world["tourism"], line, "Who bids?"),
     ):
-        with pytest.raises(RuleBrokenError, match="These people can answer: Marc Olin"):
+        with pytest.raises(RuleBrokenError, match="Marc Olin can answer instead"):
             act()
     [waiting] = list_waiting(world["tourism"])
     assert [each.review.subject_code for each in waiting.lines] == ["L2", "L3", "L6"]
@@ -72,7 +72,7 @@ def test_an_interest_in_whoever_supplies_the_line_counts_as_well(world):
     draft = InterestDraft(InterestKind.SUPPLIER, Counterparty.SUBJECT, "Line L4", SINCE, code="l4")
     declare(delegate, draft, member_id=supplier.id)
     tie(world["tourism"], kind=InterestKind.FAMILY, counterparty=Counterparty.MEMBER, member_id=supplier.id)
-    with pytest.raises(RuleBrokenError, match="These people can answer: Marc Olin"):
+    with pytest.raises(RuleBrokenError, match="Marc Olin can answer instead"):
         answer_review(world["tourism"], review(world, "tourism", "L4"), answer=Answer.NO_OBJECTION)
 
 

@@ -222,7 +222,7 @@ def test_an_altered_head_is_named():
 @pytest.mark.usefixtures("log")
 def test_a_head_without_its_last_seals_is_seen():
     tamper("DELETE FROM audit_seal WHERE position >= 8")
-    assert "only 8 are sealed" in texts(verify_log())
+    assert "the number sealed is only 8" in texts(verify_log())
 
 
 @pytest.mark.usefixtures("log")

@@ -273,4 +273,4 @@ def test_the_check_before_opening_names_seat_holders_who_have_not_accepted(app, 
     petra = app.test_client().as_user(board.people["petra"])
     said = text_in(petra.post(address, data={"closes_on": "2026-12-10"}), "main")
     assert "1 seat holder has not accepted their seat yet" in said
-    assert "once they accept their seats: Owen." in said
+    assert "Owen can vote after accepting the seat" in said

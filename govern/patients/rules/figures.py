@@ -64,7 +64,7 @@ def check_figures(figures: Figures) -> None:
     if from_markets > (figures.patients or 0):
         raise InputError(
             _(
-                "The figures for the markets add up to %(sum)s, which is more than your total of %(total)s patients.",
+                "The figures for the markets add up to %(sum)s, but your total number of patients is only %(total)s.",
                 sum=from_markets,
                 total=figures.patients,
             )

@@ -84,7 +84,7 @@ def refuse_conflict(code: str, others: Sequence[str]) -> RuleBrokenError:
             _("You have a conflict of interest in %(code)s. Ask for another liaison to be appointed.", code=code)
         )
     return RuleBrokenError(
-        _("You have a conflict of interest in %(code)s. These people can answer: %(names)s.", code=code, names=others)
+        _("You have a conflict of interest in %(code)s. %(names)s can answer instead.", code=code, names=others)
     )
 
 

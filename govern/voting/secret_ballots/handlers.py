@@ -2,7 +2,7 @@
 
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
-from govern.kernel.messages import gettext as _
+from govern.kernel.messages import ngettext
 from govern.people.accounts.queries.privacy import still_acts
 from govern.voting.bylaws.rules.roll import check_alike
 from govern.voting.secret_ballots import rules
@@ -25,7 +25,12 @@ def check_secret(vote: Vote, planned: Opening) -> None:
     holders = list_holders(vote.id)
     if gone := [holder.user.name for holder in holders if not still_acts(holder.user_id, planned.day)]:
         raise RuleBrokenError(
-            _("Choose different key holders. These people are no longer representatives: %(names)s.", names=gone)
+            ngettext(
+                "%(names)s is no longer a representative. Choose a different key holder.",
+                "%(names)s are no longer representatives. Choose different key holders.",
+                len(gone),
+                names=gone,
+            )
         )
     rules.check_ready(find_box(vote.id), [holder.user.name for holder in holders if holder.ready_at is None])
 

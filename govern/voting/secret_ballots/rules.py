@@ -61,9 +61,7 @@ def check_ready(box: object | None, waiting: Sequence[str]) -> None:
     if box is None:
         raise RuleBrokenError(_("This vote is secret. Choose the key holders first."))
     if waiting:
-        raise RuleBrokenError(
-            _("Before this secret vote can open, these people must set a passphrase: %(names)s.", names=waiting)
-        )
+        raise RuleBrokenError(_("Before this secret vote can open, %(names)s must set a passphrase.", names=waiting))
 
 
 def ballot_context(vote_id: int, elector: str) -> bytes:

@@ -101,9 +101,12 @@ def _show_for_day_received(form: MarkForm, chosen: set[int], marked: Marked) -> 
     flash_message(other, kind="warn")
     _flash_left(marked)
     if marked.paid_that_month:
-        ahead = _(
+        ahead = ngettext(
+            "Invoice %(numbers)s has been unticked, because that month's payment is already recorded. "
+            "Tick it again if you have received another payment.",
             "These invoices have been unticked, because that month's payment is already recorded: %(numbers)s. "
             "Tick them again if you have received another payment.",
+            len(marked.paid_that_month),
             numbers=", ".join(invoice.number for invoice in marked.paid_that_month),
         )
         flash_message(ahead, kind="warn")
@@ -145,31 +148,40 @@ def _flash_marked(marked: Marked) -> None:
             href = url_for("corrections.correct", entry_id=first.entry_id)
             flash_message(f"{first.member.name}: {done}", href=href, href_text=_("Correct"))
     elif not (marked.stale or marked.doubted or marked.just_paid):
-        flash_message(_("These invoices have already been settled."), kind="info")
+        flash_message(_("Everything you selected has already been settled."), kind="info")
 
 
 def _flash_left(marked: Marked) -> None:
     """Name the invoices that were not marked, with the reason and the way on."""
     if marked.stale:
-        changed = _(
+        changed = ngettext(
+            "Invoice %(numbers)s has not been marked as paid. "
+            "The amount due has changed since you opened the list. Check the amount, then try again.",
             "These invoices have not been marked as paid: %(numbers)s. "
             "The amounts due have changed since you opened the list. Check the amounts, then try again.",
+            len(marked.stale),
             numbers=", ".join(invoice.number for invoice in marked.stale),
         )
         flash_message(changed, kind="warn")
     if marked.just_paid:
         days = [f"{invoice.number} ({formats.current().day(day)})" for invoice, day in marked.just_paid.items()]
-        recorded = _(
+        recorded = ngettext(
+            "This invoice has not been marked as paid, because a payment is already recorded: %(numbers)s. "
+            "Record another payment only if you have received more money.",
             "These invoices have not been marked as paid, because a payment is already recorded: %(numbers)s. "
             "Record another payment only if you have received more money.",
+            len(days),
             numbers=", ".join(days),
         )
         href = url_for("dues.new_payment", invoice=next(iter(marked.just_paid)).number, list=1)
         flash_message(recorded, kind="warn", href=href, href_text=_("Record a payment"))
     if marked.doubted:
-        doubt = _(
+        doubt = ngettext(
+            "Invoice %(numbers)s has not been marked as paid. "
+            "The payment may already have been recorded, or a direct debit may be in progress.",
             "These invoices have not been marked as paid: %(numbers)s. "
             "The payment may already have been recorded, or a direct debit may be in progress.",
+            len(marked.doubted),
             numbers=", ".join(invoice.number for invoice in marked.doubted),
         )
         href = url_for("dues.new_payment", invoice=marked.doubted[0].number, list=1)

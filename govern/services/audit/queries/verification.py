@@ -197,10 +197,10 @@ class _Verifier:
         if not self.has_misfit:
             self._fault(
                 ngettext(
-                    "The checkpoint covering %(num)s entry does not match that entry. The first %(good)s entries "
-                    "have not changed since they were signed.",
-                    "The checkpoint covering %(num)s entries does not match those entries. The first %(good)s "
-                    "entries have not changed since they were signed.",
+                    "The checkpoint covering %(num)s entry does not match that entry. Number of intact entries at "
+                    "the start of the log: %(good)s.",
+                    "The checkpoint covering %(num)s entries does not match those entries. Number of intact entries "
+                    "at the start of the log: %(good)s.",
                     head.size,
                     good=self.good_size,
                 )
@@ -245,8 +245,8 @@ class _Verifier:
         if size < signed_size and not self.has_gap:
             self._fault(
                 ngettext(
-                    "The latest checkpoint covers %(num)s entry, but only %(size)s are sealed.",
-                    "The latest checkpoint covers %(num)s entries, but only %(size)s are sealed.",
+                    "The latest checkpoint covers %(num)s entry, but the number sealed is only %(size)s.",
+                    "The latest checkpoint covers %(num)s entries, but the number sealed is only %(size)s.",
                     signed_size,
                     size=size,
                 )

@@ -19,6 +19,7 @@ from govern.counting.phrases import held, many
 from govern.counting.rule import Criterion, Majority, Rule
 from govern.counting.rule_text import needed_today
 from govern.kernel.messages import gettext as _
+from govern.kernel.messages import ngettext
 from govern.kernel.texts import fold
 
 MOST_COLLEGES = 12
@@ -352,10 +353,12 @@ def _say_abstentions(rule: Rule, voices: Sequence[Voice]) -> list[str]:
         return [_("Abstentions count only towards the quorum.")]
     rest = len(voices) - abstaining
     return [
-        _(
-            "Abstentions count only towards the quorum. If %(some)s abstain, it is enough for %(least)s of the "
+        ngettext(
+            "Abstentions count only towards the quorum. If %(num)s abstains, it is enough for %(least)s of the "
             "other %(rest)s to vote in favour.",
-            some=abstaining,
+            "Abstentions count only towards the quorum. If %(num)s abstain, it is enough for %(least)s of the "
+            "other %(rest)s to vote in favour.",
+            abstaining,
             least=_bound_of_majority(None, first, voices[:rest]).least,
             rest=rest,
         )

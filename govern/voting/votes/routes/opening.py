@@ -362,9 +362,10 @@ def _remark_on_missing_delegates(planned: Opening) -> list[Remark]:
             len(without),
         )
         holders = list_seat_holders([line.seat_id or 0 for line in without], planned.day)
-        advice = _(
-            "These people can vote once they accept their seats: %(names)s. "
-            "Their seats already count towards the total.",
+        advice = ngettext(
+            "%(names)s can vote after accepting the seat, which already counts towards the total.",
+            "%(names)s can vote after accepting their seats, which already count towards the total.",
+            len(without),
             names=formats.current().value([user.name for _post, user in holders]),
         )
         return [Remark(title, advice)]

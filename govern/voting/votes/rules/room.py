@@ -124,7 +124,12 @@ def check_list(hands: Mapping[int, object], names: Mapping[int, str], gone: int)
     came = [name for key, name in names.items() if key not in hands]
     if came:
         raise InputError(
-            _("These people have entered the room: %(names)s. Check the list, then count again.", names=came)
+            ngettext(
+                "%(names)s has entered the room. Check the list, then count again.",
+                "%(names)s have entered the room. Check the list, then count again.",
+                len(came),
+                names=came,
+            )
         )
     if gone:
         raise InputError(

@@ -103,6 +103,7 @@ def test_quorum_and_abstentions_are_said_in_figures():
     said = " ".join(simulate(rule, heads(23)).sentences)
     assert "Quorum: at least 16 of 23 members." in said
     assert "If 5 abstain, it is enough for 14 of the other 18 to vote in favour." in said
+    assert "If 1 abstains, it is enough for 3 of the other 4" in " ".join(simulate(rule, heads(5)).sentences)
 
 
 @pytest.mark.parametrize(

@@ -81,7 +81,7 @@ def test_a_passphrase_is_long_varied_and_typed_twice(passphrase, again, expected
     ("box", "waiting", "expected"),
     [
         (None, [], "This vote is secret. Choose the key holders first."),
-        (object(), ["Ana", "Rui"], "Before this secret vote can open…passphrase: Ana…Rui."),
+        (object(), ["Ana", "Rui"], "Before this secret vote can open, Ana and Rui must set a passphrase."),
         (object(), [], ""),
     ],
 )

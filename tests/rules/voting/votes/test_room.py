@@ -84,7 +84,7 @@ def test_the_numbers_are_those_of_the_people_in_the_room(numbers, expected):
     ("hands", "gone", "expected"),
     [
         ({1: None}, 0, ""),
-        ({}, 0, "These people have entered the room: Lake."),
+        ({}, 0, "Lake has entered the room."),
         ({1: None}, 1, "1 person has left"),
         ({1: None}, 2, "2 people have left"),
     ],
