@@ -10,7 +10,7 @@ from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 
 BY_MAP = (
-    "Say it with --map FILE, by heading or by number: "
+    "Name the columns with --map FILE, by heading or by number: "
     '{"date": "Day", "amount": 4, "currency": "EUR", "date_order": "dmy", "decimal": ","}.'
 )
 WIDTHS = (10, 16, 28, 40)
@@ -53,7 +53,7 @@ def read_map(path: Path) -> dict[str, Any]:
         isinstance(value, (str, int)) and not isinstance(value, bool) for value in given.values()
     ):
         raise InputError(
-            f'{path}: a map is one JSON object of texts and numbers, such as {{"date": "Day", "amount": 4}}.'
+            f'{path}: a map must be one JSON object of strings and numbers, such as {{"date": "Day", "amount": 4}}.'
         )
     return given
 
@@ -89,7 +89,7 @@ def _statement(statement: Statement) -> list[str]:
         amount = money(entry.amount_minor)[: amount_width * 2].rjust(amount_width)
         name = first.counterparty[:name_width].ljust(name_width)
         lines.append(f"  {day} {amount}  {name}  {text[: text_width * 2]}".rstrip())
-    chain = {True: "the balances chain", False: "THE BALANCES DO NOT CHAIN", None: "no chain to check"}
+    chain = {True: "the balances add up", False: "THE BALANCES DO NOT ADD UP", None: "no balances to check"}
     lines.append(
         f"  opening {money(statement.opening_minor)}, credits {money(statement.credits_minor)}, "
         f"debits {money(statement.debits_minor)}, closing {money(statement.closing_minor)}: {chain[statement.chain_ok]}"

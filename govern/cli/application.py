@@ -47,11 +47,11 @@ def opened(app: Flask) -> Iterator[Flask]:
         except OperationalError as error:
             first_line, _newline, _rest = str(error.orig).partition("\n")
             kind = type(error.orig).__name__
-            raise GovernError(f"The database does not answer: {first_line} ({kind})") from error
+            raise GovernError(f"The database is not responding: {first_line} ({kind})") from error
         except DatabaseError as error:
             if str(error.orig) not in {"SQLITE_NOTADB", "SQLITE_CORRUPT", "file is not a database"}:
                 raise
-            raise GovernError("The file of the database is damaged. Bring a backup back: govern restore") from error
+            raise GovernError("The database file is damaged. Restore a backup: govern restore") from error
         finally:
             db.session.remove()
             if _KEPT_OPEN not in app.extensions:

@@ -80,7 +80,7 @@ def write_archive(target: Path, manifest: Manifest, files: Mapping[str, Path], v
             os.fsync(out.fileno())
             with zipfile.ZipFile(out) as archive:
                 if archive.testzip():
-                    raise RuleBrokenError(f"{target} does not read as it was written. Check that disk.")
+                    raise RuleBrokenError(f"{target} does not match what was written. Check that disk.")
             unfinished.replace(target)
     except OSError as error:
         which = f" ({error.filename})" if error.filename else ""
@@ -166,16 +166,16 @@ def _manifest(archive: zipfile.ZipFile, file: Path) -> Manifest:
     except zlib.error, KeyError, ValueError, TypeError, AttributeError:
         usable = False
     if not usable:
-        raise InputError(f"{file} is not a backup of Govern: it has no manifest of the format {FORMAT}.")
+        raise InputError(f"{file} is not a Govern backup: it has no manifest in the format {FORMAT}.")
     return manifest
 
 
 def _wrong_names(archive: zipfile.ZipFile, manifest: Manifest) -> list[str]:
     there = [info.filename for info in archive.infolist() if info.filename != MANIFEST]
     faults = [f"{name} is not in the manifest." for name in there if name not in manifest.files]
-    faults += [f"{name} is there twice." for name in sorted({name for name in there if there.count(name) > 1})]
+    faults += [f"{name} appears twice." for name in sorted({name for name in there if there.count(name) > 1})]
     faults += [f"{name} is missing." for name in manifest.files if name not in there]
-    return faults + [f"{name} is no name for a file in a backup." for name in manifest.files if not _is_plain(name)]
+    return faults + [f"{name} is not a valid file name in a backup." for name in manifest.files if not _is_plain(name)]
 
 
 def _is_plain(name: str) -> bool:

@@ -42,12 +42,12 @@ Progress = Callable[[Step, float], None]
 
 @click.command()
 @click.argument("file", type=click.Path(path_type=Path))
-@click.option("--keep", type=click.IntRange(1), help="FILE is a folder: keep so many copies there, the newest.")
+@click.option("--keep", type=click.IntRange(1), help="If FILE is a folder, the number of backups to keep there.")
 def backup(file: Path, keep: int | None) -> None:
-    """Write a consistent copy of the database, the keys and the files to FILE, while the server goes on, and check it.
+    """Back up the database, keys and files to FILE, and check the backup. The server can keep running.
 
-    In a folder it gets a name with the time. A copy with flaws is written too, and the command ends with 1. The last
-    copy that passed the check is never deleted.
+    If FILE is a folder, the backup is named after the time. A backup that fails the check is still written, with exit
+    status 1. The last backup that passed is never deleted.
     """
     make_backup(make_app(), file, keep)
 
@@ -67,20 +67,20 @@ def make_backup(app: Flask, file: Path, keep: int | None, progress: Progress = l
         note_outcome(app, failed=Event.BACKUP_FAILED, reason=str(error))
         raise
     if verdict is None:
-        click.echo("The copy is not checked, because the database is of another version. Run: govern upgrade")
+        click.echo("The backup was not checked, because the database is from another version. Run: govern upgrade")
         return
     failed, mended = alarms_after(verdict)
     note_outcome(app, failed=failed, mended=mended)
     if verdict.flaws:
         refuse(
             *verdict.flaws,
-            f"THE RECORD DOES NOT PASS THE CHECK. {written} holds it with these flaws, "
-            "and is restored only with --accept-flaws. Keep the older copies.",
+            f"THE RECORD DOES NOT PASS THE CHECK. {written} contains these errors, and can only be restored with "
+            "--accept-flaws. Keep the older backups.",
         )
     if verdict.accepted:
-        click.echo(f"The copy passes every check, but for accepted findings: {verdict.accepted}.")
+        click.echo(f"The backup passes every check. Accepted errors: {verdict.accepted}.")
     else:
-        click.echo("The copy passes every check.")
+        click.echo("The backup passes every check.")
 
 
 def check_restorable(file: Path) -> None:
@@ -104,13 +104,13 @@ def alarms_after(verdict: Verdict) -> tuple[Event | None, list[Event]]:
 
 def check_place(file: Path, instance: Path, *, counted: bool = False) -> None:
     if counted and not file.is_dir():
-        raise click.UsageError(f"{file} is no folder: --keep counts the copies in one. Make it, or mount its disk.")
+        raise click.UsageError(f"{file} is not a folder, and --keep needs one. Create it, or mount its disk.")
     folder = file if file.is_dir() else file.absolute().parent
     if not folder.is_dir():
-        raise click.ClickException(f"There is no folder {folder}. Make it, or mount the disk it lies on.")
+        raise click.ClickException(f"There is no folder {folder}. Create it, or mount its disk.")
     if folder.resolve().is_relative_to(instance.resolve()):
         raise click.ClickException(
-            f"{file} lies in the instance folder itself. Keep copies elsewhere, best on another machine."
+            f"{file} is inside the instance folder. Keep backups elsewhere, ideally on another machine."
         )
 
 
@@ -164,7 +164,7 @@ def write_copy(
     if is_kept:
         click.echo(f"{file}: {file.stat().st_size:,} bytes, SHA-256 {digest}")
     for variable in elsewhere:
-        click.echo(f"{variable} comes from the environment and is not in the copy: keep it somewhere safe as well.")
+        click.echo(f"{variable} comes from the environment and is not in the backup: keep it somewhere safe as well.")
     set_mode(WRITE)
     if is_kept and not find_wrong_keys():  # an entry made with another key would spoil the log
         record_backup("backup.made", digest, {"bytes": file.stat().st_size})

@@ -26,14 +26,14 @@ MOST = 1_000_000
 
 @click.command()
 @click.option("--decision", "number", default=None, help="Number such as 2026-014.")
-@click.option("--all", "all_decisions", is_flag=True, help="Every decision of the register.")
+@click.option("--all", "all_decisions", is_flag=True, help="Every decision in the register.")
 @click.option("--everything", is_flag=True, help="The whole record, for a browser and a spreadsheet.")
-@click.option("--with-cases", is_flag=True, help="With --everything: the confidential complaints too.")
+@click.option("--with-cases", is_flag=True, help="With --everything: include confidential complaints.")
 @click.argument("out", type=click.Path(path_type=Path, dir_okay=False))
 def export(number: str | None, out: Path, *, all_decisions: bool, everything: bool, with_cases: bool) -> None:
-    """Write the dossier of a decision (or all) as a bundle that `govern verify` recomputes, or everything."""
+    """Export one or all decisions as a bundle that `govern verify` can check, or export the whole record."""
     if [number is not None, all_decisions, everything].count(True) != 1:
-        raise click.UsageError("Say either --decision NUMBER or --all. For the whole record, say only --everything.")
+        raise click.UsageError("Use either --decision NUMBER or --all. For the whole record, use --everything alone.")
     if with_cases and not everything:
         raise click.UsageError("--with-cases needs --everything.")
     if everything:
@@ -61,7 +61,7 @@ def export(number: str | None, out: Path, *, all_decisions: bool, everything: bo
     except OSError as error:
         refuse(f"{out}: {error.strerror}. Nothing was written.")
     if printer.missing:
-        click.echo(f"The bundle holds no PDF files. {printer.missing}", err=True)
+        click.echo(f"The bundle contains no PDF files. {printer.missing}", err=True)
     click.echo(f"{out}: {len(chosen)} decisions, {len(data)} bytes.")
 
 
@@ -71,10 +71,10 @@ def export(number: str | None, out: Path, *, all_decisions: bool, everything: bo
 @click.option(
     "--witness",
     type=click.Path(path_type=Path, exists=True, dir_okay=False),
-    help="A mail with a result, a checkpoint or a head that you kept. It is only read.",
+    help="A saved checkpoint, or an email with a result. It is not changed.",
 )
 @click.option("--witness-key", "cosigners", multiple=True, help="Key of a witness that must have seen each decision.")
-@click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
+@click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
 def verify(file: Path, key: str | None, witness: Path | None, cosigners: tuple[str, ...], *, as_json: bool) -> None:
     """Recompute a bundle from the file alone, or check an extract of minutes or the PDF of a certificate."""
     witnessed = None
@@ -107,4 +107,4 @@ def verify(file: Path, key: str | None, witness: Path | None, cosigners: tuple[s
     if report.faults:
         refuse(*(f"{file}: {fault}" for fault in report.faults))
     if not as_json:
-        click.echo(f"The {report.subject} holds.")
+        click.echo(f"The {report.subject} has been verified.")

@@ -37,11 +37,11 @@ lazy from govern.system.queries.findings import without_accepted
 @click.option(
     "--witness",
     type=click.Path(path_type=Path, dir_okay=False),
-    help="File with a signed head kept elsewhere: the log is compared with it, and it is brought up to date.",
+    help="A checkpoint file kept elsewhere. The audit log is compared with it, then the file is updated.",
 )
-@click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
+@click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
 def check(witness: Path | None, *, as_json: bool) -> None:
-    """Verify the books and the register: every invariant, with its count. For cron."""
+    """Check the accounts, the votes and the audit log, and list each check with its count. Suitable for cron."""
     witnessed_head = None
     if witness and witness.exists():
         witnessed_head = parse_head(witness.read_bytes())
@@ -100,14 +100,14 @@ def _as_json(findings: Sequence[Finding], head: Head | None) -> dict[str, object
 def _store_head(witness: Path, head: Head | None, *, quiet: bool) -> None:
     """Write the newest head, all of it or nothing: an interrupted run must not damage the only witness."""
     if head is None:
-        refuse("Nothing is sealed yet, so there is no head to keep. Run govern work --once first.")
+        refuse("Nothing is sealed yet, so there is no checkpoint to save. Run govern work --once first.")
     with NamedTemporaryFile("w", dir=witness.absolute().parent, delete=False) as file:
         file.write(head_text(head))
         file.flush()
         os.fsync(file.fileno())
     Path(file.name).replace(witness)
     if not quiet:
-        click.echo(f"{witness} now keeps the head of {head.size} entries, signed with {head.key_id}.")
+        click.echo(f"{witness} now has the checkpoint for {head.size} entries, signed with {head.key_id}.")
 
 
 def run_checks(witness: Head | None = None, progress: Callable[[float], None] = lambda _share: None) -> list[Finding]:
@@ -177,7 +177,7 @@ def note_outcome(
             store_outcome(failed=failed, reason=reason, mended=mended)
             db.session.commit()
     except Exception as error:  # the command's own result matters more
-        click.echo(f"The administrator could not be told in Govern. {describe_error(error)}", err=True)
+        click.echo(f"The administrator could not be notified in Govern. {describe_error(error)}", err=True)
 
 
 def store_outcome(*, failed: Event | None = None, reason: str = "", mended: Sequence[Event] = ()) -> None:

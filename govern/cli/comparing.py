@@ -21,16 +21,16 @@ MARKS = {"same": "{}", "removed": "[-{}-]", "added": "{{+{}+}}"}
 @click.command()
 @click.argument("old", type=click.Path(path_type=Path))
 @click.argument("new", type=click.Path(path_type=Path))
-@click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
+@click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
 def compare(old: Path, new: Path, *, as_json: bool) -> None:
-    """Show which passages of OLD and NEW (Word, PDF, Markdown, text) differ in their words. No database is touched."""
+    """Show which passages of OLD and NEW (Word, PDF, Markdown, text) are worded differently. No database is needed."""
     changes = texts.compare(*_read_alike(old, new))
     found = texts.report(changes)
     if as_json:
         click.echo(json.dumps(found, ensure_ascii=False))
         return
     told = (f"{len(found[what])} {what}" for what in ("changed", "moved", "added", "removed"))
-    click.echo(f"{found['unchanged']} passages say the same, {', '.join(told)}.")
+    click.echo(f"{found['unchanged']} passages unchanged, {', '.join(told)}.")
     for change in changes:
         if (change.changed or change.moved) and not change.is_place:
             click.echo(_describe_change(change))

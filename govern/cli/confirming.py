@@ -24,9 +24,9 @@ SKIPS = f"Without it, {SKIPPED} numbers are skipped."
 @click.option("--last-debit", "debit", multiple=True, metavar="NUMBER", help=SKIPS)
 @click.option("--nothing-lost", is_flag=True, help="The original was stopped before the backup and has not run since.")
 def confirm_restore(*, nothing_lost: bool, **typed: Sequence[str]) -> None:
-    """Say that the restored copy replaces the original, which no longer runs: its mails go out from now on.
+    """Confirm that the restored copy replaces the original, which is no longer running. Emails are then sent again.
 
-    Give the last numbers that went out, once for each year since the backup, so that none is given twice.
+    Give the last numbers that were issued, once for each year since the backup, so that none is used twice.
     """
     with opened(make_app()):
         require_database()
@@ -36,19 +36,19 @@ def confirm_restore(*, nothing_lost: bool, **typed: Sequence[str]) -> None:
         gap = handlers.confirm_restore(COMMAND_LINE, last_numbers, nothing_lost=nothing_lost)
         db.session.commit()
         zone = zone_here()
-    click.echo("Confirmed. Mails go out again.")
+    click.echo("Confirmed. Govern is sending emails again.")
     if gap is None:
         return
     click.echo(describe_gap(gap, zone))
-    click.echo("Members, chairs and auditors get a mail. Give each witness the new name and key of the log.")
+    click.echo("Members, chairs and auditors will get an email. Give each witness the new name and key of the log.")
     if assumed := describe_assumed_origin():
         click.echo(assumed, err=True)
     for series in SERIES.values():
         unknown = [str(year) for year in years if (series.name, year) not in last_numbers]
         if series.is_gapless and unknown:
             click.echo(
-                f"Warning: no --last-{series.name} for {', '.join(unknown)}. A number that went out after the backup "
-                "will be given again. Enter the last one now, on the page /settings/numbering.",
+                f"Warning: no --last-{series.name} for {', '.join(unknown)}. A number issued after the backup will "
+                "be used again. Enter the last one now, in Settings > Numbering.",
                 err=True,
             )
 

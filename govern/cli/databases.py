@@ -157,7 +157,7 @@ class PostgresDatabase:
         try:
             return psycopg.connect(self.url.set(drivername="postgresql").render_as_string(hide_password=False))
         except psycopg.OperationalError as error:
-            raise RuleBrokenError(f"The database does not answer: {str(error).splitlines()[0]}") from error
+            raise RuleBrokenError(f"The database is not responding: {str(error).splitlines()[0]}") from error
 
     @property
     def _dbname(self) -> str:

@@ -31,7 +31,7 @@ HOST = "127.0.0.1"
 @click.option("--port", default=8000, show_default=True, type=click.IntRange(1, 65535))
 @click.option("--instance", default=None, help="Folder for the database and keys (default: ./instance).")
 def demo(port: int, instance: str | None) -> None:
-    """Seed the story of the Aurel Coast Health Cluster when empty, and serve it on this machine."""
+    """Run the demo, the Aurel Coast Health Cluster, on this machine. The first start creates its data."""
     check_port(HOST, port)
     origin = f"http://{HOST}:{port}"
     start = DemoStart()
@@ -48,7 +48,7 @@ def demo(port: int, instance: str | None) -> None:
         with suppress(KeyboardInterrupt, SystemExit):
             # Scripts wait for this line, so it comes only when the demo answers.
             click.echo(f"Govern is at {origin}")
-            click.echo("Sign in there with one press as:")
+            click.echo("You can sign in without a password as:")
             for person in people:
                 click.echo(f"  {person}")
             click.echo("Stop with Ctrl+C.")
@@ -59,13 +59,13 @@ def _prepare(start: DemoStart, instance: str | None, origin: str) -> Flask:
     """Load Govern, bring its database up to date, and write the story if there is none."""
     # Links in the demo's mails lead to where it is served.
     app = make_app(mode=config.DEMO, instance=instance, origin=origin)
-    click.echo(f"The demo keeps its files in {app.config['GOVERN'].instance}; the first start writes its story there.")
+    click.echo(f"The demo keeps its files in {app.config['GOVERN'].instance}; the first start creates its data there.")
     click.echo("Preparing the database.")
     start.step = Step.DATABASE
     upgrade_database(app, copy_first=False)
     with app.app_context():
         if find_cluster() is None:
-            click.echo("Writing the story: a year of members, dues, votes and meetings.")
+            click.echo("Creating the demo: a year of members, dues, votes and meetings.")
             start.step = Step.STORY
             seed_demo(start.note_story)
     return app

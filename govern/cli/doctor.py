@@ -12,9 +12,9 @@ lazy from govern.people.installation.rules.signs import BAD
 
 
 @click.command()
-@click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
+@click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
 def doctor(*, as_json: bool) -> None:
-    """Look at the installation: versions, settings, file rights, mail, backups, the background service, the clock."""
+    """Check the installation: versions, settings, file permissions, email, backups, background service and clock."""
     with opened(make_app()) as app:
         database.set_mode(database.READ)
         signs = examine(app.config["GOVERN"])

@@ -20,7 +20,7 @@ def dues_group() -> None:
 @click.argument("members", type=click.Path(exists=True, dir_okay=False, path_type=Path))
 @click.option("--year", type=click.IntRange(1900, 2200), help="The financial year. By default, the fee scale's first.")
 @click.option("--on", type=click.DateTime(["%Y-%m-%d"]), default=None, help="The date on which ages are calculated.")
-@click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
+@click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
 def preview_dues(tariff: Path, members: Path, year: int | None, on: datetime | None, *, as_json: bool) -> None:
     """Show how the fee scale TARIFF (JSON) works out for MEMBERS (CSV, Excel or ODS). No database is needed."""
     try:

@@ -34,16 +34,16 @@ lazy from govern.services.cluster.actions import add_department, found_cluster
 
 @click.command(hidden=True)  # the part of setup that came first; scripts still call it
 @click.option("--name", help="Name of the cluster.")
-@click.option("--zone", help="Time zone in which its deadlines are meant, such as Europe/Lisbon.")
-@click.option("--country", help="Its country, such as MX: sets paper and formats, and proposes the currency.")
-@click.option("--currency", help="Currency of its books, such as EUR.")
-@click.option("--admin-email", help="E-mail address of the first administrator.")
+@click.option("--zone", help="Time zone for its deadlines, such as Europe/Lisbon.")
+@click.option("--country", help="Its country, such as MX: sets paper size and formats, and suggests the currency.")
+@click.option("--currency", help="Currency of its accounts, such as EUR.")
+@click.option("--admin-email", help="Email address of the first administrator.")
 @click.option("--admin-name", help="Full name of the first administrator.")
 @click.option("--locale", help="Language of the cluster.  [default: en]")
 def init(**answers: str | None) -> None:
-    """Make the database, found the cluster and print a one-time link for its first administrator.
+    """Create the database and the cluster, and print a one-time link for its first administrator.
 
-    What is not given as an option is asked for. Run it again with --admin-email for a new link.
+    You are asked for anything that you do not give as an option. Run it again with --admin-email for a new link.
     """
     show_link(found(make_app(), **answers))
 
@@ -76,11 +76,11 @@ def found(  # noqa: PLR0913 - one per answer
             "currency": answer("--currency", "Currency, such as EUR", currency, _currency),
             "locale": _locale(locale or "en"),
         }
-        email = answer("--admin-email", "E-mail address of the first administrator", admin_email, _email)
+        email = answer("--admin-email", "Email address of the first administrator", admin_email, _email)
         person = answer("--admin-name", "Full name of the first administrator", admin_name, _text)
         user = add_cluster(answers, email=email, person=person)
         link = _link(app, user.id)
-    click.echo(f"{answers['name']} is founded; {person} is its administrator and its secretariat.")
+    click.echo(f"{answers['name']} has been set up; {person} is its administrator and its secretariat.")
     click.echo(f"Its files are in {app.config['GOVERN'].instance}")
     return link
 
@@ -96,17 +96,17 @@ def department(code: str, name: str) -> None:
         require_database()
         database.set_mode(database.WRITE)
         if find_cluster() is None:
-            raise RuleBrokenError("There is no cluster yet. Found it with: govern setup")
+            raise RuleBrokenError("There is no cluster yet. Set it up with: govern setup")
         add_department(COMMAND_LINE, code=code, name=name)
         db.session.commit()
-    click.echo(f"{name} can be named in votes now. Invite its liaison under People.")
+    click.echo(f"{name} can now review decisions. Invite its liaison under Settings > Government liaisons.")
 
 
 def _again(app: Flask, cluster: str, email: str | None) -> str:
     """The cluster is there: nothing is founded twice, but an administrator who cannot get in gets a new link."""
-    click.echo(f"The database is up to date, and {cluster} is founded already.")
+    click.echo(f"The database is up to date, and {cluster} has already been set up.")
     if email is None:
-        click.echo("For a new sign-in link of an administrator, add --admin-email ADDRESS.")
+        click.echo("For a new sign-in link for an administrator, add --admin-email ADDRESS.")
         return ""
     administrators = list_holders({Role.ADMIN}, today_here())
     user_id = next((user.id for user in administrators if user.email == email.strip().lower()), None)
@@ -165,37 +165,37 @@ def answer(
         if default == "" and not sys.stdin.isatty():  # nobody can be asked, and the answer may stay empty
             click.echo()
             return ""
-        raise click.UsageError(f"Nothing was founded: give {option}, or answer when asked.") from None
+        raise click.UsageError(f"Nothing was set up: give {option}, or answer when asked.") from None
 
 
 def _text(text: str) -> str:
     if not text.strip():
-        raise click.UsageError("Give a name that is not empty.")
+        raise click.UsageError("Enter a name.")
     return text.strip()
 
 
 def _zone(text: str) -> str:
     if not is_zone(text):
-        raise click.UsageError(f"{text} is no time zone. Use a name of the IANA list, such as Europe/Lisbon.")
+        raise click.UsageError(f"{text} is not a time zone. Use a name from the IANA list, such as Europe/Lisbon.")
     return text
 
 
 def _country(text: str) -> str:
     code = country_code(text)
     if not code:
-        raise click.UsageError(f"{text} is no country. Use its two letters of ISO 3166, such as PT.")
+        raise click.UsageError(f"{text} is not a country. Use its two-letter ISO 3166 code, such as PT.")
     return code
 
 
 def _currency(text: str) -> str:
     if text.upper() not in list_currencies():
-        raise click.UsageError(f"{text} is no currency. Use its three letters of ISO 4217, such as EUR.")
+        raise click.UsageError(f"{text} is not a currency. Use its three-letter ISO 4217 code, such as EUR.")
     return text.upper()
 
 
 def _email(text: str) -> str:
     if not is_email(text):
-        raise click.UsageError(f"{text} is no email address. Use one like name@example.org.")
+        raise click.UsageError(f"{text} is not an email address. Use one like name@example.org.")
     return text.strip().lower()
 
 

@@ -57,7 +57,7 @@ def examine(settings: Settings) -> list[Sign]:
     there, needed = revisions()
     if there != needed:
         todo = "govern setup" if there is None else "govern upgrade"
-        return [*signs, Sign(BAD, "database", f"has version {there or 'none'}, needed is {needed}. Run: {todo}")]
+        return [*signs, Sign(BAD, "database", f"has version {there or 'none'}, but Govern needs {needed}. Run: {todo}")]
     try:
         zone_here()
     except ZoneInfoNotFoundError, ValueError:
@@ -102,18 +102,18 @@ def postgresql_sign(major: int, minor: int, today: date) -> Sign:
     is_newer = major > max(POSTGRESQL_ENDS)
     if is_newer or (end is not None and today <= end):
         return Sign(OK, "PostgreSQL", f"{major}.{minor}")
-    since = f" since {end:%d %B %Y}" if end else ""
-    return Sign(WARN, "PostgreSQL", f"{major} gets no repairs{since}: move to a newer release, with pg_upgrade")
+    since = f" (support ended on {end:%d %B %Y})" if end else ""
+    return Sign(WARN, "PostgreSQL", f"{major} is no longer supported{since}: move to a newer release, with pg_upgrade")
 
 
 def _keys() -> list[Sign]:
     wrong = [Sign(BAD, "keys", told) for told in find_wrong_keys().values()]
-    return wrong or [Sign(OK, "keys", "both are those of the database")]
+    return wrong or [Sign(OK, "keys", "both match the database")]
 
 
 def _settings(settings: Settings) -> Iterator[Sign]:
     if settings.is_demo:
-        yield Sign(WARN, "settings", "this is a demonstration: anybody on this machine signs in without a password")
+        yield Sign(WARN, "settings", "this is a demo: anybody on this machine can sign in without a password")
         return
     if assumed := describe_assumed_origin():
         yield Sign(WARN, "settings", f"mode {settings.mode}. {assumed}")
@@ -151,7 +151,7 @@ def _mail_server() -> Iterator[Sign]:
     try:
         check_server(settings)
     except (OSError, SettingsError) as error:
-        yield Sign(BAD, "mail", f"the server does not answer as it should: {error}")
+        yield Sign(BAD, "mail", f"the server is not responding correctly: {error}")
         return
     checked = "" if settings.mail_url.startswith("smtp://") else ", its certificate is valid"
     yield Sign(OK, "mail", f"the server answers{checked}")
@@ -160,7 +160,9 @@ def _mail_server() -> Iterator[Sign]:
 def _sealing() -> Iterator[Sign]:
     waiting = find_oldest_unsealed()
     if waiting is not None and clock.now() - waiting > SEALING_DELAY:
-        yield Sign(WARN, "audit log", f"an entry waits for its seal since {_when(waiting)}. Start: govern work")
+        yield Sign(
+            WARN, "audit log", f"an entry has been waiting to be sealed since {_when(waiting)}. Start: govern work"
+        )
 
 
 def _stuck() -> Iterator[Sign]:
@@ -175,7 +177,7 @@ def secret_signs() -> Iterator[Sign]:
         yield Sign(
             WARN,
             "secret votes",
-            f"ballots were opened at {_when(since)}, but what was sealed still stands in the files of the database. "
+            f"ballots were opened at {_when(since)}, but the sealed ballots are still in the database files. "
             "Start: govern work",
         )
     for exposure in list_exposures():

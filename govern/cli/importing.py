@@ -32,17 +32,17 @@ MOST_WARNINGS_PRINTED = 20
 
 @click.group("import")
 def import_group() -> None:
-    """Read members from CSV, Excel or ODS files, or undo such an import."""
+    """Import members, past payments or a standard, or undo an import."""
 
 
 @import_group.command("members")
 @click.argument("file", type=click.Path(path_type=Path))
 @click.option("--map", "map_file", type=click.Path(path_type=Path), help='JSON file: {"field": "heading"}.')
-@click.option("--dry-run", is_flag=True, help="Say what would happen and write nothing.")
-@click.option("--skip-refused", is_flag=True, help="Go on without the refused rows.")
+@click.option("--dry-run", is_flag=True, help="Show what would happen, without saving anything.")
+@click.option("--skip-refused", is_flag=True, help="Import the rest, without the refused rows.")
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
 def members(file: Path, map_file: Path | None, *, dry_run: bool, skip_refused: bool, as_json: bool) -> None:
-    """Create and change members from FILE, all of it or nothing."""
+    """Create and update members from FILE. If any row is refused, nothing is imported."""
     content = _read(file)
     given = _read_map(map_file)
     with opened(make_app()), in_mode(READ_FIRST):
@@ -76,7 +76,7 @@ def _read_map(path: Path | None) -> dict[str, str]:
     except ValueError:
         given = None
     if not isinstance(given, dict) or not all(isinstance(value, str) for value in given.values()):
-        raise InputError(f'{path}: a map is one JSON object of texts, such as {{"name": "Company"}}.')
+        raise InputError(f'{path}: a map must be one JSON object of strings, such as {{"name": "Company"}}.')
     return given
 
 
@@ -101,7 +101,7 @@ def zone_of_cluster() -> str:
     """The zone of the cluster; one sentence when there is no cluster to import into yet."""
     cluster = find_cluster()
     if cluster is None:
-        raise GovernError("There is no cluster yet to import members into. Found it first.")
+        raise GovernError("There is no cluster yet to import members into. Set it up first.")
     return cluster.zone
 
 
@@ -124,13 +124,13 @@ def _print_members_report(report: dict[str, Any], *, dry_run: bool, written: boo
     if len(warned) > MOST_WARNINGS_PRINTED:
         click.echo(f"and {len(warned) - MOST_WARNINGS_PRINTED} more such rows; --json lists them all.")
     if "run" in report:
-        click.echo(f"This is import {report['run']}; take it back with: govern import undo {report['run']}")
+        click.echo(f"This is import {report['run']}. Undo it with: govern import undo {report['run']}")
 
 
 @import_group.command("undo")
 @click.argument("run", type=int, required=False)
 def undo(run: int | None) -> None:
-    """Take import RUN back as a whole, or the last one."""
+    """Undo the import of members numbered RUN, or the last one."""
     with opened(make_app()):
         require_database()
         try:
@@ -146,8 +146,8 @@ def undo(run: int | None) -> None:
 @import_group.command()
 @click.argument("file", type=click.Path(path_type=Path))
 @click.option("--map", "map_file", type=click.Path(path_type=Path), help='JSON file: {"field": "heading"}.')
-@click.option("--dry-run", is_flag=True, help="Say what would happen and write nothing.")
-@click.option("--skip-refused", is_flag=True, help="Go on without the refused rows.")
+@click.option("--dry-run", is_flag=True, help="Show what would happen, without saving anything.")
+@click.option("--skip-refused", is_flag=True, help="Import the rest, without the refused rows.")
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
 def payments(file: Path, map_file: Path | None, *, dry_run: bool, skip_refused: bool, as_json: bool) -> None:
     """Record the past payments of FILE (member or invoice, date, amount), all of them or nothing."""
@@ -190,13 +190,13 @@ def _print_payments_report(report: dict[str, Any], *, written: bool) -> None:
     for line in report.get("warnings", ()):
         click.echo(f"row {line['row']}: {line['why']}")
     if "run" in report:
-        click.echo(f"This is import {report['run']}; take it back with: govern import undo-payments {report['run']}")
+        click.echo(f"This is import {report['run']}. Undo it with: govern import undo-payments {report['run']}")
 
 
 @import_group.command("undo-payments")
 @click.argument("run", type=int, required=False)
 def undo_payments(run: int | None) -> None:
-    """Take import RUN of past payments back as a whole, or the last one."""
+    """Undo the import of past payments numbered RUN, or the last one."""
     with opened(make_app()):
         require_database()
         try:
@@ -207,12 +207,12 @@ def undo_payments(run: int | None) -> None:
         count = undo_past(SYSTEM, found)
         db.session.commit()
     noun = "payment" if count == 1 else "payments"
-    click.echo(f"Import {number} is undone: {count} {noun} taken back.")
+    click.echo(f"Import {number} is undone: {count} {noun} reversed.")
 
 
 @import_group.command()
 @click.argument("file", type=click.Path(path_type=Path))
-@click.option("--dry-run", is_flag=True, help="Say what would be drafted and write nothing; needs no database.")
+@click.option("--dry-run", is_flag=True, help="Show the draft without saving it. No database is needed.")
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
 def standard(file: Path, *, dry_run: bool, as_json: bool) -> None:
     """Draft an edition of a standard from FILE (Word, PDF, Markdown or plain text), all of it or nothing."""
@@ -226,15 +226,15 @@ def standard(file: Path, *, dry_run: bool, as_json: bool) -> None:
     else:
         duties = sum(each["level"] is not None for each in read.passages)
         click.echo(
-            f"{read.title}, edition {read.edition}: {len(read.passages)} passages, {duties} of them with a duty."
+            f"{read.title}, edition {read.edition}: {len(read.passages)} passages, {duties} of them with a requirement."
         )
         if unconfirmed := sum(block.pending is not None for block in read.blocks):
-            click.echo(f"Paragraphs to confirm: {unconfirmed}. Choose in the draft who they apply to.")
+            click.echo(f"Paragraphs to confirm: {unconfirmed}. In the draft, choose who they apply to.")
         for why, words in read.asides:
             click.echo(f"{why}: {words}")
         for block in stray_duties(read.blocks):
-            click.echo(f"sounds like a duty, but is no clause: {block.words}")
-        click.echo(f"Drafted. Go on at {where}" if where else "Nothing was written.")
+            click.echo(f"reads like a requirement, but is not a clause: {block.words}")
+        click.echo(f"The draft has been saved. Continue at {where}" if where else "Nothing was written.")
     for each in read.refused:
         click.echo(f"{file}: line {each['line']}: {each['why']}", err=True)
     if read.refused:

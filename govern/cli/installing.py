@@ -22,16 +22,16 @@ lazy from govern.services.notifications.actions.server_url import guess_server, 
 @click.command()
 @click.option("--address", help="Web address of the cluster, such as govern.example.org.")
 @click.option("--mail", help="Mail server: HOST, HOST:PORT or a URL with name and password; empty: later.")
-@click.option("--mail-from", help="Address that mails come from.  [default: the name at the mail server]")
+@click.option("--mail-from", help="Address that emails come from.  [default: the name at the mail server]")
 @click.option("--name", help="Name of the cluster.")
-@click.option("--zone", help="Time zone in which its deadlines are meant, such as Europe/Lisbon.")
-@click.option("--country", help="Its country, such as MX: sets paper and formats, and proposes the currency.")
-@click.option("--currency", help="Currency of its books, such as EUR.")
-@click.option("--admin-email", help="E-mail address of the first administrator.")
+@click.option("--zone", help="Time zone for its deadlines, such as Europe/Lisbon.")
+@click.option("--country", help="Its country, such as MX: sets paper size and formats, and suggests the currency.")
+@click.option("--currency", help="Currency of its accounts, such as EUR.")
+@click.option("--admin-email", help="Email address of the first administrator.")
 @click.option("--admin-name", help="Full name of the first administrator.")
 @click.option("--locale", help="Language of the cluster.  [default: en]")
 @click.option("--backups", type=click.Path(path_type=Path), help="Folder of the daily backups.  [default: ~/backups]")
-@click.option("--keep", type=click.IntRange(1), help=f"How many daily backups stay.  [default: {KEEP}]")
+@click.option("--keep", type=click.IntRange(1), help=f"Number of daily backups to keep.  [default: {KEEP}]")
 @click.option("--port", type=click.IntRange(1, 65535), help=f"Port of the server behind the proxy.  [default: {PORT}]")
 def setup(  # noqa: PLR0913 - one option per answer
     *,
@@ -43,10 +43,10 @@ def setup(  # noqa: PLR0913 - one option per answer
     port: int | None,
     **cluster: str | None,
 ) -> None:
-    """Found a cluster, and write what it runs by: settings, services, a daily backup, a proxy with HTTPS.
+    """Set up a cluster with everything it needs to run: settings, services, a daily backup and a proxy with HTTPS.
 
-    What is not given as an option is asked for. All files go into the instance folder; which of them to copy where is
-    said at the end. Run it again to write the services anew: the cluster and all that you do not give again stay.
+    You are asked for anything that you do not give as an option. All files go into the instance folder, and you are
+    told where to copy them. Run it again to rewrite the services: the cluster and your other settings are kept.
     """
     if warning := describe_unused_database():
         click.echo(warning, err=True)
@@ -67,7 +67,7 @@ def _store_settings(address: str | None, mail: str | None, mail_from: str | None
     instance = Path(env.get("GOVERN_INSTANCE", "instance")).absolute()
     if (instance / "demo.key").exists():
         raise RuleBrokenError(
-            f"{instance} holds the demonstration. Move it away (mv {instance} {instance}-demo), then run this again."
+            f"{instance} contains the demo. Move it (mv {instance} {instance}-demo), then run this again."
         )
     values = {name: env[name] for name in config.IN_FILE if name in env}
     values.setdefault("GOVERN_SECRET_KEY", token_hex(32))
@@ -95,7 +95,7 @@ def _read_origin(text: str) -> str:
     except IDNAError, ValueError:
         host = port = ""
     if not host or parts.scheme not in {"http", "https"} or parts.path.strip("/") or parts.query or parts.username:
-        raise click.UsageError(f"{text} is no web address. Use one like govern.example.org.")
+        raise click.UsageError(f"{text} is not a web address. Use one like govern.example.org.")
     return f"{parts.scheme}://{host}{port}"
 
 
@@ -107,7 +107,9 @@ def _ask_mail_settings(given: str | None, sender: str | None, domain: str) -> di
         return {}
     server = read_server(text) if "://" in text else guess_server(text)
     if given is None:
-        user = click.prompt("Your name at the mail server (empty: it asks for none)", default="", show_default=False)
+        user = click.prompt(
+            "Your user name at the mail server (leave empty if none is needed)", default="", show_default=False
+        )
         password = click.prompt("Your password there", hide_input=True) if user else ""
         server = replace(server, user=user, password=password)
     if not sender:

@@ -46,7 +46,7 @@ def require_version() -> None:
     """RuleBrokenError while the database is missing or was made by another version of this program."""
     there, needed = revisions()
     if there is None:
-        raise RuleBrokenError("There is no database yet. Make one with: govern setup")
+        raise RuleBrokenError("There is no database yet. Create one with: govern setup")
     if there != needed:
         todo = "Run: govern upgrade" if there < needed else "Install the newer version of Govern that made it."
         raise RuleBrokenError(f"The database has version {there}, this program needs {needed}. {todo}")
@@ -93,15 +93,13 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
             seed_chart(COMMAND_LINE)
         notes = _upgrade_finance()
         if renewed:
-            notes.append(f"Searchable texts that were written anew: {renewed}.")
+            notes.append(f"Texts added to the search index again: {renewed}.")
         if restored:
             record(COMMAND_LINE, "triggers.restored", "cluster", 1, after={"triggers": restored})
             notes.append(f"These triggers were missing or changed, and are restored: {', '.join(restored)}.")
         fix_earlier_documents()
         if follow_cluster_name(COMMAND_LINE):
-            notes.append(
-                "New invoices now bear the name in Settings > Profile. Change it in Money > Dues > More > Billing."
-            )
+            notes.append("New invoices now show the name in Settings > Profile. Change it in Settings > Billing.")
         was_upgraded = there not in {None, needed}
         if was_upgraded:
             notes += check_misread().notes

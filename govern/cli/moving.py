@@ -134,7 +134,9 @@ def _begin_afresh(target: databases.PostgresDatabase) -> None:
         try:
             connection.execute(sql.SQL("CREATE TABLE {} ()").format(sql.Identifier(UNFINISHED)))
         except InsufficientPrivilege:
-            raise RuleBrokenError("That user may not make tables there. Make it the owner of the database.") from None
+            raise RuleBrokenError(
+                "That user is not allowed to create tables there. Make it the owner of the database."
+            ) from None
 
 
 def _make_tables(new_app: Flask) -> None:

@@ -9,5 +9,5 @@ import click
 def refuse(*messages: str) -> NoReturn:
     """Print each message on standard error and end with status 1."""
     for message in messages:
-        click.echo(message, err=True)
+        click.echo(str(message), err=True)
     sys.exit(1)

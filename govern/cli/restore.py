@@ -49,7 +49,7 @@ class FlawedCopyError(InputError):
 @click.command()
 @click.argument("file", type=click.Path(path_type=Path, exists=True, dir_okay=False))
 @click.option("--force", is_flag=True, help="Replace what is there; it is set aside, not deleted.")
-@click.option("--accept-flaws", is_flag=True, help="Restore a copy that does not pass the check; its flaws are named.")
+@click.option("--accept-flaws", is_flag=True, help="Restore a backup that fails the check, and list its errors.")
 @click.option(
     "--recovery-key",
     "key_file",
@@ -57,9 +57,9 @@ class FlawedCopyError(InputError):
     help="File with the key of a downloaded backup. Without it, the key is asked for.",
 )
 def restore(file: Path, key_file: IO[str] | None, *, force: bool, accept_flaws: bool) -> None:
-    """Bring an installation back from FILE. Stop the server and the background service first.
+    """Restore an installation from FILE. Stop the server and the background service first.
 
-    It sends no mail until you confirm that it replaces the original.
+    It sends no email until you confirm that it replaces the original.
     """
     plan = restore_backup(file, ask_for_key(file, key_file), force=force, accept_flaws=accept_flaws)
     if config.is_in_container():
@@ -71,7 +71,7 @@ def restore(file: Path, key_file: IO[str] | None, *, force: bool, accept_flaws: 
     if assumed := describe_assumed_origin():
         click.echo(assumed, err=True)
     prefix = "docker compose exec govern " if config.is_in_container() else ""
-    click.echo(f"It sends no mail yet. If it replaces the original, run: {prefix}govern confirm-restore")
+    click.echo(f"It sends no email yet. If it replaces the original, run: {prefix}govern confirm-restore")
 
 
 def restore_backup(file: Path, recovery_key: str, *, force: bool, accept_flaws: bool) -> services.Plan | None:
@@ -106,9 +106,9 @@ def restore_backup(file: Path, recovery_key: str, *, force: bool, accept_flaws: 
             _move_in(copy, folder, aside, target)
     for flaw in flaws:
         click.echo(flaw.replace(str(copy), str(folder)), err=True)
-    result = "IT HAS THE FLAWS ABOVE" if flaws else "every check holds"
+    result = "IT HAS THE ERRORS ABOVE" if flaws else "it passes every check"
     made_at = datetime.fromisoformat(manifest.made_at).astimezone(zone)
-    click.echo(f"Restored the copy of {made_at:%Y-%m-%d %H:%M} {zone}; {result}.")
+    click.echo(f"Restored the backup of {made_at:%Y-%m-%d %H:%M} {zone}; {result}.")
     if aside.exists() or target.set_aside:
         click.echo(f"What was there before is in {target.set_aside or aside}.")
     for change in changes:
@@ -119,7 +119,9 @@ def restore_backup(file: Path, recovery_key: str, *, force: bool, accept_flaws: 
 def _check_fit(manifest: Manifest, target: databases.Database) -> None:
     missing = [name for name in manifest.keys_elsewhere if name in VARIABLES.values() and not os.environ.get(name)]
     if missing:
-        raise InputError(f"The copy was made with {' and '.join(missing)} in the environment: set it before restoring.")
+        raise InputError(
+            f"The backup was made with {' and '.join(missing)} in the environment: set it before restoring."
+        )
     if manifest.engine == target.engine:
         return
     if isinstance(target, databases.SQLiteDatabase):
@@ -154,7 +156,7 @@ def _adopt_local_settings(copy: Path, local: Mapping[str, str]) -> list[str]:
     changed = {name: value for name, value in wanted.items() if value != copied.get(name, "")}
     if changed:
         config.store(copy, changed)
-    return [f"{name} is not that of the copy: {_describe_setting(name, value)}." for name, value in changed.items()]
+    return [f"{name} differs from the backup: {_describe_setting(name, value)}." for name, value in changed.items()]
 
 
 def _describe_setting(name: str, value: str) -> str:
@@ -179,7 +181,7 @@ def _upgrade_and_check(app: Flask, digest: str, made_at: str, *, accept_flaws: b
         findings = run_checks()
         flaws = [str(fault) for finding in findings for fault in finding.faults]
         if flaws and not accept_flaws:
-            told = "The copy does not pass the check, nothing was restored. To take it as it is, add --accept-flaws."
+            told = "The backup does not pass the check. Nothing was restored. To restore it anyway, add --accept-flaws."
             raise FlawedCopyError([told, *flaws])
         set_mode(WRITE)
         note_restored()
@@ -212,7 +214,7 @@ def _write_services(plan: services.Plan) -> None:
         services.make_backup_folder(plan.backups)
     settings = config.load(mode=mode_of(os.environ))
     services.write_services(settings, plan)
-    click.echo(f"The services are written anew; the daily backup goes to {plan.backups}.")
+    click.echo(f"The services have been rewritten; the daily backup goes to {plan.backups}.")
     click.echo("If this is a trial, leave the next commands out: they would replace the services of the original.")
     services.show_next(settings)
 

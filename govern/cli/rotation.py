@@ -80,11 +80,11 @@ def _made_at(path: Path) -> datetime:
 
 def _explain_staying(path: Path, verdict: Verdict, *, is_before_acceptance: bool) -> None:
     if is_before_acceptance:
-        click.echo(f"{path} stays: it is the last copy from before an accepted finding.", err=True)
+        click.echo(f"{path} is kept: it is the last backup from before an accepted error.", err=True)
         advice = "delete it as soon as you can do without it."
     else:
-        click.echo(f"{path} stays: it is the last copy that passed the check.", err=True)
-        advice = "mend the record soon, so that this copy can go."
+        click.echo(f"{path} is kept: it is the last backup that passed the check.", err=True)
+        advice = "correct the record soon, so that this backup can be deleted."
     if verdict.sealed_ballots:
         danger = "It holds sealed ballots of a secret vote. With the holders' passphrases it shows who voted how"
         click.echo(f"{danger}: {advice}", err=True)

@@ -30,12 +30,12 @@ LOOK_SECONDS = 0.2
 @click.command()
 @click.option("--host", default="127.0.0.1", show_default=True)
 @click.option("--port", default=PORT, show_default=True, type=click.IntRange(1, 65535))
-@click.option("--keep", default=KEEP, show_default=True, type=click.IntRange(1), help="How many backups stay.")
+@click.option("--keep", default=KEEP, show_default=True, type=click.IntRange(1), help="Number of backups to keep.")
 @workers_option
 def run(host: str, port: int, keep: int, workers: int | None) -> None:
     """Run the pages, the background service and a nightly backup. Data of an older version is upgraded first.
 
-    With no cluster yet, it prints a link to the page that founds one or restores a backup.
+    With no cluster yet, it prints a link to the page that sets one up or restores a backup.
     """
     memory.one_arena()
     if warning := describe_unused_database():

@@ -111,7 +111,7 @@ def make_backup_folder(folder: Path) -> None:
     above = folder.parent
     is_there = above.is_dir() and (above.is_mount() or any(above.iterdir()))
     if not (folder.is_dir() or is_there or folder.is_relative_to(Path.home())):
-        raise RuleBrokenError(f"There is no folder {folder}. Mount the disk it lies on, and make it there.")
+        raise RuleBrokenError(f"There is no folder {folder}. Mount its disk, and create it there.")
     folder.mkdir(parents=True, exist_ok=True, mode=0o700)
 
 
@@ -122,7 +122,7 @@ def write_services(settings: Settings, plan: Plan) -> bool:
     words = {"instance": str(settings.instance), "user": _current_account(), "python": sys.executable}
     files = {
         f"{FOLDER}/govern.service": _service(settings, "the pages", "serve", *port) + ALWAYS,
-        f"{FOLDER}/govern-worker.service": _service(settings, "mails, deadlines and the audit log", "work") + ALWAYS,
+        f"{FOLDER}/govern-worker.service": _service(settings, "emails, deadlines and the audit log", "work") + ALWAYS,
         f"{FOLDER}/govern-backup.service": _service(
             settings, "a backup", "backup", "--keep", str(plan.keep), str(plan.backups), more="Type=oneshot\n"
         ),
@@ -142,9 +142,7 @@ def show_next(settings: Settings) -> None:
     """Print the commands that are left to whoever may change the machine."""
     folder = Path(shlex.quote(str(settings.instance)))
     if os.geteuid() == 0:
-        click.echo(
-            "\nYou are root, and so would Govern be. Better make an account for it and run this as that account."
-        )
+        click.echo("\nGovern would run as root. It is safer to create an account for it, and run this as that account.")
     for path in (sys.prefix, sys.base_prefix):
         # PrivateTmp gives each service empty temporary folders of its own.
         if re.match(r"(/var)?/tmp/", os.path.realpath(path)):

@@ -16,7 +16,7 @@ lazy from govern.people.accounts.rules.names import same_name
 @click.argument("email")
 @click.option("--name", default="", help="Who it is, where several people have this address.")
 def unlock(email: str, name: str) -> None:
-    """Take the second step away from the person with this email address, who has lost phone and recovery codes.
+    """Remove two-step verification for the person with this email address, who has lost phone and recovery codes.
 
     For whoever runs the server. A secretariat of two or more people does it under People.
     """
@@ -27,7 +27,7 @@ def unlock(email: str, name: str) -> None:
         if name:
             found = [user for user in found if same_name(user.name, name)]
         if not found:
-            raise RuleBrokenError(f"Nobody with the address {email} has a second step.")
+            raise RuleBrokenError(f"Nobody with the address {email} uses two-step verification.")
         if len(found) > 1:
             names = ", ".join(user.name for user in found)
             raise RuleBrokenError(f"Several people have this address: {names}. Say who it is with --name.")
@@ -35,4 +35,4 @@ def unlock(email: str, name: str) -> None:
         name = user.name
         stop_second_step(COMMAND_LINE, user)
         db.session.commit()
-    click.echo(f"{name} signs in without a code from now on, and is told so by mail.")
+    click.echo(f"{name} signs in without a code from now on, and will be notified by email.")

@@ -19,9 +19,9 @@ from govern.services.audit.rules.heads import fingerprint, public_bytes
 
 
 @click.command()
-@click.option("--no-backup", is_flag=True, help="Make no copy first: you have just made one in another way.")
+@click.option("--no-backup", is_flag=True, help="Skip the backup, if you have just made one yourself.")
 def upgrade(*, no_backup: bool) -> None:
-    """Copy an existing database and bring it to this version. Stop the server and the background service first."""
+    """Back up the database and upgrade it to this version. Stop the server and the background service first."""
     upgrade_database(make_app(), copy_first=not no_backup, always_alone=True)
     click.echo("The database is up to date.")
 
@@ -57,7 +57,7 @@ def _copy_before_upgrade(app: Flask) -> None:
             write_copy(lambda _verdict: file)
         except GovernError as error:
             raise RuleBrokenError(
-                f"No copy could be made, so nothing was upgraded. {error}\n"
+                f"No backup could be made, so nothing was upgraded. {error}\n"
                 "With a backup of your own, run: govern upgrade --no-backup"
             ) from error
         if misfit := databases.of_application().find_misfit():
@@ -70,7 +70,7 @@ def _copy_before_upgrade(app: Flask) -> None:
 def replace_key(lost: tuple[str, ...]) -> None:
     """Replace a key that is lost for good; the audit log records it. Stop the server and background service first.
 
-    Look in your backups before: each holds both keys. A key that lies in the place of the lost one becomes the new one.
+    Check your backups first: each contains both keys. A key saved in the place of the lost one becomes the new key.
     """
     app = make_app()
     with opened(app):
@@ -83,6 +83,6 @@ def replace_key(lost: tuple[str, ...]) -> None:
             click.echo(f"The {name} key is replaced. Copy {place} to every other server, and make a backup.")
         if SIGNING in lost:
             click.echo(
-                "What the old key signed stays valid. Tell all who verify your bundles the new fingerprint: "
+                "What the old key signed stays valid. Give everybody who verifies your bundles the new fingerprint: "
                 + fingerprint(public_bytes(signing_key()))
             )

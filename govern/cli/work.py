@@ -34,9 +34,9 @@ log = structlog.get_logger()
 
 
 @click.command()
-@click.option("--once", is_flag=True, help="Do what is due now and end (for a timer).")
+@click.option("--once", is_flag=True, help="Do what is due now, then stop (for a timer).")
 def work(once: bool) -> None:  # noqa: FBT001 - click passes options by name
-    """Send mails, run jobs, declare votes that closed and reviews that lapsed."""
+    """Run the background service: send emails, run jobs, and close votes and reviews at their deadlines."""
     app = make_app()
     if once:
         with running(app):
@@ -48,7 +48,7 @@ def work(once: bool) -> None:  # noqa: FBT001 - click passes options by name
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda *_: worker.stopping.set())
     with running(app), lock_as_only_worker(app):
-        click.echo("Working. Stop with Ctrl+C.")
+        click.echo("The background service is running. Stop it with Ctrl+C.")
         worker.run()
 
 

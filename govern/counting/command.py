@@ -245,7 +245,7 @@ def _longest_name(parts: list[str], numbers: dict[str, int]) -> tuple[str, int]:
 
 def _as_text(result: Result) -> str:
     """Return a result as the command prints it: the steps of the count, then winners and open ties."""
-    lines = list(result.steps)
+    lines = [str(step) for step in result.steps]
     if isinstance(result, CountResult):
         lines.append(f"Winners: {joined(result.winners) or 'none'}.")
         lines += [f"Open tie: {joined(tied)}." for tied in result.ties]

@@ -127,7 +127,7 @@ def _check_cap(rule: Rule, roll: Roll) -> None:
             f"category {category}",
             f"has {readable(weight)} of the {readable(entitled)} votes, more than "
             f"{share_words(rule.category_cap)} ({readable(most)}), so the vote could not open",
-            "Change the weights or the limit by the by-laws' own procedure, then hold the vote again.",
+            "Change the weights or the limit as the statutes require, then hold the vote again.",
         )
         for category, weight in sorted(roll.categories.items())
         if weight > most

@@ -7,6 +7,7 @@ values as they are: a day as a ``date``, an amount as ``Money``, several things 
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
+from gettext import NullTranslations
 from typing import Any
 
 from babel import Locale
@@ -15,6 +16,7 @@ from markupsafe import Markup, escape
 from govern.kernel.conventions import Style, style_of
 from govern.kernel.currency import Money
 from govern.kernel.writing import Writer
+lazy from govern.kernel.catalogues import SOURCE, catalogue
 
 
 def written(pattern: str, values: Mapping[str, Any], writer: Writer) -> str:
@@ -28,7 +30,7 @@ class Message(str):
     """An English sentence that becomes the reader's when it is shown.
 
     Its own characters are the English ones: so it is compared, written to JSON and stored. ``str(message)``, and with
-    it ``"%s"``, an f-string and a template, gives what the reader sees; outside a request that is English as well.
+    it ``"%s"``, an f-string and a template, gives what the reader sees; outside an application, an English reader.
     ``"".join`` takes the characters: join ``map(str, messages)``.
     """
 
@@ -100,7 +102,26 @@ def ngettext(one: str, many: str, num: int, /, **values: Any) -> Message:
     return Message(one, many, {"num": num, **values})
 
 
-_show: Callable[[Message], str] = str.__str__
+def translate(message: Message, texts: NullTranslations, writer: Writer) -> str:
+    """Return ``message`` in the words of the catalogue ``texts``, with its values as ``writer`` writes them."""
+    if message.many:
+        pattern = texts.ngettext(message.one, message.many, message.values["num"])
+    elif message.context:
+        pattern = texts.pgettext(message.context, message.one)
+    else:
+        pattern = texts.gettext(message.one)
+    return written(pattern, message.values, writer)
+
+
+_ENGLISH_READER = Writer(Locale("en"))
+
+
+def in_english(message: Message) -> str:
+    """Return what an English reader sees, as in a command's output. It may be worded better than what is stored."""
+    return translate(message, catalogue(SOURCE), _ENGLISH_READER)
+
+
+_show: Callable[[Message], str] = in_english
 
 
 def shown_by(show: Callable[[Message], str]) -> None:

@@ -142,11 +142,11 @@ def as_text(found: Preview) -> str:
         for day, minor in instalments_of(found.tariff, fee.amount_minor, found.year, fee.periods):
             lines.append(f"  due {day.isoformat()}: {major_text(minor, currency)}")
         for day, off in offers_of(found.tariff, fee.amount_minor, found.year):
-            lines.append(f"  all paid by {day.isoformat()}: {major_text(fee.amount_minor - off, currency)}")
+            lines.append(f"  if paid in full by {day.isoformat()}: {major_text(fee.amount_minor - off, currency)}")
     total = major_text(sum(fee.amount_minor for fee in found.fees), currency)
     count = len(found.fees)
     members = "1 member" if count == 1 else f"{count} members"
-    lines += ["", f"{members}, {total} in all", *(f"Note: {warning}" for warning in found.warnings)]
+    lines += ["", f"{members}, {total} in total", *(f"Note: {warning}" for warning in found.warnings)]
     return "\n".join(lines) + "\n"
 
 

@@ -21,7 +21,7 @@ from markupsafe import Markup
 from govern.kernel import clock
 from govern.kernel.countries import country_names
 from govern.kernel.local_time import time_here
-from govern.kernel.messages import Message, shown_by, written
+from govern.kernel.messages import Message, in_english, shown_by, translate
 from govern.kernel.texts import direction, fold, in_fours
 from govern.kernel.writing import Writer, day_text
 
@@ -140,14 +140,5 @@ def groups_by_name(environment: Environment, rows: Iterable[Any], attribute: str
 
 def _translate(message: Message) -> str:
     if not has_app_context():
-        return str.__str__(message)
-    known = get_translations()
-    if message.many:
-        pattern = known.ungettext(message.one, message.many, message.values["num"])
-    elif message.context:
-        pattern = known.upgettext(message.context, message.one)
-    else:
-        pattern = known.ugettext(message.one)
-    if not message.values:
-        return str(pattern)
-    return written(pattern, message.values, current())
+        return in_english(message)
+    return translate(message, get_translations(), current())

@@ -238,7 +238,7 @@ def test_a_damaged_index_is_a_fault_and_a_destroyed_file_one_sentence(demo_app):
     content = bytearray(file.read_bytes())
     content[content.index(b"@", (root - 1) * size + 200)] = ord("#")
     file.write_bytes(content)
-    assert any("file of the database is damaged" in fault for fault in faults())
+    assert any("database file is damaged" in fault for fault in faults())
     db.engine.dispose()
     file.write_bytes(bytes(size) + content[size:])
     with pytest.raises(GovernError, match="govern restore"), opened(demo_app):

@@ -223,7 +223,7 @@ def test_a_mail_server_that_does_not_answer_is_bad(monkeypatch):
     monkeypatch.setenv("GOVERN_MAIL_URL", "smtp://127.0.0.1:1")
     result = run(doctor)
     assert result.exit_code == 1
-    assert "mail: the server does not answer" in result.stderr
+    assert "mail: the server is not responding" in result.stderr
 
 
 @pytest.mark.parametrize("engine_name", ["sqlite"])

@@ -29,7 +29,7 @@ def told(tmp_path, monkeypatch, capsys):
     "command", ["export --all out.zip", "export --decision 2026-001 out.zip", "work --once", "work"]
 )
 def test_without_a_database(told, command):
-    assert told(*command.split()) == (1, "There is no database yet. Make one with: govern setup")
+    assert told(*command.split()) == (1, "There is no database yet. Create one with: govern setup")
 
 
 @pytest.mark.parametrize("command", ["check", "export --all out.zip", "work --once", "upgrade", "init"])
@@ -37,7 +37,7 @@ def test_with_a_database_that_does_not_answer(told, monkeypatch, command):
     monkeypatch.setenv("GOVERN_DATABASE_URL", "postgresql://govern:Wr0ngSecret@127.0.0.1:9/govern")
     status, said = told(*command.split())
     assert status == 1
-    assert said.startswith("The database does not answer: ")
+    assert said.startswith("The database is not responding: ")
     assert len(said.splitlines()) == 1
     assert "Wr0ngSecret" not in said
 

@@ -31,7 +31,7 @@ def test_it_takes_the_last_numbers_and_warns_without_them(live, machine):
     assert "A backup was restored" in said
     assert "Europe/Zurich is missing" in said
 
-    assert run(moved, "confirm-restore", "--nothing-lost") == "Confirmed. Mails go out again.\n"
+    assert run(moved, "confirm-restore", "--nothing-lost") == "Confirmed. Govern is sending emails again.\n"
     with opened(moved):
         assert list_gaps() == []
 
@@ -52,4 +52,4 @@ def test_the_time_of_the_copy_is_the_clusters(live, machine):
     with clock.frozen_at(datetime(year, 1, 5, 23, 41, tzinfo=UTC)):
         run(live, "backup", machine / "copy.zip")
         said = run(machine / "copy", "restore", machine / "copy.zip")
-    assert f"Restored the copy of {year}-01-06 00:41 Europe/Zurich;" in said
+    assert f"Restored the backup of {year}-01-06 00:41 Europe/Zurich;" in said

@@ -81,7 +81,7 @@ def interrupt(demo):
 @pytest.mark.sweep
 def test_a_start_that_was_interrupted_is_completed_by_the_next_on_one_connection(tmp_path):
     with started(tmp_path) as (demo, connection):
-        assert any(line.startswith("Writing the story") for line in demo.stdout)
+        assert any(line.startswith("Creating the demo") for line in demo.stdout)
         assert status(connection) == 503
         assert interrupt(demo) == 1
     with started(tmp_path) as (demo, connection):

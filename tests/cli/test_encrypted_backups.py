@@ -89,5 +89,5 @@ def test_restore_takes_a_download_with_its_key_and_leaves_no_plain_copy(download
     key_file.write_text(make_recovery_key())
     assert "wrong recovery key" in run(machine / "new", "restore", download, "--recovery-key", key_file, status=1)
     key_file.write_text(KEY)
-    assert "every check holds" in run(machine / "new", "restore", download, "--recovery-key", key_file)
+    assert "it passes every check" in run(machine / "new", "restore", download, "--recovery-key", key_file)
     assert not list((machine / "new").rglob("*.zip"))

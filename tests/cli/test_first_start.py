@@ -209,7 +209,7 @@ def test_a_cluster_whose_database_is_missing_is_not_offered_a_fresh_start(start,
 
 def test_the_demonstration_is_not_run(start, machine):
     config.private_file(machine / "instance" / "demo.key", "x")
-    with pytest.raises(config.SettingsError, match="This is the demonstration"):
+    with pytest.raises(config.SettingsError, match="This is the demo,"):
         start()
 
 

@@ -73,7 +73,7 @@ def installed(environment):
 
 def test_the_cluster_and_its_first_administrator_are_there(installed):
     result, _app = installed
-    assert "Lake Health Cluster is founded" in result.stdout
+    assert "Lake Health Cluster has been set up" in result.stdout
     cluster = db.session.get(Cluster, 1)
     assert (cluster.zone, cluster.currency, cluster.locale) == ("Europe/Zurich", "CHF", "en")
     user = db.session.scalars(select(User)).one()
@@ -109,7 +109,7 @@ def test_run_again_founds_nothing_and_makes_a_new_link_for_an_administrator(inst
     first, _app = installed
     plain = run({})
     assert plain.exit_code == 0
-    assert "founded already" in plain.stdout
+    assert "already been set up" in plain.stdout
     assert "/invitations/" not in plain.stdout
     again = run({}, admin_email="ada@example.org")
     assert link_in(again) != link_in(first)
@@ -125,7 +125,7 @@ def test_run_again_founds_nothing_and_makes_a_new_link_for_an_administrator(inst
 def test_a_department_is_added_once():
     db.session.rollback()
     results = [invoke(department, ["Health", "Department of Health"]) for _ in range(2)]
-    assert "Department of Health can be named" in results[0].stdout
+    assert "Department of Health can now review" in results[0].stdout
     assert "already in use" in str(results[1].exception)
     assert list(db.session.scalars(select(Department.code))) == ["health"]
 
@@ -135,8 +135,8 @@ def test_what_is_not_given_is_asked_for_until_it_can_be_right():
     typed = "Lake Health Cluster\nZurich\nEurope/Zurich\nfrancs\nCHF\nada\nada@example.org\nAda Keller\n"
     result = run({}, typed=typed)
     assert result.exit_code == 0, result.output
-    assert "Zurich is no time zone" in result.output
-    assert "francs is no currency" in result.output
+    assert "Zurich is not a time zone" in result.output
+    assert "francs is not a currency" in result.output
     assert "/invitations/" in result.output
 
 
@@ -144,10 +144,10 @@ def test_what_is_not_given_is_asked_for_until_it_can_be_right():
 @pytest.mark.parametrize(
     ("changed", "told"),
     [
-        ({"zone": "Mars/Olympus"}, "no time zone"),
-        ({"currency": "XXY"}, "no currency"),
-        ({"admin_email": "ada"}, "no email address"),
-        ({"admin_name": " "}, "not empty"),
+        ({"zone": "Mars/Olympus"}, "not a time zone"),
+        ({"currency": "XXY"}, "not a currency"),
+        ({"admin_email": "ada"}, "not an email address"),
+        ({"admin_name": " "}, "Enter a name"),
         ({"locale": "tlh"}, "no translation"),
         ({"zone": None}, "give --zone"),
     ],
@@ -164,7 +164,7 @@ def test_a_wrong_answer_is_wrong_usage_and_founds_nothing(environment, changed, 
 
 
 def test_the_country_gives_the_currency_and_an_unknown_one_is_refused(environment):
-    assert "XQ is no country" in run(country="XQ").output
+    assert "XQ is not a country" in run(country="XQ").output
     assert run(country="pt", currency=None).exit_code == 0
     with running_app(Path(environment["GOVERN_INSTANCE"]), config.load(environment).database_url):
         cluster = db.session.get(Cluster, 1)

@@ -70,9 +70,9 @@ def test_after_twenty_nights_with_a_damaged_record_the_last_good_copy_comes_back
         "20261209T033000Z-flawed.zip",
         "20261210T033000Z-flawed.zip",
     ]
-    assert f"{good} stays" in said
+    assert f"{good} is kept" in said
     assert "sealed ballots" not in said
-    assert "every check holds" in run(machine / "good", "restore", good)
+    assert "it passes every check" in run(machine / "good", "restore", good)
     assert "--accept-flaws" in run(machine / "bad", "restore", flawed, status=1)
     assert not (machine / "bad" / "govern.db").exists()
     said = run(machine / "bad", "restore", "--accept-flaws", flawed)
@@ -166,7 +166,7 @@ def test_a_failure_reaches_the_administrator_until_it_is_mended(live, machine):
     mails, home, page, watched = told()
     assert mails == ["The last backup failed"]
     assert list(mails) == [to_do(home)["/settings/system"]]
-    assert "disk is no folder" in page
+    assert "disk is not a folder" in page
     assert (watched.status_code, watched.text) == (503, "Not in order: backup\n")
 
     run(live, "backup", machine / "nightly.zip")
@@ -194,7 +194,7 @@ def test_a_restored_copy_works_where_it_was_put_and_never_on_the_old_database(li
         given["GOVERN_DATABASE_URL"] = _postgres_database(server, f"trial_{token_hex(4)}", None)
     (machine / "backups").rmdir()
     trial = machine / "trial"
-    assert "GOVERN_DATABASE_URL is not that of the copy" in run(trial, "restore", machine / "copy.zip", **given)
+    assert "GOVERN_DATABASE_URL differs from the backup" in run(trial, "restore", machine / "copy.zip", **given)
     with opened(live):
         entries = db.session.scalar(select(func.count(AuditEntry.id)))
     run(trial, "department", "health", "Health")
@@ -252,7 +252,7 @@ def test_a_backup_of_the_first_release_starts_on_a_machine_made_by_setup_once_it
     run(live, *restoring)
     assert config.read_file(live / config.FILE) == before
     assert (live / "services" / "govern-backup.timer").exists()
-    assert "Mails go out again" in run(live, "confirm-restore")
+    assert "sending emails again" in run(live, "confirm-restore")
 
 
 @on_postgresql
@@ -332,7 +332,7 @@ def test_lost_keys_are_replaced_on_purpose_and_old_signatures_stay_valid(old, ma
     fingerprint = run(old, "replace-key", "audit", "signing").split()[-1]
     run(old, "check")
     run(old, "export", "--decision", "2026-001", machine / "bundle.zip")
-    assert "The bundle holds." in run(old, "verify", "--key", fingerprint, machine / "bundle.zip")
+    assert "The bundle has been verified." in run(old, "verify", "--key", fingerprint, machine / "bundle.zip")
     with opened(old):
         found = db.session.execute(
             select(AuditEntry.action, AuditEntry.payload).where(text("object_kind = 'audit_key'"))
@@ -351,6 +351,6 @@ def test_backups_of_a_restored_copy_go_to_the_usual_place_where_their_disk_is_mi
     run(live, "backup", machine / "copy.zip")
     shutil.rmtree(disk.parent)
     said = run(machine / "trial", "restore", machine / "copy.zip")
-    assert f"There is no folder {disk} here" in said
+    assert f"There is not a folder {disk} here" in said
     assert f"the daily backup goes to {machine / 'backups'}." in said
     assert not disk.parent.exists()

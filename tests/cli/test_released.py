@@ -109,7 +109,7 @@ def test_its_database_is_upgraded_checked_and_exported(folder, tmp_path_factory,
     copy_upgraded(version, folder, tmp_path_factory)
     assert re.search(rf"holds +{decisions}  decisions: stored result", run("check"))
     run("export", "--decision", "2026-001", tmp_path / "bundle.zip")
-    assert "The bundle holds." in run("verify", tmp_path / "bundle.zip")
+    assert "The bundle has been verified." in run("verify", tmp_path / "bundle.zip")
 
 
 @pytest.mark.slow
@@ -175,7 +175,7 @@ def test_its_answers_still_count_and_its_evidence_waits_to_be_accepted(folder, t
 @pytest.mark.repeats("version")  # all backups have one format, and each release's database is upgraded above
 @pytest.mark.slow
 def test_its_backup_is_restored(version):
-    assert "every check holds" in run("restore", SAMPLES / version / "backup.zip")
+    assert "it passes every check" in run("restore", SAMPLES / version / "backup.zip")
 
 
 @pytest.mark.parametrize(
@@ -191,7 +191,7 @@ def test_its_backup_is_restored(version):
     ],
 )
 def test_its_bundle_is_verified(file):
-    assert "The bundle holds." in run("verify", SAMPLES / file)
+    assert "The bundle has been verified." in run("verify", SAMPLES / file)
 
 
 def test_the_program_names_its_version():

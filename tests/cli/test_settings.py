@@ -74,7 +74,7 @@ def test_production_starts_with_a_secret_of_its_own(tmp_path, sqlite_template):
 @pytest.mark.slow
 @pytest.mark.parametrize("version", [None, "0027"])
 def test_no_server_starts_without_a_database_or_on_an_old_one(tmp_path, sqlite_template, refusal_of_wsgi, version):
-    told = "There is no database yet. Make one with: govern setup"
+    told = "There is no database yet. Create one with: govern setup"
     if version is not None:
         shutil.copy(sqlite_template, tmp_path / "govern.db")
         with closing(sqlite3.connect(tmp_path / "govern.db")) as connection, connection:

@@ -66,7 +66,7 @@ def stored(folder):
 def test_a_few_answers_make_all_that_an_installation_runs_by(machine):
     folder, result = machine, run()
     assert result.exit_code == 0, result.output
-    assert "Lake Health Cluster is founded" in result.output
+    assert "Lake Health Cluster has been set up" in result.output
     assert re.search(r"https://govern\.example\.org/invitations/\S+", result.output)
     file = folder / "settings.env"
     assert file.stat().st_mode & 0o777 == 0o600
@@ -99,7 +99,7 @@ def test_run_again_it_keeps_key_address_and_cluster(folder):
     (folder / "services" / "govern.service").unlink()
     again = run({})
     assert again.exit_code == 0, again.output
-    assert "founded already" in again.output
+    assert "already been set up" in again.output
     assert stored(folder) == before
     assert (folder / "services" / "govern.service").exists()
     moved = run({}, address="http://127.0.0.1:8107")
@@ -111,7 +111,7 @@ def test_what_is_not_given_is_asked_for(folder):
     typed = "govern example\ngovern.müller.example\n\nLake Cluster\nEurope/Zurich\nCHF\nada@example.org\nAda Keller\n"
     result = run({}, typed=typed)
     assert result.exit_code == 0, result.output
-    assert "govern example is no web address" in result.output
+    assert "govern example is not a web address" in result.output
     assert stored(folder)["GOVERN_ORIGIN"] == "https://govern.xn--mller-kva.example"
 
 
@@ -152,7 +152,7 @@ def test_the_password_of_the_mail_server_is_not_shown(folder):
 
 @pytest.mark.parametrize(
     ("changed", "told"),
-    [({"address": "https://example.org/govern"}, "is no web address"), ({"zone": "Mars"}, "no time zone")],
+    [({"address": "https://example.org/govern"}, "is not a web address"), ({"zone": "Mars"}, "not a time zone")],
 )
 @pytest.mark.slow
 def test_a_wrong_answer_founds_nothing(folder, changed, told):
@@ -261,7 +261,7 @@ def test_the_commands_for_the_proxy_keep_its_other_sites(folder, tmp_path):
 
 def test_backups_are_not_planned_where_they_cannot_lie(folder, tmp_path, tmp_path_factory):
     unmounted = tmp_path_factory.mktemp("disk")
-    assert "Mount the disk" in str(run(backups=str(unmounted / "govern")).exception)
+    assert "Mount its disk" in str(run(backups=str(unmounted / "govern")).exception)
     assert list(unmounted.iterdir()) == []
     (tmp_path / "backups").write_text("what the first release made of: govern backup ~/backups")
     assert f"mv {tmp_path}/backups {tmp_path}/backups.zip" in str(run().exception)

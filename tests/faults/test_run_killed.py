@@ -64,7 +64,7 @@ def test_an_upgrade_that_is_killed_loses_nothing_and_the_next_start_ends_it(inst
 
     with Running(tmp_path, SOON_AT_NIGHT) as govern:
         wait_until_up(f"{govern.address}/health", govern.process)
-        govern.wait_for("The copy passes every check")
+        govern.wait_for("The backup passes every check")
         govern.stop()
     assert len(list((tmp_path / "backups").glob("govern-*.zip"))) == 1
     assert record_in(instance / "govern.db")[1][: len(entries)] == entries

@@ -417,7 +417,7 @@ def test_the_command_takes_the_columns_from_a_map(command, tmp_path):
     file, columns = tmp_path / "members.csv", tmp_path / "map.json"
     file.write_text("Who,tier\nAlpha,Gold\n", encoding="utf-8")
     columns.write_text("name: Who", encoding="utf-8")
-    assert "a map is one JSON object" in str(command("members", file, "--map", columns).exception)
+    assert "a map must be one JSON object" in str(command("members", file, "--map", columns).exception)
     columns.write_text('{"name": "Who"}', encoding="utf-8")
     assert command("members", file, "--map", columns).exit_code == 0
     assert db.session.scalar(select(Member.name)) == "Alpha"

@@ -56,7 +56,7 @@ def test_a_name_holds_no_control_character():
 
 @pytest.mark.parametrize("part", [SHEET, BOOK])
 def test_a_spreadsheet_with_half_a_part_is_refused(part):
-    with pytest.raises(InputError, match="not a readable XLSX"):
+    with pytest.raises(InputError, match="cannot be read as an XLSX"):
         read_sheet(spreadsheet(lambda name, text: text[: len(text) // 2] if name == part else text))
 
 
@@ -211,7 +211,7 @@ def test_empty_lines_and_columns_of_a_text_are_none_either():
     [
         (lambda: with_rows(b'<row r="3"><c r="XFD3"><v>1</v></c></row>'), "Row 3 has more than 1000 columns"),
         (lambda: with_rows(b"<row>" + b"<c/>" * 400_000 + b"</row>"), "too large when unpacked"),
-        (lambda: with_rows(b'<row r="99999999999"><c r="A3"><v>1</v></c></row>'), "not a readable XLSX"),
+        (lambda: with_rows(b'<row r="99999999999"><c r="A3"><v>1</v></c></row>'), "cannot be read as an XLSX"),
         (lambda: b"code;name" + b";" * 900 + b"\n" + b"M01\n" * 5000, "more than 3,000,000 cells"),
         (lambda: b"code;name\n" + b"a;" * 600_000, "Row 2 has more than 1000 columns"),
     ],

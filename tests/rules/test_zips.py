@@ -33,7 +33,7 @@ def damaged_zip(name, method):
     [
         (archive.unpacked, "statement.xml", "ZIP file is"),
         (zips.unpack, "manifest.json", "its content was altered"),
-        (partial(read_sheet, understood=bool), "xl/workbook.xml", "not a readable XLSX file"),
+        (partial(read_sheet, understood=bool), "xl/workbook.xml", "cannot be read as an XLSX"),
         (read_file, "word/document.xml", "Word file is damaged"),
     ],
 )

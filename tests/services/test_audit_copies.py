@@ -173,7 +173,7 @@ def test_no_name_leads_out_of_the_folder(tmp_path_factory):
     with zipfile.ZipFile(file, "a") as archive:
         archive.writestr("../../../escaped.txt", "signed")
     evil = rewritten(file, lambda name, data: json.dumps(manifest).encode() if name == "manifest.json" else data)
-    assert "no name for a file" in said(run(restore, evil, "--force"))
+    assert "not a valid file name" in said(run(restore, evil, "--force"))
     assert not out.exists()
 
 
@@ -183,7 +183,7 @@ def test_what_is_no_copy_is_refused(installation, tmp_path_factory):
     text = folder / "notes.zip"
     text.write_text("hello")
     assert "not a complete backup" in said(run(restore, text, "--force"))
-    assert "instance folder itself" in said(run(backup, installation / "copy.zip"))
+    assert "inside the instance folder" in said(run(backup, installation / "copy.zip"))
 
 
 @pytest.mark.slow

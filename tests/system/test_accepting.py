@@ -183,7 +183,7 @@ def test_backups_pass_again_and_the_last_clean_one_is_kept(house, tmp_path, tmp_
     with clock.frozen_at(D + timedelta(days=2)):
         accept_all(house)
     back_up(3)
-    assert "from before an accepted finding" in back_up(4)
+    assert "from before an accepted error" in back_up(4)
     assert [(find_verdict(file).flaws, find_verdict(file).accepted) for file in sorted(folder.iterdir())] == [
         ([], 0),
         ([], 1),

@@ -23,7 +23,7 @@ class Gate:
         if not self.installation.awaits_administrator():
             return
         if self.installation.app is None:
-            click.echo("There is no cluster yet. To found one or restore a backup, open this link. It works once:")
+            click.echo("There is no cluster yet. To set one up or restore a backup, open this link. It works once:")
         else:
             click.echo("This is a restored copy. To sign in and confirm it, open this link. It works once:")
         click.echo(f"  {self.installation.settings.origin}{self.first_start.path}")

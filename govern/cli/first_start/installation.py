@@ -42,7 +42,7 @@ class Installation:
     def __init__(self, port: int, on_ready: Callable[[Flask], object]) -> None:
         if mode_of(os.environ) != config.PRODUCTION:
             raise config.SettingsError(
-                "This is the demonstration, which is not served to others. See it with: govern demo\n"
+                "This is the demo, which is only served on this machine. Start it with: govern demo\n"
                 "For a real cluster, name another folder with GOVERN_INSTANCE."
             )
         self.own_origin = f"http://127.0.0.1:{port}"
@@ -146,7 +146,7 @@ class Installation:
                 _("The backup has been restored, but Govern cannot start with it. %(reason)s", reason=str(error))
             ) from error
         if self.settings.origin != opened_at:
-            click.echo(f"Its emails lead to {self.settings.origin}, as before. For another address, set GOVERN_ORIGIN.")
+            click.echo(f"Its emails link to {self.settings.origin}, as before. For another address, set GOVERN_ORIGIN.")
 
     def _check_still_empty(self) -> None:
         if self._has_cluster():

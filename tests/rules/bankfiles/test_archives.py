@@ -39,10 +39,10 @@ def test_all_statements_of_a_zip_are_read_oldest_first():
 @pytest.mark.parametrize(
     ("content", "reason"),
     [
-        (packed(a_pdf=b"%PDF"), "no bank file in the ZIP"),
+        (packed(a_pdf=b"%PDF"), "does not contain any bank files"),
         (packed(a_xml=day(1, "1.00", "11.00"), b_xml=b"<D/>"), "b.xml: line 1, element D: this is not a camt"),
         (packed(a_txt=b" " * (32 * 1024 * 1024 + 1)), "more than 1000 files or 32 MB"),
-        (packed(a_zip=packed(a_xml=b"<D/>")), "a.zip: The file is not a readable XLSX"),
+        (packed(a_zip=packed(a_xml=b"<D/>")), "a.zip: The file cannot be read as an XLSX"),
         (packed(a_xml=day(1, "1.00", "11.00"))[:-30], "not a readable XLSX|is damaged"),
     ],
 )

@@ -35,7 +35,7 @@ def test_a_balance_without_a_mark_is_a_credit_with_a_warning_and_an_entry_withou
     found = only(statement(plain, entry("10.00"), balance("CLBD", "15.00")))
     assert (found.opening_minor, found.chain_ok) == (500, True)
     assert "not marked as a credit or a debit" in found.warnings[0]
-    with pytest.raises(InputError, match="no CdtDbtInd"):
+    with pytest.raises(InputError, match=r"indicator \(CdtDbtInd\) is missing"):
         only(statement(entry().replace("<CdtDbtInd>CRDT</CdtDbtInd>", "")))
 
 
@@ -113,11 +113,11 @@ BAD = {
     "unknown indicator": (statement(entry(mark="FOOBAR")), "FOOBAR"),
     "unknown status": (statement(entry(status="MAYBE")), "MAYBE"),
     "no number": (statement(entry("12..34")), "not an amount"),
-    "a sign": (statement(entry("-5.00")), "has a sign"),
+    "a sign": (statement(entry("-5.00")), "must not have a plus or minus sign"),
     "wrong root": (b"<Document><Other/></Document>", "not a camt.053"),
-    "no statement": (b'<D xmlns="camt.053.001.02"><BkToCstmrStmt/></D>', "nothing to read"),
+    "no statement": (b'<D xmlns="camt.053.001.02"><BkToCstmrStmt/></D>', "nothing to import"),
     "an order": (b"<D><CstmrCdtTrfInitn/></D>", "pain.001 payment order"),
-    "namespace of another": (b'<D xmlns="x:camt.054.001.02"><BkToCstmrStmt/></D>', "namespace says camt.054"),
+    "namespace of another": (b'<D xmlns="x:camt.054.001.02"><BkToCstmrStmt/></D>', "namespace is camt.054"),
     "entities": (b'<!DOCTYPE d [<!ENTITY a "b">]><D>&a;</D>', "document type"),
     "broken": (b"<Document><BkToCstmrStmt>", "XML is malformed"),
     "broken encoding": (statement(entry()).replace(b"<Id>1", b"<Id>\xff\xfe"), "line"),
@@ -166,5 +166,5 @@ def test_the_banks_own_totals_are_compared_with_the_entries():
     entries = [entry("10.00"), entry("2.50", "DBIT")]
     assert not only(statement(summary, *entries, entry("7.00"))).warnings
     count, total = only(statement(summary, *entries)).warnings
-    assert "reports 2 entries, but 1 were read" in count
+    assert "number of entries as 2, but the file has 1" in count
     assert figures(total)[-2:] == ["17.00", "10.00"]

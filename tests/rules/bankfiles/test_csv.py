@@ -78,7 +78,7 @@ def test_the_decimal_mark_is_decided_by_the_whole_file():
         read(head.format("1.234"))
     assert read(head.format("1.234"), {"decimal": ","}).entries[0].amount_minor == 123400
     assert read(head.format("1.234") + "2027-03-01;1,5;EUR\n").entries[0].amount_minor == 123400
-    with pytest.raises(InputError, match="both a dot and a comma"):
+    with pytest.raises(InputError, match="others use a comma"):
         read(head.format("1.50") + "2027-03-01;1,50;EUR\n")
 
 
@@ -111,10 +111,10 @@ def test_pending_rows_and_footers_are_told():
 @pytest.mark.parametrize(
     ("text", "reason"),
     [
-        ("a,b\n1,2\n", "Specify the columns"),
+        ("a,b\n1,2\n", "Specify which columns"),
         ("Date,Amount\n2027-03-01,1.00\nsoon,2.00\n2027-03-02,1.00\n", "'soon' is not a date"),
         ("Date,Amount\n2027-03-01,12..34\n", "not an amount"),
-        ("Date,Amount,D/C\n2027-03-01,1.00,maybe\n", "neither credit nor debit"),
+        ("Date,Amount,D/C\n2027-03-01,1.00,maybe\n", "not recognised as credit or debit"),
         ("Date,Debit,Credit\n2027-03-01,1.00,2.00\n", "both a debit and a credit"),
         ("Date,Debit,Credit\n2027-03-01,1.00,\n2027-03-01,-1.00,\n", "unclear which are money in"),
         ("Date,Amount\n2027-13-01,1.00\n", "not a real date"),

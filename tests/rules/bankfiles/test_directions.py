@@ -127,7 +127,7 @@ def test_known_headings_are_asked_about_when_the_balance_contradicts_them():
 
 
 def test_half_of_a_pair_of_columns_is_not_read_as_the_whole():
-    with pytest.raises(UnclearTableError, match="Only one of the columns"):
+    with pytest.raises(UnclearTableError, match="Only one of the two columns"):
         read_bank_file(table("Money in;Qq", "500.00;", ";35.00"), ASKING)
 
 

@@ -111,7 +111,7 @@ def test_envelopes_pages_and_several_statements():
         (HEAD + ":61:261230C10,555NTRFNONREF\n", "too many decimal places"),
         ("@@:20:A@@:25:1@@:34F:EUR0,@@:61:261230C1,NTRFNONREF@@", "MT942"),
         (":20:A\n:25:1\n:34F:EUR0,\n:13D:2612301000\n:61:261230C1,NTRFNONREF\n", "MT942"),
-        (":20:A\n:25:1\n:28C:1\n", "no MT940 statement"),
+        (":20:A\n:25:1\n:28C:1\n", "not contain an MT940 statement"),
         (HEAD + ":62F:C261231USD1,00\n", "the opening balance is in EUR"),
     ],
 )

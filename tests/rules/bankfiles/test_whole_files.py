@@ -74,7 +74,7 @@ def test_a_returned_debit_told_over_many_columns():
 def test_an_empty_message_is_refused_whole():
     code, out, told = run(str(FILES / "head-alone.xml"), None, as_json=True)
     assert (code, out) == (1, "")
-    assert "nothing to read" in told
+    assert "nothing to import" in told
 
 
 @pytest.mark.slow

@@ -134,7 +134,12 @@ def test_strength_utility_and_completion_reach_the_count(folder):
 def test_text_output_is_the_steps_and_the_winners(folder):
     status, out, err = run(write(folder, tennessee()), "irv")
     assert (status, err) == (0, "")
-    assert out.splitlines()[-2:] == ["Round 3: Knoxville has 58 of 100 and is elected.", "Winners: Knoxville."]
+    assert out.splitlines()[-2:] == ["Round 3: Knoxville is elected with 58 of the 100 votes.", "Winners: Knoxville."]
+
+
+def test_json_keeps_the_stored_wording_of_the_steps(folder):
+    steps = counted(write(folder, tennessee()), "irv")["steps"]
+    assert steps[-1] == "Round 3: Knoxville has 58 of 100 and is elected."
 
 
 def test_a_dash_that_was_read_in_the_wrong_encoding_is_kept_in_json_and_harmless_in_text(folder):
@@ -154,7 +159,7 @@ govern(["count", {path!r}, "--method", "irv"])
 """
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
     *_told, modules = done.stdout.splitlines()
-    assert "Knoxville has 58 of 100" in done.stdout
+    assert "Knoxville is elected with 58" in done.stdout
     assert {"flask", "sqlalchemy", "structlog"}.isdisjoint(modules.split())
 
 

@@ -136,7 +136,7 @@ def test_without_the_half_year_rule_everybody_pays_the_whole_year():
 @pytest.mark.parametrize(
     ("who", "scale", "words"),
     [
-        (member(None), HOSPITAL, "M02 St. Brannoc: no number of licensed beds for 2027"),
+        (member(None), HOSPITAL, "M02 St. Brannoc: the number of licensed beds for 2027 is missing"),
         (member(0), HOSPITAL, "0 licensed beds) is outside the permitted range"),
         (member(-1), HOSPITAL, "-1 licensed beds"),
         (member(2_000_000), HOSPITAL, "2,000,000 licensed beds"),

@@ -36,13 +36,13 @@ def test_what_is_offered_falls_and_is_rounded_half_up():
     assert offers_of(tariff, 20_00, 2027, date(2027, 2, 20)) == []
     found = run(TARIFF, "code", "A", year=2027)
     assert json.loads(as_json(found))["members"][0]["early_payment"][1] == {"until": "2027-01-31", "amount": "979.90"}
-    assert "all paid by 2026-12-15: 949.90" in as_text(found)
+    assert "if paid in full by 2026-12-15: 949.90" in as_text(found)
     assert early_in_words(tariff.early[0], tariff) == "5 % less for who pays everything by 15 December"
 
 
 @pytest.mark.parametrize("row", [{"percent": 5}, {"until": "01-31"}, {"until": "01-31", "percent": 100}])
 def test_an_offer_says_until_when_and_how_much(row):
-    with pytest.raises(InputError, match="is expected"):
+    with pytest.raises(InputError, match="give either"):
         read_tariff(json.dumps(document(rules=[{"components": [1]}], early_payment=row)))
 
 

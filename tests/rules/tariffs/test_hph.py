@@ -43,4 +43,4 @@ def test_large_services_pay_once_per_started_thousand():
 
 def test_an_income_group_that_is_not_in_the_table_is_named():
     (fault,) = run(TARIFF, HEADER, "Q,hospital,unheard of,").faults
-    assert fault.startswith("Q: income 'unheard of' is not in the table")
+    assert fault.startswith("Q: income 'unheard of' is not in the fee scale's table")

@@ -1,8 +1,11 @@
 """Every other parameter of a tariff, one figure each by hand: what the rules of real clusters vary."""
 
+import json
 from datetime import date
+from pathlib import Path
 
 import pytest
+from markdown_it import MarkdownIt
 
 from govern.kernel.errors import InputError
 from govern.tariffs import instalments_of, over_the_cap
@@ -188,17 +191,17 @@ def test_instalments_and_weights():
             {"rules": [{"components": [{"fixed": "600 +"}]}]},
             r"rules\[1\].components\[1\].fixed: .*is incomplete \(at character 6\)",
         ),
-        ({"rules": [{"components": [{"fixed": True}]}]}, "a number or a formula is expected, not true"),
+        ({"rules": [{"components": [{"fixed": True}]}]}, "must be a number or a formula, not true"),
         (
             {"rules": [{"components": [{"bands": "beds", "steps": [{"to": 5, "amount": 1}, {"to": 3, "amount": 2}]}]}]},
-            "ends before it begins",
+            "upper limit is below its lower limit",
         ),
         ({"rules": [{"components": [{"fixed": None}]}]}, r"components\[1\]: 'fixed' is missing"),
-        ({"rules": [{"components": [{"fixed": 5}], "cap": 5, "floor": 6}]}, "the cap is below the floor"),
-        ({"format": "govern-tariff/9"}, "'govern-tariff/1' is expected"),
-        ({"instalments": [{"share": "1/2", "due": "02-28"}]}, "sum to 1"),
+        ({"rules": [{"components": [{"fixed": 5}], "cap": 5, "floor": 6}]}, "is lower than the minimum"),
+        ({"format": "govern-tariff/9"}, "must be 'govern-tariff/1'"),
+        ({"instalments": [{"share": "1/2", "due": "02-28"}]}, "add up to 1"),
         ({"proration": "weekly"}, "one of none, day, month"),
-        ({"due": "31 February"}, "a day such as"),
+        ({"due": "31 February"}, "a day and month such as"),
     ],
 )
 def test_what_cannot_work_is_refused_with_its_place(change, words):
@@ -246,3 +249,10 @@ def test_a_fraction_of_what_is_counted_whole_says_how_the_tariff_allows_it():
     assert 'allow "fractions" for the unit grant' in fault
     units = {"grant": {"fractions": True}}
     assert amounts(simple({"formula": "grant * 75%"}, units=units), "code,grant", "A,1234.56") == {"A": "925.92"}
+
+
+def test_the_example_in_the_manual_can_be_used_as_it_stands():
+    page = Path(__file__).parents[3] / "docs/reference/tariff.md"
+    blocks = [token.content for token in MarkdownIt().parse(page.read_text()) if token.type == "code_block"]
+    example = next(block for block in blocks if block.startswith("{"))
+    assert amounts(json.loads(example), "code,employees", "A,10", "B,1200", year=2027) == {"A": "710", "B": "7200"}

@@ -58,7 +58,7 @@ def test_a_total_is_shared_by_votes_that_the_rules_give():
 
 def test_one_missing_figure_is_named_once_and_stops_the_run():
     found = run(BUDGET, HEADER, "A,HOS,100,,2019-01-01,", "B,HOS,,,2019-01-01,", "C,CLI,,3,2019-01-01,")
-    assert found.faults == ("B: no number of beds for 2026. Record it, then try again.",)
+    assert [fault.partition(".")[0] for fault in found.faults] == ["B: the number of beds for 2026 is missing"]
     empty = run(BUDGET, HEADER, "A,HOS,0,,2019-01-01,")
     assert empty.faults == ("Nobody counts anything by which Running costs could be shared.",)
 
@@ -68,8 +68,8 @@ def test_one_missing_figure_is_named_once_and_stops_the_run():
     [
         ({"components": [{"share_of": "beds * 2"}]}, "the same for all members"),
         ({"components": [{"share_of": 10, "cap": 5}]}, "cannot have its own rounding, cap or floor"),
-        ({"components": [{"share_of": 10}, {"share_of": 11}]}, "must have one total"),
-        ({"components": [{"share_of": 10}], "sites": "sites"}, "count the sites"),
+        ({"components": [{"share_of": 10}, {"share_of": 11}]}, "can have only one total"),
+        ({"components": [{"share_of": 10}], "sites": "sites"}, "cannot be charged per site"),
         ({"components": [{"share_of": 10}], "proration": {"by": "day", "apply": "after_cap"}}, "before the cap"),
         ({"components": [{"share_of": 10, "by": "votes"}]}, '"votes": 1'),
         ({"components": [1], "after_cap": [{"share_of": 10}]}, 'only allowed in the "components" of a rule'),

@@ -49,7 +49,7 @@ def test_every_spelling_goes_on_costing_the_same(number):
 def test_nobody_goes_free_by_a_word_that_means_nothing():
     rule, relief = {"components": 500}, {"for": "clinic", "months": 12}
     document = {"format": "govern-tariff/1", "rules": [rule], "reliefs": [relief | {"free": "perhaps"}]}
-    with pytest.raises(InputError, match=r"reliefs\[1\]\.free: true or false is expected"):
+    with pytest.raises(InputError, match=r"reliefs\[1\]\.free: this must be true or false"):
         read_tariff(document)
 
 

@@ -36,29 +36,29 @@ def test_who_pays_what():
     assert (hospitals.who, hospitals.limits) == ("Hospitals", "at most 8,000.00")
     assert hospitals.parts == ("2,000.00", "300.00 per started 1,000 employees after the first 500")
     assert (cities.who, cities.parts) == ("Kind: city", ("nothing: law, approved by assembly",))
-    assert others.parts == ("by country: pt 200.00; all others 150.00", "10 % off, after the cap")
+    assert others.parts == ("by country: pt 200.00; 150.00 for all others", "10 % off, after the cap")
     assert (others.who, others.limits) == ("When beds > 0", "at least 100.00")
 
 
 def test_bands_say_how_they_charge():
     (rule,) = rules_in_words(read(HOME_CARE), {})
     assert rule.parts == (
-        "by revenue: up to 2,000,000 0.002626 each above the band before; "
-        "up to 7,500,000 5,252.00 + 0.000328 each above the band before; "
-        "above 7,500,000 7,036.00 + 0.000201 each above the band before",
+        "by revenue: up to 2,000,000 0.002626 each (only for units above the previous band); "
+        "up to 7,500,000 5,252.00 + 0.000328 each (only for units above the previous band); "
+        "above 7,500,000 7,036.00 + 0.000201 each (only for units above the previous band)",
     )
 
 
 def test_terms_in_words():
     tariff = read(TARIFF)
-    assert joining_in_words(tariff.joining, tariff) == "1 annual fee"
+    assert joining_in_words(tariff.joining, tariff) == "one year's dues"
     assert relief_in_words(tariff.reliefs[0], tariff).startswith("600.00 instead, for 3 annual fees, until ")
     young = read(document(rules=[{"components": [1]}], start_up={"months": 6}))
     assert isinstance(young.reliefs[0].name, Message), "each reader has it in another language"
     half = read(document(rules=[{"components": [1]}], proration={"by": "half_year", "after": "07-01"}))
-    assert first_year_in_words(half.proration) == "50 % for who joins after 1 July"
+    assert first_year_in_words(half.proration) == "50 % for members joining after 1 July"
     third = read(document(rules=[{"components": [1]}], proration={"from": "09-01", "share": "1/3"}))
-    assert first_year_in_words(third.proration) == "1/3 for who joins from 1 September"
+    assert first_year_in_words(third.proration) == "1/3 for members joining on or after 1 September"
 
 
 def test_figures_are_asked_each_year_and_facts_once():

@@ -83,12 +83,12 @@ def test_cells_are_read_as_people_write_them(cells, field, value):
         ({"invoice": "2026-0009"}, "member", "no invoice '2026-0009'"),
         ({"invoice": "9" * 41}, "member", f"'{'9' * 40}'"),
         ({"invoice": "2026-0002"}, "member", "2026-0002 does not belong to member M1"),
-        ({"member": ""}, "member", "neither a member nor an invoice"),
+        ({"member": ""}, "member", "no member or invoice"),
         ({"date": ""}, "date", "is missing"),
         ({"date": "2026-06-02"}, "date", f"{shown(date(2026, 6, 2))} is in the future"),
         ({"amount": "paid"}, "amount", "'paid' is not an amount"),
         ({"amount": "x" * 41}, "amount", f"'{'x' * 40}'"),
-        ({"amount": "0.00"}, "amount", "it is 0"),
+        ({"amount": "0.00"}, "amount", "is 0"),
         ({"currency": "usd"}, "amount", "in EUR, but the row is in USD"),
         ({"amount": "CHF 100.00"}, "amount", "in EUR, but the row is in CHF"),
     ],
@@ -164,7 +164,7 @@ def test_equal_rows_are_two_payments_and_each_is_recorded_once(recorded, occurre
 
 
 BACK = {"amount": "-100.00"}
-NO_PAYMENT = [(3, "amount", "not in any earlier row")]
+NO_PAYMENT = [(3, "amount", "not appear in any earlier row")]
 
 
 @pytest.mark.parametrize(
@@ -174,7 +174,7 @@ NO_PAYMENT = [(3, "amount", "not in any earlier row")]
         pytest.param([{}, {}, {}, BACK], [2, 3], [(5, "amount", "row 4")], [], id="the last of equal payments"),
         pytest.param([BACK | {"date": TODAY}, {}], [], [(2, "amount", "row 3")], [], id="the newest row is on top"),
         pytest.param(
-            [{}, BACK, BACK], [], [(3, "amount", "row 2")], [(4, "amount", "not in any earlier")], id="only once"
+            [{}, BACK, BACK], [], [(3, "amount", "row 2")], [(4, "amount", "not appear in any earlier")], id="only once"
         ),
         pytest.param([{}, BACK | {"date": "2026-03-01"}], [2], [], NO_PAYMENT, id="before it was paid"),
         pytest.param([{}, BACK | {"member": "M2"}], [2], [], NO_PAYMENT, id="of another member"),
@@ -190,7 +190,9 @@ def test_a_payment_that_came_back_is_not_recorded(rows, recorded, left_out, refu
 
 def test_the_row_of_a_sum_is_mentioned():
     sheet = replace(table({}), left_out=(LeftOut(3, "Total", "it is a total"),))
-    assert tells(plan_past(sheet, {}, BOOKS, TODAY).left_out, [(3, "member", "'Total' is left out: it is a total")])
+    assert tells(
+        plan_past(sheet, {}, BOOKS, TODAY).left_out, [(3, "member", "'Total' has been left out: it is a total")]
+    )
 
 
 @pytest.mark.parametrize(("left_out", "warnings"), [((), {}), (({"row": 9},), {"warnings": [{"row": 9}]})])

@@ -90,8 +90,8 @@ def test_recusing():
         replace(LAKE, recused=True, recusal_ground="supplier"),
         HILL,
     ]
-    assert says(refusal(roll.recuse, [LAKE], {"M9": "supplier"}), "M9 is not one of the voters")
-    assert says(refusal(roll.recuse, [LAKE], {"M1": " "}), "Enter the conflict of interest for M1")
+    assert says(refusal(roll.recuse, [LAKE], {"M9": "supplier"}), "M9 is not on the list of voters")
+    assert says(refusal(roll.recuse, [LAKE], {"M1": " "}), "Describe the conflict of interest for M1")
 
 
 @pytest.mark.parametrize(

@@ -163,8 +163,8 @@ def test_what_is_stored_is_read_back(terms):
         ({"least_days": 9, "most_days": 1}, r"the maximum \(1 day\)"),
         ({"seats": 3}, "Choose an election method"),
         ({"method": "approval", "seats": 2, "reserved": (("II", 3),)}, "You cannot reserve more seats"),
-        ({"electorate": "college:"}, "name a college"),
-        ({"member_cap": Fraction(0)}, "above 0"),
+        ({"electorate": "college:"}, "specify a college"),
+        ({"member_cap": Fraction(0)}, "greater than 0"),
     ],
 )
 def test_contradictions_are_named(given_terms, said):

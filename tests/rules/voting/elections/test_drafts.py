@@ -67,7 +67,7 @@ def test_an_election_within_every_limit_can_be_prepared(changes):
         ({"method": Method.SCORE, "top": 101}, "Enter a maximum score between 1 and 100."),
         ({"most": 0}, "Voters must be allowed to mark at least one option."),
         ({"method": Method.PLURALITY, "most": 2}, "With plurality voting, voters can mark only one option."),
-        ({"method": Method.IRV}, "This method fills only one seat. For 2 seats, choose"),
+        ({"method": Method.IRV}, "This method can fill only one seat. To fill 2 seats, choose"),
         (
             {"method": Method.SCORE, "reserved": {"I": 1}},
             "Seats can be reserved only with plurality or approval voting.",
@@ -158,7 +158,7 @@ def test_the_notice_binds_projects_but_neither_candidates_nor_the_words_for_the_
             Terms(method="approval", seats=2, reserved=(("I", 1),)),
             "Under…I must be 1.",
         ),
-        (replace(BOARD, method=Method.SCORE), Terms(repeat_tie=True), f"This rule has a run-off…{CHANGE}"),
+        (replace(BOARD, method=Method.SCORE), Terms(repeat_tie=True), f"This rule provides for a run-off…{CHANGE}"),
         (
             replace(BOARD, method=Method.SCORE),
             Terms(method="approval", majority="all"),

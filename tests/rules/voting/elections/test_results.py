@@ -38,7 +38,7 @@ def count(*winners, ties=(), **figures):
 
 def assert_sentences(sentences, beginnings):
     for sentence, beginning in zip(sentences, beginnings, strict=True):
-        assert says(str(sentence), beginning), sentence
+        assert says(sentence, beginning), sentence
 
 
 def test_ballots_are_counted_by_the_frozen_method_for_the_frozen_seats():
@@ -142,7 +142,7 @@ def test_the_certificate_says_how_it_was_decided():
     half = Quorum(share=Fraction(1, 2))
     assert_sentences(
         question_of(frozen(electorate="I", reserved={"II": 1}), Rule((), quorum=(half,)), "seats"),
-        [str(half.sentence("seats")), "Only members of college I vote.", *method, "1 seat is…for college II.", LOT],
+        [half.sentence("seats"), "Only members of college I vote.", *method, "1 seat is…for college II.", LOT],
     )
 
 
