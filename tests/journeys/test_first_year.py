@@ -84,7 +84,7 @@ def bring_members(ada, house):
     with ada.page.expect_navigation():
         ada.upload(("members.xlsx", member_list()))
     plan = ada.page.url.removeprefix(house.address)
-    chosen = ada.goto(f"{plan}/columns").get_by_label("Content of Name").bounding_box()
+    chosen = ada.goto(f"{plan}/columns").get_by_label("Contents of column Name").bounding_box()
     assert chosen["width"] > 150, "what a column holds can be read beside its first rows"
     ada.goto(plan)
     ada.press("Import 40 members")
