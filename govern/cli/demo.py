@@ -21,6 +21,7 @@ lazy from govern.cli.locks import running
 lazy from govern.cli.upgrading import upgrade_database
 lazy from govern.cli.work import start_worker_thread
 lazy from govern.demo.seed import seed_demo
+lazy from govern.people.accounts.actions.mails import ROLE_NAMES
 lazy from govern.people.accounts.queries.demo import list_demo_people
 lazy from govern.services.cluster.queries import find_cluster, today_here
 
@@ -76,8 +77,8 @@ def _describe_people(app: Flask) -> list[str]:
     with app.app_context():
         database.set_mode(database.READ)
         for person in list_demo_people(today_here()):
-            role = person.role.value.replace("_", " ")
-            lines.append(f"{person.name:22} {role:14} {person.label}")
+            role = str(ROLE_NAMES[person.role])
+            lines.append(f"{person.name:22} {role:22} {person.label}")
     return lines
 
 

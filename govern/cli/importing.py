@@ -226,14 +226,14 @@ def standard(file: Path, *, dry_run: bool, as_json: bool) -> None:
     else:
         duties = sum(each["level"] is not None for each in read.passages)
         click.echo(
-            f"{read.title}, edition {read.edition}: {len(read.passages)} passages, {duties} of them with a requirement."
+            f"{read.title}, edition {read.edition}: {len(read.passages)} passages, {duties} of them with a duty."
         )
         if unconfirmed := sum(block.pending is not None for block in read.blocks):
             click.echo(f"Paragraphs to confirm: {unconfirmed}. In the draft, choose who they apply to.")
         for why, words in read.asides:
             click.echo(f"{why}: {words}")
         for block in stray_duties(read.blocks):
-            click.echo(f"reads like a requirement, but is not a clause: {block.words}")
+            click.echo(f"reads like a duty, but is not a clause: {block.words}")
         click.echo(f"The draft has been saved. Continue at {where}" if where else "Nothing was written.")
     for each in read.refused:
         click.echo(f"{file}: line {each['line']}: {each['why']}", err=True)
