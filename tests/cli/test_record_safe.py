@@ -351,6 +351,6 @@ def test_backups_of_a_restored_copy_go_to_the_usual_place_where_their_disk_is_mi
     run(live, "backup", machine / "copy.zip")
     shutil.rmtree(disk.parent)
     said = run(machine / "trial", "restore", machine / "copy.zip")
-    assert f"There is not a folder {disk} here" in said
+    assert f"There is no folder {disk} here" in said
     assert f"the daily backup goes to {machine / 'backups'}." in said
     assert not disk.parent.exists()

@@ -289,7 +289,7 @@ def test_the_command_does_one_round_or_works_until_stopped(app):
     assert db.session.scalars(select(Mail.sent_at)).one() is not None
     db.session.rollback()
     looping = subprocess.Popen(run, env=demo, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
-    assert looping.stdout.readline().startswith("Working.")
+    assert looping.stdout.readline().startswith("The background service is running.")
     looping.send_signal(signal.SIGTERM)
     _out, err = looping.communicate(timeout=300)
     assert (looping.returncode, err) == (0, "")

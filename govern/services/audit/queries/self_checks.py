@@ -106,7 +106,7 @@ def check_file() -> Finding:
     if db.engine.dialect.name == "sqlite":
         _refresh_text_indexes()
         answers = db.session.scalars(text("PRAGMA integrity_check(1)")).all()
-    faults = [f"The file of the database is damaged: {answer}" for answer in answers if answer != "ok"]
+    faults = [f"The database file is damaged: {answer}" for answer in answers if answer != "ok"]
     return Finding("the file of the database", len(answers), faults)
 
 
