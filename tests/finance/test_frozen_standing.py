@@ -74,7 +74,7 @@ def test_the_proxy_is_offered_to_whoever_can_give_one(app, late):
 def test_every_sentence_on_late_dues_is_told_as_of_its_day(what, paid, days):
     due_on = date(2026, 1, 1)
     found = standing_after([(what, due_on, 1000_00)], paid * 100, due_on + timedelta(days=days))
-    told = explain_no_vote(f"{found.reason} {found.way_out}", date(2027, 3, 4))
+    told = explain_no_vote(found.reason + " " + found.way_out, date(2027, 3, 4))  # the wording that a roll stores
     assert told == (
         f"On Thu 4 Mar 2027, when this vote opened, the member's dues were {days} days overdue, so it cannot take part."
     )

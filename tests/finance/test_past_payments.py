@@ -166,7 +166,7 @@ def test_the_command(lite_app, at_d, monkeypatch, tmp_path):
     assert json.loads(dry.stdout) == {"created": 2, "changed": 0, "unchanged": 0, "refused": []}
     assert "2 recorded" in run(payments, file).stdout
     assert json.loads(run(payments, file, "--json").stdout)["unchanged"] == 2
-    assert "2 payments taken back" in run(undo_payments).stdout
+    assert "2 payments reversed" in run(undo_payments).stdout
     file.write_text(TABLE.replace("M001", "M7"), encoding="utf-8")
     refused = run(payments, file)
     assert (refused.exit_code, "no member has the code 'M7'" in refused.stderr) == (1, True)

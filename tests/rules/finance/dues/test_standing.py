@@ -190,5 +190,5 @@ def test_what_a_relief_takes_off(kind, percent, minor, taken_off, words):
 
 def test_a_frozen_roll_asks_for_neither_of_two_sums():
     found = standing([due(-91), due(-5)], 0, Policy("EUR"), TODAY)
-    told = explain_no_vote(found.reason + " " + found.way_out, TODAY)
+    told = explain_no_vote(found.reason + " " + found.way_out, TODAY)  # the wording that a roll stores
     assert told.endswith("dues were 91 days overdue, so it cannot take part.")
