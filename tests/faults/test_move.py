@@ -154,7 +154,7 @@ def test_what_stops_a_move_is_named_and_nothing_is_touched(app, database_url, ta
     secrecy.cast(house, vote, "M01", "yes")
     assert "sealed ballots" in refusal()
     assert "address of a PostgreSQL" in refusal("mysql://localhost/govern")
-    assert "does not answer" in refusal(NOWHERE)
+    assert "is not responding" in refusal(NOWHERE)
     assert "would override the new setting" in refusal(GOVERN_DATABASE_URL=database_url)
     with running(make_app(tmp_path, database_url)):
         assert "Stop them first" in refusal()
