@@ -15,6 +15,7 @@ from markupsafe import Markup, escape
 
 from govern.kernel.conventions import Style, style_of
 from govern.kernel.currency import Money
+from govern.kernel.periods import Period
 from govern.kernel.writing import Writer
 lazy from govern.kernel.catalogues import SOURCE, catalogue
 
@@ -139,6 +140,8 @@ def packed(value: Any) -> Any:
         return {"number": str(value)}
     if isinstance(value, Money):
         return {"minor": value.minor, "currency": value.currency}
+    if isinstance(value, Period):
+        return {"start": value.start.isoformat(), "end": value.end.isoformat()}
     if isinstance(value, date):
         return {"day": value.isoformat()}
     if isinstance(value, Sequence) and not isinstance(value, str):
@@ -157,6 +160,8 @@ def unpacked(data: Any) -> Any:
         return Message(data["one"], data["many"], values, data.get("context", ""))
     if "number" in data:
         return Decimal(data["number"])
+    if "start" in data:
+        return Period(date.fromisoformat(data["start"]), date.fromisoformat(data["end"]))
     if "day" in data:
         return date.fromisoformat(data["day"])
     return Money(data["minor"], data["currency"])

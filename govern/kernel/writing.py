@@ -11,7 +11,7 @@ from functools import lru_cache
 from typing import Any
 
 from babel import Locale
-from babel.dates import format_date, format_time, get_timezone_location
+from babel.dates import format_date, format_interval, format_skeleton, format_time, get_timezone_location
 from babel.lists import format_list
 from babel.numbers import format_decimal
 
@@ -19,6 +19,7 @@ from govern.kernel.conventions import Style, style_of
 from govern.kernel.currency import Money, exponent
 from govern.kernel.local_country import chosen_country
 from govern.kernel.local_time import time_here
+from govern.kernel.periods import Period
 
 HOUR = "HH:mm"
 SMALL_I = {"tr": str.maketrans({"İ": "i", "I": "ı"})}
@@ -91,6 +92,10 @@ class Writer:
         style = self.style
         return day_text(self.local(value), style.day, style.locale)
 
+    def period(self, value: Period) -> str:
+        """A month, "March 2027", or the first and the last of several."""
+        return _period_text(value, self.locale)
+
     def hour(self, value: datetime) -> str:
         """The time of an aware instant in the zone: "16:00"."""
         return _hour_text(time_here(value).time().replace(second=0, microsecond=0), self.style)
@@ -120,6 +125,8 @@ class Writer:
             return str(value)
         if isinstance(value, Money):
             return self.money(value.minor, value.currency)
+        if isinstance(value, Period):
+            return self.period(value)
         if isinstance(value, Decimal):  # a plain number, with the decimals it has
             places = max(0, -int(value.as_tuple().exponent))
             return _decimal_text(int(value.scaleb(places)), places, self.style.locale)
@@ -141,6 +148,13 @@ def city_of(zone: str, locale: Locale) -> str:
 @lru_cache(maxsize=REMEMBERED)
 def day_text(day: date, pattern: str, locale: Locale) -> str:
     return str(format_date(day, pattern, locale))
+
+
+@lru_cache(maxsize=REMEMBERED)
+def _period_text(period: Period, locale: Locale) -> str:
+    if period.start == period.end.replace(day=1):
+        return str(format_skeleton("yMMMM", period.start, locale=locale))
+    return str(format_interval(period.start, period.end, "yMMMM", locale=locale))
 
 
 @lru_cache(maxsize=REMEMBERED)

@@ -4,6 +4,7 @@
 whose data allow none, `votes_of` turns fees into votes. Integers and fractions only. Pure: no database, no web.
 """
 
+from govern.tariffs._periods import days_of, due_day_in
 from govern.tariffs.asking import facts_read, figures_read
 from govern.tariffs.cases import periods_of
 from govern.tariffs.computing import Fee, Step, compute_all, compute_fee, joining_fee, spared_fee
@@ -30,6 +31,8 @@ __all__ = [
     "as_text",
     "compute_all",
     "compute_fee",
+    "days_of",
+    "due_day_in",
     "facts_read",
     "figures_read",
     "gaps_of",

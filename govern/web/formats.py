@@ -22,6 +22,7 @@ from govern.kernel import clock
 from govern.kernel.countries import country_names
 from govern.kernel.local_time import time_here
 from govern.kernel.messages import Message, in_english, shown_by, translate
+from govern.kernel.periods import Period, join_periods
 from govern.kernel.texts import direction, fold, in_fours
 from govern.kernel.writing import Writer, day_text
 
@@ -40,6 +41,7 @@ FILTERS = (
     "day",
     "full_day",
     "day_short",
+    "periods",
     "hour",
     "moment",
     "moment_text",
@@ -63,6 +65,10 @@ class Formats(Writer):
     def day_short(self, value: date) -> str:
         """The same without weekday and year: "24 Nov"."""
         return day_text(self.local(value), self.style.day_short, self.style.locale)
+
+    def periods(self, values: Iterable[Period | None]) -> str:
+        """What instalments are for: "January - March 2027 and May 2027"; "" if none of them has a period."""
+        return self.value(join_periods(values))
 
     def full_day(self, value: date) -> str:
         """A day long ago or far ahead, whose weekday says nothing: "24 Nov 2019"."""

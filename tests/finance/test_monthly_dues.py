@@ -49,8 +49,8 @@ def months(first, last, minor):
 
 
 def first_bill(minor):
-    """January's dues get 30 days from the bill."""
-    return [(date(2027, 2, 9), minor), *months(2, 12, minor)]
+    """January's dues get 14 days from the bill."""
+    return [(date(2027, 1, 24), minor), *months(2, 12, minor)]
 
 
 @pytest.fixture
@@ -83,7 +83,7 @@ def test_a_joiner_pays_its_own_months_and_is_active_with_the_first(cluster):
         factories.member(get_member(1).category, "M13", status=MemberStatus.ADMITTED, joined_on=None)
         db.session.commit()
         send_bills(cluster.secretary.client())
-        assert open_parts(13) == [(date(2027, 7, 31), 166_67), (date(2027, 7, 31), 500_00), *months(8, 12, 166_67)]
+        assert open_parts(13) == [(date(2027, 7, 15), 166_67), (date(2027, 7, 31), 500_00), *months(8, 12, 166_67)]
         member = get_member(13)
         record_payment(SYSTEM, member, received_on=JULY, amount_minor=666_66)
         assert member.status is MemberStatus.ADMITTED
@@ -123,7 +123,7 @@ def test_who_comes_back_pays_from_the_month_of_its_return(cluster):
         move_member(SYSTEM, get_member(2), MemberStatus.ACTIVE, on=date(2027, 10, 1), reason="It is back")
         db.session.commit()
         send_bills(cluster.secretary.client())
-        assert open_parts(2) == [(date(2027, 10, 31), 300_00), *months(11, 12, 300_00)]
+        assert open_parts(2) == months(10, 12, 300_00)
 
 
 def test_who_leaves_and_returns_within_the_year_pays_no_month_between(cluster):
@@ -149,8 +149,8 @@ def test_home_is_quiet_again_when_a_leaver_stays(cluster):
     ("fee", "expected"),
     [
         (30, first_bill(30_00)),
-        # The 10.00 more for January to July get 30 days, and nothing is late that was not.
-        (50, [*first_bill(40_00)[:7], (date(2027, 7, 31), 70_00), *months(8, 12, 50_00)]),
+        # The 10.00 more for January to June get 14 days, and nothing is late that was not.
+        (50, [*first_bill(40_00)[:6], *months(7, 7, 10_00) * 6, *months(7, 12, 50_00)]),
     ],
 )
 def test_a_corrected_fee_changes_every_month(cluster, fee, expected):
@@ -204,7 +204,7 @@ def test_a_cluster_that_moves_in_during_july_bills_from_july(cluster, answers_fi
         assert "Jul" in text_in(clerk.get("/dues/years/2027"), "billed-earlier")
         assert "59,400.00" in figures_in(clerk.get("/dues/years/2027"), "send")
         send_bills(clerk, last_number="0")
-        assert open_parts(1) == [(date(2027, 8, 4), 900_00), *months(8, 12, 900_00)]
+        assert open_parts(1) == [(date(2027, 7, 19), 900_00), *months(8, 12, 900_00)]
         assert open_parts(3) == []
         assert weights(2027)[1] == 3
         assert "/dues/years/2027" not in to_do(clerk.get("/"))
@@ -215,7 +215,7 @@ def test_a_cluster_that_moves_in_during_july_bills_from_july(cluster, answers_fi
             adopt_document(SYSTEM, scale(), from_year=2027, adopted_by="A vote")
         leave(2, date(2027, 10, 1))
         correct(clerk, 2)
-        assert open_parts(2) == [(date(2027, 8, 4), 900_00), *months(8, 9, 900_00)]
+        assert open_parts(2) == [(date(2027, 7, 19), 900_00), *months(8, 9, 900_00)]
 
 
 def test_a_relief_in_percent_leaves_the_months_equal(cluster):

@@ -8,6 +8,7 @@ from govern.finance.dues.models import AccountNotice, Payment
 from govern.finance.dues.queries.accounts import standing_of, warn_of_deferral
 from govern.finance.dues.queries.asking import NextPayment, PaymentRequest, ask_account
 from govern.finance.dues.queries.invoices import asks_refund_back
+from govern.finance.dues.queries.paying import list_periods_paid
 from govern.finance.dues.rules.standing import MOVED, Standing
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import Replaced, list_offers
@@ -17,6 +18,7 @@ from govern.kernel.actor import Capacity
 from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.kernel.messages import shown
 from govern.kernel.texts import in_fours
 from govern.people.accounts.rules.appointments import capacity_key
 from govern.people.members.queries.register import get_card
@@ -171,6 +173,7 @@ def receipt_words(payment: Payment) -> Words:
     facts = [
         Fact(_("Amount"), Money(payment.amount_minor, payment.currency)),
         Fact(_("Received on"), payment.received_on),
+        Fact(_("Period"), shown(list_periods_paid(payment)), wraps=True),
         Fact(_("Reference"), payment.reference, wraps=True),
     ]
     return {
@@ -304,8 +307,9 @@ def payment_parts(asked: PaymentRequest) -> list[Part]:
 def next_payment_parts(payment: NextPayment) -> list[Part]:
     """Give the box from which a bookkeeper pays, and the payment link."""
     amount = Fact(_("Amount"), _money(payment.minor))
+    period = Fact(_("Period"), shown(payment.periods), wraps=True)
     if payment.debit is not None:
-        facts = [amount, Fact(_("Due on"), payment.due_on), Fact(_("Mandate"), payment.debit.mandate)]
+        facts = [amount, period, Fact(_("Due on"), payment.due_on), Fact(_("Mandate"), payment.debit.mandate)]
         return [_("We will collect the amount from your account. You do not need to pay."), Facts(facts)]
     if payment.offer is not None:
         day = Fact(_("Pay by"), payment.offer.until_on)
@@ -318,6 +322,7 @@ def next_payment_parts(payment: NextPayment) -> list[Part]:
     sender = payment.sender
     facts = [
         amount,
+        period,
         day,
         Fact(_("Payable to"), sender.seller, wraps=True),
         Fact(_("Account"), sender.pay_to, wraps=not sender.iban),

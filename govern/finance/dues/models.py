@@ -1,6 +1,7 @@
 """Tariffs, assessments, payments, reliefs. Amounts are minor units of the cluster's currency."""
 
 import json
+from collections.abc import Mapping
 from datetime import date, datetime
 
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint, false, text
@@ -12,6 +13,7 @@ from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.declarations import DeclarationState, ReliefKind, RequestState
 from govern.finance.dues.rules.reductions import Cause
 from govern.finance.invoices.models import Instalment, Invoice
+from govern.kernel.canonical import canonical_text
 from govern.kernel.messages import packed, unpacked
 from govern.people.members.models import Member
 from govern.services.audit.models import certified
@@ -100,6 +102,16 @@ class Assessment(Model):
     assessed_at: Mapped[datetime] = mapped_column(Instant)
     # The day from which a new member was charged before the register had one. Paying late does not move it.
     joined_on: Mapped[date | None]
+    # Of dues by the month, quarter or half-year: canonical JSON, a list of [period, minor units].
+    prices: Mapped[str | None]
+
+    @property
+    def period_prices(self) -> dict[int, int]:
+        return dict(json.loads(self.prices or "[]"))
+
+    @period_prices.setter
+    def period_prices(self, prices: Mapping[int, int]) -> None:
+        self.prices = canonical_text(list(prices.items())) if prices else None
 
 
 @certified(without=("reference_wording",))

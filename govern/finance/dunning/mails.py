@@ -104,7 +104,7 @@ def _values(case: Case, standing: Standing, fee_minor: int, on: date) -> dict[st
 def _line(part: LateInstalment) -> str:
     line = _(
         "- %(what)s, invoice %(number)s, due on %(day)s: %(amount)s",
-        what=part.what,
+        what=_("Dues for %(period)s", period=part.period) if part.period else part.what,
         number=part.number,
         day=part.due_on,
         amount=Money(part.open_minor, get_cluster().currency),

@@ -51,6 +51,7 @@ from govern.finance.invoices.rules.claims import OPENING
 from govern.finance.ledger.rules.booking_texts import read_text
 from govern.kernel.findings import Finding, of_certified_rows
 from govern.kernel.messages import gettext as _
+from govern.kernel.periods import period_between
 from govern.people.members.models import Member
 from govern.people.members.queries.register import member_card, on_the_roll
 from govern.services.cluster.queries import day_here
@@ -124,6 +125,8 @@ def _late(on: date) -> Any:
             Invoice.number,
             Invoice.text,
             Invoice.text_wording,
+            Instalment.period_start,
+            Instalment.period_end,
             member_card.c.code,
             member_card.c.name,
             func.coalesce(sent.c.level, 0).label("level"),
@@ -193,6 +196,7 @@ def _late_instalment(row: Any, what: str) -> LateInstalment:
         open_minor=row.to_pay_minor or row.asked_minor,
         sent=row.level,
         sent_on=row.sent_on,
+        period=period_between(row.period_start, row.period_end),
     )
 
 

@@ -22,6 +22,7 @@ from govern.extensions import Model
 from govern.finance.invoices.rules.claims import OPENING, name_of
 from govern.finance.invoices.rules.references import is_a_number
 from govern.finance.ledger.rules.booking_texts import read_text
+from govern.kernel.periods import Period, period_between
 from govern.people.members.rules.addresses import PostalAddress
 from govern.services.audit.models import certified
 
@@ -156,6 +157,13 @@ class Instalment(Model):
     amount_minor: Mapped[int] = mapped_column(BigInteger)
     # In a replacement, the instalment that first asked for this debt. Its reminders count for this one too.
     original_id: Mapped[int | None]
+    # The month, quarter or half-year that it is for. Yearly dues and payment plans have none.
+    period_start: Mapped[date | None]
+    period_end: Mapped[date | None]
+
+    @property
+    def period(self) -> Period | None:
+        return period_between(self.period_start, self.period_end)
 
 
 @certified()

@@ -102,6 +102,7 @@ def store_assessment(actor: Actor, tariff: Tariff, dues: Assessed, year: int, *,
     assessment.amount_minor = dues.computation.amount_minor
     assessment.relieved_minor = dues.computation.relieved_minor
     assessment.computation = computation
+    assessment.period_prices = dues.computation.prices
     assessment.tariff_id = tariff.id
     assessment.assessed_at = clock.now()
     db.session.merge(AssessmentVotes(assessment_id=assessment.id, votes=dues.votes))
@@ -120,6 +121,7 @@ def _add_assessment(actor: Actor, tariff: Tariff, dues: Assessed, year: int) -> 
         amount_minor=dues.computation.amount_minor,
         relieved_minor=dues.computation.relieved_minor,
         computation=lines_text(dues.computation.lines),
+        period_prices=dues.computation.prices,
         assessed_at=clock.now(),
     )
     db.session.add(assessment)

@@ -6,6 +6,7 @@ from govern.finance.dues.models import Payment
 from govern.finance.dues.queries.discounts import is_discount
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.dues.queries.naming import list_named
+from govern.finance.dues.queries.paying import list_periods_paid
 from govern.finance.dues.queries.recoveries import list_recoveries_of
 from govern.finance.invoices.queries.papers import is_billed_by_notice, party_of, sender_on
 from govern.services.cluster.queries import get_cluster
@@ -24,6 +25,7 @@ def receipt_paper(payment: Payment) -> dict[str, Any]:
         # A discount for paying early is stored as a payment, though no money came.
         "credited": is_discount(payment.id),
         "named": list_named([payment.entry_id]).get(payment.entry_id),
+        "periods": list_periods_paid(payment),
         "recoveries": list_recoveries_of(payment),
         "sender": sender_on(payment.received_on),
         "answers_notice": is_billed_by_notice(payment.member_id, payment.received_on),

@@ -33,6 +33,8 @@ from govern.finance.invoices.models import Instalment, Invoice, Replacement
 from govern.finance.invoices.rules.claims import CREDIT_NOTE, NOTES
 from govern.finance.ledger.models import EntryCorrection
 from govern.kernel.errors import NotFoundError
+from govern.kernel.messages import gettext as _
+from govern.kernel.periods import period_between
 from govern.people.members.models import Member, StatusChange, Succession
 from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.queries import get_cluster
@@ -130,8 +132,11 @@ def _list_dues(on: date, member_id: int | None) -> dict[int, list[Due]]:
     """Return by member its open instalments, oldest first, each with the name by which a sentence calls it."""
     dues: dict[int, list[Due]] = defaultdict(list)
     rows: Sequence[Any] = db.session.execute(_select_dues(on, member_id)).all()
-    for key, kind, year, position, amount_minor, part_count, number, *item_values in rows:
-        label = label_of(kind, year, position, part_count)
+    for key, kind, year, position, amount_minor, start, end, part_count, number, *item_values in rows:
+        if period := period_between(start, end):
+            label: str = _("%(period)s instalment", period=period)
+        else:
+            label = label_of(kind, year, position, part_count)
         dues[key].append(Due(label, amount_minor, Item(*item_values), number))
     return dues
 
@@ -149,6 +154,7 @@ def _select_dues(on: date, member_id: int | None) -> Select[*tuple[Any, ...]]:
     item_columns = [getattr(OpenItem, name) for name in Item._fields]
     return (
         select(OpenItem.member_id, Invoice.kind, Invoice.fiscal_year, Instalment.position, Instalment.amount_minor)
+        .add_columns(Instalment.period_start, Instalment.period_end)
         .add_columns(parts_in_plan.scalar_subquery(), Invoice.number, *item_columns)
         .join(OpenItem.instalment)
         .join(OpenItem.invoice)

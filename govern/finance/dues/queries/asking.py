@@ -21,6 +21,7 @@ from govern.finance.invoices.rules.einvoice import DirectDebit
 from govern.finance.invoices.rules.payment_codes import payment_address
 from govern.finance.invoices.rules.references import reference_of
 from govern.finance.invoices.rules.sender import Sender
+from govern.kernel.periods import Period, join_periods
 from govern.people.members.queries.mergers import list_heirs
 
 
@@ -39,6 +40,7 @@ class NextPayment:
     covers_several: bool
     has_later_parts: bool
     """Whether some of what is late fell due after ``due_on``."""
+    periods: Sequence[Period]
     sender: Sender
     offer: EarlyOffer | None = None
     debit: DirectDebit | None = None
@@ -59,12 +61,16 @@ class NextPayment:
 class Expected:
     """The money that is expected next for an invoice: lists show it, and a tick or a new payment records it.
 
+    ``periods``: what it is for, where its instalments say so.
+    ``is_due``: it falls due by the end of this month, or is for a period that is over by then.
     ``is_paid_ahead``: an earlier instalment is settled, and the next falls due only after this month.
     ``is_collected``: a direct debit for some of the invoice is under way.
     """
 
     minor: int
     due_on: date
+    periods: Sequence[Period]
+    is_due: bool
     is_paid_ahead: bool
     is_collected: bool
 
@@ -219,9 +225,15 @@ class _Accounts:
             due_on = first.due_on
             minor = sum(item.open_minor for item in items if item.due_on <= self.on or item.due_on == due_on)
         is_due_after_this_month = due_on.replace(day=1) > self.on
+        covered = [item for item in items if item.due_on <= self.on or item.due_on == due_on]
+        periods = [item.instalment.period for item in covered if item.instalment.period]
+        # A period that was billed late falls due after its end, but its money is expected in it.
+        has_ended = any(period.end.replace(day=1) <= self.on for period in periods)
         return Expected(
             minor=minor,
             due_on=due_on,
+            periods=join_periods(periods),
+            is_due=has_ended or not is_due_after_this_month,
             is_paid_ahead=is_due_after_this_month and first.instalment.position > 1,
             is_collected=any(item.collect_on for item in items),
         )
@@ -238,6 +250,9 @@ class _Accounts:
         own = [item for item in items if item.invoice_id == first.invoice_id]
         # What the oldest invoice asks for now. If the transfer is more, it also pays others.
         own_minor = sum(item.to_pay_minor for item in own if item.due_on < self.on or item.due_on == first.due_on)
+        covered = [
+            item for item in items if item.to_pay_minor and (item.due_on < self.on or item.due_on == first.due_on)
+        ]
         payment = NextPayment(
             invoice=first.invoice,
             minor=figures.next_minor,
@@ -245,6 +260,7 @@ class _Accounts:
             is_late=bool(figures.overdue_minor),
             covers_several=figures.next_minor > own_minor,
             has_later_parts=any(item.to_pay_minor and first.due_on < item.due_on < self.on for item in items),
+            periods=join_periods(item.instalment.period for item in covered),
             sender=self.sender,
         )
         if payment.is_late:

@@ -25,7 +25,8 @@ _FILLS_EVERY_INSTALMENT = 1_000_000
 class Calculation:
     """The ``dues`` of a year by member, and a fault for each member that has none.
 
-    ``sharing``: who shares a total. ``resuming``: as in ``YearTerms``.
+    ``sharing``: who shares a total. ``resuming``: by member, the day from which Govern bills, where its earlier
+    periods were invoiced elsewhere.
     """
 
     document: engine.Tariff
@@ -45,7 +46,7 @@ class Calculation:
         """Return what a bill asks for a member's dues or its joining fee; InputError if that cannot be calculated."""
         dues = self.dues_of(member_id)
         if kind == DUES:
-            return less_earlier(self.document, dues.payer, self.year, dues.computation, self.resuming.get(member_id))
+            return less_earlier(self.document, dues.computation, self.resuming.get(member_id))
         return compute_joining_fee(self.document, dues.payer, self.year, self.sharing)
 
 

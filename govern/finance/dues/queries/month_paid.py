@@ -22,17 +22,26 @@ class MonthPaid(NamedTuple):
 
 
 def has_paid_month(expected: Expected | None, paid: MonthPaid | None) -> bool:
-    """Return whether no more money is to be expected in the month. *Select all* leaves such an invoice out."""
+    """Return whether no more money is to be expected in the month."""
     if expected is None:
         return False
     return expected.is_paid_ahead or (paid is not None and paid.is_complete)
+
+
+def is_left_out(expected: Expected | None, paid: MonthPaid | None) -> bool:
+    """Return whether *Select all* passes over an invoice. It takes only what is due, and has not come in."""
+    if expected is None:
+        return False
+    return not expected.is_due or has_paid_month(expected, paid)
 
 
 def list_month_paid(invoice_ids: Collection[int], day: date) -> dict[int, MonthPaid]:
     """Return by invoice what was paid in the month of ``day``. Only invoices in instalments are included."""
     first_day = day.replace(day=1)
     next_month = add_months(first_day, 1)
-    parts = select(func.count()).where(Instalment.invoice_id == Invoice.id, Instalment.replaced_on.is_(None))
+    # Months that were billed late fall due together, and one transfer pays them.
+    due_days = select(func.count(Instalment.due_on.distinct()))
+    parts = due_days.where(Instalment.invoice_id == Invoice.id, Instalment.replaced_on.is_(None))
     due = parts.where(Instalment.due_on >= first_day, Instalment.due_on < next_month)
     named = aliased(Invoice)
     # A payment may name the bill that this one has replaced.

@@ -1,4 +1,4 @@
-"""The payments that went to an invoice."""
+"""The payments that went to an invoice, and the periods that a payment went to."""
 
 from collections import Counter
 from datetime import date
@@ -8,11 +8,14 @@ from sqlalchemy.orm import joinedload
 
 from govern.extensions import db
 from govern.finance.dues.models import NamedInvoice, OpenItem, Payment
+from govern.finance.dues.queries.accounts import load_facts
+from govern.finance.dues.rules.account import reckon
 from govern.finance.dues.rules.paying import Paid, find_paying
-from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.models import Instalment, Invoice
 from govern.finance.invoices.queries.invoices import Replaced
 from govern.finance.invoices.rules.access import may_read_invoice
 from govern.kernel.actor import Actor
+from govern.kernel.periods import Period, join_periods
 
 
 def list_payments_for(actor: Actor, invoice: Invoice, replaced: Replaced | None) -> list[Payment]:
@@ -45,3 +48,16 @@ def list_payments_for(actor: Actor, invoice: Invoice, replaced: Replaced | None)
     found = find_paying(paid, +settled, invoice.issued_on)
     money = [payment for payment, _named_id in rows if payment.id in found and not payment.discount]
     return [payment for payment in money if may_read_invoice(actor, payment)]
+
+
+def list_periods_paid(payment: Payment) -> list[Period]:
+    """Return the months that a payment has paid for, wholly or in part, on the day it was received."""
+    facts = load_facts([payment.member_id])[payment.member_id]
+    day = payment.received_on
+    facts.money = [span for span in facts.money if (span.first, span.entry) <= (day, payment.entry_id)]
+    after = {item.instalment_id: item.open_minor for item in reckon(facts, day).items}
+    facts.money = [span for span in facts.money if span.entry != payment.entry_id]
+    before = reckon(facts, day).items
+    paid_ids = [item.instalment_id for item in before if after.get(item.instalment_id, 0) < item.open_minor]
+    paid = db.session.scalars(select(Instalment).where(Instalment.id.in_(paid_ids)))
+    return join_periods(instalment.period for instalment in paid)

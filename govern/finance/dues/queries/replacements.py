@@ -26,14 +26,13 @@ from govern.finance.dues.rules.billing import (
     corrected_parts,
     corrected_periods,
     less_credited,
-    not_before,
     plan_bill,
 )
 from govern.finance.invoices.models import Invoice, Replacement
 from govern.finance.invoices.queries.invoices import is_cancelled, list_current_instalments, list_offers, remainder_of
 from govern.finance.invoices.queries.papers import parties_of
 from govern.finance.invoices.queries.taxes import tax_of
-from govern.finance.invoices.rules.claims import CHARGE, DUES, JOINING, InvoiceDraft, Line, lines_of, parts_left
+from govern.finance.invoices.rules.claims import CHARGE, DUES, JOINING, InvoiceDraft, Line, lines_of
 from govern.finance.invoices.rules.tax import MemberTax
 from govern.finance.ledger.rules.booking_texts import restore_text
 from govern.kernel.errors import InputError, RuleBrokenError
@@ -112,8 +111,8 @@ def plan_replacements(invoice: Invoice, on: date) -> Replacements:
     due_on = due_day_of(tariff, document, year)
     (found.difference,) = compare_invoices(calculation, due_on, Invoice.id == invoice.id)
     found.dues = calculation.dues[invoice.member_id]
-    terms = YearTerms(document, year, due_on, calculation.resuming)
-    plan = partial(plan_bill, terms, found.dues.payer, invoice.kind, computation)
+    terms = YearTerms(document, year, due_on)
+    plan = partial(plan_bill, terms, invoice.member_id, invoice.kind, computation)
     tax_today = tax_of(invoice.member_id, on)
     if unchanged is None:
         # The member was told that it owes nothing, so it gets the time to pay of a new invoice.
@@ -121,7 +120,7 @@ def plan_replacements(invoice: Invoice, on: date) -> Replacements:
         return found
 
     if found.difference.is_due_too_early:
-        unchanged = replace(unchanged, parts=not_before(unchanged.parts, due_on))
+        unchanged = unchanged.due_from(due_on)
     tax_then = MemberTax(rate=invoice.tax_rate, exemption=unchanged.draft.tax_exemption)
     taxes = {Basis.TARIFF: tax_then}
     if tax_today != tax_then:
@@ -133,7 +132,7 @@ def plan_replacements(invoice: Invoice, on: date) -> Replacements:
             bill = _with_amount(invoice, unchanged, by_tariff.draft, document, on)
         else:
             by_tariff = less_credited(by_tariff, found.difference.kept_credit_minor)
-            bill = replace(by_tariff, parts=corrected_periods(unchanged.parts, by_tariff.parts, on))
+            bill = corrected_periods(unchanged, by_tariff, on)
         if not any(_say_the_same(bill, other) for other in found.bills.values()):
             found.bills[basis] = bill
     return found
@@ -154,6 +153,7 @@ def _same_again(invoice: Invoice) -> Bill:
         lines.append(Line(_("Already credited"), -credited_net_minor))
     if earlier := db.session.get(Replacement, invoice.id):
         credited_net_minor += earlier.credited_minor
+    instalments = list_current_instalments(invoice)
     draft = InvoiceDraft(
         member_id=invoice.member_id,
         kind=invoice.kind,
@@ -167,9 +167,10 @@ def _same_again(invoice: Invoice) -> Bill:
         tax_rate=invoice.tax_rate,
         tax_exemption=parties_of([invoice])[invoice.id].tax_exemption,
         credited_minor=credited_net_minor,
+        periods=[part.period for part in instalments if part.period],
     )
-    parts = [(part.due_on, part.amount_minor) for part in list_current_instalments(invoice)]
-    return Bill(draft, not_before(parts_left(parts, credited_minor), date.min))
+    parts = [(part.due_on, part.amount_minor) for part in instalments]
+    return Bill(draft, parts).less_first(credited_minor)
 
 
 def _with_amount(invoice: Invoice, old: Bill, draft: InvoiceDraft, document: engine.Tariff, on: date) -> Bill:

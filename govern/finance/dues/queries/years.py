@@ -14,6 +14,7 @@ from govern.finance.dues.models import Assessment, Tariff, TariffDraft
 from govern.finance.dues.queries.grid import Cell, list_missing
 from govern.finance.dues.queries.invoices import is_to_send
 from govern.finance.dues.queries.joiners import JoiningFee, list_billable, list_joining_fees
+from govern.finance.dues.queries.planning import read_computation
 from govern.finance.dues.queries.tariffs import (
     engine_of,
     find_running,
@@ -166,16 +167,17 @@ def get_year(year: int) -> FiscalYear:
     document = engine_of(tariff, document_text)
     joining_fees, joining_faults = list_joining_fees(document, billable, year)
     resuming = list_resuming(document, year)
-    dues = {row.Assessment.member_id: row.Assessment.amount_minor for row in done}
+    earlier_minor = _sum_earlier(document, _read_resuming(document, done, everybody, resuming), resuming)
     assessed_so_far = replace(
         nothing_to_add,
         faults=joining_faults,
         joining_fees=joining_fees,
         admitted=billable.admitted,
         resuming=resuming,
+        earlier_minor=earlier_minor,
     )
     if not members:
-        return replace(assessed_so_far, earlier_minor=_sum_earlier(document, everybody, year, dues, resuming))
+        return assessed_so_far
 
     reliefs = list_reliefs_for(year)
     granted = granted_of(reliefs)
@@ -190,10 +192,10 @@ def get_year(year: int) -> FiscalYear:
     staying = {member.member_id for member in everybody}
     lost = [minor for member_id, minor in dues_before.items() if minor and member_id not in staying]
     could_bill_year_before = tariff.from_year < year and year > today_here().year and not list_billed_earlier(year - 1)
-    dues |= {one.payer.member_id: one.computation.amount_minor for one in assessed}
+    projected_dues = {one.payer.member_id: one.computation for one in assessed}
     return replace(
         assessed_so_far,
-        earlier_minor=_sum_earlier(document, everybody, year, dues, resuming),
+        earlier_minor=earlier_minor | _sum_earlier(document, projected_dues, resuming),
         projected=_project(assessed, dues_before),
         faults=_without_field(faults, missing),
         missing=missing,
@@ -212,20 +214,27 @@ def _without_field(faults: Sequence[str], missing: Sequence[Cell]) -> list[str]:
     return [fault for fault in faults if fault not in with_field]
 
 
+def _read_resuming(
+    document: engine.Tariff, done: Sequence[Any], payers: Sequence[engine.Payer], resuming: Mapping[int, date]
+) -> dict[int, Computation]:
+    """Return the stored dues of the members whose first periods were invoiced before Govern."""
+    stored = {row.Assessment.member_id: row.Assessment for row in done}
+    return {
+        payer.member_id: read_computation(stored[payer.member_id], document, payer)
+        for payer in payers
+        if payer.member_id in resuming and payer.member_id in stored
+    }
+
+
 def _sum_earlier(
-    document: engine.Tariff,
-    payers: Sequence[engine.Payer],
-    year: int,
-    dues: Mapping[int, int],
-    resuming: Mapping[int, date],
+    document: engine.Tariff, dues: Mapping[int, Computation], resuming: Mapping[int, date]
 ) -> dict[int, int]:
     """Return by member how much of its ``dues`` was invoiced before Govern, where that is only a part."""
     earlier = {}
-    for payer in payers:
-        member_id = payer.member_id
-        if member_id in resuming and member_id in dues:
-            left = less_earlier(document, payer, year, Computation((), dues[member_id]), resuming[member_id])
-            earlier[member_id] = dues[member_id] - left.amount_minor
+    for member_id, computation in dues.items():
+        if member_id in resuming:
+            left = less_earlier(document, computation, resuming[member_id])
+            earlier[member_id] = computation.amount_minor - left.amount_minor
     return earlier
 
 

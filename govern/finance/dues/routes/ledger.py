@@ -20,7 +20,7 @@ from govern.finance.dues.queries.invoices import (
     list_payments,
     with_expected,
 )
-from govern.finance.dues.queries.month_paid import has_paid_month, list_month_paid
+from govern.finance.dues.queries.month_paid import is_left_out, list_month_paid
 from govern.finance.dues.queries.receipts import list_receipts
 from govern.finance.dues.queries.receivables import by_band, list_receivables
 from govern.finance.dues.queries.reductions import list_forgiven_alone
@@ -84,7 +84,7 @@ def index() -> Response:
         fragment="list",
         found=cut(rows, backwards=backwards, key="cursor"),
         month_paid=month_paid,
-        apart_ids={row.id for row in rows if has_paid_month(row.expected, month_paid.get(row.id))},
+        apart_ids={row.id for row in rows if is_left_out(row.expected, month_paid.get(row.id))},
         chosen=chosen,
         marking=_mark_form(received_on) if rows and may_manage_dues(actor()) else None,
         kept=list_arguments(),

@@ -1,13 +1,15 @@
 """Compute what each member owes for a year from a tariff and the reliefs it was granted. Pure; minor units."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
+from fractions import Fraction
 
 from govern.finance.dues.rules.declarations import GrantedRelief, ReliefKind, apply_reliefs
 from govern.finance.invoices.rules.claims import Line
 from govern.kernel.errors import InputError
 from govern.tariffs import Fee, Payer, Step, Tariff, compute_all, joining_fee, spared_fee, votes_of
 from govern.tariffs.model import Joining
+from govern.tariffs.rounding import apportion
 
 
 @dataclass(frozen=True, slots=True)
@@ -17,6 +19,8 @@ class Computation:
     lines: tuple[Line, ...]
     amount_minor: int
     relieved_minor: int = 0
+    prices: Mapping[int, int] = field(default_factory=dict)
+    """Of dues by the month, quarter or half-year: what each period costs, by its number from 0."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,10 +83,19 @@ def _assess_with_reliefs(tariff: Tariff, fee: Fee, year: int, granted: Sequence[
         lines=(*lines_of_steps(fee.steps), *relief_lines),
         amount_minor=amount_minor,
         relieved_minor=fee.amount_minor - amount_minor,
+        prices={} if tariff.is_yearly else spread(amount_minor, dict.fromkeys(fee.periods, 1)),
     )
     # Votes follow from what the member really pays, after its reliefs.
     votes = votes_of(tariff, fee, year, amount_minor)
     return Assessed(fee.payer, computation, votes)
+
+
+def spread(amount_minor: int, weights: Mapping[int, int]) -> dict[int, int]:
+    """Return by period its part of an amount."""
+    if not amount_minor:
+        return dict.fromkeys(weights, 0)
+    shares = apportion(amount_minor, [Fraction(weight) for weight in weights.values()])
+    return dict(zip(weights, shares, strict=True))
 
 
 def has_joining_fee(tariff: Tariff) -> bool:

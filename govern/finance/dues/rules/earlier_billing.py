@@ -1,6 +1,5 @@
 """What is left to bill of a year whose first periods were invoiced before Govern. Pure; minor units."""
 
-from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -26,27 +25,15 @@ def propose_resuming_day(document: engine.Tariff, year: int, today: date) -> dat
     return days[0] if days else None
 
 
-def periods_to_bill(document: engine.Tariff, payer: engine.Payer, year: int, resumes_on: date | None) -> Sequence[int]:
-    """Return the member's own periods, without those before ``resumes_on``."""
-    own = engine.periods_of(document, payer, year)
-    if resumes_on is None:
-        return own
-    first = (resumes_on.month - 1) // MONTHS[document.period]
-    return [period for period in own if period >= first]
-
-
-def less_earlier(
-    document: engine.Tariff, payer: engine.Payer, year: int, dues: Computation, resumes_on: date | None
-) -> Computation:
+def less_earlier(document: engine.Tariff, dues: Computation, resumes_on: date | None) -> Computation:
     """Return what a bill asks of a member's ``dues``. Its votes still go by all of them."""
-    if resumes_on is None:
+    if resumes_on is None or not dues.prices:
         return dues
-    own = engine.periods_of(document, payer, year)
-    if not own:  # it has left since its dues were calculated
-        return dues
-    left_minor = dues.amount_minor * len(periods_to_bill(document, payer, year, resumes_on)) // len(own)
+    first = (resumes_on.month - 1) // MONTHS[document.period]
+    prices = {period: minor for period, minor in dues.prices.items() if period >= first}
+    left_minor = sum(prices.values())
     if left_minor == dues.amount_minor:
         return dues
     text = _("Less the period up to %(day)s, which was charged separately", day=resumes_on - timedelta(days=1))
     lines = (*dues.lines, Line(text, left_minor - dues.amount_minor))
-    return replace(dues, lines=lines, amount_minor=left_minor)
+    return replace(dues, lines=lines, amount_minor=left_minor, prices=prices)

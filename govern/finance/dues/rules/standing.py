@@ -110,7 +110,7 @@ MOVED = Standing(reason=_("Another member has taken over this member and its deb
 
 
 def label_of(kind: str, fiscal_year: int, position: int, count: int) -> str:
-    """Return how a sentence names an instalment: "second 2026 instalment", "2026 dues bill", "joining fee"."""
+    """Return how a sentence names an instalment without a period: "second 2026 instalment", "joining fee"."""
     if kind == "charge":
         return _("charge")
     if kind == "opening":

@@ -10,6 +10,7 @@ from govern.kernel.currency import Money
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
+from govern.kernel.periods import Period
 
 MOST_LEVELS = 5
 
@@ -45,6 +46,7 @@ class LateInstalment:
     open_minor: int
     sent: int = 0
     sent_on: date | None = None
+    period: Period | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -50,6 +50,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.kernel.periods import Period
 from govern.people.members.models import Member
 from govern.services.audit.actions import record
 from govern.services.cluster.actions import draw_number
@@ -74,9 +75,9 @@ def issue_replacement(actor: Actor, replaced: Invoice, draft: InvoiceDraft, part
     check_instalments(parts, draft.amount_minor, draft.currency, date.min)
     invoice = _issue(actor, draft, parts, on, purchase_order=find_order(replaced))
     db.session.add(Replacement(invoice_id=invoice.id, replaced_id=replaced.id, credited_minor=draft.credited_minor))
-    originals = {part.due_on: part.original_id or part.id for part in list_current_instalments(replaced)}
+    originals = {(part.due_on, part.period): part.original_id or part.id for part in list_current_instalments(replaced)}
     for part in list_current_instalments(invoice):
-        part.original_id = originals.get(part.due_on)
+        part.original_id = originals.get((part.due_on, part.period))
     db.session.flush()
     record(actor, "invoice.replaced", "invoice", replaced.id, after={"number": invoice.number})
     return invoice
@@ -195,7 +196,7 @@ def _book_invoice(  # noqa: PLR0913 - the days and the number of an invoice
     )
     db.session.add(invoice)
     db.session.flush()
-    _add_parts(invoice, parts, plan=1, agreed=issued_on)
+    _add_parts(invoice, parts, plan=1, agreed=issued_on, periods=draft.periods)
     return invoice
 
 
@@ -228,21 +229,15 @@ def _draw(day: date) -> tuple[int, str]:
     return sequence, f"{day.year}-{sequence:04}"
 
 
-def _add_parts(invoice: Invoice, parts: Parts, *, plan: int, agreed: date) -> None:
-    db.session.execute(
-        insert(Instalment),
-        [
-            {
-                "invoice_id": invoice.id,
-                "plan": plan,
-                "position": position,
-                "due_on": due_on,
-                "amount_minor": minor,
-                "agreed_on": agreed,
-            }
-            for position, (due_on, minor) in enumerate(parts, 1)
-        ],
-    )
+def _add_parts(invoice: Invoice, parts: Parts, *, plan: int, agreed: date, periods: Sequence[Period] = ()) -> None:
+    shared = {"invoice_id": invoice.id, "plan": plan, "agreed_on": agreed}
+    rows = []
+    for position, (due_on, minor) in enumerate(parts, 1):
+        rows.append({**shared, "position": position, "due_on": due_on, "amount_minor": minor})
+    if periods:
+        for row, period in zip(rows, periods, strict=True):
+            row.update(period_start=period.start, period_end=period.end)
+    db.session.execute(insert(Instalment), rows)
 
 
 def _keep_party(invoice: Invoice, purchase_order: str = "", tax_exemption: str = "") -> None:

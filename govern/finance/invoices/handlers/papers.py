@@ -107,7 +107,9 @@ def _ways_to_pay(paper: InvoiceDocument) -> list[tuple[str, int]]:
     for nth, (_day, minor) in enumerate(paper.parts, 1):
         if not minor:
             continue
-        if len(paper.parts) > 1:
+        if paper.periods:
+            caption = shown.period(paper.periods[nth - 1])
+        elif len(paper.parts) > 1:
             caption = _("Instalment %(nth)s", nth=nth)
         elif paper.early:
             caption = _("%(amount)s if paid later", amount=shown.money(minor, currency))

@@ -13,7 +13,7 @@ from govern.finance.invoices import signals
 from govern.finance.invoices.models import AppliedCredit, Billing, Instalment, Invoice, InvoiceParty
 from govern.finance.invoices.queries.invoices import Replaced, list_offers, list_replaced
 from govern.finance.invoices.queries.orders import list_named_orders
-from govern.finance.invoices.rules.claims import NOTES, OPENING, Line, Parts, lines_of, parts_left
+from govern.finance.invoices.rules.claims import NOTES, OPENING, Line, Parts, lines_of, parts_left, sum_by_day
 from govern.finance.invoices.rules.einvoice import DirectDebit, EInvoice, Item, Party
 from govern.finance.invoices.rules.references import reference_of
 from govern.finance.invoices.rules.sender import NOTICES, Sender
@@ -22,6 +22,7 @@ from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.local_time import time_here
 from govern.kernel.messages import gettext as _
+from govern.kernel.periods import Period
 from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member
 from govern.people.members.rules.addresses import PostalAddress
@@ -93,6 +94,8 @@ class InvoiceDocument:
     offers: Sequence[tuple[date, int]] = ()
     prepaid_minor: int = 0
     replaced: Replaced | None = None
+    periods: Sequence[Period] = ()
+    """What each instalment is for, where the invoice is for months, quarters or half-years."""
 
     @property
     def subject(self) -> Invoice:
@@ -115,8 +118,15 @@ class InvoiceDocument:
 
     @property
     def parts_to_pay(self) -> list[tuple[date, int]]:
-        """The instalments that the credit did not pay in full, each with what is left of it."""
-        return [(day, minor) for day, minor in self.parts if minor]
+        """What the credit leaves to pay on each due day."""
+        return sum_by_day(self.parts)
+
+    @property
+    def period(self) -> Period:
+        """What the whole invoice is for."""
+        if self.periods:
+            return Period(min(self.periods).start, max(self.periods).end)
+        return Period(date(self.invoice.fiscal_year, 1, 1), date(self.invoice.fiscal_year, 12, 31))
 
     @property
     def title(self) -> str:
@@ -155,7 +165,7 @@ class InvoiceDocument:
             notes=[invoice.title, *(line.text for line in self.lines if not line.minor)],
             reference=self.reference,
             parts=[] if original else self.parts_to_pay,
-            period=(date(invoice.fiscal_year, 1, 1), date(invoice.fiscal_year, 12, 31)),
+            period=(self.period.start, self.period.end),
             answers=(original.number, original.known_date) if original else None,
             debit=self.debit,
             early=self.early,
@@ -192,7 +202,7 @@ def papers_of(invoices: Sequence[Invoice]) -> list[InvoiceDocument]:
         party = parties[invoice.id]
         sender = _as_taxed(invoice, sender_at_issue, sender_of_original, party.tax_exemption)
         prepaid_minor = prepaid.get(invoice.id, 0)
-        parts = first_parts[invoice.id]
+        parts = [(part.due_on, part.amount_minor) for part in first_parts[invoice.id]]
         computation = invoice.computation
         debit = None
         if original is None:
@@ -217,6 +227,7 @@ def papers_of(invoices: Sequence[Invoice]) -> list[InvoiceDocument]:
             offers=offers.get(invoice.id, ()),
             prepaid_minor=prepaid_minor,
             replaced=replaced.get(invoice.id),
+            periods=[part.period for part in first_parts[invoice.id] if part.period],
         )
         papers.append(paper)
     return papers
@@ -230,16 +241,16 @@ def _answered_invoices(invoices: Sequence[Invoice]) -> dict[int, Invoice]:
     return {invoice.id: invoice for invoice in db.session.scalars(select(Invoice).where(Invoice.id.in_(answered_ids)))}
 
 
-def _first_instalments(invoice_ids: Sequence[int]) -> dict[int, list[tuple[date, int]]]:
+def _first_instalments(invoice_ids: Sequence[int]) -> dict[int, list[Instalment]]:
     """Return by invoice the instalments it was issued with. A plan agreed later does not change the paper."""
     statement = (
-        select(Instalment.invoice_id, Instalment.due_on, Instalment.amount_minor)
+        select(Instalment)
         .where(Instalment.invoice_id.in_(invoice_ids), Instalment.plan == 1)
         .order_by(Instalment.position)
     )
-    parts: dict[int, list[tuple[date, int]]] = defaultdict(list)
-    for invoice_id, due_on, minor in db.session.execute(statement):
-        parts[invoice_id].append((due_on, minor))
+    parts: dict[int, list[Instalment]] = defaultdict(list)
+    for part in db.session.scalars(statement):
+        parts[part.invoice_id].append(part)
     return parts
 
 

@@ -2,6 +2,7 @@
 
 import json
 import re
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
@@ -12,6 +13,7 @@ from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import Message, packed, pgettext, unpacked
 from govern.kernel.messages import gettext as _
+from govern.kernel.periods import Period
 
 DUES = "dues"
 JOINING = "joining"
@@ -56,6 +58,8 @@ class InvoiceDraft:
     tax_exemption: str = ""
     credited_minor: int = 0
     """Of a replacement: the earlier credit notes that its amount allows for, without tax."""
+    periods: Sequence[Period] = ()
+    """Of dues by the month, quarter or half-year: what each instalment is for."""
 
 
 IDLE = re.compile(
@@ -113,6 +117,14 @@ def parts_left(parts: Parts, paid_minor: int) -> list[tuple[date, int]]:
         paid_minor -= taken
         left.append((day, minor - taken))
     return left
+
+
+def sum_by_day(parts: Parts) -> list[tuple[date, int]]:
+    """Return what falls due on each day, in order, without days that ask for nothing."""
+    by_day = Counter[date]()
+    for day, minor in parts:
+        by_day[day] += minor
+    return sorted((day, minor) for day, minor in by_day.items() if minor)
 
 
 def check_instalments(parts: Parts, amount_minor: int, currency: str, issued_on: date) -> None:
