@@ -33,7 +33,9 @@ def ticked(office):
 def test_a_typed_payment_is_confirmed_however_late_it_arrives(office, day):
     office.pay("M001")
     office.line("1560.00", "2026-0001", day=day)
-    office.client.post("/bank/queue", data={"line": ticked(office)})
+    (line,) = re.findall(r'name="line" value="([^"]+)"', office.get("/bank/queue").text)
+    assert bool(ticked(office)) == (day == "2026-02-03"), "beyond seven days its row asks"
+    office.client.post("/bank/queue", data={"line": line, "tick-2": "same"})
     assert office.owed()[0] == 0
     assert office.unconfirmed() == []
     assert count_open() == 0
@@ -80,7 +82,7 @@ def test_a_payment_arrives_in_parts(office):
     save(office.client, asked)
     assert office.unconfirmed() == [560]
     assert figures(notices(office.get(first), "info")) == ["560.00"]
-    office.save(office.line("560.00", "2026-0001"))
+    office.save(office.line("560.00", "2026-0001"), known=entry)
     assert office.unconfirmed() == []
     assert office.owed()[0] == 0
 

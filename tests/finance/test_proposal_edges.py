@@ -92,11 +92,10 @@ def test_another_amount_or_a_second_member_leaves_the_line_to_a_person():
     assert (proposal.named_members, proposal.known, proposal.may_be_entered) == ([1, 2], None, True)
 
 
-def test_a_payment_from_before_the_statements_is_the_line_only_if_less_is_owed():
-    paid(1, 780_00, day=-10)
-    entry_id = paid(2, 780_01, day=-10).entry_id
-    assert proposal_of(arrives(780_00, "2026-0001")).known is None
-    assert proposal_of(arrives(780_01, "2026-0002")).known.entry_id == entry_id
+def test_the_list_asks_about_a_payment_from_before_the_statements():
+    entry_id = paid(1, 780_00, day=-10).entry_id
+    proposal = proposal_of(arrives(780_00, "2026-0001"))
+    assert (proposal.known, proposal.tick.entry_id) == (None, entry_id)
 
 
 def test_a_paid_invoice_points_to_its_member_only_while_the_payment_awaits_its_line():

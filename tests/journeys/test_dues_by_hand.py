@@ -17,7 +17,9 @@ from govern.finance.invoices.actions.billing import set_billing
 from govern.kernel.actor import SYSTEM
 from govern.people.accounts.models import User
 from govern.people.members.actions.register import report_units
+from govern.people.members.actions.status import move_member
 from govern.people.members.queries.register import get_member
+from govern.people.members.rules.status import MemberStatus
 from tests.journeys.treasurer import Treasurer, at
 from tests.support import factories
 from tests.support.browsing import said
@@ -140,3 +142,56 @@ def test_the_list_of_monthly_dues_fits_a_desktop_in_spanish(founded, ada):
     link = ada.page.locator("#list .act a").first.bounding_box()
     card = ada.page.locator("#invoices").bounding_box()
     assert link["x"] + link["width"] <= card["x"] + card["width"]
+
+
+def bank_table(day, text):
+    """A line from each of 20 members. Every other one names its month."""
+    rows = [f"{day},40.00,{get_member(key).name},2027-{key:04} {text if key % 2 else ''}" for key in range(1, 21)]
+    return "\n".join(["Date,Amount,Name,Reference", *rows]).encode()
+
+
+def test_three_months_of_20_members_by_ticks_and_files_take_25_presses(founded, ada):
+    house, _invitation = founded
+    with house.app.app_context():
+        database.set_mode(database.WRITE)
+        for key in range(21, 31):
+            move_member(
+                SYSTEM,
+                get_member(key),
+                MemberStatus.RESIGNED,
+                on=date(2026, 12, 31),
+                reason="Letter",
+                notice_on=date(2026, 1, 1),
+            )
+        assert len(bill_monthly(period="month", due="01-28", rules=[{"components": [40]}], instalments=None)) == 20
+        files = {month: bank_table(f"2027-{month:02}-09", text) for month, text in [(2, "February"), (3, "Mar 27")]}
+        db.session.commit()
+
+    at(house, date(2027, 1, 28))
+    ada.come_back()
+    ada.press("Dues", role="link")
+    ada.tick("[data-all]")
+    ada.press("Mark as paid")
+    for month, table in files.items():
+        at(house, date(2027, month, 27))
+        ada.come_back()
+        ada.press("Dues", role="link")
+        ada.press("Payments", role="link", exact=True)
+        ada.upload(("bank.csv", table))
+        ada.press("Check the file")
+        if month == 2:
+            ada.choices += 1
+            ada.page.get_by_label("Money in", exact=True).check()
+            ada.press("Continue")
+        ada.press("Add 20 transactions")
+        if month == 2:
+            assert ada.page.locator("[data-question]").count() == 10
+            ada.check_on_a_phone()
+            ada.choices += 1
+            ada.page.select_option("#answer-all", "new")
+        ada.press("Match as suggested")
+    assert ada.presses + ada.choices <= 25
+    with house.app.app_context():
+        days = [date(2027, 1, 28), date(2027, 2, 9), date(2027, 3, 9)]
+        paid = db.session.execute(select(Payment.member_id, Payment.received_on, Payment.amount_minor))
+        assert sorted(paid) == [(key, day, 40_00) for key in range(1, 21) for day in days]

@@ -169,14 +169,26 @@
     note.lastElementChild.textContent = large.map((file) => file.name).join(", ");
   };
 
+  // ---- a row is ticked while its question has an answer
+  const tickRow = (question) => {
+    find(".sel input", question.closest("tr")).checked = Boolean(question.value);
+  };
+  const answerAll = (form, answer) => {
+    for (const question of all("[data-question]", form)) {
+      question.value = answer;
+      tickRow(question);
+    }
+  };
+
   document.addEventListener("input", (event) => {
     const form = event.target.form;
     if (!form) return;
     if (event.target.matches("[data-largest]")) nameLarge(event.target);
     if (form.matches("[data-keep]")) keep(form);
     if (event.target.matches("[data-all]")) selectAll(form, event.target.checked);
-    if (event.target.matches("[data-ticks]")) find(".sel input", event.target.closest("tr")).checked = Boolean(event.target.value);
-    if (event.target.closest(".sel, [data-ticks]")) countSelected(form);
+    if (event.target.matches("[data-ticks]")) tickRow(event.target);
+    if (event.target.matches("[data-answers-all]")) answerAll(form, event.target.value);
+    if (event.target.closest(".sel, [data-ticks], [data-answers-all]")) countSelected(form);
   });
 
   // ---- a form that holds only a file is sent when that is chosen

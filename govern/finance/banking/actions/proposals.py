@@ -14,8 +14,9 @@ from govern.finance.banking.queries.choices import Choices, list_choices
 from govern.finance.banking.queries.lines import LineRow, is_open, list_open, open_among
 from govern.finance.banking.queries.payees import NOT_DUES, list_plain_accounts, may_choose_account
 from govern.finance.banking.queries.proposals import parts_of, propose_bookings
-from govern.finance.banking.rules.matching import ProposedBooking
+from govern.finance.banking.rules.matching import ProposedBooking, with_answer
 from govern.finance.banking.rules.parts import AccountPart
+from govern.finance.banking.rules.ticks import Answer
 from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.actions.deductions import settle_difference
 from govern.finance.dues.queries.invoices import get_payment
@@ -51,11 +52,13 @@ def book_chosen(
     shown: Mapping[int, str],
     accounts: Mapping[int, str] | None = None,
     differences: Mapping[int, Difference] | None = None,
+    answers: Mapping[int, Answer] | None = None,
 ) -> int:
     """Book lines as a person saw them proposed, and return how many.
 
     By line, ``shown`` has the key of the proposal, and ``accounts`` what was chosen in its place.
-    ``differences`` says why a payment is short; without an answer its line stays open.
+    ``differences`` says why a payment is short, and ``answers`` whether it is the money of a tick. A line whose
+    question has no answer stays open.
     """
     choices = list_choices(open_among(accounts)) if accounts else Choices({}, {}, {})
 
@@ -66,6 +69,10 @@ def book_chosen(
             if part is None:
                 return None
             return ProposedBooking(line.id, parts=(), invoices=(), score=0, reasons=(), account=part)
+        if proposal and proposal.tick and answers and line.id in answers:
+            if proposal.key != shown[line.id]:
+                return None
+            return with_answer(proposal, answers[line.id])
         if proposal and proposal.short_minor:
             if not differences or line.id not in differences:
                 return None
@@ -113,7 +120,7 @@ def _book_proposals(
         if proposal is None:
             continue
         if proposal.may_be_entered:
-            # Only the page of the line shows the entry, and asks whether it is the same money.
+            # Nobody has said whether it is the same money.
             continue
         try:
             # The savepoint undoes what a refused line has half written, and keeps the lines before it.

@@ -182,7 +182,9 @@ class BookingForm(FlaskForm):
         total_minor = line.amount_minor
         ticked = self._ticked()
         rows = self._read_rows(total_minor, line.counterparty)
-        parts = [part for offer in ticked for part in offer.parts]
+        offered = [part for offer in ticked for part in offer.parts]
+        rows += [part for part in offered if isinstance(part, MemberPart)]
+        parts: list[Part] = [part for part in offered if not isinstance(part, MemberPart)]
         parts += [row for row in rows if row.minor]
         settles = any(isinstance(part, SettlingPart) for part in parts)
         if settles and is_within(total_minor, sum_parts(parts)):

@@ -23,6 +23,7 @@ from govern.finance.ledger.rules.booking_texts import read_text
 from govern.finance.ledger.rules.debts import Debt, describe_debt
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
+from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import get_cluster, today_here
 
 MOST_ENTRIES = 200
@@ -67,6 +68,16 @@ def list_offers(
     for entry in sorted(others[:MOST_ENTRIES], key=lambda entry: (entry.on, entry.entry_id)):
         offer = _offer_entry(EntryPart(entry.entry_id, entry.minor), entry.text, entry.on, currency)
         offers.append(replace(offer, member_id=entry.member_id, is_likely=entry in likely))
+    return offers
+
+
+def offer_new_payments(shares: Sequence[tuple[int, int]]) -> list[Offer]:
+    """Return a box for each (member, amount) of a line that may be recorded already. A single one takes the rest."""
+    offers = []
+    for member_id, minor in shares:
+        label = _("A new payment from %(name)s", name=get_member(member_id).name)
+        part = MemberPart(member_id, minor if len(shares) > 1 else 0)
+        offers.append(Offer(f"new-{member_id}", label, (), (part,)))
     return offers
 
 

@@ -1,9 +1,8 @@
 """Whose money the open lines are: loads what the matching rules need, and refines their proposals."""
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
-from datetime import timedelta
 
 from sqlalchemy import case, func, select
 
@@ -13,24 +12,23 @@ from govern.finance.banking.queries.candidates import list_unconfirmed_for
 from govern.finance.banking.queries.debts import propose_settlements
 from govern.finance.banking.queries.lines import LineRow, get_collector, received_of
 from govern.finance.banking.queries.payees import may_choose_account, propose_accounts
-from govern.finance.banking.rules.confirming import Matcher, Unconfirmed, is_sure
+from govern.finance.banking.queries.same_money import match_unconfirmed
+from govern.finance.banking.rules.confirming import Unconfirmed
 from govern.finance.banking.rules.matching import (
     CERTAIN,
     Known,
     OpenInvoice,
     ProposedBooking,
     Sender,
-    as_confirming,
     propose,
     with_older_debts,
     with_opening_days,
     with_paid_invoices,
     with_purpose_in_doubt,
     with_shortfall,
-    with_unconfirmed,
 )
 from govern.finance.banking.rules.parts import DebitPart, EntryPart, MemberPart, Part
-from govern.finance.dues.models import OpenItem, Payment
+from govern.finance.dues.models import OpenItem
 from govern.finance.dues.queries.accounts import open_on
 from govern.finance.dues.queries.invoices import has_open
 from govern.finance.dues.queries.naming import list_open_parts
@@ -73,13 +71,13 @@ def propose_bookings(
 
 def _may_be_entered(proposals: Mapping[int, ProposedBooking], row: LineRow) -> bool:
     proposal = proposals.get(row.line.id)
-    return proposal is not None and proposal.may_be_entered and not row.movement.reversal
+    return proposal is not None and proposal.may_be_entered and not proposal.tick and not row.movement.reversal
 
 
 def _propose_members(rows: Sequence[LineRow], unconfirmed: Sequence[Unconfirmed]) -> dict[int, ProposedBooking]:
     """Return proposals for the lines that are the money of members, or that the books have already."""
     if not any(row.line.amount_minor > 0 for row in rows):
-        return _match_unconfirmed(rows, {}, unconfirmed, Counter())
+        return match_unconfirmed(rows, {}, unconfirmed, {}, {})
     invoices = _list_invoices({entry.member_id for entry in unconfirmed if entry.member_id})
     debtors = list_debtors()
     still_open = {invoice.number for invoice in invoices if invoice.open_minor}
@@ -99,7 +97,9 @@ def _propose_members(rows: Sequence[LineRow], unconfirmed: Sequence[Unconfirmed]
     proposals |= get_collector().propose(lines, proposals)
     opening_days = list_opening_days()
     owed = _sum_owed(debts, debtors)
-    proposals |= _match_unconfirmed(rows, proposals, unconfirmed, owed)
+    proposals |= match_unconfirmed(
+        rows, proposals, unconfirmed, {member.member_id: member for member in members}, debts
+    )
     for row in rows:
         if row.line.id in proposals and proposals[row.line.id].parts:
             text = received_of(row).text
@@ -107,7 +107,7 @@ def _propose_members(rows: Sequence[LineRow], unconfirmed: Sequence[Unconfirmed]
             proposal = with_older_debts(proposals[row.line.id], debts, text, day)
             proposal = with_opening_days(proposal, day, opening_days)
             proposal = with_purpose_in_doubt(proposal, sum(owed[member_id] for member_id, _minor in proposal.parts))
-            proposal = with_paid_invoices(proposal, payable)
+            proposal = with_paid_invoices(proposal, payable, debts[proposal.first_member_id])
             short_minor = find_shortfall(debts[proposal.first_member_id], text, row.line.amount_minor, day)
             debtor = debtors.get(proposal.first_member_id)
             if not (debtor and recovered_by(debtor, row.line.amount_minor, text)):
@@ -189,58 +189,6 @@ def _list_invoices(paid_by_hand: Collection[int]) -> list[OpenInvoice]:
     for number, member_id in db.session.execute(paid.where(NOT_UNDONE)):
         invoices.append(OpenInvoice(number=number, member_id=member_id, open_minor=0, due_on=today))
     return invoices
-
-
-def _match_unconfirmed(
-    rows: Sequence[LineRow],
-    proposals: Mapping[int, ProposedBooking],
-    unconfirmed: Sequence[Unconfirmed],
-    owed: Counter[int],
-) -> dict[int, ProposedBooking]:
-    """Return new proposals for the lines that are, or may be, money which the books have already."""
-    collected = _list_entries_of_debits(proposals.values())
-    matcher = Matcher(entry for entry in unconfirmed if entry.entry_id not in collected)
-
-    def members_of(row: LineRow) -> list[int]:
-        proposal = proposals.get(row.line.id)
-        return proposal.named_members if proposal else []
-
-    def candidates(row: LineRow) -> list[Unconfirmed]:
-        return matcher.find(
-            row.line.amount_minor, row.ledger_account, row.movement.booked_on, members_of(row), row.line.counterparty
-        )
-
-    def distance(row: LineRow) -> timedelta:
-        return min((abs(entry.on - row.movement.booked_on) for entry in candidates(row)), default=timedelta.max)
-
-    matched = {}
-    # Of two like lines, the nearer one is the entry's. The other is then new money.
-    for row in sorted(rows, key=distance):
-        proposal = proposals.get(row.line.id)
-        if proposal and (proposal.debits or len(proposal.parts) > 1):
-            continue
-        member_id = next(iter(members_of(row)), None)
-        day = row.movement.booked_on
-        for entry in candidates(row):
-            fits = is_sure(entry, row.ledger_account, day, member_id=member_id, owed_minor=owed[member_id or 0])
-            if fits and entry.minor == row.line.amount_minor:
-                matched[row.line.id] = as_confirming(proposal, row.line.id, entry)
-                matcher.use_up(entry)
-                break
-    for row in rows:
-        if row.line.id not in matched and (left := candidates(row)):
-            matched[row.line.id] = with_unconfirmed(proposals.get(row.line.id), row.line.id, left[0])
-    return matched
-
-
-def _list_entries_of_debits(proposals: Iterable[ProposedBooking]) -> set[int]:
-    """Return the entries of the proposed debits whose batch is booked already. Their lines will confirm them."""
-    debit_ids = [debit_id for proposal in proposals for debit_id in proposal.debits]
-    if not debit_ids:
-        return set()
-    debits = get_collector().payments().subquery()
-    entries = select(Payment.entry_id).join(debits, debits.c.payment_id == Payment.id)
-    return set(db.session.scalars(entries.where(debits.c.debit_id.in_(debit_ids))))
 
 
 def parts_of(proposal: ProposedBooking) -> list[Part]:

@@ -18,7 +18,7 @@ from govern.finance.banking.queries.bookings import entry_of
 from govern.finance.banking.queries.candidates import list_unconfirmed_for
 from govern.finance.banking.queries.limits import Allowed, keep_allowed, may_set_aside
 from govern.finance.banking.queries.lines import LineRow, get_collector, list_bookings, load_row, received_of
-from govern.finance.banking.queries.offers import list_offers
+from govern.finance.banking.queries.offers import list_offers, offer_new_payments
 from govern.finance.banking.queries.proposals import parts_of, propose_bookings
 from govern.finance.banking.queries.unconfirmed import list_unconfirmed
 from govern.finance.banking.routes.blueprint import bp
@@ -81,6 +81,8 @@ def _offer(row: LineRow, form: BookingForm) -> Allowed:
     proposals = propose_bookings([row], unconfirmed, debts)
     proposal = proposals.get(row.line.id)
     offers = list_offers(row, parts_of(proposal) if proposal else [], unconfirmed, debts, is_booked=False)
+    if proposal and proposal.may_be_entered and proposal.named_members and not proposal.debits:
+        offers += offer_new_payments(proposal.parts)
     allowed = keep_allowed(actor(), [row], proposals, offers)
     form.offer(allowed.offers)
     form.prefilled = parts_of(proposal) if proposal else []

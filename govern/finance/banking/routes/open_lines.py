@@ -17,6 +17,7 @@ from govern.finance.banking.queries.payees import may_choose_account
 from govern.finance.banking.queries.proposals import propose_bookings
 from govern.finance.banking.routes.blueprint import bp
 from govern.finance.banking.rules.access import may_manage_bank, may_match_bank, may_read_bank
+from govern.finance.banking.rules.ticks import Answer
 from govern.finance.dues.actions.forgiving import judge_reduction
 from govern.finance.dues.routes.marking import pointing_out_fees
 from govern.finance.dues.rules.differences import DIFFERENCES, Difference
@@ -53,6 +54,7 @@ def queue() -> Response:
         barred=barred,
         sure=any(proposal.certain for proposal in proposals.values()),
         likely=sum(1 for proposal in proposals.values() if proposal.likely),
+        questions=sum(1 for proposal in proposals.values() if proposal.tick),
         names=members_by_id(),
         choices=list_choices(rows),
         may_choose_account=may_choose_account,
@@ -76,6 +78,7 @@ def book_certain() -> Response:
     ticked = {}
     accounts = {}
     differences = {}
+    answers = {}
     for value in request.form.getlist("only") or request.form.getlist("line"):
         line_id, _colon, proposal_key = value.partition(":")
         if line_id.isdecimal():
@@ -85,8 +88,10 @@ def book_certain() -> Response:
             answer = request.form.get(f"difference-{line_id}", "")
             if answer in DIFFERENCES:
                 differences[int(line_id)] = Difference(answer)
+            if (answer := request.form.get(f"tick-{line_id}", "")) in Answer:
+                answers[int(line_id)] = Answer(answer)
     with pointing_out_fees():
-        count = book_chosen(actor(), ticked, accounts, differences)
+        count = book_chosen(actor(), ticked, accounts, differences, answers)
     if wants_fragment() and len(ticked) == 1:
         return _show_row(next(iter(ticked)), is_booked=count == 1)
     flash_message(ngettext("%(num)s transaction matched.", "%(num)s transactions matched.", count))
@@ -123,6 +128,8 @@ def _show_row(line_id: int, *, is_booked: bool) -> Response:
         said = _("Somebody else has just matched this transaction.")
     elif request.form.get("only") == f"{line_id}:" and not request.form.get(f"account-{line_id}"):
         said = _("Choose an account, or open the transaction.")
+    elif request.form.get(f"tick-{line_id}") == "":
+        said = _("Choose which payment this is")
     elif request.form.get(f"difference-{line_id}") == "":
         said = _("Choose the reason for the shortfall")
     elif request.form.get(f"difference-{line_id}") == Difference.FEE and (refusals := _list_refused_fees([line_id])):

@@ -74,15 +74,12 @@ class Matcher:
         self.by_amount[entry.minor].remove(entry)
 
 
-def is_sure(entry: Unconfirmed, account: str, day: date, *, member_id: int | None, owed_minor: int) -> bool:
-    """Return whether a line of the entry's amount is that money. It points to ``member_id``, which owes so much."""
+def is_sure(entry: Unconfirmed, account: str, day: date) -> bool:
+    """Return whether a line of the entry's amount is that money, where neither is a member's. See ``ticks``."""
     # Money that is dated well after a line is more likely the next payment.
-    if entry.member_id != member_id or entry.on - day > A_FEW_DAYS:
+    if entry.member_id is not None or entry.on - day > A_FEW_DAYS:
         return False
-    if member_id is None:
-        return entry.account == account and (is_expected(entry, account, day) or entry.is_transfer)
-    # What was typed before the first statement may have arrived then too, unless there is nothing more to pay.
-    return is_expected(entry, account, day) or (entry.account == account and owed_minor < entry.minor)
+    return entry.account == account and (is_expected(entry, account, day) or entry.is_transfer)
 
 
 def fit_replacements(minor: int, entries: Sequence[Unconfirmed]) -> list[EntryPart]:

@@ -17,6 +17,7 @@ from itertools import accumulate, combinations
 from govern.finance.banking.rules.confirming import Unconfirmed
 from govern.finance.banking.rules.names import Names
 from govern.finance.banking.rules.parts import AccountPart, SettlingPart
+from govern.finance.banking.rules.ticks import Answer
 from govern.finance.dues.rules.differences import Difference, ask_about_difference
 from govern.finance.dues.rules.naming import OpenPart, find_named
 from govern.finance.dues.rules.references import keys_in
@@ -122,6 +123,8 @@ class ProposedBooking:
     short_minor: int = 0
     """What is missing of the amount that was asked for. A person says whether that is a fee, tax or still owed."""
     difference: Difference = Difference.OWED
+    tick: Unconfirmed | None = None
+    """An equal payment of the member that was recorded by hand. A person says whether the line is that money."""
 
     @property
     def certain(self) -> bool:
@@ -143,6 +146,8 @@ class ProposedBooking:
         key = ",".join(f"{member_id}={minor}" for member_id, minor in self.parts)
         if self.known:
             key += f",entry={self.known.entry_id}"
+        if self.tick:
+            key += f",tick={self.tick.entry_id}"
         if self.short_minor:
             key += f",short={self.short_minor}"
         return key
@@ -274,11 +279,38 @@ def with_unconfirmed(proposal: ProposedBooking | None, line_id: int, entry: Unco
     return _doubt(replace(proposal, may_be_entered=True), reason, most=LIKELY - 1)
 
 
-def with_paid_invoices(proposal: ProposedBooking, payable: Collection[str]) -> ProposedBooking:
-    """Doubt new money that names only paid invoices. ``payable``: those that are open or written off."""
+def with_question(proposal: ProposedBooking, tick: Unconfirmed) -> ProposedBooking:
+    """Ask whether a line is the money of a tick or a new payment."""
+    reason = _("the same amount was ticked on %(day)s", day=tick.on)
+    return _doubt(replace(proposal, may_be_entered=True, tick=tick), reason, most=LIKELY - 1)
+
+
+def with_answer(proposal: ProposedBooking, answer: Answer) -> ProposedBooking:
+    """Propose a line as a person has answered the question about its tick."""
+    if answer is Answer.SAME:
+        return replace(proposal, known=proposal.tick, may_be_entered=False)
+    return replace(proposal, may_be_entered=False)
+
+
+def with_other_period(proposal: ProposedBooking, ticked_on: date) -> ProposedBooking:
+    """Leave new money for a look if an equal tick is only days away: the payer may have named the wrong month."""
+    reason = _("the payment ticked on %(day)s was for another period", day=ticked_on)
+    return replace(proposal, score=min(proposal.score, CERTAIN - 1), reasons=(*proposal.reasons, reason))
+
+
+def with_paid_invoices(
+    proposal: ProposedBooking, payable: Collection[str], debts: Sequence[OpenPart] = ()
+) -> ProposedBooking:
+    """Doubt new money that names only paid invoices. ``payable``: those that are open or written off.
+
+    ``debts``: the member's, the oldest first.
+    """
     if proposal.known or proposal.debits or proposal.is_doubted or not proposal.invoices:
         return proposal
     if any(number in payable for number in proposal.invoices):
+        return proposal
+    if debts and proposal.parts == ((proposal.first_member_id, debts[0].open_minor),):
+        # A standing order goes on quoting last year's invoice.
         return proposal
     return _doubt(proposal, _("but that invoice has already been paid"), most=LIKELY - 1)
 

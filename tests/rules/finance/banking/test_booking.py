@@ -43,24 +43,23 @@ def test_only_the_last_entry_is_confirmed_in_part(sign, total, last):
 
 
 @pytest.mark.parametrize(
-    ("is_awaited", "account", "days_later", "owed", "is_offered", "sure"),
+    ("is_awaited", "account", "days_later", "is_offered", "sure"),
     [
-        (True, "1000", 400, 100, True, True),
-        (True, "1001", 0, 100, True, True),
-        (True, "1000", -7, 100, True, True),
-        (True, "1000", -8, 0, True, False),
-        (False, "1000", 7, 100, True, True),
-        (False, "1000", 8, 100, True, False),
-        (False, "1000", 90, 99, True, True),
-        (False, "1010", 0, 0, True, False),
-        (False, "1000", 91, 100, False, False),
+        (True, "1000", 400, True, True),
+        (True, "1001", 0, True, False),
+        (True, "1000", -7, True, True),
+        (True, "1000", -8, True, False),
+        (False, "1000", 7, True, True),
+        (False, "1000", 8, True, False),
+        (False, "1000", 90, True, False),
+        (False, "1000", 91, False, False),
     ],
 )
-def test_when_a_line_is_a_members_typed_payment(*, is_awaited, account, days_later, owed, is_offered, sure):  # noqa: PLR0913
-    entry = Unconfirmed(1, date(2026, 2, 10), "Payment", account, 100, member_id=1, is_awaited=is_awaited)
+def test_when_a_line_is_typed_money_of_no_member(*, is_awaited, account, days_later, is_offered, sure):
+    entry = Unconfirmed(1, date(2026, 2, 10), "Grant", account, 100, is_awaited=is_awaited)
     day = entry.on + timedelta(days=days_later)
-    assert bool(Matcher([entry]).find(100, "1000", day, [1])) is is_offered
-    assert is_sure(entry, "1000", day, member_id=1, owed_minor=owed) is sure
+    assert bool(Matcher([entry]).find(100, "1000", day, [])) is is_offered
+    assert is_sure(entry, "1000", day) is sure
 
 
 @pytest.mark.parametrize(
