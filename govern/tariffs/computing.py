@@ -13,7 +13,7 @@ from fractions import Fraction
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.tariffs._periods import WHOLE_YEAR, count_in_words, days_of, in_months
+from govern.tariffs._periods import WHOLE_YEAR, count_in_words, days_of, in_months, own_periods
 from govern.tariffs.cases import Case, Pot, belongs, case_of
 from govern.tariffs.components import Worked, labelled, money
 from govern.tariffs.model import SHARE, Component, Exempt, Formula, Joining, Relief, Rule, Sites, Tariff, worth_showing
@@ -52,6 +52,8 @@ class Fee:
     votes: Formula | None = None
     periods: tuple[int, ...] = WHOLE_YEAR
     """The periods that the amount is for, counted from 0."""
+    prices: tuple[int, ...] = ()
+    """What each of them costs, where a change during the year makes them differ."""
 
 
 class _Steps:
@@ -105,6 +107,46 @@ def compute_fee(
     case = case_of(tariff, payer, year, on)
     if pots:
         case = replace(case, pots=pots)
+    if tariff.is_yearly or not payer.earlier:
+        return _fee_of(case)
+    fees = []
+    for as_then, periods in _list_stretches(case):
+        own = replace(case_of(tariff, as_then, year, on), pots=case.pots)
+        fees.append(_fee_of(replace(own, periods=tuple(period for period in own.periods if period in periods))))
+    return _join_fees(payer, fees) if fees else _fee_of(case)
+
+
+def _list_stretches(case: Case) -> list[tuple[Payer, list[int]]]:
+    """Return the member as it was in each run of its periods. A period goes by its first day, or by that of joining."""
+    payer = case.payer
+    stretches: list[tuple[Payer, list[int]]] = []
+    for period in own_periods(case.tariff, case.year, payer, payer.joined_on):
+        first, _last = days_of(case.tariff, case.year, [period])
+        as_then = payer.as_on(max(first, payer.joined_on or first))
+        if not stretches or stretches[-1][0] != as_then:
+            stretches.append((as_then, []))
+        stretches[-1][1].append(period)
+    return stretches
+
+
+def _join_fees(payer: Payer, fees: Sequence[Fee]) -> Fee:
+    """Return the fee of a year from those of its runs of periods. The joining fee goes by the first of them."""
+    prices = []
+    for fee in fees:
+        prices += [fee.amount_minor // len(fee.periods) for _period in fee.periods]
+    return replace(
+        fees[-1],
+        payer=payer,
+        amount_minor=sum(fee.amount_minor for fee in fees),
+        steps=tuple(step for fee in fees for step in fee.steps),
+        joining_minor=fees[0].joining_minor,
+        joining_steps=fees[0].joining_steps,
+        periods=tuple(period for fee in fees for period in fee.periods),
+        prices=tuple(prices),
+    )
+
+
+def _fee_of(case: Case) -> Fee:
     if case.rule.exempt is not None:
         return _exempted(case, case.rule.exempt)
     steps = _work_out(case)
@@ -115,7 +157,7 @@ def compute_fee(
         steps.add(_("%(relief)s: the first %(months)s months are free, it pays from %(day)s", **values))
     joining_minor, joining_steps = _joining_if_due(case)
     return Fee(
-        payer=payer,
+        payer=case.payer,
         rule=_name_of(case.rule),
         amount_minor=steps.minor(steps.total),
         steps=tuple(steps.rows),
@@ -148,7 +190,7 @@ def _exempted(case: Case, exempt: Exempt) -> Fee:
     else:
         sentence = _("Nothing to pay: %(reason)s, approved by %(by)s", **values)
     step = Step(sentence, None)
-    return Fee(case.payer, _name_of(case.rule), 0, (step,), exempt=exempt, votes=case.votes)
+    return Fee(case.payer, _name_of(case.rule), 0, (step,), exempt=exempt, votes=case.votes, periods=case.periods)
 
 
 def _work_out(case: Case) -> _Steps:
@@ -380,6 +422,8 @@ def _add_annual_fees(steps: _Steps, whole: _Steps, fees: Fraction) -> None:
 
 def joining_fee(tariff: Tariff, payer: Payer, year: int, among: Sequence[Payer] = ()) -> tuple[int, tuple[Step, ...]]:
     """Return the joining fee of a member and its steps, whenever it joined. ``among`` is as in ``compute_all``."""
+    if payer.joined_on and not tariff.is_yearly:
+        payer = payer.as_on(payer.joined_on)
     case = case_of(tariff, payer, year)
     if case.rule.exempt is not None:
         return 0, ()

@@ -5,7 +5,7 @@ A missing figure stops the run and names the member: nobody is billed a guess. R
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from fractions import Fraction
 
@@ -72,6 +72,15 @@ def with_decimal_point(text: str) -> str:
 
 
 @dataclass(frozen=True, slots=True)
+class Earlier:
+    """A member's category before the day ``until_on``, and those of its ``facts`` that were different then."""
+
+    until_on: date
+    category: tuple[str, ...]
+    facts: Mapping[str, str]
+
+
+@dataclass(frozen=True, slots=True)
 class Payer:
     """What a fee is computed from. ``facts``: declared figures and attributes as text, by column name.
 
@@ -89,6 +98,20 @@ class Payer:
     member_id: int = 0
     away: tuple[date, date] | None = None
     """The first day outside the cluster and the day of coming back. Only a tariff that is not yearly reads it."""
+    earlier: tuple[Earlier, ...] = ()
+    """What it was before each change of the year, oldest first. A yearly tariff does not read this either."""
+
+    def as_on(self, day: date) -> Payer:
+        """Return the member as it was on a day, as if it had been so all year."""
+        for earlier in self.earlier:
+            if day < earlier.until_on:
+                return replace(self, category=earlier.category, facts={**self.facts, **earlier.facts}, earlier=())
+        return replace(self, earlier=()) if self.earlier else self
+
+    @property
+    def changed_on(self) -> list[date]:
+        """Return the days on which its category or a figure changed while it was a member."""
+        return [earlier.until_on for earlier in self.earlier if earlier.until_on > (self.joined_on or date.min)]
 
     @property
     def who(self) -> str:

@@ -12,7 +12,7 @@ from govern.finance.dues.actions.declarations import declare_units
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.tariffs import adopt_document, save_draft
 from govern.finance.dues.models import Assessment, UnitDeclaration, YearToCorrect
-from govern.finance.dues.queries.tariffs import find_payer
+from govern.finance.dues.queries.payers import find_payer
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
 from govern.people.members.actions.deleting import delete_member

@@ -13,8 +13,9 @@ from govern.finance.dues.actions.payments import Received, record_payment, recor
 from govern.finance.dues.actions.replacing import correct_invoice
 from govern.finance.dues.actions.tariffs import adopt_document, adopt_tariff
 from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.payers import list_assessable
 from govern.finance.dues.queries.replacements import Basis
-from govern.finance.dues.queries.tariffs import find_assessment, list_assessable
+from govern.finance.dues.queries.tariffs import find_assessment
 from govern.finance.dues.queries.unbilled import first_unbilled
 from govern.finance.dues.queries.years import get_year
 from govern.finance.dues.rules.declarations import ReliefKind

@@ -7,7 +7,8 @@ from sqlalchemy import select, update
 from govern.extensions import db
 from govern.finance.dues.actions import tariffs as actions
 from govern.finance.dues.models import TariffDraft
-from govern.finance.dues.queries.tariffs import find_payer, read_document
+from govern.finance.dues.queries.payers import find_payer
+from govern.finance.dues.queries.tariffs import read_document
 from govern.finance.invoices.models import Invoice
 from govern.kernel.actor import SYSTEM
 from govern.people.members.actions.register import report_units

@@ -27,14 +27,8 @@ from govern.finance.dues.models import Tariff, TariffRule, UnitDeclaration, Weig
 from govern.finance.dues.queries.accounts import list_late, list_standing, standing_of
 from govern.finance.dues.queries.declarations import list_declarable
 from govern.finance.dues.queries.invoices import list_instalments
-from govern.finance.dues.queries.tariffs import (
-    document_of,
-    engine_of,
-    find_assessment,
-    find_payer,
-    find_tariff,
-    weights,
-)
+from govern.finance.dues.queries.payers import find_payer
+from govern.finance.dues.queries.tariffs import document_of, engine_of, find_assessment, find_tariff, weights
 from govern.finance.dues.queries.totals import open_figures
 from govern.finance.dues.queries.years import get_year, try_draft
 from govern.finance.dues.rules.declarations import DeclarationState, ReliefKind

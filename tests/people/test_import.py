@@ -11,7 +11,7 @@ from sqlalchemy import func, select
 
 from govern.cli.importing import import_group
 from govern.extensions import db
-from govern.finance.dues.queries.tariffs import list_assessable
+from govern.finance.dues.queries.payers import list_assessable
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.members.actions.categories import add_category

@@ -4,7 +4,7 @@ import json
 from collections.abc import Mapping
 from datetime import date, datetime
 
-from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint, false, text
+from sqlalchemy import BigInteger, CheckConstraint, ColumnElement, ForeignKey, Index, UniqueConstraint, false, text
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant, choice_type
@@ -429,6 +429,8 @@ class AssessmentVotes(Model):
 
     assessment_id: Mapped[int] = mapped_column(ForeignKey("assessment.id"), primary_key=True)
     votes: Mapped[int]
+    # Where they change during the year: canonical JSON, a list of [day of a change, votes before it], oldest first.
+    earlier: Mapped[str | None]
 
 
 @certified()
@@ -469,8 +471,26 @@ class UnitDeclaration(Model):
     decided_by: Mapped[str] = mapped_column(default="")
     decided_on: Mapped[date | None]
     remark: Mapped[str] = mapped_column(default="")
+    # The day of ``year`` from which it holds; None for all of it.
+    valid_from: Mapped[date | None]
 
     member: Mapped[Member] = relationship(viewonly=True)
+
+
+@certified()
+class FormerFigure(Model):
+    """What a figure was before it changed on ``until_on``, back to the change before or to the start of that year."""
+
+    __tablename__ = "former_figure"
+
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"), primary_key=True, autoincrement=False)
+    unit: Mapped[str] = mapped_column(primary_key=True)
+    until_on: Mapped[date] = mapped_column(primary_key=True)
+    value: Mapped[str]
+
+    @classmethod
+    def is_of(cls, year: int) -> ColumnElement[bool]:
+        return cls.until_on.between(date(year, 1, 1), date(year, 12, 31))
 
 
 @certified()

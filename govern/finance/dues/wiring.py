@@ -3,9 +3,10 @@
 from flask import Flask
 
 from govern.finance.dues.actions.accounts import book_mergers, follow_merger
-from govern.finance.dues.actions.assessing import follow_departure, look_for_differences
+from govern.finance.dues.actions.assessing import follow_member, look_for_differences
 from govern.finance.dues.actions.declarations import follow_figures, follow_register
 from govern.finance.dues.actions.figures import record_listed, take_back_listed
+from govern.finance.dues.actions.former_figures import keep_before_import, keep_former_count, list_billed_by_periods
 from govern.finance.dues.actions.notices import INVITED, NOTICE, rewrite_invited, rewrite_notice
 from govern.finance.dues.actions.receipts import RECEIPT_MAIL, rewrite_receipt_mail
 from govern.finance.dues.actions.resending import resend_invoices
@@ -25,8 +26,9 @@ from govern.finance.dues.queries.entries import years_of_entries
 from govern.finance.dues.queries.figures import list_declared, list_in_force
 from govern.finance.dues.queries.invariants import CHECKS
 from govern.finance.dues.queries.invoices import list_invoices_of, list_payments
+from govern.finance.dues.queries.tariffs import is_by_periods
 from govern.finance.dues.routes.blueprint import bp
-from govern.finance.dues.routes.figures import find_grid_of, warn_of_differences
+from govern.finance.dues.routes.figures import find_grid_of, warn_of_differences, warn_of_new_category
 from govern.finance.dues.routes.payments import proof_href
 from govern.finance.dues.routes.questions import ask_about_relief
 from govern.finance.dues.routes.small_amount import ask_about_small_amount
@@ -39,6 +41,8 @@ from govern.people.accounts.signals import address_corrected
 from govern.people.members.signals import (
     DeclaredFigures,
     DuesReader,
+    category_changed,
+    category_changing,
     declared_figures,
     departure_changed,
     dues_reader,
@@ -56,13 +60,35 @@ def register(app: Flask) -> None:
     """Add the pages of dues to the application, and connect their jobs, mails and services for other packages."""
     app.register_blueprint(bp)
     makers.fill(app, MAKERS)
-    dues_reader.fill(app, DuesReader(standing_of, list_standing, list_invoices_of, list_payments, warn_of_differences))
+    dues_reader.fill(
+        app,
+        DuesReader(
+            standing_of,
+            list_standing,
+            list_invoices_of,
+            list_payments,
+            warn_of_differences,
+            warn_of_new_category,
+            is_by_periods,
+            list_billed_by_periods,
+        ),
+    )
     declared_figures.fill(
         app,
-        DeclaredFigures(list_declared, list_in_force, find_grid_of, record_listed, take_back_listed, follow_figures),
+        DeclaredFigures(
+            list_declared,
+            list_in_force,
+            find_grid_of,
+            record_listed,
+            take_back_listed,
+            keep_before_import,
+            follow_figures,
+        ),
     )
     units_reported.connect(app, follow_register)
-    departure_changed.connect(app, follow_departure)
+    departure_changed.connect(app, follow_member)
+    category_changing.connect(app, keep_former_count)
+    category_changed.connect(app, follow_member)
     daily_jobs.fill(app, {"dues.look_for_differences": look_for_differences})
     address_corrected.connect(app, resend_invoices)
     merger_changed.connect(app, follow_merger)

@@ -38,7 +38,7 @@ AREAS = (
         may_manage_members,
         """member category college site licence licence_renewal unit_report status_change restriction succession
         membership_class class_assignment membership_rules composition_minimum composition_alert contact
-        application application_answer criterion""",
+        category_assignment application application_answer criterion""",
     ),
     Area("people", may_manage_personal_data, "user appointment body seat interest interest_confirmation interest_duty"),
     Area("people", may_manage_personal_data, "term_request seat_version seat_request"),
@@ -77,7 +77,7 @@ AREAS = (
         may_manage_dues,
         """tariff tariff_rule tariff_document tariff_draft weight_band unit_declaration assessment assessment_votes
         billing invoice invoice_party invoice_sending instalment invoice_plan early_offer early_discount applied_credit
-        invoice_replacement accountant_number kept_invoice tariff_correction
+        former_figure invoice_replacement accountant_number kept_invoice tariff_correction
         open_item member_credit account_movement recovery relief dues_request mandate debit debit_batch reminder
         dunning_terms dunning_text dunning_run dunning_notice dunning_item dunning_letter dunning_override dunning_hold
         exclusion_proposal earlier_billing named_invoice deduction small_amount reduction_request forgiven_alone""",

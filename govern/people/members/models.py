@@ -231,6 +231,24 @@ class ClassAssignment(Model):
 
 
 @certified()
+class CategoryAssignment(Model):
+    """The category of a member from a day on, until the next one begins. The first holds from ``date.min``.
+
+    Only a member whose category has changed from a day has any. Its own row holds the category of today.
+    """
+
+    __tablename__ = "category_assignment"
+    __table_args__ = (Index("ix_category_assignment_member", "member_id", "valid_from", unique=True),)
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"))
+    category_id: Mapped[int] = mapped_column(ForeignKey("category.id"))
+    valid_from: Mapped[date]
+
+    category: Mapped[Category] = relationship(lazy="joined", innerjoin=True, viewonly=True)
+
+
+@certified()
 class StatusChange(Model):
     """One change of a member's status. It is never edited; the newest that has begun applies."""
 

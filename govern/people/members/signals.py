@@ -24,6 +24,9 @@ class DuesReader:
     list_invoices: Callable[[Actor, int], Sequence[Any]]
     list_payments: Callable[[Actor, int], Sequence[Any]]
     warn_of_differences: Callable[[int], None]
+    warn_of_new_category: Callable[[int, date], None]
+    is_by_periods: Callable[[int], bool]
+    list_billed_by_periods: Callable[[date], Collection[int]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +49,8 @@ class DeclaredFigures:
     """The functions through which the register and its imports reach the figures that are declared for dues.
 
     ``record`` returns the ids of the declarations that it made and replaced, and ``take_back`` undoes that.
-    ``follow`` computes the dues of each (member id, year) again.
+    ``keep_former`` comes before both, and before the register is written. ``follow`` computes the dues of each
+    (member id, year) again.
     """
 
     list_approved: Callable[[], Mapping[int, Mapping[tuple[int, str], str]]]
@@ -54,6 +58,7 @@ class DeclaredFigures:
     find_grid: Callable[[int], str | None]
     record: Callable[[Actor, Sequence[ListedFigure], str, date], tuple[Sequence[int], Sequence[int]]]
     take_back: Callable[[Collection[int], Collection[int]], set[tuple[int, int]]]
+    keep_former: Callable[[Sequence[ListedFigure], date], None]
     follow: Callable[[Actor, Collection[tuple[int, int]]], None]
 
 
@@ -65,6 +70,10 @@ standing_changed: Signal[[int], None] = Signal()
 """The status or a licence of a member (by key) has changed."""
 departure_changed: Signal[[Actor, int, date], None] = Signal()
 """A member (by key) leaves from a day, or is back from it."""
+category_changing: Signal[[int, int, date], None] = Signal()
+"""A member is about to move to a category (both by key) from a day."""
+category_changed: Signal[[Actor, int, date], None] = Signal()
+"""A member (by key) has another category from a day."""
 roll_changed: Signal[[], None] = Signal()
 """Members were added or edited, so a category may have other members."""
 category_renamed: Signal[[Category, str], None] = Signal()

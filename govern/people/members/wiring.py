@@ -9,6 +9,7 @@ from govern.people.members.actions.contacts import forget_contacts
 from govern.people.members.actions.importing import JOB, apply_in_worker
 from govern.people.members.actions.leavers import list_addresses
 from govern.people.members.actions.licence_warnings import warn_of_licences
+from govern.people.members.actions.recategorising import apply_due_categories
 from govern.people.members.actions.representatives import follow_succession
 from govern.people.members.actions.staff_votes import tell_of_staff_votes
 from govern.people.members.actions.status import apply_due_changes
@@ -28,6 +29,7 @@ def register(app: Flask) -> None:
         app,
         {
             "members.apply_due_changes": apply_due_changes,
+            "members.apply_due_categories": apply_due_categories,
             "members.warn_of_licences": warn_of_licences,
             "members.forget_contacts": forget_contacts,
         },

@@ -1,5 +1,6 @@
 """Apply the tariff to the members of a year, and follow a change of their figures."""
 
+from collections.abc import Collection
 from datetime import date
 
 from sqlalchemy import delete, insert, select
@@ -14,6 +15,7 @@ from govern.finance.dues.queries.tariffs import (
     engine_of,
     find_assessment,
     find_running,
+    is_by_periods,
     list_assessments,
     tariff_of_year,
     weights,
@@ -23,6 +25,7 @@ from govern.finance.invoices.queries.invoices import list_billed
 from govern.finance.invoices.rules.claims import lines_text
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import InputError
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, today_here
@@ -71,13 +74,26 @@ def renew_unbilled(actor: Actor, year: int, *member_ids: int) -> None:
         store_assessment(actor, tariff, dues, year, reason="A billing unit or a concession has changed")
 
 
-def follow_departure(actor: Actor, member_id: int, on: date) -> None:
-    """Bring the dues of a member that leaves, or stays after all, up to date, or note that their invoices differ."""
+def follow_changes(actor: Actor, year: int, member_ids: Collection[int]) -> None:
+    """Bring the dues of these members up to date, or note that their invoices differ.
+
+    Votes that change from a day do so whether or not the invoice is corrected, since its amount may stay the same.
+    """
+    renew_unbilled(actor, year, *member_ids)
+    if is_by_periods(year):
+        changed = {stored.member_id: stored for stored in list_assessments(year) if stored.member_id in member_ids}
+        calculation = recalculate(engine_of(tariff_of_year(year)), list(changed.values()), year)
+        for member_id, dues in calculation.dues.items():
+            _store_votes_by_day(actor, changed[member_id], dues)
+    note_differences(year)
+
+
+def follow_member(actor: Actor, member_id: int, on: date) -> None:
+    """Follow a member that leaves, stays after all or changes its category, in all years from a day on."""
     years = select(Assessment.year).where(Assessment.member_id == member_id, Assessment.year >= on.year)
     for year in db.session.scalars(years.order_by(Assessment.year)).all():
         if find_running(year)[0] is not None:
-            renew_unbilled(actor, year, member_id)
-            note_differences(year)
+            follow_changes(actor, year, [member_id])
 
 
 def reassess_everybody(actor: Actor, tariff: Tariff, year: int) -> None:
@@ -95,8 +111,9 @@ def store_assessment(actor: Actor, tariff: Tariff, dues: Assessed, year: int, *,
     if assessment is None:
         return _add_assessment(actor, tariff, dues, year)
     computation = lines_text(dues.computation.lines)
-    votes = weights(year, member_id).get(member_id, 0)
+    votes = weights(year, member_id, on=date.max).get(member_id, 0)
     if (assessment.tariff_id, assessment.computation, votes) == (tariff.id, computation, dues.votes):
+        _store_votes_by_day(actor, assessment, dues)
         return assessment
     before = {"amount_minor": assessment.amount_minor, "votes": votes}
     assessment.amount_minor = dues.computation.amount_minor
@@ -105,11 +122,30 @@ def store_assessment(actor: Actor, tariff: Tariff, dues: Assessed, year: int, *,
     assessment.period_prices = dues.computation.prices
     assessment.tariff_id = tariff.id
     assessment.assessed_at = clock.now()
-    db.session.merge(AssessmentVotes(assessment_id=assessment.id, votes=dues.votes))
+    db.session.merge(_votes_of(assessment, dues))
     db.session.flush()
     after = {"amount_minor": assessment.amount_minor, "votes": dues.votes, "reason": reason}
     record(actor, "dues.reassessed", "assessment", assessment.id, before=before, after=after)
     return assessment
+
+
+def _votes_of(assessment: Assessment, dues: Assessed) -> AssessmentVotes:
+    earlier = canonical_text(dues.earlier_votes) if dues.earlier_votes else None
+    return AssessmentVotes(assessment_id=assessment.id, votes=dues.votes, earlier=earlier)
+
+
+def _store_votes_by_day(actor: Actor, assessment: Assessment, dues: Assessed) -> None:
+    """Store the votes of a member whose figures or category change during the year, or no longer do."""
+    stored = db.session.get(AssessmentVotes, assessment.id)
+    new = _votes_of(assessment, dues)
+    before = {"votes": stored.votes} if stored else {}
+    stored_earlier = stored.earlier if stored else None
+    if not (stored_earlier or new.earlier) or (before.get("votes"), stored_earlier) == (new.votes, new.earlier):
+        return
+    db.session.merge(new)
+    db.session.flush()
+    after = {"votes": new.votes, "reason": "A billing unit or a concession has changed"}
+    record(actor, "dues.reassessed", "assessment", assessment.id, before=before, after=after)
 
 
 def _add_assessment(actor: Actor, tariff: Tariff, dues: Assessed, year: int) -> Assessment:
@@ -126,7 +162,7 @@ def _add_assessment(actor: Actor, tariff: Tariff, dues: Assessed, year: int) -> 
     )
     db.session.add(assessment)
     db.session.flush()
-    db.session.add(AssessmentVotes(assessment_id=assessment.id, votes=dues.votes))
+    db.session.add(_votes_of(assessment, dues))
     after = {"member": dues.payer.code, "year": year, "amount_minor": dues.computation.amount_minor}
     record(actor, "dues.assessed", "assessment", assessment.id, after=after)
     return assessment

@@ -9,7 +9,8 @@ from sqlalchemy import select
 from govern import tariffs as engine
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import lock_accounts, store_open_items
-from govern.finance.dues.actions.assessing import note_differences, renew_unbilled
+from govern.finance.dues.actions.assessing import follow_changes
+from govern.finance.dues.actions.former_figures import keep_former_figure
 from govern.finance.dues.actions.movements import start_deferral
 from govern.finance.dues.actions.notices import has_vote
 from govern.finance.dues.actions.reducing import book_reduction, check_still_wanted
@@ -17,7 +18,8 @@ from govern.finance.dues.actions.requests import reschedule, tell_granted, tell_
 from govern.finance.dues.models import Assessment, DuesRequest, InvoicePlan, Relief, UnitDeclaration
 from govern.finance.dues.queries.accounts import has_waiting_plan, standing_of
 from govern.finance.dues.queries.declarations import find_document_asking, first_day_of
-from govern.finance.dues.queries.tariffs import engine_of, find_tariff, found_day
+from govern.finance.dues.queries.payers import found_day
+from govern.finance.dues.queries.tariffs import engine_of, find_tariff
 from govern.finance.dues.rules.declarations import AT_ASSESSMENT, DeclarationState, ReliefKind, check_relief
 from govern.finance.dues.rules.figures import label_of
 from govern.finance.dues.second_person import describe_relief
@@ -54,12 +56,16 @@ def declare_units(  # noqa: PLR0913 - the fields of a declaration
     evidence: str,
     on: date,
     document: engine.Tariff | None = None,
+    valid_from: date | None = None,
 ) -> UnitDeclaration:
     """Record how many ``unit`` a member has in ``year``, or a fact about it that holds from that year on.
 
     Dues rest on it only once the secretariat approves it. Raises InputError for a value that nobody can have.
-    ``document``: the tariff or draft that asks for it, if that is known.
+    ``document``: the tariff or draft that asks for it, if that is known. ``valid_from``: the day of that year
+    from which it holds; without one, it holds for all of it.
     """
+    if valid_from is not None and valid_from.year != year:
+        raise InputError(_("Enter a date in %(year)s.", year=year))
     name = engine.slug(unit)
     value = ungrouped(value.strip())
     if not name or not value or len(value) > LONGEST:
@@ -80,6 +86,7 @@ def declare_units(  # noqa: PLR0913 - the fields of a declaration
         label=label_of(name, member.category.unit, document),
         value=value,
         lasts=lasts,
+        valid_from=valid_from,
         evidence=evidence,
         declared_on=on,
         declared_by_id=actor.user_id or 0,
@@ -89,6 +96,8 @@ def declare_units(  # noqa: PLR0913 - the fields of a declaration
     db.session.add(declaration)
     db.session.flush()
     after = {"member": member.code, "year": year, "unit": name, "value": value, "evidence": evidence}
+    if valid_from is not None:
+        after["valid_from"] = valid_from
     record(actor, "units.declared", "unit_declaration", declaration.id, after=after)
     return declaration
 
@@ -116,6 +125,11 @@ def store_approval(actor: Actor, declaration: UnitDeclaration, *, on: date) -> N
     """Approve a figure without computing any dues again. The caller goes on to ``follow_figures``."""
     if declaration.state is not DeclarationState.DECLARED:
         raise RuleBrokenError(_("This figure has already been dealt with."))
+    member = get_member(declaration.member_id)
+    counted = member.category.unit
+    is_own_count = bool(counted) and declaration.unit in engine.names_of_label(counted)
+    names = engine.names_of_label(counted) if is_own_count else {declaration.unit}
+    keep_former_figure(member.id, names, declaration.value, declaration.valid_from or date(declaration.year, 1, 1))
     approved_before = select(UnitDeclaration).filter_by(
         member_id=declaration.member_id, year=declaration.year, unit=declaration.unit, state=DeclarationState.APPROVED
     )
@@ -125,9 +139,7 @@ def store_approval(actor: Actor, declaration: UnitDeclaration, *, on: date) -> N
     _answer_declaration(actor, declaration, DeclarationState.APPROVED, on, remark="")
 
     # The register shows the count of a category's own unit too, and the two must agree.
-    member = get_member(declaration.member_id)
-    counted = member.category.unit
-    if not counted or declaration.unit not in engine.names_of_label(counted):
+    if not is_own_count:
         return
     if declaration.value.isdigit():
         report_units(
@@ -156,8 +168,7 @@ def follow_figures(actor: Actor, touched: Collection[tuple[int, int]]) -> None:
         if (member_id, year) in touched:
             members_by_year.setdefault(year, set()).add(member_id)
     for year, member_ids in members_by_year.items():
-        renew_unbilled(actor, year, *member_ids)
-        note_differences(year)
+        follow_changes(actor, year, member_ids)
 
 
 def follow_register(actor: Actor, member_id: int, year: int, units: int) -> None:

@@ -8,7 +8,7 @@ from sqlalchemy import delete, insert, select
 from govern.extensions import db
 from govern.finance.dues.actions.declarations import declare_units, follow_figures, store_approval, years_touched
 from govern.finance.dues.models import UnitDeclaration
-from govern.finance.dues.queries.grid import Cell
+from govern.finance.dues.queries.grid import Cell, asks_from_when
 from govern.finance.dues.rules.declarations import DeclarationState
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
@@ -21,19 +21,37 @@ from govern.tariffs import key_of_label
 APPROVED = DeclarationState.APPROVED
 
 
-def record_cells(actor: Actor, typed: Sequence[tuple[Cell, str]], *, year: int, evidence: str, on: date) -> int:
+def record_cells(  # noqa: PLR0913 - the fields of the grid
+    actor: Actor,
+    typed: Sequence[tuple[Cell, str]],
+    *,
+    year: int,
+    evidence: str,
+    on: date,
+    valid_from: date | None = None,
+) -> int:
     """Record the figures that the secretariat typed for ``year``, and return how many they are.
 
     Raise one InputError that names each member whose figure is impossible.
     """
+    if valid_from is None and any(cell.present or cell.earlier for cell, _value in typed):
+        check_whole_year(year, on)
     faults = []
     touched = set()
     for cell, value in typed:
         noted = evidence.strip() or _usual_evidence(cell, value)
         member = get_member(cell.payer.member_id)
         try:
-            declaration = _find_waiting(cell, year, value) or declare_units(
-                actor, member, year=year, unit=cell.key, value=value, evidence=noted, on=on, document=cell.document
+            declaration = _find_waiting(cell, year, value, valid_from) or declare_units(
+                actor,
+                member,
+                year=year,
+                unit=cell.key,
+                value=value,
+                evidence=noted,
+                on=on,
+                document=cell.document,
+                valid_from=valid_from,
             )
             store_approval(actor, declaration, on=on)
         except (InputError, RuleBrokenError) as refused:
@@ -46,14 +64,23 @@ def record_cells(actor: Actor, typed: Sequence[tuple[Cell, str]], *, year: int, 
     return len(typed)
 
 
-def _find_waiting(cell: Cell, year: int, value: str) -> UnitDeclaration | None:
+def _find_waiting(cell: Cell, year: int, value: str, valid_from: date | None) -> UnitDeclaration | None:
     """Return the member's own declaration of this very figure. Saving the grid approves it."""
     if (cell.last, cell.last_year) != (value, year):
         return None
     waiting = select(UnitDeclaration).filter_by(
         member_id=cell.payer.member_id, year=year, unit=cell.key, value=value, state=DeclarationState.DECLARED
     )
-    return db.session.scalars(waiting).first()
+    declaration = db.session.scalars(waiting).first()
+    if declaration is not None and valid_from is not None and valid_from.year == year:
+        declaration.valid_from = valid_from
+    return declaration
+
+
+def check_whole_year(year: int, today: date) -> None:
+    """Refuse to change a figure without a day where that would reprice periods that have begun."""
+    if asks_from_when(year, today):
+        raise InputError(_("Enter the date from which the new figure applies."))
 
 
 def _usual_evidence(cell: Cell, value: str) -> str:

@@ -14,6 +14,7 @@ from govern.finance.dues.actions.earlier_billing import follow_period
 from govern.finance.dues.actions.small_amount import start_small_amount
 from govern.finance.dues.models import Assessment, Tariff, TariffDocument, TariffDraft, TariffRule, WeightBand
 from govern.finance.dues.queries.declarations import find_voted_tariff
+from govern.finance.dues.queries.payers import list_assessable
 from govern.finance.dues.queries.small_amount import find_drafted_amount
 from govern.finance.dues.queries.tariff_corrections import (
     find_waiting_correction,
@@ -21,7 +22,7 @@ from govern.finance.dues.queries.tariff_corrections import (
     preview_correction,
 )
 from govern.finance.dues.queries.tariff_wording import terms_in_force
-from govern.finance.dues.queries.tariffs import engine_of, find_tariff, list_assessable, read_document
+from govern.finance.dues.queries.tariffs import engine_of, find_tariff, read_document
 from govern.finance.dues.rules.assessment import assess_all, with_least_units
 from govern.finance.dues.rules.scales import Band, Scale, Terms, check_bands, check_scale, document_of_scales
 from govern.kernel import clock

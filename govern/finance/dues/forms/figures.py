@@ -34,11 +34,14 @@ class Grid:
 
     def text_of(self, cell: Cell) -> str:
         """Return what a field holds. The last known figure is proposed only where the dues wait for one."""
+        if cell.earlier:
+            # It has several values. The field stays empty, so that any of them can be typed with another day.
+            return self.sent.get(cell.field, "")
         return self.sent.get(cell.field, cell.shown(cell.last if cell.fault else cell.present))
 
     def opened_with(self, cell: Cell) -> str:
         """Return the figure that the page showed. Left as it was, it must not overwrite a later correction."""
-        return self.sent.get(f"was-{cell.field}", cell.shown(cell.present))
+        return self.sent.get(f"was-{cell.field}", "" if cell.earlier else cell.shown(cell.present))
 
     def read(self) -> list[tuple[Cell, str]]:
         """Return the cells that were changed, with their values. One InputError names each that is unclear."""
@@ -53,7 +56,7 @@ class Grid:
             except InputError as unclear:
                 faults.append(f"{cell.payer.who}: {unclear}")
                 continue
-            if value != cell.present:
+            if value != cell.present or cell.earlier:
                 changed.append((cell, value))
         if faults:
             raise InputError(faults)

@@ -6,7 +6,8 @@ from datetime import date
 
 from govern import tariffs as engine
 from govern.finance.dues.models import Assessment, Tariff
-from govern.finance.dues.queries.tariffs import find_payer, list_assessable, reliefs_of_year, sharing_with
+from govern.finance.dues.queries.payers import find_payer, list_assessable, sharing_with
+from govern.finance.dues.queries.tariffs import reliefs_of_year
 from govern.finance.dues.queries.unbilled import list_resuming
 from govern.finance.dues.rules.assessment import Assessed, Computation, assess_all, compute_joining_fee
 from govern.finance.dues.rules.earlier_billing import less_earlier

@@ -21,7 +21,8 @@ from govern.finance.dues.models import (
     TariffDraft,
     UnitDeclaration,
 )
-from govern.finance.dues.queries.tariffs import engine_of, find_payer, find_tariff, read_document
+from govern.finance.dues.queries.payers import find_payer
+from govern.finance.dues.queries.tariffs import engine_of, find_tariff, read_document
 from govern.finance.dues.rules.declarations import AT_ASSESSMENT, DeclarationState, ReliefKind
 from govern.finance.dues.rules.figures import Asking, label_of
 from govern.finance.invoices.models import Invoice

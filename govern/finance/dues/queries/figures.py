@@ -32,6 +32,7 @@ class Registered:
     declared_on: date
     declared_by: str = ""
     lasts: bool = False
+    valid_from: date | None = None
     state: DeclarationState = DeclarationState.APPROVED
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from datetime import date, timedelta
 
 from sqlalchemy import literal, select, union_all
 
@@ -10,7 +11,7 @@ from govern.extensions import db
 from govern.finance.dues.models import UnitDeclaration
 from govern.finance.dues.queries.declarations import list_drafts
 from govern.finance.dues.queries.figures import with_separators
-from govern.finance.dues.queries.tariffs import engine_of, find_running, read_document
+from govern.finance.dues.queries.tariffs import engine_of, find_running, is_by_periods, read_document
 from govern.finance.dues.rules.assessment import is_spared
 from govern.finance.dues.rules.declarations import DeclarationState, GrantedRelief
 from govern.finance.dues.rules.figures import Asking, label_of, once_each
@@ -44,10 +45,27 @@ class Cell:
     def present(self) -> str:
         return "" if self.fault else self.payer.facts.get(self.key, "")
 
+    @property
+    def earlier(self) -> list[tuple[date, str]]:
+        """Return (last day, value) of each value that it had before it changed during the year."""
+        values: list[tuple[date, str]] = []
+        following = self.present
+        for earlier in reversed(self.payer.earlier):
+            value = earlier.facts.get(self.key, self.present)
+            if value and value != following:
+                values.insert(0, (earlier.until_on - timedelta(days=1), value))
+                following = value
+        return values
+
     def shown(self, value: str) -> str:
         """Return a stored value as it is shown. Only an amount gets separators: another number may be a code."""
         is_amount = not self.is_fact and unit_of(self.document, self.key).is_amount
         return with_separators(value) if is_amount else value
+
+
+def asks_from_when(year: int, today: date) -> bool:
+    """Return whether a changed figure of ``year`` needs a day, because periods with the old one have begun."""
+    return year <= today.year and is_by_periods(year)
 
 
 def list_missing(
@@ -87,8 +105,10 @@ def list_cells(members: Sequence[engine.Payer], year: int) -> list[Cell]:
         unit = units[payer.category[0]]
         asked_by: dict[str, Asking] = {}
         for asking in askings:
-            for key in asking.keys_of(payer, unit):
-                asked_by.setdefault(key, asking)
+            # An earlier category may be billed by other figures.
+            for as_then in (payer, *(payer.as_on(day - timedelta(days=1)) for day in payer.changed_on)):
+                for key in asking.keys_of(as_then, units[as_then.category[0]]):
+                    asked_by.setdefault(key, asking)
         for key in once_each(asked_by, unit):
             asking = asked_by[key]
             before = last.get((payer.member_id, key), ("", 0))

@@ -10,7 +10,7 @@ from sqlalchemy import ColumnElement, exists, false, or_, select
 from govern import tariffs as engine
 from govern.extensions import db
 from govern.finance.dues.models import Assessment, EarlierBilling
-from govern.finance.dues.queries.tariffs import describe_payers
+from govern.finance.dues.queries.payers import describe_payers
 from govern.finance.dues.rules.assessment import Computation, compute_joining_fee, has_joining_fee
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import never_cancelled

@@ -6,7 +6,8 @@ from datetime import date
 from govern import tariffs as engine
 from govern.finance.dues.models import Assessment
 from govern.finance.dues.queries.calculating import due_day_of, list_assessed
-from govern.finance.dues.queries.tariffs import engine_of, sharing_with, tariff_of_year
+from govern.finance.dues.queries.payers import sharing_with
+from govern.finance.dues.queries.tariffs import engine_of, tariff_of_year
 from govern.finance.dues.queries.unbilled import list_resuming
 from govern.finance.dues.rules.assessment import Computation, compute_joining_fee, spread
 from govern.finance.dues.rules.billing import Bill, YearTerms, plan_bill

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import date
 
 from sqlalchemy import exists, select
 
@@ -70,7 +71,7 @@ def preview_correction(document: engine.Tariff, years: Sequence[int]) -> list[Ch
         calculation = recalculate(document, assessments, year)
         if calculation.faults:
             raise InputError(calculation.faults)
-        votes = weights(year)
+        votes = weights(year, on=date.max)
         for stored in assessments:
             dues = calculation.dues[stored.member_id]
             change = ChangedDues(

@@ -1,15 +1,15 @@
-"""Tariffs, and the figures and reliefs with which dues are computed from them."""
+"""Tariffs, and the reliefs with which dues are computed from them."""
 
 import json
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import date
 from fractions import Fraction
 from functools import lru_cache
 from typing import Any
 
-from sqlalchemy import and_, or_, select
+from sqlalchemy import select
 
 from govern import tariffs as engine
 from govern.extensions import db
@@ -21,15 +21,14 @@ from govern.finance.dues.models import (
     Tariff,
     TariffDocument,
     TariffRule,
-    UnitDeclaration,
     WeightBand,
 )
-from govern.finance.dues.rules.declarations import AT_ASSESSMENT, DeclarationState, GrantedRelief
+from govern.finance.dues.rules.declarations import AT_ASSESSMENT, GrantedRelief
 from govern.finance.dues.rules.scales import Band, Scale, Terms, document_of_scales, votes_for
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members.queries.categories import list_categories
-from govern.people.members.queries.payers import get_payer, list_payers
+from govern.services.cluster.queries import today_here
 
 
 def document_of(tariff: Tariff) -> str:
@@ -68,82 +67,6 @@ def read_document(text: str) -> engine.Tariff:
 def engine_of(tariff: Tariff, text: str | None = None) -> engine.Tariff:
     """Return the tariff in the form that computes dues. Pass ``text`` if its document was read already."""
     return read_document(text or document_of(tariff))
-
-
-def list_assessable(year: int) -> list[engine.Payer]:
-    """Members that belong to the cluster in ``year`` with their approved figures, by code."""
-    return describe_payers(list_payers(year), year)
-
-
-def describe_payers(rows: Iterable[Any], year: int) -> list[engine.Payer]:
-    """Describe rows of ``list_payers`` to the tariff engine, with their approved figures."""
-    declared = _declared(year)
-    return [_payer(row, declared.get(row.id, {})) for row in rows]
-
-
-def sharing_with(document: engine.Tariff, members: Sequence[engine.Payer], year: int) -> Sequence[engine.Payer]:
-    """Return ``members``, and also everybody else of ``year`` where the tariff shares a total among all."""
-    if not engine.shares_totals(document):
-        return members
-    by_code = {payer.code: payer for payer in list_assessable(year)}
-    # The caller may have changed a member, such as a joiner's day of joining, which is not stored yet.
-    for payer in members:
-        by_code[payer.code] = payer
-    return list(by_code.values())
-
-
-def find_payer(member_id: int, year: int) -> engine.Payer:
-    """One member as its assessment for ``year`` reads it, whatever its status; NotFoundError when unknown."""
-    return _payer(get_payer(member_id, year), _declared(year, member_id).get(member_id, {}))
-
-
-def _declared(year: int, member_id: int | None = None) -> dict[int, dict[str, str]]:
-    """Approved figures of ``year`` and facts that still last, by member; the newest of a fact holds."""
-    holds = or_(UnitDeclaration.year == year, and_(UnitDeclaration.lasts, UnitDeclaration.year < year))
-    statement = select(UnitDeclaration.member_id, UnitDeclaration.unit, UnitDeclaration.value).where(
-        holds, UnitDeclaration.state == DeclarationState.APPROVED
-    )
-    if member_id is not None:
-        statement = statement.where(UnitDeclaration.member_id == member_id)
-    found: dict[int, dict[str, str]] = defaultdict(dict)
-    for row in db.session.execute(statement.order_by(UnitDeclaration.year, UnitDeclaration.id)):
-        found[row.member_id][row.unit] = row.value
-    return found
-
-
-def _payer(row: Any, declared: dict[str, str]) -> engine.Payer:
-    """Describe a member to the tariff engine. What it has ``declared`` for the year wins over the register."""
-    units: dict[str, str] = {}
-    if row.units is not None:
-        # A formula may use any of the names of the count, such as "beds" or "units".
-        units = dict.fromkeys(engine.names_of_label(row.unit), str(row.units))
-    flags = {"start_up": "yes" if row.start_up else "no", "public_body": "yes" if row.public_body else "no"}
-    # The register has a leaver's first day outside the cluster, and the engine wants its last day inside.
-    last_day = row.left_on - timedelta(days=1) if row.left_on else None
-    away = None
-    if row.returned_on:
-        # A member that was imported as a former one has no recorded departure.
-        away = (row.away_from or date.min, row.returned_on)
-    return engine.Payer(
-        code=row.code,
-        name=row.name,
-        category=(row.category_code, row.category),
-        kind=row.kind or "",
-        joined_on=row.joined_on,
-        left_on=last_day,
-        founded_on=found_day(declared.get("founded", "")),
-        facts={"country": row.country, **flags, **units, **declared},
-        member_id=row.id,
-        away=away,
-    )
-
-
-def found_day(text: str) -> date | None:
-    """Return the declared day of founding, or None when the text is no day. A declaration is refused for None."""
-    try:
-        return date.fromisoformat(text)
-    except ValueError:
-        return None
 
 
 def reliefs_of_year(year: int) -> dict[int, list[GrantedRelief]]:
@@ -205,6 +128,12 @@ def tariff_of_year(year: int) -> Tariff:
     return found
 
 
+def is_by_periods(year: int) -> bool:
+    """Return whether the dues of ``year`` go by the month, quarter or half-year."""
+    tariff, text = find_running(year)
+    return tariff is not None and not engine_of(tariff, text).is_yearly
+
+
 def list_tariffs() -> Sequence[Tariff]:
     return db.session.scalars(select(Tariff).order_by(*NEWEST_TARIFF_FIRST)).all()
 
@@ -231,10 +160,11 @@ def find_share(member_id: int, year: int) -> Share | None:
     return Share(found, weights(year, member_id).get(member_id, 0)) if found else None
 
 
-def weights(year: int, member_id: int | None = None) -> dict[int, int]:
-    """Return by member the votes that its dues of ``year`` give; for all assessed members, or for one."""
+def weights(year: int, member_id: int | None = None, *, on: date | None = None) -> dict[int, int]:
+    """Return by member the votes that its dues of ``year`` give today, or ``on`` a day; for all assessed, or one."""
     statement = (
-        select(Assessment.member_id, Assessment.amount_minor, Assessment.tariff_id, AssessmentVotes.votes)
+        select(Assessment.member_id, Assessment.amount_minor, Assessment.tariff_id)
+        .add_columns(AssessmentVotes.votes, AssessmentVotes.earlier)
         .outerjoin(AssessmentVotes, AssessmentVotes.assessment_id == Assessment.id)
         .where(Assessment.year == year)
     )
@@ -251,11 +181,20 @@ def weights(year: int, member_id: int | None = None) -> dict[int, int]:
             bands.setdefault(band.tariff_id, []).append(Band(band.below_minor, band.votes))
     votes = {}
     for row in rows:
-        if row.votes is not None:
+        if row.earlier is not None:
+            votes[row.member_id] = _votes_on(row, on or today_here())
+        elif row.votes is not None:
             votes[row.member_id] = row.votes
         elif row.tariff_id in bands:
             votes[row.member_id] = votes_for(row.amount_minor, bands[row.tariff_id])
     return votes
+
+
+def _votes_on(row: Any, day: date) -> int:
+    for changed_on, votes in json.loads(row.earlier):
+        if day < date.fromisoformat(changed_on):
+            return int(votes)
+    return int(row.votes)
 
 
 def category_cap(year: int) -> Fraction | None:

@@ -14,15 +14,9 @@ from govern.finance.dues.models import Assessment, Tariff, TariffDraft
 from govern.finance.dues.queries.grid import Cell, list_missing
 from govern.finance.dues.queries.invoices import is_to_send
 from govern.finance.dues.queries.joiners import JoiningFee, list_billable, list_joining_fees
+from govern.finance.dues.queries.payers import list_assessable
 from govern.finance.dues.queries.planning import read_computation
-from govern.finance.dues.queries.tariffs import (
-    engine_of,
-    find_running,
-    granted_of,
-    list_assessable,
-    list_reliefs_for,
-    read_document,
-)
+from govern.finance.dues.queries.tariffs import engine_of, find_running, granted_of, list_reliefs_for, read_document
 from govern.finance.dues.queries.unbilled import list_billed_earlier, list_resuming
 from govern.finance.dues.rules.assessment import Assessed, Computation, assess_all, has_joining_fee
 from govern.finance.dues.rules.earlier_billing import less_earlier

@@ -11,6 +11,7 @@ from werkzeug.wrappers import Response
 
 from govern.finance.dues.actions import declarations as actions
 from govern.finance.dues.actions import requests
+from govern.finance.dues.actions.figures import check_whole_year
 from govern.finance.dues.forms.declarations import QueryForm, UnitsForm
 from govern.finance.dues.forms.figures import read_declared
 from govern.finance.dues.forms.reliefs import RELIEF_KINDS, DeclineForm, PlanRequestForm, ReliefForm, ReliefRequestForm
@@ -21,7 +22,10 @@ from govern.finance.dues.queries.asking import ask_account
 from govern.finance.dues.queries.declarations import find_last, find_waiting, get_request, list_requests
 from govern.finance.dues.queries.figures import label_of_row, list_figures, with_separators
 from govern.finance.dues.queries.forecast import Effect, Forecast
+from govern.finance.dues.queries.grid import asks_from_when
+from govern.finance.dues.queries.payers import find_payer
 from govern.finance.dues.queries.reductions import list_requested, reduction_of
+from govern.finance.dues.queries.tariffs import is_by_periods
 from govern.finance.dues.queries.unbilled import first_unbilled
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.routes.figures import warn_of_differences
@@ -98,6 +102,7 @@ def _units_page(form: UnitsForm, query: QueryForm) -> Response:
         rows=list_figures(who, year, request.args.get("member", "")),
         with_separators=with_separators,
         declares=declares,
+        asks_day=declares and asks_from_when(today_here().year, today_here()),
         manages=manages,
         label_of_row=label_of_row,
         year=year,
@@ -113,6 +118,8 @@ def declare_units() -> Response:
     def act() -> UnitDeclaration:
         year = int_value(form.year)
         unit = text_value(form.unit)
+        if form.valid_from.data is None and find_payer(_own_member_id(), year).facts.get(unit):
+            check_whole_year(year, today_here())
         return actions.declare_units(
             actor(),
             get_member(_own_member_id()),
@@ -121,6 +128,7 @@ def declare_units() -> Response:
             value=read_declared(text_value(form.value), unit, year),
             evidence=text_value(form.evidence),
             on=today_here(),
+            valid_from=form.valid_from.data if is_by_periods(year) else None,
         )
 
     if form.validate_on_submit() and attempt(form, act):

@@ -17,6 +17,7 @@ from govern.finance.dues.forms.figures import Grid
 from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries import declarations as queries
 from govern.finance.dues.queries.declarations import list_drafts
+from govern.finance.dues.queries.payers import list_assessable
 from govern.finance.dues.queries.small_amount import comes_with_tariff, find_drafted_amount
 from govern.finance.dues.queries.tariff_corrections import list_corrected_years
 from govern.finance.dues.queries.tariff_wording import words_of_draft
@@ -25,7 +26,6 @@ from govern.finance.dues.queries.tariffs import (
     engine_of,
     find_running,
     find_tariff,
-    list_assessable,
     list_tariffs,
     read_document,
     reliefs_of_year,

@@ -6,7 +6,8 @@ from werkzeug.wrappers import Response
 
 from govern.finance.dues.actions.earlier_billing import set_billed_earlier
 from govern.finance.dues.forms.earlier_billing import EarlierBillingForm
-from govern.finance.dues.queries.tariffs import engine_of, list_assessable
+from govern.finance.dues.queries.payers import list_assessable
+from govern.finance.dues.queries.tariffs import engine_of
 from govern.finance.dues.queries.unbilled import list_earlier_billing
 from govern.finance.dues.queries.years import FiscalYear
 from govern.finance.dues.routes.blueprint import bp

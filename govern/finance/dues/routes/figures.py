@@ -1,5 +1,7 @@
 """The grid in which the secretariat types and corrects the members' figures."""
 
+from datetime import date
+
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
@@ -11,8 +13,9 @@ from govern.finance.dues.forms.declarations import EvidenceForm
 from govern.finance.dues.forms.figures import CELLS_SHOWN, Grid
 from govern.finance.dues.models import TariffDraft, YearToCorrect
 from govern.finance.dues.queries.declarations import get_draft
-from govern.finance.dues.queries.grid import list_cells
-from govern.finance.dues.queries.tariffs import find_payer, list_assessable
+from govern.finance.dues.queries.grid import list_cells, list_missing
+from govern.finance.dues.queries.payers import find_payer, list_assessable
+from govern.finance.dues.queries.tariffs import engine_of, find_assessment, find_running, is_by_periods, reliefs_of_year
 from govern.finance.dues.queries.years import try_draft
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.rules.access import may_manage_dues
@@ -24,13 +27,16 @@ from govern.web.forms import PlainForm, attempt, flash_message
 from govern.web.pages import page
 
 
-def save_grid(grid: Grid, form: FlaskForm, evidence: str = "") -> bool:
+def save_grid(grid: Grid, form: FlaskForm, evidence: str = "", valid_from: date | None = None) -> bool:
     """Record the changed cells and say how many they were. Return False if ``form`` now says why none was."""
     if not form.validate_on_submit():
         return False
-    count = attempt(
-        form, lambda: record_cells(actor(), grid.read(), year=grid.year, evidence=evidence, on=today_here())
-    )
+
+    def act() -> int:
+        typed = grid.read()
+        return record_cells(actor(), typed, year=grid.year, evidence=evidence, on=today_here(), valid_from=valid_from)
+
+    count = attempt(form, act)
     if count is None:
         return False
     if count:
@@ -52,6 +58,23 @@ def warn_of_differences(year: int) -> None:
         )
 
 
+def warn_of_new_category(member_id: int, on: date) -> None:
+    """Lead from a change of category to the figures that it needs, or else to the invoices that it changes."""
+    for year in range(on.year, today_here().year + 2):
+        tariff, text = find_running(year)
+        if tariff is None or find_assessment(member_id, year) is None:
+            continue
+        if list_missing(engine_of(tariff, text), [find_payer(member_id, year)], year, reliefs_of_year(year)):
+            flash_message(
+                _("The new category uses a different billing unit."),
+                kind="warn",
+                href=url_for("dues.figures", year=year, member=member_id),
+                href_text=_("Enter or correct billing units"),
+            )
+        else:
+            warn_of_differences(year)
+
+
 @bp.route("/figures", methods=["GET", "POST"])
 @allow(may_manage_dues)
 def figures() -> Response:
@@ -64,9 +87,12 @@ def figures() -> Response:
     here = url_for("dues.figures", year=year, member=member_id, row=first or None)
     grid = Grid(list_cells(members, year), year, here, request.form, first)
     form = EvidenceForm()
-    if save_grid(grid, form, form.evidence.data or ""):
+    asks_day = is_by_periods(year)
+    if save_grid(grid, form, form.evidence.data or "", form.valid_from.data if asks_day else None):
         return redirect(here, code=303)
-    return page("dues/figures.html", form=form, grid=grid, member_id=member_id, page_size=CELLS_SHOWN)
+    return page(
+        "dues/figures.html", form=form, grid=grid, member_id=member_id, page_size=CELLS_SHOWN, asks_day=asks_day
+    )
 
 
 @bp.post("/tariffs/drafts/<int:draft_id>/figures")

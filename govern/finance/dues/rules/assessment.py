@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import date, timedelta
 from fractions import Fraction
 
 from govern.finance.dues.rules.declarations import GrantedRelief, ReliefKind, apply_reliefs
@@ -25,11 +26,15 @@ class Computation:
 
 @dataclass(frozen=True, slots=True)
 class Assessed:
-    """What a member owes and why, and the votes it gives."""
+    """What a member owes and why, and the votes it gives.
+
+    ``earlier_votes``: for each change of its figures or category during the year, the day and the votes before it.
+    """
 
     payer: Payer
     computation: Computation
     votes: int
+    earlier_votes: Sequence[tuple[date, int]] = ()
 
 
 def assess_all(
@@ -61,13 +66,32 @@ def assess_all(
     assessed = []
     for fee in sorted(fees, key=lambda fee: fee.payer.code):
         try:
-            assessed.append(_assess_with_reliefs(tariff, fee, year, granted.get(fee.payer.member_id, ())))
+            dues = _assess_with_reliefs(tariff, fee, year, granted.get(fee.payer.member_id, ()))
+            if fee.payer.earlier and not tariff.is_yearly:
+                dues = _with_votes_by_day(tariff, dues, year, granted, sharing)
+            assessed.append(dues)
         except InputError as error:  # the tariff's formula for votes can need figures too
             fault = error.faults[0]
             if fee.payer.who not in fault:
                 fault = f"{fee.payer.who}: {fault}"
             faults.append(fault)
     return assessed, faults
+
+
+def _with_votes_by_day(
+    tariff: Tariff, dues: Assessed, year: int, granted: Mapping[int, Sequence[GrantedRelief]], sharing: Sequence[Payer]
+) -> Assessed:
+    """Give a member on each day the votes of a whole year with the figures and the category of that day."""
+    payer = dues.payer
+
+    def votes_on(day: date) -> int:
+        assessed, faults = assess_all(tariff, [payer.as_on(day)], year, granted, sharing)
+        if not assessed:
+            raise InputError(faults or [payer.who])
+        return assessed[0].votes
+
+    earlier_votes = [(day, votes_on(day - timedelta(days=1))) for day in payer.changed_on]
+    return replace(dues, votes=votes_on(date.max), earlier_votes=earlier_votes)
 
 
 def is_spared(granted: Sequence[GrantedRelief]) -> bool:
@@ -77,13 +101,13 @@ def is_spared(granted: Sequence[GrantedRelief]) -> bool:
 
 def _assess_with_reliefs(tariff: Tariff, fee: Fee, year: int, granted: Sequence[GrantedRelief]) -> Assessed:
     """Take a member's granted reliefs off its fee by the tariff, and return its dues with their lines and its votes."""
-    periods = len(fee.periods) or 1
-    amount_minor, relief_lines = apply_reliefs(fee.amount_minor, granted, tariff.currency, periods)
+    prices = dict(zip(fee.periods, fee.prices or [1] * len(fee.periods), strict=True))
+    amount_minor, relief_lines = apply_reliefs(fee.amount_minor, granted, tariff.currency, list(prices.values()))
     computation = Computation(
         lines=(*lines_of_steps(fee.steps), *relief_lines),
         amount_minor=amount_minor,
         relieved_minor=fee.amount_minor - amount_minor,
-        prices={} if tariff.is_yearly else spread(amount_minor, dict.fromkeys(fee.periods, 1)),
+        prices={} if tariff.is_yearly else spread(amount_minor, prices),
     )
     # Votes follow from what the member really pays, after its reliefs.
     votes = votes_of(tariff, fee, year, amount_minor)

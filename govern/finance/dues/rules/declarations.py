@@ -100,11 +100,12 @@ def sum_to_defer(asked_minor: int, percent: int, amount_minor: int) -> int:
 
 
 def apply_reliefs(
-    amount_minor: int, granted: Sequence[GrantedRelief], currency: str, periods: int = 1
+    amount_minor: int, granted: Sequence[GrantedRelief], currency: str, weights: Sequence[int] = (1,)
 ) -> tuple[int, list[Line]]:
     """Return what remains of the dues after each relief in turn, and for each a line that the invoice prints.
 
-    A percentage is rounded for one of the ``periods`` that the dues are for, so that all of them cost the same.
+    ``weights``: how the dues are spread over their periods. A percentage is rounded for each period, so that those
+    which cost the same still do.
     """
     lines = []
     for relief in granted:
@@ -116,7 +117,8 @@ def apply_reliefs(
             taken_off = amount_minor
             text = _("Nothing to pay: %(reason)s, approved by %(by)s", **why)
         else:
-            share_minor = periods * round_half_up(Fraction(amount_minor * relief.percent, 100 * periods))
+            share = Fraction(amount_minor * relief.percent, 100 * (sum(weights) or 1))
+            share_minor = sum(round_half_up(share * weight) for weight in weights)
             taken_off = min(amount_minor, relief.amount_minor or share_minor)
             size: str | Money = Money(relief.amount_minor, currency)
             if relief.percent:

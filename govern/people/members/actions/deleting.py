@@ -29,6 +29,8 @@ ENTERED = (
     "unit_report",
     DECLARATION,
     "contact",
+    "former_figure",
+    "category_assignment",
     "class_assignment",
     "status_change",
 )

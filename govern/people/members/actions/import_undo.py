@@ -15,7 +15,15 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members import signals
-from govern.people.members.models import Category, Contact, ImportChange, ImportRun, Member, UnitReport
+from govern.people.members.models import (
+    Category,
+    CategoryAssignment,
+    Contact,
+    ImportChange,
+    ImportRun,
+    Member,
+    UnitReport,
+)
 from govern.services.audit.actions import record
 
 DAYS = frozenset({"joined_on", "left_on", "reported_on"})
@@ -24,8 +32,9 @@ DECLARATION = "unit_declaration"
 NAMED = 5
 TO_DOS = ("standard_waiting", "standard_gap")
 """Tables in which a new member has rows without anybody's doing."""
-TABLES: dict[str, type[Category] | type[Member] | type[UnitReport]] = {
+TABLES: dict[str, type[Category | CategoryAssignment | Member | UnitReport]] = {
     "category": Category,
+    "category_assignment": CategoryAssignment,
     "member": Member,
     "unit_report": UnitReport,
 }
@@ -61,7 +70,7 @@ def undo_import(actor: Actor, run: ImportRun) -> None:
             db.session.execute(delete(column.table).where(column.in_(created_ids["member"])))
     # Only now: a member that this import moved into one of its new categories no longer refers to that category.
     _refuse_in_use(created_ids)
-    for kind in ("unit_report", "member", "category"):  # each refers to the next
+    for kind in ("category_assignment", "unit_report", "member", "category"):  # each refers to later ones
         if created_ids[kind]:
             db.session.execute(delete(TABLES[kind]).where(TABLES[kind].id.in_(created_ids[kind])))
     run.undone_at = clock.now()

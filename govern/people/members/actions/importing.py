@@ -19,6 +19,7 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.messages import packed
 from govern.people.members import signals
 from govern.people.members.actions.import_undo import DECLARATION
+from govern.people.members.actions.recategorising import assign_category
 from govern.people.members.actions.register import list_former_counts
 from govern.people.members.models import (
     Category,
@@ -31,6 +32,7 @@ from govern.people.members.models import (
     UnitReport,
 )
 from govern.people.members.queries.imports import FIELDS, fitting_mapping, list_mappings, plan_for, plan_of
+from govern.people.members.queries.membership import list_category_assignments
 from govern.people.members.rules.import_columns import MANY, understood
 from govern.people.members.rules.import_plan import TEXT_FIELDS, MemberChange, Plan
 from govern.people.members.rules.persons import Person
@@ -117,9 +119,15 @@ def _apply(  # noqa: PLR0913 - the file, and the answers to its preview
 
     category_ids = _add_categories(run, plan)
     _create_members(run, plan.created, category_ids, today)
+    figures = _list_figures(plan)
+    signals.declared_figures.get().keep_former(figures, today)
+    # A list does not say since when, so it leaves the periods that have begun as they were invoiced.
+    billed = signals.dues_reader.get().list_billed_by_periods(today)
     for change in plan.changed:
+        if change.category is not None:
+            _date_category(run, change, category_ids[change.category], today, is_billed=change.member_id in billed)
         _change_member(run, change, category_ids, today)
-    _declare_figures(actor, run, plan, today)
+    _declare_figures(actor, run, figures, today)
 
     run.content = None
     run.applied_at = clock.now()
@@ -325,6 +333,14 @@ def _change_member(run: ImportRun, change: MemberChange, category_ids: Mapping[s
     _set_units(run, member.id, change, today)
 
 
+def _date_category(run: ImportRun, change: MemberChange, category_id: int, today: date, *, is_billed: bool) -> None:
+    """Let a new category hold from today if this year's periods are invoiced, or if earlier changes have a day."""
+    member = db.session.get_one(Member, change.member_id)
+    if is_billed or list_category_assignments(member.id):
+        added = assign_category(member, category_id, today)
+        _store_undo_notes([_undo_note(run, "category_assignment", row.id, None, {}) for row in added])
+
+
 def _keep_former_counts(run: ImportRun, member: Member, category_id: int, change: MemberChange) -> None:
     """Note what a member's figures count before it changes its category, except one that the file replaces."""
     replaced_year = change.units[0] if change.units else None
@@ -354,14 +370,18 @@ def _set_units(run: ImportRun, member_id: int, change: MemberChange, today: date
     _store_undo_notes([_undo_note(run, "unit_report", report.id, before, values)])
 
 
-def _declare_figures(actor: Actor, run: ImportRun, plan: Plan, today: date) -> None:
-    """Hand the new figures to the dues, which keep those that the register does not, and follow all of them."""
+def _list_figures(plan: Plan) -> list[signals.ListedFigure]:
     member_ids = {member.code: member.id for member in db.session.execute(select(Member.code, Member.id))}
     figures = []
     for change in (*plan.created, *plan.changed):
         member_id = member_ids[change.code]
         for new in change.figures:
             figures.append(signals.ListedFigure(member_id, new.year, new.label, new.value, new.names, new.is_own))
+    return figures
+
+
+def _declare_figures(actor: Actor, run: ImportRun, figures: Sequence[signals.ListedFigure], today: date) -> None:
+    """Hand the new figures to the dues, which keep those that the register does not, and follow all of them."""
     if not figures:
         return
     made_ids, replaced_ids = signals.declared_figures.get().record(actor, figures, _evidence(run), today)

@@ -110,3 +110,4 @@ class EditMemberForm(SharedMailboxForm, MemberForm, BillingFields):
     """``with_people``: a new address also goes to those of its people who had the old one."""
 
     with_people = BooleanField()
+    category_from = DateField(_l("Category applies from"), [Optional()])

@@ -10,6 +10,7 @@ from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.people.accounts.queries import validity
 from govern.people.members.models import (
+    CategoryAssignment,
     ClassAssignment,
     Member,
     MembershipClass,
@@ -44,6 +45,24 @@ def class_on(day: date) -> ColumnElement[int | None]:
         .correlate(Member)
         .scalar_subquery()
     )
+
+
+def category_on(day: date) -> ColumnElement[int]:
+    """Select the id of the member's category on ``day``."""
+    assigned = (
+        select(CategoryAssignment.category_id)
+        .where(CategoryAssignment.member_id == Member.id, CategoryAssignment.valid_from <= day)
+        .order_by(CategoryAssignment.valid_from.desc())
+        .limit(1)
+        .correlate(Member)
+    )
+    return func.coalesce(assigned.scalar_subquery(), Member.category_id)
+
+
+def list_category_assignments(*member_ids: int) -> list[CategoryAssignment]:
+    """Return the histories of these members' categories, oldest first."""
+    statement = select(CategoryAssignment).where(CategoryAssignment.member_id.in_(member_ids))
+    return list(db.session.scalars(statement.order_by(CategoryAssignment.valid_from)))
 
 
 def _holds(day: date) -> ColumnElement[bool]:

@@ -4,13 +4,21 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, Select, String, and_, cast, func, not_, or_, select
+from sqlalchemy import ColumnElement, Row, Select, String, and_, cast, exists, func, not_, or_, select
 from sqlalchemy.orm import aliased
 
 from govern.extensions import db
 from govern.kernel.errors import NotFoundError
-from govern.people.members.models import Category, Member, MembershipClass, StatusChange, Succession, UnitReport
-from govern.people.members.queries.membership import class_on, recorded_status
+from govern.people.members.models import (
+    Category,
+    CategoryAssignment,
+    Member,
+    MembershipClass,
+    StatusChange,
+    Succession,
+    UnitReport,
+)
+from govern.people.members.queries.membership import category_on, class_on, recorded_status
 from govern.people.members.rules.status import GONE, ON_THE_ROLL
 
 counts_for_category = UnitReport.former_count == ""
@@ -20,8 +28,9 @@ counts_for_category = UnitReport.former_count == ""
 def list_payers(year: int) -> Sequence[Row[Any]]:
     """Return the members that owe dues for ``year``, with the facts from which those are computed, by code.
 
-    Columns: id, code, name, category_id, category, joined_on, start_up, units (None when none were declared),
-    category_code, unit, status, left_on, public_body, country, kind (its class at the end of the year, or None),
+    Columns: id, code, name, joined_on, start_up, units (None when none were declared), counted (what those are),
+    status, left_on, public_body, country; category, category_code, unit and kind (its class, or None), which are those
+    of the year's last day; has_other_categories (on some other day);
     returned_on and away_from (the day on which it last came back in the year and on which it had left, or None).
     """
     return list_payers_where(year, belongs_in(year))
@@ -75,16 +84,19 @@ def get_payer(member_id: int, year: int) -> Row[Any]:
 
 
 def _payers(year: int) -> Any:
+    last_day = date(year, 12, 31)
+    present = aliased(Category)
     return (
         select(
             Member.id,
             Member.code,
             Member.name,
-            Member.category_id,
             Category.name.label("category"),
             Member.joined_on,
             Member.start_up,
             UnitReport.units,
+            func.coalesce(func.nullif(UnitReport.former_count, ""), present.unit).label("counted"),
+            exists().where(CategoryAssignment.member_id == Member.id).correlate(Member).label("has_other_categories"),
             Category.code.label("category_code"),
             Category.unit.label("unit"),
             Member.status,
@@ -95,9 +107,10 @@ def _payers(year: int) -> Any:
             Member.country,
             MembershipClass.name.label("kind"),
         )
-        .join(Member.category)
-        .outerjoin(UnitReport, and_(UnitReport.member_id == Member.id, UnitReport.year == year, counts_for_category))
-        .outerjoin(MembershipClass, MembershipClass.id == class_on(date(year, 12, 31)))
+        .join_from(Member, Category, Category.id == category_on(last_day))
+        .join(present, present.id == Member.category_id)
+        .outerjoin(UnitReport, and_(UnitReport.member_id == Member.id, UnitReport.year == year))
+        .outerjoin(MembershipClass, MembershipClass.id == class_on(last_day))
     )
 
 

@@ -14,7 +14,14 @@ from govern.extensions import db
 from govern.kernel.errors import NotFoundError
 from govern.people.members.models import Category, College, Member, MembershipClass, Site, Succession
 from govern.people.members.queries.categories import has_colleges
-from govern.people.members.queries.membership import class_on, is_real, recorded_status, restricted_on, status_on
+from govern.people.members.queries.membership import (
+    category_on,
+    class_on,
+    is_real,
+    recorded_status,
+    restricted_on,
+    status_on,
+)
 from govern.people.members.rules.import_plan import last_code
 from govern.people.members.rules.status import GONE, ON_THE_ROLL
 from govern.people.members.rules.voting_rights import FULL, Rights, RollMember, why_no_vote
@@ -135,7 +142,7 @@ def list_roll(on: date, among: Collection[int] | None = None) -> Sequence[RollMe
             Member.public_body,
             *_rights_columns(on),
         )
-        .join(Member.category)
+        .join_from(Member, Category, Category.id == category_on(on))
         .outerjoin(Category.college)
         .outerjoin(MembershipClass, MembershipClass.id == class_on(on))
         .where(on_the_roll(on))

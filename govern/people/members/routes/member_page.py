@@ -8,6 +8,7 @@ from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
+from govern.kernel.errors import InputError
 from govern.people.accounts.actions.consent import AWAITED
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.mailboxes import has_used_address
@@ -17,6 +18,7 @@ from govern.people.accounts.rules.appointments import MEMBER_ROLES
 from govern.people.accounts.rules.deputies import may_name_deputy
 from govern.people.members import signals
 from govern.people.members.actions.people_details import change_address
+from govern.people.members.actions.recategorising import change_category
 from govern.people.members.actions.register import add_member, change_member
 from govern.people.members.forms.billing import BillingFields
 from govern.people.members.forms.membership import STATUS_NAMES
@@ -169,10 +171,13 @@ def new() -> Response:
 def edit(member: Card) -> Response:
     # Not ``obj=``: the member's relationship ``category`` would go before the code that the form needs.
     stored = MemberForm(formdata=None, obj=member.member).data | BillingFields(obj=member.member).data
-    form = editing(EditMemberForm, data=stored | {"category": member.category.code, "with_people": True})
+    history = membership.list_category_assignments(member.member.id)
+    # A change that lies ahead is shown, so that saving another field keeps it.
+    last_category = history[-1].category if history else member.category
+    form = editing(EditMemberForm, data=stored | {"category": last_category.code, "with_people": True})
+    asks_day = _bills_by_periods()
     form.offer(list_categories(), member.member.country)
     old_email = member.member.email
-    old_category_id = member.member.category_id
     sharing = list_people_sharing(member.member, old_email)
     correctable = [person for person in sharing if isinstance(person, Contact) or not has_used_address(person)]
 
@@ -182,8 +187,13 @@ def edit(member: Card) -> Response:
         return list_people_sharing(member.member, old_email)
 
     def act() -> None:
+        change_member(actor(), member.member, **form.values(), **form.billing_values())
         category = get_category(text_value(form.category))
-        change_member(actor(), member.member, category_id=category.id, **form.values(), **form.billing_values())
+        day = form.category_from.data if asks_day else None
+        if category != last_category and asks_day and day is None:
+            raise InputError(_("Enter the date from which the new category applies."))
+        if category != last_category or (day and history):
+            change_category(actor(), member.member, category, on=day)
         if form.with_people.data and member.member.email:
             for person in correctable:
                 change_address(actor(), person, member.member.email)
@@ -194,11 +204,26 @@ def edit(member: Card) -> Response:
     if submitted(form, act, _("Saved.")):
         if names := ", ".join(person.name for person in unchanged()):
             flash_message(_("Emails for %(names)s still go to %(email)s.", names=names, email=old_email), kind="warn")
-        if member.member.category_id != old_category_id:
+        if asks_day and form.category_from.data:
+            signals.dues_reader.get().warn_of_new_category(member.member.id, form.category_from.data)
+        elif member.member.category_id != last_category.id and not asks_day:
             _warn_of_invoices(member.member)
             _ask_for_new_count(member.member)
         return to_member(member.member.id)
-    return page("members/edit.html", form=form, card=member, sharing=[person.name for person in correctable])
+    return page(
+        "members/edit.html",
+        form=form,
+        card=member,
+        sharing=[person.name for person in correctable],
+        asks_day=asks_day,
+        categories=history[1:],
+    )
+
+
+def _bills_by_periods() -> bool:
+    """Tell whether the dues of this year or the next go by the month, quarter or half-year."""
+    this_year = today_here().year
+    return any(signals.dues_reader.get().is_by_periods(year) for year in (this_year, this_year + 1))
 
 
 def _ask_for_new_count(member: Member) -> None:

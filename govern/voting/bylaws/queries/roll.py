@@ -39,7 +39,7 @@ def draw_up_roll(body: Body, counting: str, terms: Terms, day: date, at: datetim
 def members_on(day: date, *, by_weight: bool) -> list[RollLine]:
     """Return the members by code, each with its standing and its number of votes on ``day``."""
     standing = list_standing(day)
-    votes_by_dues = weights(day.year) if by_weight else {}
+    votes_by_dues = weights(day.year, on=day) if by_weight else {}
     lines = []
     for member in list_roll(day):
         votes = 1
