@@ -12,7 +12,7 @@ from govern.overview.queries.holdings import list_holdings
 from govern.overview.queries.mistakes import list_signs_of_life
 from govern.people.members.actions.mergers import merge_member
 from govern.people.members.actions.mistakes import mark_mistaken
-from govern.people.members.actions.status import move_member
+from govern.people.members.actions.status import move_member, withdraw_resignation
 from govern.people.members.models import Member
 from govern.people.members.rules.status import MemberStatus, check_real
 from govern.services.audit.actions import record
@@ -46,7 +46,11 @@ def record_leaving(  # noqa: PLR0913 - the facts of a departure
     document: str,
     notice_on: date | None,
 ) -> None:
-    """Record that the member leaves, or merges ``into`` another. ``on`` is its first day outside the cluster."""
+    """Record that the member leaves, or merges ``into`` another. ``on`` is its first day outside the cluster.
+
+    It replaces a resignation or a merger that was recorded for another day.
+    """
+    withdraw_resignation(actor, member)
     # Read before the change, so that the log can name every seat, task and vote that the departure ends.
     holdings = list_holdings(member.id, today_here())
     if into is not None:

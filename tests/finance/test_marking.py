@@ -220,12 +220,15 @@ def test_select_all_needs_no_script_and_skips_who_has_nothing_due_this_month(hot
     assert shown_values(office.get(link)).getlist("invoice") == selected
 
 
-def test_select_all_takes_a_yearly_bill_long_before_it_is_due_and_a_tick_pays_it_when_deferred(app, go_to):
-    go_to(date(2026, 1, 20))
+def test_select_all_takes_a_yearly_bill_in_the_month_it_is_due_and_a_tick_pays_it_when_deferred(app, go_to):
+    go_to(date(2026, 1, 31))
     aurora, borealis = two_hotels()
     bill()
     aurora.pays(300_00)
     borealis.is_granted(ReliefKind.WAIVER, date(2026, 6, 30), amount_minor=1000_00)
+    office = secretariat()
+    assert shown_values(office.get(f"{LIST}&select=all")).getlist("invoice") == []
+    go_to(date(2026, 2, 1))
     office = secretariat()
     press(office, office.get(f"{LIST}&select=all"))
     assert paid() == [(1, 700), (2, 1000)]

@@ -100,7 +100,7 @@ class Assessment(Model):
     relieved_minor: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
     computation: Mapped[str]
     assessed_at: Mapped[datetime] = mapped_column(Instant)
-    # The day from which a new member was charged before the register had one. Paying late does not move it.
+    # The day from which releases up to 0.6.0 charged a new member. Their register has the day on which it paid.
     joined_on: Mapped[date | None]
     # Of dues by the month, quarter or half-year: canonical JSON, a list of [period, minor units].
     prices: Mapped[str | None]

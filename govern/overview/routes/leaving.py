@@ -1,21 +1,26 @@
 """A member leaves the cluster: what it holds, what becomes of each, and the one act that records it."""
 
 from collections.abc import Iterable
+from datetime import date
 from typing import Any, NamedTuple
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
+from sqlalchemy import select
 from werkzeug.wrappers import Response
 
+from govern.extensions import db
 from govern.finance.dues.queries.accounts import last_voting_day, standing_of
 from govern.holdings import Holding
 from govern.overview import actions
-from govern.overview.forms import LeavingForm
+from govern.overview.forms import MERGED, LeavingForm
 from govern.overview.queries.holdings import list_holdings
 from govern.overview.routes.blueprint import bp
 from govern.overview.signals import confidential_holdings
 from govern.people.members.forms.membership import STATUS_NAMES
+from govern.people.members.models import Member, Succession
+from govern.people.members.queries.membership import has_resigned, list_changes
 from govern.people.members.queries.register import Card, get_card, get_member, list_roll
 from govern.people.members.rules.access import may_manage_members
 from govern.people.members.rules.status import MemberStatus
@@ -103,8 +108,9 @@ GROUPS = {
 def leaving(member: Card) -> Response:
     """Show what the member holds, and record how it leaves. A link can preselect that, as in ``?how=merged``."""
     how = request.args.get("how", MemberStatus.RESIGNED.value)
-    form = prefilled(LeavingForm, how=how, on=today_here())
     member_id = member.member.id
+    recorded = _read_recorded(member.member)
+    form = prefilled(LeavingForm, **{"how": how, "on": today_here()} | recorded)
     _offer_successors(form, member_id)
 
     def record() -> None:
@@ -114,10 +120,24 @@ def leaving(member: Card) -> Response:
         flash_message(_("Saved. The changes will take effect on the date you entered."))
         return redirect(url_for("members.history", member_id=member_id), code=303)
     # A refusal rolls the transaction back, so the card is read again.
-    return _leaving_page(get_card(member_id), form)
+    return _leaving_page(get_card(member_id), form, recorded.get("on"))
 
 
-def _leaving_page(card: Card, form: LeavingForm) -> Response:
+def _read_recorded(member: Member) -> dict[str, Any]:
+    """Return the form's values for the resignation or merger that is recorded already; none without one."""
+    changes = list_changes(member.id)
+    if not has_resigned(member, changes):
+        return {}
+    if merger := db.session.scalar(select(Succession).filter_by(from_id=member.id)):
+        about = {"reason": merger.reason, "document": merger.document}
+        return {"how": MERGED, "into": str(merger.to_id), "on": merger.on, **about}
+    if not changes:
+        return {"on": member.left_on}
+    last = changes[0]
+    return {"on": last.valid_from, "notice_on": last.notice_on, "reason": last.reason, "document": last.document}
+
+
+def _leaving_page(card: Card, form: LeavingForm, recorded_on: date | None) -> Response:
     today = today_here()
     holdings = list_holdings(card.member.id, today)
     for of_package in confidential_holdings.send(actor(), card.member.id):
@@ -128,6 +148,7 @@ def _leaving_page(card: Card, form: LeavingForm) -> Response:
         "overview/leaving.html",
         form=form,
         card=card,
+        recorded_on=recorded_on,
         status_names=STATUS_NAMES,
         groups=[(group, _rows_of(holdings[kind])) for kind, group in GROUPS.items() if kind in holdings],
         standing=standing,

@@ -250,7 +250,7 @@ class CategoryAssignment(Model):
 
 @certified()
 class StatusChange(Model):
-    """One change of a member's status. It is never edited; the newest that has begun applies."""
+    """One change of a member's status. The newest that has begun applies. A corrected resignation is replaced."""
 
     __tablename__ = "status_change"
     __table_args__ = (Index("ix_status_change_member", "member_id", "valid_from"),)

@@ -1,18 +1,20 @@
 """To-do items about the register: applications, licences and guest memberships that end, and the composition."""
 
 from collections.abc import Iterator
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 from sqlalchemy import Row, Select, and_, bindparam, exists, or_, select, tuple_
 from sqlalchemy.orm import aliased
 
 from govern.database.statements import build_once, fetch_rows
-from govern.kernel.actor import Actor, Capacity
+from govern.extensions import db
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.pending import PendingItem, PendingKind
+from govern.pending import PendingItem, PendingKind, RareItems
+from govern.people.accounts.models import Appointment
 from govern.people.members.models import (
     Application,
     ClassAssignment,
@@ -20,10 +22,11 @@ from govern.people.members.models import (
     CompositionMinimum,
     Licence,
     Member,
+    StatusChange,
 )
 from govern.people.members.queries.applications import NEEDS_ANSWER
 from govern.people.members.queries.licences import LOOKS_AHEAD, STAFF_LOOKS_AHEAD, ends_by
-from govern.people.members.rules.status import ON_THE_ROLL
+from govern.people.members.rules.status import ON_THE_ROLL, MemberStatus
 
 COMPOSITION = PendingKind(
     name="composition",
@@ -54,6 +57,17 @@ GUEST_ENDS = PendingKind(
         "%(num)s guest membership is ending", "%(num)s guest memberships are ending", num
     ),
 )
+NEW_MEMBER = PendingKind(
+    name="new_member",
+    menu_entry="members",
+    icon="users",
+    action=_("View"),
+    headline_for_many=lambda num: ngettext(
+        "%(num)s new member has no representative", "%(num)s new members have no representative", num
+    ),
+)
+NEW_FOR = timedelta(days=60)
+"""A member may choose to have no representative, so Home does not ask for ever."""
 LICENCE_ENDS = PendingKind(
     name="licence",
     menu_entry="members",
@@ -174,3 +188,23 @@ def _select_ending_licences(until: date) -> Select[*tuple[Any, ...]]:
 @build_once
 def _select_own_ending_licences(until: date) -> Select[*tuple[Any, ...]]:
     return _select_ending_licences(until).where(Licence.member_id == bindparam("member_id"))
+
+
+_IS_UNREPRESENTED = and_(
+    StatusChange.member_id == Member.id,
+    StatusChange.before == MemberStatus.ADMITTED,
+    StatusChange.status == MemberStatus.ACTIVE,
+    Member.status == MemberStatus.ACTIVE,
+    ~exists().where(Appointment.member_id == Member.id, Appointment.role == Role.DELEGATE),
+)
+
+
+def _list_unrepresented(_actor: Actor, today: date) -> Iterator[PendingItem]:
+    """Yield the members that have just become active, and for which nobody was ever invited to vote."""
+    new = select(Member.id, Member.name).where(_IS_UNREPRESENTED, StatusChange.valid_from >= today - NEW_FOR)
+    for member in db.session.execute(new.distinct().order_by(Member.id)):
+        headline = _("%(member)s is now an active member, but has no representative", member=member.name)
+        yield PendingItem(NEW_MEMBER, headline, link_to("members.show", member_id=member.id))
+
+
+UNREPRESENTED_MEMBERS = RareItems(lambda actor: actor.is_staff, exists().where(_IS_UNREPRESENTED), _list_unrepresented)

@@ -3,7 +3,7 @@
 from flask import Flask
 from sqlalchemy import exists
 
-from govern.pending import pending_items
+from govern.pending import pending_items, rare_items
 from govern.people.accounts.signals import belongings, succeeded
 from govern.people.members.actions.contacts import forget_contacts
 from govern.people.members.actions.importing import JOB, apply_in_worker
@@ -14,7 +14,7 @@ from govern.people.members.actions.representatives import follow_succession
 from govern.people.members.actions.staff_votes import tell_of_staff_votes
 from govern.people.members.actions.status import apply_due_changes
 from govern.people.members.models import College
-from govern.people.members.pending import list_pending_items
+from govern.people.members.pending import UNREPRESENTED_MEMBERS, list_pending_items
 from govern.people.members.routes.blueprint import bp
 from govern.services.cluster.rules.settings import Extra
 from govern.services.cluster.signals import extra_data
@@ -36,5 +36,6 @@ def register(app: Flask) -> None:
     )
     extra_data.fill(app, {Extra.COLLEGES: exists(College.id)})
     pending_items.connect(app, list_pending_items)
+    rare_items.fill(app, {"unrepresented_members": UNREPRESENTED_MEMBERS})
     belongings.connect(app, list_addresses)
     succeeded.connect(app, follow_succession)

@@ -55,7 +55,7 @@ LASTING_KEYS = frozenset(
     {"member", "category", "college", "membership_class", "licence", "user", "appointment", "body", "seat"}
     | {"department", "motion", "vote", "rule_profile", "meeting", "promise", "bank_account", "instrument"}
     | {"standard_edition", "agenda_item", "paper", "minutes_document", "item_decision"}
-    | {"standard_answer", "standard_letter", "evidence"}
+    | {"standard_answer", "standard_letter", "evidence", "status_change"}
 )
 """Tables whose ids outlive a deletion in links, in the log, in imports or in the keys of emails."""
 

@@ -27,6 +27,8 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import InputError
+from govern.people.members.actions.register import change_member
+from govern.people.members.queries.register import get_member
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, today_here
 
@@ -47,9 +49,9 @@ def open_year(actor: Actor, year: int) -> list[Assessment]:
     if calculation.faults:
         raise InputError(calculation.faults)
     assessments = [_add_assessment(actor, tariff, dues, year) for dues in calculation.dues.values()]
-    for assessment in assessments:
-        if assessment.member_id in billable.undated:
-            assessment.joined_on = today_here()
+    for member_id in sorted(billable.undated - assessed_ids):
+        # It is charged from today, so that is the day on which it joins. Paying makes it active.
+        change_member(actor, get_member(member_id), joined_on=today_here())
     if assessments:
         total_minor = sum(assessment.amount_minor for assessment in assessments)
         after = {"assessments": len(assessments), "total_minor": total_minor}

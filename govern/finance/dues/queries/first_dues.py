@@ -21,9 +21,17 @@ def sum_first_dues(member_id: int, begins_on: date, on: date) -> int:
     the month does not wait until December.
     """
     facts = load_facts([member_id])[member_id]
-    parts = [part for one in facts.family(on) for part in claims_on(one, on) if part.issued_on <= begins_on]
+    claims = {part: minor for one in facts.family(on) for part, minor in claims_on(one, on).items()}
+    parts = [part for part in claims if part.issued_on <= begins_on]
     first_due: dict[int, date] = {}
     for part in parts:  # those of an invoice come oldest first
         first_due.setdefault(part.invoice_id, part.due_on)
     awaited = {part.id for part in parts if part.due_on <= max(begins_on, first_due[part.invoice_id])}
-    return sum(item.asked_minor for item in reckon(facts, on).items if item.instalment_id in awaited)
+    items = reckon(facts, on).items
+    asked_minor = sum(item.asked_minor for item in items if item.instalment_id in awaited)
+
+    # The second month may fall due before the joining fee, and take the money that was sent for that.
+    later_minor = sum(minor for part, minor in claims.items() if part.id not in awaited)
+    paid_ahead_minor = later_minor - sum(item.open_minor for item in items if item.instalment_id not in awaited)
+    unnamed_minor = sum(span.minor for span in facts.money if not span.named and span.first <= on < span.until)
+    return max(0, asked_minor - max(0, min(paid_ahead_minor, unnamed_minor)))

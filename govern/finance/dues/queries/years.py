@@ -242,22 +242,24 @@ def _list_newcomers(document: engine.Tariff, members: Sequence[engine.Payer], ye
 
 
 def list_no_longer_billed(year: int) -> Sequence[Any]:
-    """Return who gets no invoice for ``year`` although it had dues the year before, or merged only during the year.
+    """Return who gets no invoice for ``year`` although it had dues the year before, and who merged during the year.
 
-    Each row has id, name and left_on; merged_on and successor are None unless it merged.
+    Each row has id, name and left_on; merged_on and successor are None unless it merged. One that merged after the
+    year's first day ``is_billed`` all the same, and its successor pays.
     """
     successor = aliased(Member)
     assessed = select(Assessment.member_id).where(Assessment.year == year)
     had_dues = select(Assessment.member_id).where(Assessment.year == year - 1, Assessment.amount_minor > 0)
     merged_in_year = Succession.on.between(date(year, 1, 1), date(year, 12, 31))
-    belonging = select(Member.id).where(belongs_in(year)).correlate(None)
+    is_billed = Member.id.in_(select(Member.id).where(belongs_in(year)).correlate(None))
     statement = (
         select(
             Member.id, Member.name, Member.left_on, Succession.on.label("merged_on"), successor.name.label("successor")
         )
+        .add_columns(is_billed.label("is_billed"))
         .outerjoin_from(Member, Succession, Succession.from_id == Member.id)
         .outerjoin(successor, successor.id == Succession.to_id)
-        .where(Member.id.not_in(belonging), Member.id.not_in(assessed), or_(Member.id.in_(had_dues), merged_in_year))
+        .where(Member.id.not_in(assessed), or_(Member.id.in_(had_dues) & ~is_billed, merged_in_year))
         .order_by(Member.code)
     )
     return db.session.execute(statement).all()

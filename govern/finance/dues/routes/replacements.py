@@ -13,12 +13,13 @@ from govern.finance.dues.queries.asking import payer_of
 from govern.finance.dues.queries.differences import list_differences
 from govern.finance.dues.queries.discounts import find_earned_offer
 from govern.finance.dues.queries.replacements import Basis, Replacements, check_correctable, plan_replacements, sum_open
-from govern.finance.dues.queries.tariffs import engine_of, tariff_of_year
+from govern.finance.dues.queries.tariffs import engine_of, is_by_periods, tariff_of_year
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.routes.sending import remind_of_accountant, say_sent
 from govern.finance.dues.routes.years import possible_year
 from govern.finance.dues.rules.access import may_manage_dues
 from govern.finance.dues.rules.billing import AMOUNTS_CHANGED, time_to_pay
+from govern.finance.dues.rules.periods import earliest_due_day
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import get_invoice, is_cancelled
 from govern.finance.invoices.queries.papers import party_of
@@ -134,5 +135,5 @@ def differences(year: int) -> Response:
         total=len(found),
         ticked=ticked,
         shares_total=shares_total,
-        increase_due_on=time_to_pay(today_here()),
+        increase_due_on=earliest_due_day(today_here()) if is_by_periods(year) else time_to_pay(today_here()),
     )

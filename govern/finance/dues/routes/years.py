@@ -20,7 +20,7 @@ from govern.finance.dues.queries.differences import list_differences
 from govern.finance.dues.queries.small_amount import find_small_amount
 from govern.finance.dues.queries.tariff_corrections import list_corrected_years
 from govern.finance.dues.queries.tariff_wording import words_of
-from govern.finance.dues.queries.tariffs import find_tariff, list_tariffs
+from govern.finance.dues.queries.tariffs import engine_of, find_tariff, list_tariffs
 from govern.finance.dues.queries.unbilled import first_unbilled, may_be_billed_earlier
 from govern.finance.dues.queries.unsent import list_unreached
 from govern.finance.dues.queries.years import FiscalYear, get_year, list_no_longer_billed
@@ -99,6 +99,7 @@ def _year_page(fiscal_year: FiscalYear, form: FlaskForm) -> Response:
     return page(
         "dues/year.html",
         drafts=drafts,
+        by_periods=fiscal_year.tariff is not None and not engine_of(fiscal_year.tariff).is_yearly,
         small_minor=small_minor,
         asks_earlier=not (is_answered or has_bills) and may_be_billed_earlier(fiscal_year.year),
         numbering_year=today_here().year if awaits_numbering(today_here().year) else None,

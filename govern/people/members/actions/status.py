@@ -1,7 +1,8 @@
-"""Change the status of a member from a given day on. Every change is kept; none is overwritten."""
+"""Change the status of a member from a given day on. Only a resignation can be withdrawn; the log keeps it."""
 
 from collections.abc import Sequence
 from datetime import date, timedelta
+from itertools import pairwise
 from typing import Any
 
 from sqlalchemy import select
@@ -18,7 +19,13 @@ from govern.people.accounts.signals import register_changed
 from govern.people.members import signals
 from govern.people.members.actions.composition import review_composition
 from govern.people.members.models import Licence, Member, Site, StatusChange, Succession
-from govern.people.members.queries.membership import get_by_laws, list_changes, list_due_changes, list_statuses
+from govern.people.members.queries.membership import (
+    get_by_laws,
+    has_resigned,
+    list_changes,
+    list_due_changes,
+    list_statuses,
+)
 from govern.people.members.rules.periods import check_period
 from govern.people.members.rules.status import (
     GONE,
@@ -34,6 +41,8 @@ from govern.people.members.rules.status import (
 )
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, today_here
+from govern.services.deletions.actions import retire_keys
+from govern.services.deletions.queries import table_named
 
 
 def move_member(  # noqa: PLR0913 - the facts of a change of status
@@ -56,6 +65,7 @@ def move_member(  # noqa: PLR0913 - the facts of a change of status
     resignation keeps no notice, or when an exclusion or its end names no decision.
     """
     check_reason(reason)
+    _remove_cancelled_resignations(actor, member, after=on)
     check_order(on, [change.valid_from for change in list_changes(member.id)])
     old_status = list_statuses([member.id], on)[member.id]
     check_move(old_status, to)
@@ -105,6 +115,37 @@ def move_member(  # noqa: PLR0913 - the facts of a change of status
         signals.sanctioned.send(change)
 
 
+def withdraw_resignation(actor: Actor, member: Member) -> None:
+    """Take back the resignation or merger that is the member's last change, so that the right one can be recorded."""
+    changes = list_changes(member.id)
+    if not has_resigned(member, changes):
+        return
+    left_on = member.left_on or today_here()
+    _take_back_merger(actor, member, left_on)
+    # A member that was imported as a former one has only the day in its own row.
+    before = changes[0].before if changes else MemberStatus.ACTIVE
+    _remove_changes(actor, member, changes[:1], left_on)
+    _set_status(member, before if member.status in GONE else member.status, today_here())
+    db.session.flush()
+    signals.departure_changed.send(actor, member.id, left_on)
+
+
+def _remove_cancelled_resignations(actor: Actor, member: Member, *, after: date) -> None:
+    """Remove each later resignation that was undone on its own day. Its undoing would end an earlier change too."""
+    later = [change for change in reversed(list_changes(member.id)) if change.valid_from > after]
+    for resignation, undoing in pairwise(later):
+        if resignation.status is MemberStatus.RESIGNED and undoing.valid_from == resignation.valid_from:
+            _remove_changes(actor, member, [resignation, undoing], resignation.valid_from)
+
+
+def _remove_changes(actor: Actor, member: Member, changes: Sequence[StatusChange], day: date) -> None:
+    for change in changes:
+        retire_keys(table_named(StatusChange.__tablename__), StatusChange.id == change.id)
+        db.session.delete(change)
+    db.session.flush()
+    record(actor, "member.resignation_withdrawn", "member", member.id, before={"on": day})
+
+
 def undo_activation(actor: Actor, activation: StatusChange, *, reason: str) -> None:
     """Make a member admitted again from today, because its newest change was a mistake. Frozen rolls stay."""
     member = db.session.get_one(Member, activation.member_id)
@@ -119,8 +160,6 @@ def undo_activation(actor: Actor, activation: StatusChange, *, reason: str) -> N
         recorded_by=actor.user_id,
     )
     db.session.add(change)
-    if member.joined_on == activation.valid_from:
-        member.joined_on = None
     db.session.flush()
     after = {"status": change.status, "on": on, "reason": reason}
     record(actor, "member.admitted", "member", member.id, before={"status": change.before}, after=after)

@@ -108,6 +108,12 @@ def list_lasting_changes(member_id: int) -> Sequence[StatusChange]:
     return lasting[::-1]
 
 
+def has_resigned(member: Member, changes: Sequence[StatusChange]) -> bool:
+    """Return whether a resignation or a merger, past or planned, ends the member's ``list_changes``."""
+    last_status = changes[0].status if changes else member.status
+    return last_status is MemberStatus.RESIGNED
+
+
 def list_due_changes(day: date) -> Sequence[Row[Member, MemberStatus]]:
     """Return (member, status) where a planned change has begun by ``day`` and is not in the member's row yet."""
     status = status_on(day)

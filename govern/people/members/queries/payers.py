@@ -9,15 +9,7 @@ from sqlalchemy.orm import aliased
 
 from govern.extensions import db
 from govern.kernel.errors import NotFoundError
-from govern.people.members.models import (
-    Category,
-    CategoryAssignment,
-    Member,
-    MembershipClass,
-    StatusChange,
-    Succession,
-    UnitReport,
-)
+from govern.people.members.models import Category, CategoryAssignment, Member, MembershipClass, StatusChange, UnitReport
 from govern.people.members.queries.membership import category_on, class_on, recorded_status
 from govern.people.members.rules.status import GONE, ON_THE_ROLL
 
@@ -46,8 +38,9 @@ def belongs_in(year: int) -> ColumnElement[bool]:
     first_day = date(year, 1, 1)
     last_day = date(year, 12, 31)
     still_member = and_(Member.status.in_(ON_THE_ROLL), or_(Member.left_on.is_(None), Member.left_on > first_day))
-    # A member that left during the year owes its dues even if the year is billed later, unless it was taken over.
-    left_since = and_(Member.status.in_(GONE), Member.left_on > first_day, Member.id.not_in(select(Succession.from_id)))
+    # A member that left during the year owes its dues even if the year is billed later. After a merger, its
+    # successor pays them.
+    left_since = and_(Member.status.in_(GONE), Member.left_on > first_day)
     joined_in_time = or_(Member.joined_on.is_(None), Member.joined_on <= last_day)
     # A member that has come back owes nothing for the years that it spent wholly outside.
     began_year_outside = func.coalesce(recorded_status(first_day).in_(GONE), False)

@@ -61,12 +61,14 @@ def history(member: Card) -> Response:
     restrictions: Sequence[Restriction] = []
     if sees_reasons or may_see_standing(reader):
         restrictions = membership.list_restrictions(member_id)
+    changes = membership.list_changes(member_id) if sees_reasons else membership.list_lasting_changes(member_id)
     terms = describe_terms(member_id=member_id)
     terms["role_names"] = ROLE_NAMES
     return page(
         "members/history.html",
         card=member,
-        changes=membership.list_changes(member_id) if sees_reasons else membership.list_lasting_changes(member_id),
+        changes=changes,
+        has_resigned=membership.has_resigned(member.member, changes),
         classes=membership.list_assignments(member_id),
         restrictions=restrictions,
         successions=list_successions(member_id),

@@ -12,7 +12,7 @@ from govern.people.members.actions.status import move_member
 from govern.people.members.forms.membership import STATUS_NAMES, StatusForm
 from govern.people.members.forms.representatives import ROLE_NAMES
 from govern.people.members.models import StatusChange
-from govern.people.members.queries.membership import list_changes
+from govern.people.members.queries.membership import has_resigned, list_changes
 from govern.people.members.queries.register import Card, get_card
 from govern.people.members.routes.blueprint import bp
 from govern.people.members.routes.member_page import to_member
@@ -45,6 +45,7 @@ def _status_page(card: Card, form: StatusForm) -> Response:
         card=card,
         status_names=STATUS_NAMES,
         coming=planned,
+        has_resigned=has_resigned(card.member, list_changes(card.member.id)),
         leaves=card.member.status in ON_THE_ROLL and planned is None,
         acted={appointment.id: appointment.user.email for appointment in former_appointments},
     )

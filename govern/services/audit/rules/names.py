@@ -305,6 +305,7 @@ ACTIONS = {
     "member.admitted": _("Member admitted"),
     "member.applicant": _("Applicant recorded"),
     "member.change_began": _("Planned change to a member took effect"),
+    "member.resignation_withdrawn": _("Recorded leaving date removed"),
     "member.recategorised": _("Member's category changed"),
     "member.changed": _("Member's details changed"),
     "member.class_given": _("Member's class changed"),
