@@ -66,6 +66,7 @@ RELIEF = WHOM | {
     "fixed": "share fixed_part",
     "variable": "share variable_part",
     "free": "flag",
+    "apply": "order",
     "amount": "formula",
     "joining_fee": TERMS["joining_fee"],
     "votes": "formula",

@@ -80,7 +80,7 @@ class Case:
 
     def relieved(self, one: Component) -> Fraction:
         """Return the share of a part of the fee that the relief leaves."""
-        if self.relief is None or self.relief.amount is not None:
+        if self.relief is None or self.relief.amount is not None or self.relief.after_cap:
             return ONE
         if one.part == "fixed":
             return self.relief.fixed

@@ -198,13 +198,17 @@ def _work_out(case: Case) -> _Steps:
     rule = case.rule
     steps = _Steps(case.tariff)
     _add_parts(case, steps, case.components, case.early)
-    _explain_relief(case, steps)
+    relief = case.relief
+    if relief is not None and not relief.after_cap:
+        steps.add(_explain_relief(case, relief))
     if case.early != 1:
         steps.add(_explain_part_year(case))
     if rule.sites is not None:
         _multiply_for_sites(case, steps, rule.sites)
     _apply_limits(case, steps)
     _add_parts(case, steps, rule.after_cap, ONE, after=True)
+    if relief is not None and relief.after_cap:
+        steps.add(_explain_relief(case, relief), case.tariff.minor.apply(steps.total * relief.fixed) - steps.total)
     if case.tariff.indexation.fee and case.worker.rise != 1:
         _apply_index(case, steps)
     if case.share != 1 and not case.proration.before_cap:
@@ -268,11 +272,8 @@ def _reduced(case: Case, worked: Worked, share: Fraction) -> tuple[str, Fraction
     return _("%(step)s, of which %(share)s = %(amount)s", **values), amount
 
 
-def _explain_relief(case: Case, steps: _Steps) -> None:
-    """Add the sentence that says which relief holds. It adds no amount: the parts are reduced already."""
-    relief = case.relief
-    if relief is None:
-        return
+def _explain_relief(case: Case, relief: Relief) -> str:
+    """Return the sentence that says which relief holds."""
     if relief.amount is not None:
         what: str = _("%(amount)s instead", amount=money(case.worker.price(relief.amount), case.tariff))
     else:
@@ -280,9 +281,8 @@ def _explain_relief(case: Case, steps: _Steps) -> None:
     if relief.annual_fees:
         nth = str(case.worker.facts.calculated("nth"))
         values = {"relief": relief.name, "nth": nth, "all": relief.annual_fees, "what": what}
-        steps.add(_("%(relief)s, annual fee %(nth)s of %(all)s: %(what)s", **values))
-    else:
-        steps.add(labelled(relief.name, what))
+        return _("%(relief)s, annual fee %(nth)s of %(all)s: %(what)s", **values)
+    return labelled(relief.name, what)
 
 
 def share_words(relief: Relief) -> str:
@@ -328,7 +328,7 @@ def _apply_limits(case: Case, steps: _Steps) -> None:
     if case.rule.floor is not None:
         floor = case.worker.price(case.rule.floor, indexed=are_indexed)
         # A relief may go below the floor, which would otherwise undo it.
-        if steps.total < floor and case.relief is None:
+        if steps.total < floor and (case.relief is None or case.relief.after_cap):
             steps.add(_("At least %(amount)s", amount=money(floor, tariff)), floor - steps.total)
     if case.rule.cap is not None:
         cap = case.worker.price(case.rule.cap, indexed=are_indexed)

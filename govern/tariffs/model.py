@@ -204,7 +204,10 @@ class Indexation:
 
 @dataclass(frozen=True, slots=True)
 class Relief:
-    """A lower fee for a time: shares of the parts, or an amount instead of them; for so many annual fees or months."""
+    """A lower fee for a time: shares of the parts, or an amount instead of them; for so many annual fees or months.
+
+    ``after_cap``: its one share is of the whole fee, between floor and cap, and not of each part.
+    """
 
     name: str
     match: Match
@@ -216,6 +219,7 @@ class Relief:
     amount: Formula | None = None
     joining: Joining | None = None
     votes: Formula | None = None
+    after_cap: bool = False
 
     @property
     def is_free(self) -> bool:

@@ -1,9 +1,15 @@
 """A fee scale goes into the editor's table as its statutes give it, and bills what they say."""
 
+from dataclasses import replace
+from datetime import date
+
 import pytest
+from flask import current_app
+from flask_babel import force_locale
 from sqlalchemy import select, update
 
 from govern.extensions import db
+from govern.finance.dues.forms.prices import Price, price_text, read_price
 from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries.tariffs import read_document
 from govern.kernel.actor import SYSTEM
@@ -12,6 +18,7 @@ from govern.people.members.models import Category
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import get_cluster
 from govern.tariffs import Payer, compute_fee, joining_fee
+from govern.tariffs._periods import due_day_in
 from tests.support import factories
 from tests.support.bills import APRIL, fill, scale
 from tests.support.dues import on_day
@@ -215,3 +222,110 @@ def test_yearly_dues_can_be_paid_in_instalments_and_shared_in_the_first_year(cle
     assert send(clerk, page, **typed).status_code == 303
     assert [part.due.month for part in saved().instalments] == [6, 10]
     assert saved().proration.by == "month"
+
+
+@pytest.mark.parametrize(("count", "minor"), [("exact", 2125_00), ("started", 2250_00), ("completed", 2000_00)])
+def test_a_price_for_each_million_asks_how_a_part_of_one_counts(clerk, count, minor):
+    typed = {"rules-1-each": "250 for each million of turnover", "rules-1-counts": "turnover"}
+    asked = send(clerk, clerk.get(NEW), **typed)
+    assert wrong_fields(asked) == ["rules-1-each_count"]
+    address = send(clerk, asked, **{"rules-1-each_count": count}).location
+    again = clerk.get(f"{address}/edit")
+    assert shown(again)["rules-1-each"] == "250 per 1,000,000"
+    assert send(clerk, again).status_code == 303
+    assert [fee(turnover="8000000"), fee(turnover="8500000")] == [2000_00, minor]
+    assert send(clerk, clerk.get(f"{address}/edit"), **{"rules-1-each": "2"}).status_code == 303
+    assert fee(turnover="1000.5") == 2001_00
+
+
+@pytest.mark.parametrize(
+    ("language", "typed", "price"),
+    [
+        ("en", "MXN 0.40 per 1,000", ("0.40", "1000")),
+        ("en", "5 for every 10 beds", ("5", "10")),
+        ("en", "0.25 \N{PER MILLE SIGN}", ("0.025%", "")),
+        ("pt_PT", "1,50 por cada mil euros", ("1.50", "1000")),
+        ("pt_PT", "250 por 1 000 000", ("250", "1000000")),
+        ("es", "250 por cada millón", ("250", "1000000")),
+        ("es", "3 por 1.000", ("3", "1000")),
+        ("tr", "her 2 milyon için 1.250", ("1250", "2000000")),
+    ],
+)
+def test_a_price_is_read_in_each_language_and_back_as_it_is_shown(small_cluster, language, typed, price):
+    with current_app.test_request_context(), force_locale(language):
+        assert read_price(typed, Price()) == price
+        assert read_price(price_text(Price(*price)), Price()) == price
+
+
+@pytest.mark.parametrize("typed", ["250 per million above 2 million", "2 per cent", "3 per m", "5 per 0", "per 100"])
+def test_a_price_that_says_more_or_less_is_refused(clerk, typed):
+    refused = send(clerk, clerk.get(NEW), **{"rules-1-each": typed, "rules-1-counts": "turnover"})
+    assert wrong_fields(refused) == ["rules-1-each"]
+
+
+def test_bands_can_have_a_price_for_each_thousand(clerk):
+    page = send(clerk, with_bands(clerk), do=f"more {BANDS}")
+    typed = {"mode": "sliced", "steps-1-limit": "10,000", "steps-1-rate": "5 per 1,000", "steps-2-rate": "2"}
+    refused = send(clerk, page, **{f"{BANDS}-{name}": text for name, text in typed.items()})
+    assert wrong_fields(refused) == [f"{BANDS}-steps-2-rate"]
+    asked = send(clerk, refused, **{f"{BANDS}-steps-2-rate": "2 per thousand"})
+    address = send(clerk, asked, **{f"{BANDS}-count": "started"}).location
+    assert send(clerk, clerk.get(f"{address}/edit")).status_code == 303
+    assert fee(refeicoes_dia="12001") == 56_00
+
+
+BETWEEN_LIMITS = {"rules-1-each": "10", "rules-1-counts": "beds", "rules-1-floor": "400", "rules-1-cap": "1000"}
+
+
+def joiners_fees(year, joined_on=date(2027, 1, 1)):
+    """What a new member pays below the minimum, between the limits, and above the maximum."""
+    joiners = [replace(payer(beds=beds), joined_on=joined_on) for beds in ("2", "60", "500")]
+    return [compute_fee(saved(), joiner, year).amount_minor // 100 for joiner in joiners]
+
+
+@pytest.mark.parametrize(
+    ("typed", "fees"),
+    [({"share": "50 %"}, [200, 300, 500]), ({"share": "0"}, [0, 0, 0]), ({"amount": "150"}, [150, 150, 150])],
+)
+def test_new_members_pay_less_in_their_first_year(clerk, typed, fees):
+    page = send(clerk, clerk.get(NEW), do="add reliefs", **BETWEEN_LIMITS)
+    assert wrong_fields(send(clerk, page)) == ["reliefs-1-share"]
+    address = send(clerk, page, **{f"reliefs-1-{name}": text for name, text in typed.items()}).location
+    assert send(clerk, clerk.get(f"{address}/edit")).status_code == 303
+    assert (joiners_fees(2027), joiners_fees(2028)) == (fees, [400, 600, 1000])
+
+
+def test_a_second_concession_is_for_the_second_year(clerk):
+    page = send(clerk, clerk.get(NEW), do="add reliefs", **BETWEEN_LIMITS)
+    page = send(clerk, page, do="add reliefs", **{"reliefs-1-share": "1/2"})
+    assert send(clerk, page, **{"reliefs-2-share": "75%"}).status_code == 303
+    assert [joiners_fees(year)[2] for year in (2027, 2028, 2029)] == [500, 750, 1000]
+
+
+def test_half_a_year_costs_half_of_the_minimum_and_of_the_maximum(clerk):
+    assert send(clerk, clerk.get(NEW), **BETWEEN_LIMITS, **{"proration-by": "month"}).status_code == 303
+    assert joiners_fees(2027, date(2027, 7, 1)) == [200, 300, 500]
+
+
+@pytest.mark.parametrize(
+    ("period", "typed", "days"),
+    [
+        ("month", {}, [(1, 28), (2, 28)]),
+        ("month", {"due_day": "31"}, [(1, 31), (2, 28)]),
+        ("quarter", {"due_day": "10"}, [(1, 10), (4, 10)]),
+        ("quarter", {"due_day": "30", "due_month": "2"}, [(2, 28), (5, 30)]),
+        ("half_year", {"due_day": "1", "due_month": "6"}, [(6, 1), (12, 1)]),
+    ],
+)
+def test_dues_of_a_period_are_due_on_a_day_of_the_month(clerk, period, typed, days):
+    address = send(clerk, clerk.get(NEW), period=period, **typed, **{"rules-1-fixed": "40"}).location
+    again = clerk.get(f"{address}/edit")
+    assert typed.items() <= dict(shown(again)).items()
+    assert send(clerk, again).status_code == 303
+    due = [due_day_in(saved(), 2027, number) for number in (0, 1)]
+    assert [(day.month, day.day) for day in due] == days
+
+
+def test_a_quarter_has_no_fourth_month(clerk):
+    refused = send(clerk, clerk.get(NEW), period="quarter", due_month="4", **{"rules-1-fixed": "40"})
+    assert wrong_fields(refused) == ["due_month"]

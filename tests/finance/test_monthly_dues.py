@@ -239,7 +239,7 @@ def test_a_relief_for_some_months_is_refused_since_it_would_lower_them_all(clust
 def test_the_editor_takes_a_monthly_fee_as_the_statutes_give_it(cluster):
     read_english()
     clerk = cluster.secretary.client()
-    saved = submit(clerk, "/dues/tariffs/drafts/new", "tariff", period="month", due="10", **{"rules-1-fixed": "40"})
+    saved = submit(clerk, "/dues/tariffs/drafts/new", "tariff", period="month", due_day="10", **{"rules-1-fixed": "40"})
     draft = db.session.scalars(select(TariffDraft)).one()
     assert read_document(draft.document).period == "month"
     assert "mensuales" in text_of_draft(draft)

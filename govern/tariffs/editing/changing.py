@@ -62,6 +62,9 @@ def _propose(row: Node, node: Node, name: str, kind: str, counts: Mapping[str, s
     rows = at(node, name)
     if rows and "end" in row:
         row["end"] = rows[-1].get("end", row["end"])
+    if name == "reliefs":
+        # The first that still lasts counts, so a second one is for the year after.
+        row |= {"annual_fees": str(len(rows) + 1), "apply": "after_cap"}
     if kind == "bands" and "steps" in row:
         # Further bands are added one by one, so that each ends like the one before.
         del row["steps"][1:]

@@ -1,7 +1,7 @@
 """A tariff document in the shape of a form, and back. Pure.
 
 What a key means is declared in `aliases`; here is only where a form differs: names and limits are fields, too, and the
-usual parts of a fee are fields of their rule: ``fixed``, and ``each`` per ``unit``.
+usual parts of a fee are fields of their rule: ``fixed``, and ``each`` per ``unit`` or for a block of them.
 """
 
 import json
@@ -59,6 +59,9 @@ def open_row(value: Mapping[str, Any], kind: str) -> Node:
             fields[name] = _open(value.get(name), inner_kind)
         elif name in value:
             fields[name] = _text(value[name])
+    if "count" in known and fields.get("per"):
+        # The format counts every started block unless it says otherwise. The form has no such default.
+        fields.setdefault("count", "started")
     if kind in OPEN:
         return OPEN[kind](fields)
     return fields
@@ -174,10 +177,16 @@ def _open_rule(row: Node) -> Node:
     usual = {"fixed": "", "each": "", "unit": ""}
     if parts and _filled(parts[0]) <= {"fixed"}:
         usual["fixed"] = parts.pop(0)["fixed"]
-    if parts and {"per_unit"} <= _filled(parts[0]) <= {"per_unit", "amount"}:
+    if parts and {"per_unit"} <= _filled(parts[0]) <= {"per_unit", "amount", *block_keys(parts[0])}:
         part = parts.pop(0)
         usual |= {"each": part.get("amount", ""), "unit": part["per_unit"]}
+        usual |= {f"each_{key}": part[key] for key in block_keys(part)}
     return _open_whom(row) | usual | {"components": parts}
+
+
+def block_keys(part: Node) -> tuple[str, ...]:
+    """Return the keys with which a part prices a whole number of units at once; none if it does not."""
+    return ("per", "count") if str(part.get("per", "")).isdecimal() else ()
 
 
 def _filled(part: Node) -> set[str]:
@@ -200,10 +209,13 @@ def _close_rule(row: Node) -> Node:
     fixed = row.pop("fixed", "")
     price = row.pop("each", "")
     unit = row.pop("unit", "") or "units"
+    block = {key: row.pop(f"each_{key}", "") for key in ("per", "count")}
     # The form has fields for both an exemption and a fee. A rule may have only one of them.
     if row["exempt"].get("as"):
         return row | {"components": [], "after_cap": []}
     parts = {"fixed": {"fixed": fixed}, "each": {"per_unit": unit, "amount": price}}
+    if block["per"]:
+        parts["each"] |= block
     components = [*(parts[name] for name in usual), *row["components"]]
     sites = row["sites"] if row["sites"].get("count") else {}
     return row | {"exempt": {}, "sites": sites, "components": components}

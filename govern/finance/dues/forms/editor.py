@@ -23,6 +23,7 @@ from govern.tariffs.places import load
 from govern.web.forms import EditForm, Required
 
 YEARS = (1900, 2200)
+RELIEVED = ("share", "fixed", "variable", "amount", "votes")
 RULE_FIELD = re.compile(r"^rules-(\d+)")
 
 
@@ -62,6 +63,9 @@ class EditorForm(EditForm):
         for row in self.rows:
             if row.lacks_label:
                 self.unread[row.cells["counts"]] = [_("Enter the unit to count, such as beds or employees.")]
+        for number, relief in enumerate(self.node["reliefs"][:MOST_ROWS], 1):
+            if not any(map(relief.get, RELIEVED)) and not relief["joining_fee"].get("asked"):
+                self.unread[f"reliefs-{number}-share"] = [_("Enter the share of the fee, or the amount to pay.")]
 
     def refuse(self, faults: Sequence[str]) -> None:
         """Put each fault of the tariff at the field whose place it names, and the others above the form."""

@@ -10,22 +10,26 @@ from wtforms import Field, SelectField, SelectMultipleField, StringField
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from govern.finance.dues.forms.numbers import read_formula_field, read_plain_amount
+from govern.finance.dues.forms.prices import Price, price_text, read_price
 from govern.finance.dues.forms.shapes import COMPONENTS, KIND_NAMES, RARE_CHOICES, Rows, Shape, Spot
-from govern.finance.dues.rules.year_days import day_in_words, read_year_day
+from govern.finance.dues.rules.year_days import day_in_words, due_in_period, read_year_day, split_due
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import caseless
 from govern.services.cluster.queries import country_here
 from govern.tariffs import editing
+from govern.tariffs.model import YEAR
 from govern.tariffs.parts import PERCENT
 from govern.tariffs.places import Faults, read_formula
 from govern.tariffs.rounding import plain
-from govern.tariffs.years import IN_A_YEAR
+from govern.tariffs.years import IN_A_YEAR, MONTHS
 from govern.web.amounts import number_for_form
 from govern.web.choices import SelectChoice
 
 MOST_ROWS = 200
 MONTH_DIGITS = 3
+LAST_DAY = 31
+DUE = ("due_day", "due_month")
 FLAT = 5
 """So many fields fit in one line."""
 TEXTS = frozenset({"name", "label", "plural", "source", "reason", "approved_by", "value", "values", "until"})
@@ -45,7 +49,8 @@ class FieldGroup:
 
     @property
     def flat(self) -> bool:
-        return not self.lists and len(self.fields) <= FLAT
+        has_boxes = any(name.endswith("-category") for name in self.fields)
+        return not (self.lists or has_boxes) and len(self.fields) <= FLAT
 
 
 @dataclass(slots=True)
@@ -72,6 +77,7 @@ class Walk:
         """The fields that take only a number."""
         self.elsewhere: set[str] = set()
         """The rows of lists for which the table of fees makes the fields."""
+        self.due = dict(zip(DUE, split_due(str(node.get("due", "")), self.count_months()), strict=True))
 
     def group(self, path: str, title: Any, shape: Shape, name: str = "") -> FieldGroup:
         """Make the fields for the part of the tariff at ``path``, and return them as a group for the editor's template.
@@ -143,6 +149,13 @@ class Walk:
         key = name.rpartition("-")[2]
         if spot.kind == "months":
             self.write_months(typed)
+        elif spot.kind in DUE:
+            self.write_due(spot.kind, typed)
+        elif spot.kind == "price" and name in self.plain:
+            holder["each"], holder["each_per"] = read_price(typed, _price_of(holder))
+        elif name.endswith("proration-by") and typed and not holder.get("by"):
+            # Half a year costs half the fee, also for a member that pays the minimum or the maximum.
+            holder |= {"by": typed, "apply": holder.get("apply") or "after_cap"}
         elif spot.kind == "day":
             holder[key] = self.read_day(typed)
         elif key in TEXTS or not typed:
@@ -151,7 +164,9 @@ class Walk:
             # What nobody touched is a number already.
             return
         elif name in self.plain:
-            holder[key] = read_plain_amount(typed, may_be_percentage=key == "each" or name == "joining_fee-amount")
+            holder[key] = read_plain_amount(typed, may_be_percentage=name == "joining_fee-amount")
+        elif key == "share" and "%" in typed:
+            holder[key] = read_plain_amount(typed, may_be_percentage=True)
         else:
             if key in PERCENT:
                 # The field counts in percent already. Turkish writes the sign first.
@@ -170,10 +185,23 @@ class Walk:
             raise InputError(_("Enter a whole number."))
         self.node["joining_fee"]["annual_fees"] = plain(Fraction(int(typed), IN_A_YEAR)) if typed else ""
 
+    def count_months(self) -> int:
+        """Return how many months the amounts are for."""
+        return MONTHS.get(self.node.get("period") or YEAR, IN_A_YEAR)
+
+    def write_due(self, key: str, typed: str) -> None:
+        """Change the day or the month on which the dues of a period are due. A yearly scale hides both fields."""
+        months = self.count_months()
+        if months == IN_A_YEAR or (months == 1 and key == "due_month"):
+            return
+        most = LAST_DAY if key == "due_day" else months
+        if typed and typed.removeprefix("0") not in map(str, range(1, most + 1)):
+            raise InputError(_('"%(text)s" is not a whole number from %(least)s to %(most)s', text=typed[:40], least=1, most=most))
+        self.due[key] = typed
+        month = 1 if months == 1 else int(self.due["due_month"] or 1)
+        self.node["due"] = due_in_period(int(self.due["due_day"] or 1), month, months)
+
     def read_day(self, typed: str) -> str:
-        if typed.isascii() and typed.isdigit() and self.node.get("period"):
-            # A day without a month is that day of the first month of each period.
-            return f"01-{typed:0>2}"
         day = read_year_day(typed, country_here())
         if day.is_ambiguous:
             doubt = _(
@@ -212,7 +240,11 @@ class Walk:
             return SelectField(spot.label, choices=choices, default=value or "", description=spot.hint)
         if spot.kind == "months":
             value = self.months()
-        if spot.kind == "day" and value:
+        if spot.kind in DUE:
+            value = self.due[spot.kind]
+        if spot.kind == "price":
+            value = price_text(_price_of(self.value(name.rpartition("-")[0])))
+        elif spot.kind == "day" and value:
             value = day_in_words(str(value))
         elif value and name.rpartition("-")[2] not in TEXTS:
             value = number_for_form(str(value))
@@ -240,6 +272,10 @@ class Walk:
             kind = editing.kind_of(row)
             return self.group(path, KIND_NAMES.get(kind, kind), COMPONENTS.get(kind, COMPONENTS["fixed"]))
         return self.group(path, f"{rows.row} {number}", rows.shape)
+
+
+def _price_of(rule: editing.Node) -> Price:
+    return Price(str(rule.get("each", "")), rule.get("each_per", ""))
 
 
 def _joined(path: str, key: str) -> str:

@@ -17,9 +17,11 @@ from govern.finance.dues.forms.plain_bands import (
     count_used,
     has_rates,
     limit_text,
+    rate_of,
     take_bands,
 )
-from govern.finance.dues.forms.shapes import ASKED_MODE, RULE, UNIT
+from govern.finance.dues.forms.prices import price_text
+from govern.finance.dues.forms.shapes import ASKED_MODE, COUNT, RULE, UNIT
 from govern.tariffs import editing, key_of_label
 from govern.tariffs.model import YEAR
 from govern.tariffs.parts import MOST_STEPS
@@ -49,6 +51,8 @@ class FeeRow:
     has_rates: bool = False
     first_empty_band: int = 1
     question: str = ""
+    block_counts: list[str] = field(default_factory=list)
+    """The fields that say how an incomplete block of units counts."""
     lacks_label: bool = False
 
 
@@ -72,11 +76,22 @@ def fee_row(walk: Walk, number: int, labels: Labels) -> FeeRow:
     row = FeeRow(path, others.title, others, bands=bands)
     row.cells = {column: name for column, name in amounts.items() if name in others.fields}
     others.fields = [name for name in dict.fromkeys(others.fields) if name not in amounts.values()]
+    if rule.get("each_per"):
+        _add_block_count(walk, row, path, "each_count")
     if bands:
         _add_bands(walk, row)
     if has_label and f"{path}-unit" not in sent:
         _add_label(walk, row, labels)
     return row
+
+
+def _add_block_count(walk: Walk, row: FeeRow, path: str, key: str) -> None:
+    """Ask what 8.5 million count as at a price for each million. Statutes differ, so nothing is chosen in advance."""
+    walk.add(path, COUNT._replace(key=key))
+    name = f"{path}-{key}"
+    row.block_counts.append(name)
+    if walk.sent is not None and not walk.value(name):
+        walk.unread[name] = [_("Choose how to count an incomplete block of units.")]
 
 
 def _place_of_bands(walk: Walk, path: str) -> str:
@@ -115,6 +130,8 @@ def _add_bands(walk: Walk, row: FeeRow) -> None:
         walk.add(row.bands, ASKED_MODE)
     if walk.sent is not None:
         walk.unread |= take_bands(part, row.bands, walk.sent, walk.node.get("period") or YEAR)
+    if part.get("per"):
+        _add_block_count(walk, row, row.bands, "count")
     add_spare_rows(part["steps"])
     steps = part["steps"]
     row.band_count = len(steps)
@@ -124,7 +141,7 @@ def _add_bands(walk: Walk, row: FeeRow) -> None:
         walk.fields[f"{place}-limit"] = _cell(_l("Up to and including"), limit_text(step))
         walk.fields[f"{place}-amount"] = _cell(_l("Amount"), number_for_form(step.get("amount", "")))
         if row.has_rates:
-            walk.fields[f"{place}-rate"] = _cell(_l("Amount per unit"), number_for_form(step.get("rate", "")))
+            walk.fields[f"{place}-rate"] = _cell(_l("Amount per unit"), price_text(rate_of(step, part)))
     walk.fields[f"{row.bands}-pasted"] = TextAreaField(
         _l("Or paste the table"),
         description=_l(

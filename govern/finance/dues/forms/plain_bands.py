@@ -1,16 +1,18 @@
 """Bands as a table of "up to and including" and "amount", typed or pasted."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from typing import Any
 
 from govern.finance.dues.forms.numbers import read_fraction, read_plain_amount
+from govern.finance.dues.forms.prices import Price, price_text, read_price
 from govern.finance.dues.rules.bands import BandError, End, Limits, check_separators, read_limits, upper_ends
 from govern.finance.dues.rules.pasted_bands import Terms, read_table
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.services.cluster.queries import get_cluster
 from govern.tariffs import editing
+from govern.tariffs.editing.shape import block_keys
 from govern.tariffs.places import Faults, read_formula
 from govern.tariffs.rounding import plain
 from govern.web.amounts import number_for_form
@@ -22,7 +24,7 @@ SPARE_ROWS = 3
 
 def is_plain(part: editing.Node) -> bool:
     """Whether a part of a fee is bands of one count, each with only an upper limit, an amount and a rate."""
-    if "bands" not in part or not _filled(part) <= {"bands", "steps", "mode", editing.OPENED}:
+    if "bands" not in part or not _filled(part) <= {"bands", "steps", "mode", editing.OPENED, *block_keys(part)}:
         return False
     is_one_count = not part["bands"] or part["bands"].isidentifier()
     return is_one_count and all(_filled(step) <= {"end", *CELLS} for step in part["steps"])
@@ -60,33 +62,38 @@ def limit_text(step: editing.Node) -> str:
     return f"< {limit}" if limit and step.get("end") == "below" else limit
 
 
+def rate_of(step: editing.Node, part: editing.Node) -> Price:
+    return Price(step.get("rate", ""), part.get("per", ""))
+
+
 def take_bands(part: editing.Node, path: str, sent: Mapping[str, str], period: str) -> dict[str, list[str]]:
     """Write the typed or pasted bands into ``part``. Or leave it as it is, and return the faults by field."""
     pasted = sent.get(f"{path}-pasted", "")
     if not pasted.strip():
-        return _take_rows(part["steps"], f"{path}-steps", sent) or _check_rates(part, path)
+        return _take_rows(part, f"{path}-steps", sent) or _check_rates(part, path)
     try:
         bands = read_table(pasted, Terms(get_cluster().currency, period, read_fraction))
     except InputError as unread:
         return {f"{path}-pasted": list(unread.faults)}
     part["steps"] = [_step(end, {"amount": plain(amount)}) for end, amount in bands]
-    part["mode"] = ""
+    part |= {"mode": "", "per": "", "count": ""}
     return {}
 
 
-def _take_rows(steps: list[editing.Node], path: str, sent: Mapping[str, str]) -> dict[str, list[str]]:
+def _take_rows(part: editing.Node, path: str, sent: Mapping[str, str]) -> dict[str, list[str]]:
+    steps = part["steps"]
     faults: dict[str, list[str]] = {}
     rows: dict[int, dict[str, Any]] = {}
     changed_amounts = {}
     for number, step in enumerate(steps, 1):
-        shown = {cell: number_for_form(step.get(cell, "")) for cell in CELLS} | {"limit": limit_text(step)}
+        shown = {"limit": limit_text(step), "amount": number_for_form(step.get("amount", "")), "rate": price_text(rate_of(step, part))}
         typed = {cell: sent.get(f"{path}-{number}-{cell}", shown[cell]).strip() for cell in CELLS}
         if not any(typed.values()):
             continue
         rows[number] = {}
         for cell in CELLS:
             try:
-                rows[number][cell] = _read_cell(cell, typed, step)
+                rows[number][cell] = _read_cell(cell, typed, step, part)
             except InputError as unread:
                 faults[f"{path}-{number}-{cell}"] = [_in_row(number, unread)]
         changed_amounts[number] = typed["amount"] if typed["amount"] != shown["amount"] else ""
@@ -95,6 +102,7 @@ def _take_rows(steps: list[editing.Node], path: str, sent: Mapping[str, str]) ->
     numbers = list(rows)
     limits = [row.pop("limit") for row in rows.values()]
     try:
+        block = _find_block([row["rate"] for row in rows.values()])
         check_separators(list(changed_amounts.values()))
         ends = upper_ends(limits)
     except BandError as unfit:
@@ -103,8 +111,18 @@ def _take_rows(steps: list[editing.Node], path: str, sent: Mapping[str, str]) ->
     # Each band stays in its row, because the page may come back with what was typed there.
     steps[:] = [_step(None, {}) for _step_before in steps]
     for number, end in zip(numbers, ends, strict=True):
-        steps[number - 1] = _step(end, rows[number])
+        steps[number - 1] = _step(end, rows[number] | {"rate": rows[number]["rate"].amount})
+    part |= {"per": block, "count": part.get("count", "") if block else ""}
     return {}
+
+
+def _find_block(rates: Sequence[Price]) -> str:
+    """Return the number of units that the rates are for, or "" for one. The format has one for all bands."""
+    block = next((rate.per for rate in rates if rate.amount), "")
+    for index, rate in enumerate(rates):
+        if rate.amount and rate.per != block:
+            raise BandError(index, _("Give the price of every band for the same number of units."), cell="rate")
+    return block
 
 
 def _check_rates(part: editing.Node, path: str) -> dict[str, list[str]]:
@@ -129,19 +147,21 @@ def _check_rates(part: editing.Node, path: str) -> dict[str, list[str]]:
     return {}
 
 
-def _read_cell(cell: str, typed: Mapping[str, str], step: editing.Node) -> Limits | str:
+def _read_cell(cell: str, typed: Mapping[str, str], step: editing.Node, part: editing.Node) -> Limits | Price | str:
     """Return the limits of a typed row, or its amount or rate as documents write it."""
     text = typed[cell]
     if cell == "limit":
         return _read_limit(text, step)
-    if cell == "amount" and not text and not typed["rate"]:
+    if cell == "rate":
+        return read_price(text, rate_of(step, part))
+    if not text and not typed["rate"]:
         raise InputError(_("Enter the amount."))
     stored: str = step.get(cell, "")
     if text == number_for_form(stored):
         return stored
     if not text:
         return ""
-    return read_plain_amount(text, may_be_percentage=cell == "rate")
+    return read_plain_amount(text)
 
 
 def _read_limit(typed: str, step: editing.Node) -> Limits:

@@ -35,9 +35,10 @@ EDGES = (("after", _l("joining after")), ("from", _l("joining on or after")))
 
 
 class Spot(NamedTuple):
-    """One field: its key, its words, and how it is filled in (text, day, choice, categories, months, names).
+    """One field: its key, its words, and how it is filled in (text, day, choice, categories, months, names, price).
 
-    ``months`` shows a number of annual fees in months. ``names`` offers the names of units.
+    ``months`` shows a number of annual fees in months. ``names`` offers the names of units. ``price`` is the amount
+    per unit of a row. ``due_day`` and ``due_month`` show when dues are due in their month, quarter or half-year.
 
     ``quiet``: what it says is read elsewhere on the page, so it alone shows no field.
     """
@@ -107,7 +108,8 @@ COMPONENT_MORE = (
     Spot("prorated", _l("Charge pro rata in the first year"), "choice", YES_NO),
 )
 COUNTS = (
-    ("", _l("Do not round")),
+    ("", _l("Choose")),
+    ("exact", _l("Do not round")),
     ("started", _l("Round up to whole blocks")),
     ("completed", _l("Round down to whole blocks")),
 )
@@ -123,10 +125,8 @@ MODE = Spot(
 )
 ASKED_MODE = MODE._replace(choices=(("", _l("Choose")), ("whole", MODE.choices[0][1]), *MODE.choices[1:]))
 """In the table nothing is chosen in advance, because each way gives another fee."""
-PER = (
-    Spot("per", _l("Charged per")),
-    Spot("count", _l("How to count an incomplete block of units"), "choice", COUNTS),
-)
+COUNT = Spot("count", _l("How to count an incomplete block of units"), "choice", COUNTS)
+PER = (Spot("per", _l("Charged per")), COUNT)
 PERCENT = Spot(
     "of", _l("Of"), "names", hint=_l("Enter a billing unit, or leave this empty to use the fee calculated so far.")
 )
@@ -245,7 +245,7 @@ UNIT = Spot("unit", _l("Unit"), "names", hint=COUNT_HINT, quiet=True)
 RULE = Shape(
     (
         Spot("fixed", _l("Fixed amount")),
-        Spot("each", _l("Amount per unit")),
+        Spot("each", _l("Amount per unit"), "price"),
         Spot("floor", _l("Minimum total")),
         Spot("cap", _l("Maximum total")),
         JOINING_AMOUNT,
@@ -284,17 +284,17 @@ RULE = Shape(
 RELIEF = Shape(
     (
         Spot("name", _l("Name")),
-        Spot("when", _l("Applies only if"), hint=_l("A condition, such as start_up.")),
-        Spot("annual_fees", _l("Number of annual fees covered")),
+        Spot("annual_fees", _l("Number of annual fees covered"), hint=_l("The year of joining is the first.")),
         Spot("share", _l("Share of the fee to pay"), hint=_l("For example, 1/2 or 0.")),
+        Spot("amount", _l("Amount to pay instead of the usual fee")),
+        Spot("category", _l("Applies to these categories"), "categories"),
     ),
     more=(
-        Spot("category", _l("Applies to these categories"), "categories"),
+        Spot("when", _l("Applies only if"), hint=_l("A condition, such as start_up.")),
         Spot("months", _l("Duration in months")),
         Spot("until", _l("Until"), hint=_l("The concession ends when this condition is met.")),
         Spot("fixed", _l("Proportion of the fixed part payable")),
         Spot("variable", _l("Proportion of the variable part payable")),
-        Spot("amount", _l("Amount to pay instead of the usual fee")),
         Spot("votes", _l("Number of votes while the concession applies")),
         Spot("joining_fee-asked", _l("Joining fee"), "choice", ASKED),
         Spot("joining_fee-amount", _l("Joining fee amount")),
@@ -310,12 +310,9 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
             (
                 Spot("period", _l("Period covered by the amounts"), "choice", FEE_PERIODS),
                 Spot("name", _l("Name")),
-                Spot(
-                    "due",
-                    _l("Due"),
-                    "day",
-                    hint=_l("For example, 1 March. For monthly dues, enter the day of the month, such as 10."),
-                ),
+                Spot("due", _l("Due"), "day", hint=_l("For example, 1 March.")),
+                Spot("due_day", _l("Due on this day of the month"), "due_day", hint=_l("For example, 10.")),
+                Spot("due_month", _l("In this month of each period"), "due_month", hint=_l("1 is its first month.")),
                 Spot(
                     "vote_suspended_after",
                     _l("Days overdue before voting rights are suspended"),
