@@ -1,10 +1,13 @@
 """Amounts as a form reads them, by the language of the reader."""
 
+from itertools import product
+
 import pytest
 from flask_babel import force_locale
 
 from govern.kernel.errors import InputError
-from govern.web.amounts import minor_typed, read_number
+from govern.web import formats
+from govern.web.amounts import amount_for_form, minor_typed, read_number
 
 pytestmark = pytest.mark.ci
 
@@ -91,3 +94,13 @@ def test_a_form_reads_what_a_file_may_say(lite_app, language, text, currency, mi
 def test_what_can_be_two_amounts_or_is_none_in_euros_is_refused(lite_app, text):
     with lite_app.test_request_context(), force_locale("en"), pytest.raises(InputError):
         minor_typed(text, "EUR")
+
+
+@pytest.mark.parametrize(("language", "shown"), [("en", "2750.00"), ("pt_PT", "2750,00"), ("es", "2750,00"), ("tr", "2750,00")])
+def test_an_amount_is_filled_in_as_its_reader_writes_it_and_read_back_unchanged(lite_app, language, shown):
+    with lite_app.test_request_context(), force_locale(language):
+        assert amount_for_form(2750_00, "EUR") == shown
+        for currency, minor in product(("EUR", "JPY", "KWD"), (1, 100, 1000, 1250, 275_000, 1_250_000, 123_456_789)):
+            assert minor_typed(amount_for_form(minor, currency), currency) == minor
+            # The tables of a budget are filled in with thousands separators.
+            assert minor_typed(formats.current().amount(minor, currency), currency) == minor

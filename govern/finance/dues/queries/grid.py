@@ -58,9 +58,10 @@ class Cell:
         return values
 
     def shown(self, value: str) -> str:
-        """Return a stored value as it is shown. Only an amount gets separators: another number may be a code."""
+        """Return a stored value as it is shown. A whole number that is no amount may be a code, so it stays."""
         is_amount = not self.is_fact and unit_of(self.document, self.key).is_amount
-        return with_separators(value) if is_amount else value
+        has_decimals = not self.is_fact and "." in value
+        return with_separators(value) if is_amount or has_decimals else value
 
 
 def asks_from_when(year: int, today: date) -> bool:
