@@ -17,6 +17,7 @@ GROUP = 3
 _BODY = re.compile(r"\d+([.,]\d+)*[.,]?|[.,]\d+")
 _TWO_NUMBERS = re.compile(r"\d\s+(?!\d{3}(?!\d))\d")
 """A blank between digits groups thousands, or it is a slip: 12 5 is not 125."""
+_EURO = re.compile(r"(?<![^\W\d])euros?\b", re.IGNORECASE)
 NO_CENTS = re.compile(r"(?<=\d[.,])--?$")
 """The dash of a whole amount, as in the Dutch 10,- and the Swiss 3'000.-. It is no minus."""
 MILLIONS = re.compile(r"(?<=\d)['\u2019\u00b4`](?=\d{3}([.,])\d{3}(?!\d))")
@@ -45,7 +46,7 @@ def figure_of(text: str, home_currency: str = "") -> Figure | None:
         text = MILLIONS.sub(r"\1", text)
     if _TWO_NUMBERS.search(text):
         return None
-    plain, currency = _take_currency(text.strip())
+    plain, currency = _take_currency(_EURO.sub("EUR", text.strip()))
     plain = plain.translate(_BLANKS).replace("\u2212", "-").replace("\u2013", "-")
     plain = NO_CENTS.sub("00", plain)
     sign = 0

@@ -98,7 +98,7 @@ def test_saving_without_a_change_posts_nothing(office):
 @pytest.mark.parametrize("is_closed", [False, True])
 def test_a_corrected_date_sends_no_email_and_keeps_its_line(office, is_closed):
     typed = office.pay("M001", day="2026-01-19")
-    office.save(office.line("1560.00", "2026-0001"))
+    office.save(office.line("1560.00", "2026-0001"), known=f"entry-{typed}")
     if is_closed:
         close_first_half()
     office.save(correction_of(typed), on="2026-02-19")
@@ -131,7 +131,7 @@ def test_a_corrected_amount_is_told_once_and_the_form_sent_again_adds_nothing(of
 )
 def test_the_line_follows_typed_money_that_still_fits_and_is_otherwise_open_again(office, rows, fields, left, reopened):
     typed = office.pay("M001")
-    office.save(office.line("1560.00", "2026-0001"))
+    office.save(office.line("1560.00", "2026-0001"), known=f"entry-{typed}")
     office.save(correction_of(typed), *rows, **fields)
     assert office.unconfirmed() == left
     assert count_open() == reopened

@@ -1,5 +1,6 @@
 """A fee scale goes into the editor's table as its statutes give it, and bills what they say."""
 
+import json
 from dataclasses import replace
 from datetime import date
 
@@ -329,3 +330,16 @@ def test_dues_of_a_period_are_due_on_a_day_of_the_month(clerk, period, typed, da
 def test_a_quarter_has_no_fourth_month(clerk):
     refused = send(clerk, clerk.get(NEW), period="quarter", due_month="4", **{"rules-1-fixed": "40"})
     assert wrong_fields(refused) == ["due_month"]
+
+
+def test_one_category_can_pay_its_first_year_in_full(clerk):
+    factories.category("SUP", "Supporters", factories.college())
+    db.session.commit()
+    page = clerk.get(NEW)
+    rules = json.loads(shown(page)["base"])["rules"]
+    own = 1 + [rule["category"] for rule in rules].index(["SUP"])
+    typed = {f"rules-{own}-fixed": "256", f"rules-{own}-proration-by": "none", f"rules-{len(rules)}-fixed": "16"}
+    address = send(clerk, page, **typed, **{"proration-by": "quarter"}).location
+    assert send(clerk, clerk.get(f"{address}/edit")).status_code == 303
+    joiners = [replace(payer(code), joined_on=date(2027, 6, 30)) for code in ("SUP", "OTHER")]
+    assert [compute_fee(saved(), joiner, 2027).amount_minor for joiner in joiners] == [256_00, 12_00]

@@ -75,6 +75,7 @@ def test_a_number_of_a_tariff_is_read_as_its_reader_writes_it(lite_app, language
         ("en", "12,500", "EUR", 12_500_00),
         ("en", " 1,250,000 ", "EUR", 1_250_000_00),
         ("en", "12,50", "EUR", 12_50),
+        ("en", "60,00 Euro", "EUR", 60_00),
         ("en", "1,25,000", "INR", 125_000_00),
         ("en", "Rs. 1,25,000.50", "INR", 125_000_50),
         ("en", "45.000,00 TL", "TRY", 45_000_00),

@@ -43,10 +43,10 @@ class EditorForm(EditForm):
     def section(self, name: str) -> FieldGroup:
         return next(section for section in self.sections if section.name == name)
 
-    def own_joining_fees(self) -> list[tuple[str, Field]]:
-        """Return (whom, field) for each row's own joining fee. A single row needs none, unless it has one."""
-        fees = [(row.title, self[row.cells[JOINING]]) for row in self.rows if JOINING in row.cells]
-        return fees if len(fees) > 1 or any(field.data for _whom, field in fees) else []
+    def own_terms(self, key: str) -> list[tuple[str, Field]]:
+        """Return (whom, field) for each row's own joining fee or first year. A single row seldom has one."""
+        fields = [(row.title, self[row.cells[key]]) for row in self.rows if key in row.cells]
+        return fields if len(fields) > 1 or any(field.data for _whom, field in fields) else []
 
     def has_row_for_others(self) -> bool:
         return len(self.rows) > 1 and any(map(fee_table.is_for_all, self.node["rules"]))

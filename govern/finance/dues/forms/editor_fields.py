@@ -153,7 +153,7 @@ class Walk:
             self.write_due(spot.kind, typed)
         elif spot.kind == "price" and name in self.plain:
             holder["each"], holder["each_per"] = read_price(typed, _price_of(holder))
-        elif name.endswith("proration-by") and typed and not holder.get("by"):
+        elif name.endswith("proration-by") and typed not in {"", "none"} and not holder.get("by"):
             # Half a year costs half the fee, also for a member that pays the minimum or the maximum.
             holder |= {"by": typed, "apply": holder.get("apply") or "after_cap"}
         elif spot.kind == "day":

@@ -20,7 +20,7 @@ from govern.finance.dues.forms.plain_bands import (
     rate_of,
     take_bands,
 )
-from govern.finance.dues.forms.prices import price_text
+from govern.finance.dues.forms.prices import Price, price_text
 from govern.finance.dues.forms.shapes import ASKED_MODE, COUNT, RULE, UNIT
 from govern.tariffs import editing, key_of_label
 from govern.tariffs.model import YEAR
@@ -29,6 +29,7 @@ from govern.web.amounts import number_for_form
 from govern.web.choices import SelectChoice
 
 JOINING = "joining_fee-amount"
+FIRST_YEAR = "proration-by"
 AMOUNTS = ("fixed", "each", "floor", "cap", JOINING)
 LONGEST_LABEL = 60
 SAME_COUNT = (("yes", _l("Yes, keep the members' current figures")), ("no", _l("No, ask members for new figures")))
@@ -74,10 +75,11 @@ def fee_row(walk: Walk, number: int, labels: Labels) -> FeeRow:
     others = walk.group(path, "", shape)
     others.title = _whom(walk, rule)
     row = FeeRow(path, others.title, others, bands=bands)
-    row.cells = {column: name for column, name in amounts.items() if name in others.fields}
-    others.fields = [name for name in dict.fromkeys(others.fields) if name not in amounts.values()]
+    cells = amounts | {FIRST_YEAR: f"{path}-{FIRST_YEAR}"}
+    row.cells = {column: name for column, name in cells.items() if name in others.fields}
+    others.fields = [name for name in dict.fromkeys(others.fields) if name not in cells.values()]
     if rule.get("each_per"):
-        _add_block_count(walk, row, path, "each_count")
+        _add_block_count(walk, row, path, "each_count", price_text(Price(rule["each"], rule["each_per"])))
     if bands:
         _add_bands(walk, row)
     if has_label and f"{path}-unit" not in sent:
@@ -85,9 +87,10 @@ def fee_row(walk: Walk, number: int, labels: Labels) -> FeeRow:
     return row
 
 
-def _add_block_count(walk: Walk, row: FeeRow, path: str, key: str) -> None:
+def _add_block_count(walk: Walk, row: FeeRow, path: str, key: str, price: str = "") -> None:
     """Ask what 8.5 million count as at a price for each million. Statutes differ, so nothing is chosen in advance."""
-    walk.add(path, COUNT._replace(key=key))
+    # The cell of the table may be too narrow to show the whole price.
+    walk.add(path, COUNT._replace(key=key, hint=price))
     name = f"{path}-{key}"
     row.block_counts.append(name)
     if walk.sent is not None and not walk.value(name):

@@ -97,7 +97,8 @@ def in_order(rules: list[editing.Node]) -> list[int]:
 
 def _is_filled(rule: editing.Node) -> bool:
     has_amount = any(rule.get(name) for name in ("fixed", "each", "floor", "cap")) or rule["joining_fee"].get("amount")
-    return bool(has_amount or _filled_parts(rule) or rule["after_cap"] or rule["exempt"].get("as"))
+    has_terms = rule["after_cap"] or rule["exempt"].get("as") or rule["proration"].get("by")
+    return bool(has_amount or _filled_parts(rule) or has_terms)
 
 
 def _filled_parts(rule: editing.Node) -> list[editing.Node]:

@@ -249,6 +249,7 @@ RULE = Shape(
         Spot("floor", _l("Minimum total")),
         Spot("cap", _l("Maximum total")),
         JOINING_AMOUNT,
+        FIRST_YEAR._replace(choices=(ASKED[0], ("none", PERIODS[0][1]), *PERIODS[1:])),
     ),
     more=(
         Spot("category", _l("Applies to these categories"), "categories", quiet=True),
@@ -263,7 +264,6 @@ RULE = Shape(
         Spot("joining_fee-asked", _l("Joining fee"), "choice", ASKED),
         JOINING_FEES,
         JOINING_PERCENT,
-        FIRST_YEAR,
         *SHARING,
         Spot(
             "exempt-as",
