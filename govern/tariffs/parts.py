@@ -263,7 +263,7 @@ def _relief(row: Row, place: str, faults: Faults) -> Relief:
     parts = {name: row.pop(name, share) for name in ("fixed", "variable")}
     is_of_whole = row.pop("apply", "") == "after_cap"
     if is_of_whole and parts["fixed"] != parts["variable"]:
-        faults.add(place, _('a relief of the whole fee takes "share", not "fixed" and "variable"'))
+        faults.add(place, _('a concession of the whole fee takes "share", not "fixed" and "variable"'))
     # A member that pays nothing, or an amount instead, need not declare its figures.
     row["after_cap"] = is_of_whole and bool(parts["fixed"]) and "amount" not in row
     name: str = row.pop("name", "Relief")

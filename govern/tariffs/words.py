@@ -305,7 +305,10 @@ def relief_in_words(relief: Relief, tariff: Tariff) -> str:
         what = _("%(what)s, for %(time)s", what=what, time=ngettext("%(num)s month", "%(num)s months", relief.months))
     if relief.until:
         what = _("%(what)s, until %(condition)s", what=what, condition=relief.until.text)
-    return _("%(what)s (%(who)s)", what=what, who=_who(relief.match, {}))
+    who = _who(relief.match, {})
+    if relief.match == Match({}) and (relief.annual_fees or relief.months):
+        who = _("New members")
+    return _("%(what)s (%(who)s)", what=what, who=who)
 
 
 def joining_in_words(joining: Joining | None, tariff: Tariff) -> str:

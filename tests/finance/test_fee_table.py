@@ -293,6 +293,7 @@ def test_new_members_pay_less_in_their_first_year(clerk, typed, fees):
     assert wrong_fields(send(clerk, page)) == ["reliefs-1-share"]
     address = send(clerk, page, **{f"reliefs-1-{name}": text for name, text in typed.items()}).location
     assert send(clerk, clerk.get(f"{address}/edit")).status_code == 303
+    assert "for 1 annual fee (New members)" in text_in(clerk.get(address), "terms")
     assert (joiners_fees(2027), joiners_fees(2028)) == (fees, [400, 600, 1000])
 
 

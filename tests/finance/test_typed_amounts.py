@@ -97,7 +97,9 @@ def test_what_can_be_two_amounts_or_is_none_in_euros_is_refused(lite_app, text):
         minor_typed(text, "EUR")
 
 
-@pytest.mark.parametrize(("language", "shown"), [("en", "2750.00"), ("pt_PT", "2750,00"), ("es", "2750,00"), ("tr", "2750,00")])
+@pytest.mark.parametrize(
+    ("language", "shown"), [("en", "2750.00"), ("pt_PT", "2750,00"), ("es", "2750,00"), ("tr", "2750,00")]
+)
 def test_an_amount_is_filled_in_as_its_reader_writes_it_and_read_back_unchanged(lite_app, language, shown):
     with lite_app.test_request_context(), force_locale(language):
         assert amount_for_form(2750_00, "EUR") == shown

@@ -196,7 +196,9 @@ class Walk:
             return
         most = LAST_DAY if key == "due_day" else months
         if typed and typed.removeprefix("0") not in map(str, range(1, most + 1)):
-            raise InputError(_('"%(text)s" is not a whole number from %(least)s to %(most)s', text=typed[:40], least=1, most=most))
+            raise InputError(
+                _('"%(text)s" is not a whole number from %(least)s to %(most)s', text=typed[:40], least=1, most=most)
+            )
         self.due[key] = typed
         month = 1 if months == 1 else int(self.due["due_month"] or 1)
         self.node["due"] = due_in_period(int(self.due["due_day"] or 1), month, months)

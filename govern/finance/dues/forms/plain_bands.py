@@ -86,7 +86,11 @@ def _take_rows(part: editing.Node, path: str, sent: Mapping[str, str]) -> dict[s
     rows: dict[int, dict[str, Any]] = {}
     changed_amounts = {}
     for number, step in enumerate(steps, 1):
-        shown = {"limit": limit_text(step), "amount": number_for_form(step.get("amount", "")), "rate": price_text(rate_of(step, part))}
+        shown = {
+            "limit": limit_text(step),
+            "amount": number_for_form(step.get("amount", "")),
+            "rate": price_text(rate_of(step, part)),
+        }
         typed = {cell: sent.get(f"{path}-{number}-{cell}", shown[cell]).strip() for cell in CELLS}
         if not any(typed.values()):
             continue
